@@ -5,6 +5,7 @@ export { CLIENTS } from './core/cluster/network.ts';
 export type { Assertion } from './core/history/history.ts';
 export { chaos } from './core/model/chaos.ts';
 export { after, beside, together } from './core/model/combine-topologies.ts';
+export type { Answer, DataModelClient, NodeStatus } from './core/model/custom-product.ts';
 export type { Scenario } from './core/model/scenario.ts';
 export { afterRecovery, at } from './core/model/schedule.ts';
 export type { Operation } from './core/model/system.ts';
@@ -89,15 +90,7 @@ export { predictCephLoss } from './systems/ceph/predict.ts';
 export { ceph, cephNodes } from './systems/ceph/topology.ts';
 export { type ControlPlaneOptions, controlPlane } from './systems/control-plane/topology.ts';
 export { defineProduct } from './systems/custom/define-product.ts';
-export type {
-  Answer,
-  DataModelClient,
-  NodeStatus,
-  ProductDefinition,
-  SettingOf,
-  Survival,
-  Wait,
-} from './systems/custom/definition.ts';
+export type { ProductDefinition, SettingOf, Survival, Wait } from './systems/custom/definition.ts';
 export { type EdgeLoss, predictEdgeLoss } from './systems/edge/predict.ts';
 export { edge } from './systems/edge/topology.ts';
 export {

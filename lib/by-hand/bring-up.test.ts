@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { configFiles } from '../core/cluster/copied-files.ts';
+import { configFiles } from '../core/model/copied-files.ts';
 import { planCluster, type UpOptions } from './bring-up.ts';
 import { topologyOf } from './cluster-scenario.ts';
 

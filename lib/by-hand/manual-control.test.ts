@@ -1,11 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { silent } from '../core/async/progress.ts';
 import type { Capability } from '../core/cluster/capability.ts';
-import type { Platform } from '../core/cluster/platform.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { historyOf } from '../core/history/event-log.ts';
-import type { History, HistoryEvent, Json } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
+import type { HistoryEvent, Json } from '../core/history/history.ts';
 import { type FaultSpec, UNTIL_HEALED_MS } from '../core/model/fault.ts';
+import type { Platform } from '../core/model/platform.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { at } from '../core/model/schedule.ts';
 import { all, named, one, role, rolling, service, type Target } from '../core/model/target.ts';

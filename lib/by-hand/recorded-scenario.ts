@@ -1,4 +1,5 @@
-import type { Assertion, EventOf, History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
+import type { Assertion, EventOf } from '../core/history/history.ts';
 import { UNTIL_HEALED_MS } from '../core/model/fault.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { at, type Injection } from '../core/model/schedule.ts';

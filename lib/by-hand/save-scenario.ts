@@ -3,7 +3,7 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { configsIn } from '../config-files/with-config.ts';
 import { ATTACHED_SETTING } from '../core/cluster/attached-project.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
-import type { History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
 import { chaos } from '../core/model/chaos.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { shellQuote } from '../core/text/shell-quote.ts';

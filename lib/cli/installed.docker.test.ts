@@ -75,7 +75,7 @@ export default {
 `;
 
 const page = `import { readHistoryFile } from './node_modules/blackstart/lib/phases/recording/history-file.js';
-import { reportOf } from './node_modules/blackstart/lib/core/report.js';
+import { reportOf } from './node_modules/blackstart/lib/core/verdict/report.js';
 import { measures } from './node_modules/blackstart/lib/measures/index.js';
 import { htmlReport } from './node_modules/blackstart/lib/reporters/html/index.js';
 

@@ -1,5 +1,5 @@
 import { readFolderFile } from '../config-files/read.ts';
-import { configFiles } from '../core/cluster/copied-files.ts';
+import { configFiles } from '../core/model/copied-files.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { configuredAs } from '../core/model/topology.ts';
 

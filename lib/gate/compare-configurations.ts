@@ -1,13 +1,14 @@
 import { join } from 'node:path';
 import { announceRun } from '../runner/reports/announce.ts';
 import type { RunOptions } from '../runner/run-scenario.ts';
-import { type ExecuteOptions, executeGate, type ReadyGate } from './execute.ts';
+import { type ExecuteOptions, executeGate } from './execute.ts';
 import type { PreparedGate } from './prepare/files-gate.ts';
+import { gateTrials } from './prepare/gate-trials.ts';
+import type { ReadyGate } from './prepare/ready-gate.ts';
 import { type Display, showProgress } from './report/progress.ts';
 import type { GateReport } from './report/report.ts';
 import type { GateFiles } from './report/write.ts';
 import { baselineStore } from './run/baseline-store.ts';
-import { gateTrials } from './run/gate-trials.ts';
 import { reusingBaseline } from './run/reuse-baseline.ts';
 
 export interface CompareOptions

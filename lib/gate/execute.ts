@@ -1,18 +1,10 @@
 import { type Clock, monotonicClock } from '../core/async/clock.ts';
 import { describeAccepted } from './diff/summary.ts';
-import type { GatePreview, GateReport } from './report/report.ts';
+import type { ReadyGate } from './prepare/ready-gate.ts';
+import type { GateReport } from './report/report.ts';
 import { type GateFiles, writeGateReports } from './report/write.ts';
 import { type GateEvents, type RunGateOptions, runGate } from './run/run-gate.ts';
-import type { RunTrial } from './run/trial-control.ts';
 import { exceededPredictions } from './verdict/exceeded-predictions.ts';
-
-/** A gate before its first run. */
-export interface ReadyGate {
-  readonly outlook: GatePreview;
-  /** The gate's own folder, for its reports. */
-  readonly folder: string;
-  readonly run: RunTrial;
-}
 
 export interface ExecuteOptions extends GateEvents, Pick<RunGateOptions, 'goesOn'> {
   readonly clock?: Clock;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
 import { afterRecovery, at } from '../core/model/schedule.ts';
 import { all, machine, rolling } from '../core/model/target.ts';
 import { seconds } from '../core/text/duration.ts';

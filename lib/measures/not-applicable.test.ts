@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { historyOf } from '../core/history/event-log.ts';
-import type { Assertion, EventOf, History, HistoryEvent } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
+import type { Assertion, EventOf, HistoryEvent } from '../core/history/history.ts';
 import { type Report, reportOf } from '../core/verdict/report.ts';
 import { headerOf } from '../phases/recording/header.ts';
 import { consoleReport } from '../reporters/console/run.ts';

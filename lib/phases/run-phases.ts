@@ -3,7 +3,6 @@ import type { Progress } from '../core/async/progress.ts';
 import { seededRandom } from '../core/async/random.ts';
 import { UndoStack } from '../core/async/undo.ts';
 import type { Capability } from '../core/cluster/capability.ts';
-import type { LogLine, Platform } from '../core/cluster/platform.ts';
 import { HarnessError, messageOf } from '../core/errors/errors.ts';
 import type {
   DownService,
@@ -14,6 +13,7 @@ import type {
 } from '../core/history/history.ts';
 import { startTimeline, type Timeline } from '../core/history/timeline.ts';
 import type { AnyFault } from '../core/model/fault.ts';
+import type { LogLine, Platform } from '../core/model/platform.ts';
 import { type Scenario, timingOf } from '../core/model/scenario.ts';
 import type { Workload } from '../core/model/workload.ts';
 import type { SystemTimer } from '../core/product/periodic-timer.ts';

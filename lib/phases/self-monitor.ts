@@ -1,6 +1,6 @@
-import type { Platform } from '../core/cluster/platform.ts';
 import type { Recorder } from '../core/history/history.ts';
 import type { Timeline } from '../core/history/timeline.ts';
+import type { Platform } from '../core/model/platform.ts';
 import type { LoadGenerator } from './load/generator.ts';
 
 const EVERY_MS = 1_000;

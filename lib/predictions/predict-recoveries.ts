@@ -1,7 +1,8 @@
 import { configTexts } from '../config-files/read.ts';
+import type { Predicted, RecordedPredictionPart } from '../core/history/outage-records.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { PredictedPart } from '../core/product/prediction.ts';
-import { extentOf, type Predicted, type RecordedPredictionPart } from '../core/product/recovery.ts';
+import { extentOf } from '../core/product/recovery.ts';
 import { productNamed } from '../systems/index.ts';
 import { type ConfiguredTimer, timersIn } from './configured-timers.ts';
 import type { OwnedPrediction } from './predict-fault.ts';

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { extract } from 'tar-stream';
 import { afterAll, expect, test } from 'vitest';
-import type { History, HistoryEvent } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
+import type { HistoryEvent } from '../core/history/history.ts';
 import { runInMemory } from '../simulation/run-in-memory.ts';
 import { bundleRun } from './bundle-run.ts';
 

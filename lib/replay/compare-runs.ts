@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
 import type { Finding, Measure, Subject } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict/verdict.ts';

@@ -1,4 +1,5 @@
-import type { EventOf, History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
+import type { EventOf } from '../core/history/history.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { formatMs } from '../core/text/duration.ts';
 import { type PlannedTargets, planFaults } from '../phases/chaos/plan-faults.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { configFiles } from '../core/cluster/copied-files.ts';
 import { imageName } from '../core/cluster/image-name.ts';
+import { configFiles } from '../core/model/copied-files.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { plannedServices } from '../runner/preflight/planned-services.ts';
 

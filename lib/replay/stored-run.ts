@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { UsageError } from '../core/errors/errors.ts';
-import type { History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { type Report, reportOf } from '../core/verdict/report.ts';
 import { measures } from '../measures/index.ts';

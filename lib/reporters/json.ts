@@ -1,4 +1,4 @@
-import type { History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
 import { downNodesIn } from '../core/verdict/down-nodes.ts';
 import type { Finding } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';

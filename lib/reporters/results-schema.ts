@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { downSchema, effectiveSchema } from '../core/history/history.ts';
-import { OUTAGE_PHASES, predictedSchema } from '../core/product/recovery.ts';
+import { OUTAGE_PHASES, predictedSchema } from '../core/history/outage-records.ts';
 
 /** The version of results.json. It changes if a field is removed or changes its meaning. */
 export const RESULTS_VERSION = 1;

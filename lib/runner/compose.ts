@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 import { stringify } from 'yaml';
-import { configFiles } from '../core/cluster/copied-files.ts';
 import type { Host } from '../core/cluster/machine.ts';
+import { configFiles } from '../core/model/copied-files.ts';
 import type { MachinePlan, ServiceConfig, Topology } from '../core/model/topology.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { machineAddress, subnetNumber } from '../engine/network/subnet.ts';

@@ -1,4 +1,5 @@
-import type { EventOf, Events, History, NonOperationType } from '../core/history/history.ts';
+import type { Events, History, NonOperationType } from '../core/history/events.ts';
+import type { EventOf } from '../core/history/history.ts';
 import type { Move, SurvivalPromise } from '../core/product/survival-promise.ts';
 import { describeMove } from './describe-move.ts';
 import { mayOverlap } from './may-overlap.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Journal } from '../core/history/journal.ts';
 import type { FaultSpec } from '../core/model/fault.ts';
+import type { Journal } from '../core/model/journal.ts';
 import { afterRecovery, at, type Injection } from '../core/model/schedule.ts';
 import {
   all,

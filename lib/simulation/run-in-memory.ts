@@ -1,13 +1,8 @@
 import { silent } from '../core/async/progress.ts';
 import { historyOf } from '../core/history/event-log.ts';
-import type {
-  Assertion,
-  Header,
-  History,
-  HistoryEvent,
-  Recorder,
-} from '../core/history/history.ts';
-import type { Journal } from '../core/history/journal.ts';
+import type { History } from '../core/history/events.ts';
+import type { Assertion, Header, HistoryEvent, Recorder } from '../core/history/history.ts';
+import type { Journal } from '../core/model/journal.ts';
 import type { Scenario, Timing } from '../core/model/scenario.ts';
 import { at, type Injection } from '../core/model/schedule.ts';
 import type { System } from '../core/model/system.ts';
@@ -16,7 +11,8 @@ import type { SystemTimer } from '../core/product/periodic-timer.ts';
 import type { RecoveryPath } from '../core/product/recovery.ts';
 import { seconds } from '../core/text/duration.ts';
 import { inconclusiveReasonsOf } from '../core/verdict/inconclusive.ts';
-import { judge, type Verdict } from '../core/verdict/verdict.ts';
+import { judge } from '../core/verdict/judge.ts';
+import type { Verdict } from '../core/verdict/verdict.ts';
 import { faults } from '../faults/index.ts';
 import { kill } from '../faults/process/kill.ts';
 import {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { watchCounter } from '../core/cluster/watch-counter.ts';
+import type { TickSource } from '../core/history/instant.ts';
 import { at } from '../core/model/schedule.ts';
 import { role } from '../core/model/target.ts';
-import type { TickSource } from '../core/product/periodic-timer.ts';
 import { kill } from '../faults/process/kill.ts';
 import { runInMemory } from './run-in-memory.ts';
 

@@ -1,7 +1,7 @@
 import type { Clock } from '../core/async/clock.ts';
 import { CLIENTS } from '../core/cluster/network.ts';
-import type { Platform } from '../core/cluster/platform.ts';
-import { type Journal, noJournal } from '../core/history/journal.ts';
+import { type Journal, noJournal } from '../core/model/journal.ts';
+import type { Platform } from '../core/model/platform.ts';
 import type { ToyCluster } from './toy-cluster.ts';
 import { toyMachine } from './toy-machine.ts';
 import { ToyNetwork } from './toy-network.ts';

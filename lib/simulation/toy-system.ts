@@ -1,5 +1,5 @@
-import { untilAccepts } from '../core/cluster/forming.ts';
 import { serviceOf } from '../core/cluster/machine.ts';
+import { untilAccepts } from '../core/model/forming.ts';
 import type { Observation, System } from '../core/model/system.ts';
 import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import type { ToyCluster, ToyNode } from './toy-cluster.ts';

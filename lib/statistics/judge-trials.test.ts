@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Assertion } from '../core/history/history.ts';
-import { judge } from '../core/verdict/verdict.ts';
+import { judge } from '../core/verdict/judge.ts';
 import { lostWrites, nothingLost } from '../measures/assertions.ts';
 import { lostWrites as measure } from '../measures/durability/lost-writes.ts';
 import { literalHistory } from '../measures/testing/literal-history.ts';

@@ -1,7 +1,7 @@
+import { judge } from '../core/verdict/judge.ts';
 import type { Finding, Measure, Subject } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
 import { hostDelayOf, stallEffectOf } from '../core/verdict/stall-effects.ts';
-import { judge } from '../core/verdict/verdict.ts';
 import type { Span } from './sample.ts';
 
 /** A measure's finding in one run, with the range that contains the true value. */

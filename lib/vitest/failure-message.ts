@@ -1,4 +1,4 @@
-import type { History } from '../core/history/history.ts';
+import type { History } from '../core/history/events.ts';
 import type { Judgement, Verdict } from '../core/verdict/verdict.ts';
 import { downLines } from '../reporters/text/down-nodes.ts';
 import { evidenceLines } from '../reporters/text/evidence.ts';

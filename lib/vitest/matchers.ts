@@ -2,10 +2,10 @@ import type { MatcherState } from 'vitest';
 import { UsageError } from '../core/errors/errors.ts';
 import type { Assertion } from '../core/history/history.ts';
 import { formatMs } from '../core/text/duration.ts';
+import { judge } from '../core/verdict/judge.ts';
 import type { Subject } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
 import type { Verdict } from '../core/verdict/verdict.ts';
-import { judge } from '../core/verdict/verdict.ts';
 import {
   availability,
   noPhantoms,

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import { seconds } from '../../core/text/duration.ts';
 import { runInMemory } from '../../simulation/run-in-memory.ts';
 import { type VirtualClock, virtualClock } from '../../simulation/virtual-clock.ts';

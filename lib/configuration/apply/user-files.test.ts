@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { withProfile } from '../../config-files/profiles.ts';
 import { configTexts } from '../../config-files/read.ts';
-import { configFiles } from '../../core/cluster/copied-files.ts';
+import { configFiles } from '../../core/model/copied-files.ts';
 import { controlPlane } from '../../systems/control-plane/topology.ts';
 import { edge } from '../../systems/edge/topology.ts';
 import { galera } from '../../systems/galera/topology.ts';

@@ -34,10 +34,11 @@ import {
 import { withIncluded } from '../read/included-files.ts';
 import { inlineIncludes } from '../read/inline-includes.ts';
 import { isExistingFile } from '../read/is-existing-file.ts';
-import { type LayerFile, mergeDropIns } from '../read/layer.ts';
+import type { LayerFile } from '../read/layer.ts';
 import { pathsIn } from '../read/list-files.ts';
 import { mergeMachineCopies } from '../read/machine-copies.ts';
 import { readByName } from '../read/read-by-name.ts';
+import { mergeDropIns } from '../read/read-layer.ts';
 import { hasNonUtf8Name, readableFiles } from '../read/readable-files.ts';
 import { reportUnrecognizedFiles } from '../read/unrecognized-files.ts';
 import { overlay } from './overlay.ts';

@@ -5,7 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { defineProduct } from '../../systems/custom/define-product.ts';
 import { forgetOwnProducts } from '../../systems/index.ts';
 import { settingsIn } from '../compare/settings.ts';
-import { readLayer } from './layer.ts';
+import { readLayer } from './read-layer.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-own-'));
 afterAll(() => {

@@ -1,4 +1,4 @@
-import { configFiles } from '../../core/cluster/copied-files.ts';
+import { configFiles } from '../../core/model/copied-files.ts';
 import type { Product } from '../../core/product/product.ts';
 import { products } from '../../systems/index.ts';
 

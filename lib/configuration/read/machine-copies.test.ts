@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { caveatsIn } from '../warnings/warnings.ts';
-import { readLayer } from './layer.ts';
+import { readLayer } from './read-layer.ts';
 
 let folder = '';
 beforeEach(() => {

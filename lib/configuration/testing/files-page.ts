@@ -7,7 +7,7 @@ import {
 } from '../apply/translate.ts';
 import { fileKinds } from '../file-kinds.ts';
 import { identifyFile } from '../read/identify-file.ts';
-import { readLayer } from '../read/layer.ts';
+import { readLayer } from '../read/read-layer.ts';
 
 const HEAD = `# Your configuration files
 

@@ -1,4 +1,4 @@
-import type { TickSource } from '../product/periodic-timer.ts';
+import type { TickSource } from '../history/instant.ts';
 
 /** The delay, throughput limit and errors that are injected into a disk. */
 export interface DiskBehaviour {

@@ -1,6 +1,5 @@
 import type { Proof } from '../history/history.ts';
-import type { Instant } from '../history/instant.ts';
-import type { TickSource } from '../product/periodic-timer.ts';
+import type { Instant, TickSource } from '../history/instant.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
 import type { ImposeOptions, MachineNetwork, NetworkObserver } from './network.ts';
 import type { Service } from './service.ts';

@@ -1,6 +1,6 @@
 import { within, withTimeout } from '../async/within.ts';
+import type { TickSource } from '../history/instant.ts';
 import { between } from '../history/instant.ts';
-import type { TickSource } from '../product/periodic-timer.ts';
 
 const POLL_EVERY_MS = 10;
 const BEGINS_WITHIN_MS = 10_000;

@@ -1,15 +1,7 @@
-import type {
-  Completion,
-  EventOf,
-  Events,
-  Header,
-  History,
-  HistoryEvent,
-  NonOperationType,
-  Recorded,
-} from './history.ts';
+import type { Events, History, NonOperationType, OperationRecord, Recorded } from './events.ts';
+import type { Completion, EventOf, Header, HistoryEvent } from './history.ts';
 import { withLiveChanges } from './live-changes.ts';
-import { OperationColumns, type OperationRecord } from './operation-columns.ts';
+import { OperationColumns } from './operation-columns.ts';
 
 /**
  * The recorded events of a run, stored compactly so that a history of gigabytes fits in memory.

@@ -1,6 +1,5 @@
 import { z } from 'zod';
-import { phaseMarkerSchema, predictedSchema } from '../product/recovery.ts';
-import type { OperationRecord } from './operation-columns.ts';
+import { phaseMarkerSchema, predictedSchema } from './outage-records.ts';
 
 /** The version of the history format. A reader rejects versions that it does not know. */
 export const HISTORY_VERSION = 1;
@@ -475,39 +474,6 @@ export type OperationError = z.infer<typeof error>;
 export type WorkloadFacts = z.infer<typeof workload>;
 export type Rate = z.infer<typeof rateSchema>;
 export type Assertion = z.infer<typeof assertionSchema>;
-
-/** The types of events that are not operations. Such events are comparatively rare. */
-export type NonOperationType = Exclude<HistoryEvent['type'], 'invoke' | Completion['type']>;
-
-/** An event and its position in the history. */
-export interface Recorded<Event extends HistoryEvent> {
-  readonly event: Event;
-  readonly position: number;
-}
-
-/** Events in the order in which they were recorded; positions count them from 0. */
-export interface Events extends Iterable<HistoryEvent> {
-  readonly length: number;
-  /** The time of the latest event, or 0 if there is none. */
-  readonly endMs: number;
-  at(position: number): HistoryEvent | undefined;
-  /** The events of one type. */
-  of<Type extends NonOperationType>(type: Type): readonly EventOf<Type>[];
-  /** The events of one type, with their positions. */
-  recorded<Type extends NonOperationType>(type: Type): readonly Recorded<EventOf<Type>>[];
-  /** The operations of a workload in the order in which they began. */
-  operations(workload: string): Iterable<OperationRecord>;
-  /** The invocation event of an operation. */
-  invocation(workload: string, id: number): EventOf<'invoke'> | undefined;
-}
-
-/** The complete input of a measure. A finding refers to its evidence by positions in `events`. */
-export interface History {
-  readonly header: Header;
-  readonly events: Events;
-  /** What is wrong with the file. Undefined if it was read completely. */
-  readonly damage?: string;
-}
 
 /** Appends events to the history of a run as they happen. */
 export interface Recorder {

@@ -1,3 +1,5 @@
+import type { Clock } from '../async/clock.ts';
+
 /** The time of an event, with its uncertainty. */
 export interface Instant {
   /** Clock time, ms. */
@@ -24,3 +26,9 @@ export function firstInstant(instants: readonly Instant[]): Instant {
   const at = Math.min(...instants.map((instant) => instant.at));
   return { at, uncertaintyMs: Math.max(at - from, to - at) };
 }
+
+/** Reports every tick until it is disposed. Disposal waits until all ticks are reported. */
+export type TickSource = (
+  onTick: (tick: Instant) => void,
+  clock: Clock,
+) => Promise<AsyncDisposable>;

@@ -1,4 +1,5 @@
-import type { Events, Header } from './history.ts';
+import type { Events } from './events.ts';
+import type { Header } from './history.ts';
 
 /**
  * Extends the header with what was requested during the run: more faults after the planned ones,

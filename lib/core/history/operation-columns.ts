@@ -1,29 +1,5 @@
+import type { OperationRecord } from './events.ts';
 import type { Completion, EventOf, Json, OperationError } from './history.ts';
-
-/** One operation, put together from its two events. */
-export interface OperationRecord {
-  readonly id: number;
-  readonly lane: number;
-  readonly due: number;
-  readonly invokedAt: number;
-  readonly f: string;
-  readonly value: Json;
-  /** The result, if the operation has one. */
-  readonly answer: Json | undefined;
-  /** The machine that responded. */
-  readonly machine: string | undefined;
-  /**
-   * `open` if the history ends before the completion. The outcome is then unknown, as with `info`.
-   */
-  readonly outcome: Completion['type'] | 'open';
-  /** Infinity while open. */
-  readonly settledAt: number;
-  /** Position of its invocation in `history.events`. */
-  readonly invoked: number;
-  /** The position of its completion, or of its invocation while it is open. */
-  readonly settled: number;
-  readonly error: OperationError | undefined;
-}
 
 const outcomes = ['open', 'ok', 'fail', 'info'] as const;
 const OPEN = outcomes.indexOf('open');

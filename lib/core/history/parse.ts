@@ -1,12 +1,7 @@
 import { UsageError } from '../errors/errors.ts';
 import { EventLog } from './event-log.ts';
-import {
-  type EventOf,
-  eventSchema,
-  HISTORY_VERSION,
-  type History,
-  headerSchema,
-} from './history.ts';
+import type { History } from './events.ts';
+import { type EventOf, eventSchema, HISTORY_VERSION, headerSchema } from './history.ts';
 import { withLiveChanges } from './live-changes.ts';
 
 const hint = 'Use the history.jsonl that `blackstart run` writes to the report folder of a run.';

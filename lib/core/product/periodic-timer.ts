@@ -1,6 +1,5 @@
-import type { Clock } from '../async/clock.ts';
 import type { Machine } from '../cluster/machine.ts';
-import type { Instant } from '../history/instant.ts';
+import type { TickSource } from '../history/instant.ts';
 import type { Loss } from './loss.ts';
 
 /** A periodic timer. The effect of a fault depends on when in the period it is injected. */
@@ -40,9 +39,3 @@ export interface MachinesAtInjection {
   /** The only targeted service. Undefined means all services. */
   readonly service: string | undefined;
 }
-
-/** Reports every tick until it is disposed. Disposal waits until all ticks are reported. */
-export type TickSource = (
-  onTick: (tick: Instant) => void,
-  clock: Clock,
-) => Promise<AsyncDisposable>;

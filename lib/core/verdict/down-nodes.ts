@@ -1,4 +1,5 @@
-import type { DownService, History } from '../history/history.ts';
+import type { History } from '../history/events.ts';
+import type { DownService } from '../history/history.ts';
 import { formatMs } from '../text/duration.ts';
 import { shortList } from '../text/short-list.ts';
 

@@ -1,4 +1,5 @@
-import type { CpuUse, EventOf, History } from '../history/history.ts';
+import type { History } from '../history/events.ts';
+import type { CpuUse, EventOf } from '../history/history.ts';
 import { hostOverloadsOf } from './stalls.ts';
 
 /** A host that had too little CPU time for the run. */

@@ -1,4 +1,5 @@
-import type { EventOf, History, WorkloadFacts } from '../history/history.ts';
+import type { History } from '../history/events.ts';
+import type { EventOf, WorkloadFacts } from '../history/history.ts';
 import { type BusyHost, busyHostIn } from './host-overload.ts';
 import type { Subject } from './measure.ts';
 

@@ -1,4 +1,4 @@
-import type { History } from '../history/history.ts';
+import type { History } from '../history/events.ts';
 
 /** What a finding is about: one fault, workload or system. Empty for the whole run. */
 export interface Subject {

@@ -1,7 +1,9 @@
-import type { Assertion, History } from '../history/history.ts';
+import type { History } from '../history/events.ts';
+import type { Assertion } from '../history/history.ts';
 import { inconclusiveReasonsOf } from './inconclusive.ts';
+import { judge } from './judge.ts';
 import type { Finding, Measure } from './measure.ts';
-import { judge, type Verdict } from './verdict.ts';
+import type { Verdict } from './verdict.ts';
 
 /** The findings of one measure, whether or not an assertion uses it. */
 export interface Measurement {

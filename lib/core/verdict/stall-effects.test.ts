@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { faultAt, literalHistory, probeEvents } from '../../measures/testing/literal-history.ts';
 import type { EventOf, Header, HistoryEvent } from '../history/history.ts';
+import { judge } from './judge.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
-import { judge } from './verdict.ts';
 
 // The literal workload has a deadline of 500 ms. A delay of 126 ms is a stall, and gives a margin
 // of error of 626 ms.

@@ -1,4 +1,4 @@
-import type { History } from '../history/history.ts';
+import type { History } from '../history/events.ts';
 import { formatMs } from '../text/duration.ts';
 import { downNodesIn, dueFrom, wasIdle } from './down-nodes.ts';
 import type { Finding, Measure } from './measure.ts';

@@ -1,4 +1,5 @@
-import type { EventOf, History, Phase } from '../history/history.ts';
+import type { History } from '../history/events.ts';
+import type { EventOf, Phase } from '../history/history.ts';
 import { formatMs } from '../text/duration.ts';
 
 /** A period under load in which the harness itself ran late, in ms on the history's clock. */

@@ -1,8 +1,8 @@
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { type AttachedProject, servicesWithMachines } from '../../core/cluster/attached-project.ts';
-import type { Cluster, Platform, ProvisionOptions } from '../../core/cluster/platform.ts';
-import { type Journal, noJournal } from '../../core/history/journal.ts';
+import { type Journal, noJournal } from '../../core/model/journal.ts';
+import type { Cluster, Platform, ProvisionOptions } from '../../core/model/platform.ts';
 import { removeRun } from '../cleanup/leftovers.ts';
 import { machineContainerName } from '../docker/container-names.ts';
 import { labels, runLabels } from '../docker/labels.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { silent } from '../../core/async/progress.ts';
-import type { Cluster } from '../../core/cluster/platform.ts';
+import type { Cluster } from '../../core/model/platform.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { dockerPlatform } from '../docker-platform.ts';

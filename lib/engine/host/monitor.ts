@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../core/async/clock.ts';
-import type { Platform } from '../../core/cluster/platform.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
+import type { Platform } from '../../core/model/platform.ts';
 import { TOLERATED_PERCENT } from '../../core/verdict/stalls.ts';
 import { ping } from '../docker/client.ts';
 import { pressure, watchVitals } from './vitals.ts';

@@ -1,5 +1,5 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import type { Vitals } from '../../core/cluster/platform.ts';
+import type { Vitals } from '../../core/model/platform.ts';
 import { type CpuTimes, cpuTimes } from './cpu-times.ts';
 import { watchCpus } from './cpu-usage.ts';
 import { readIfThere } from './read-if-there.ts';

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import { withTimeout } from '../../core/async/within.ts';
-import type { TickSource } from '../../core/product/periodic-timer.ts';
+import type { TickSource } from '../../core/history/instant.ts';
 import { demultiplex } from '../docker/demultiplex.ts';
 import { startIn } from '../docker/exec.ts';
 import { tcpdump } from './tcpdump.ts';

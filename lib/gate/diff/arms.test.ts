@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { differenceWords } from '../../configuration/compare/difference.ts';
-import { readLayer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import { chaos } from '../../core/model/chaos.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
@@ -15,8 +15,8 @@ import { memcached } from '../../systems/memcached/topology.ts';
 import { pacemaker } from '../../systems/pacemaker/topology.ts';
 import { rabbitmq } from '../../systems/rabbitmq/topology.ts';
 import { redisSentinel } from '../../systems/redis/topology.ts';
-import { compareFiles } from './arms.ts';
 import { readBaseline } from './baseline.ts';
+import { compareFiles } from './compare-files.ts';
 
 let folder = '';
 beforeEach(() => {

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { profileNames } from '../../config-files/profiles.ts';
-import { type Layer, readLayer } from '../../configuration/read/layer.ts';
+import type { Layer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 

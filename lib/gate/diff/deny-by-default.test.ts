@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, describe, expect, test } from 'vitest';
 import { differenceLine } from '../../configuration/compare/difference.ts';
-import { readLayer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import { chaos } from '../../core/model/chaos.ts';
 import { edge } from '../../systems/edge/topology.ts';
 import { galera } from '../../systems/galera/topology.ts';

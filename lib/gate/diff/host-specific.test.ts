@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { differenceLine } from '../../configuration/compare/difference.ts';
-import { readLayer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import { chaos } from '../../core/model/chaos.ts';
 import { controlPlane } from '../../systems/control-plane/topology.ts';
-import { compareFiles } from './arms.ts';
+import { compareFiles } from './compare-files.ts';
 import { VerdictWithoutRuns } from './verdict-without-runs.ts';
 
 let folder = '';

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { readLayer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { ceph } from '../../systems/ceph/topology.ts';
 import { controlPlane } from '../../systems/control-plane/topology.ts';
@@ -11,7 +11,7 @@ import { galera } from '../../systems/galera/topology.ts';
 import { memcached } from '../../systems/memcached/topology.ts';
 import { rabbitmq } from '../../systems/rabbitmq/topology.ts';
 import { redisSentinel } from '../../systems/redis/topology.ts';
-import { compareFiles } from './arms.ts';
+import { compareFiles } from './compare-files.ts';
 import { VerdictWithoutRuns } from './verdict-without-runs.ts';
 
 let folder = '';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { GateTrial } from '../run/trial.ts';
 import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from '../verdict/judge.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import { failedMeasures } from './failed-measures.ts';
 
 const trial = (changes: Partial<GateTrial>): GateTrial => ({

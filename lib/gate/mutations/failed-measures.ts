@@ -1,6 +1,6 @@
-import type { GateTrial } from '../run/trial.ts';
 import { refusal } from '../verdict/early-verdict.ts';
 import type { GateJudgement } from '../verdict/judgement.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 
 /** Listed like a measure's name if the product rejects the candidate's files. */
 export const DOES_NOT_START = 'does not start';

@@ -1,8 +1,8 @@
-import { readLayer } from '../../configuration/read/layer.ts';
-import type { ReadyGate } from '../execute.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import { type PrepareGateOptions, prepareGate } from '../prepare/files-gate.ts';
+import { gateTrials } from '../prepare/gate-trials.ts';
 import { prepareOptionsGate } from '../prepare/options-gate.ts';
-import { gateTrials } from '../run/gate-trials.ts';
+import type { ReadyGate } from '../prepare/ready-gate.ts';
 import type { TrialRunOptions } from '../run/trial-runner.ts';
 import { filesOf } from './read.ts';
 import type { ResolvedMutation } from './resolve.ts';

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
 import { withProfile } from '../../config-files/profiles.ts';
 import { ownFiles } from '../../configuration/files.ts';
-import { readLayer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { chooseScenarios } from '../../runner/scenarios/suites.ts';
 import { changedScenario } from '../../scenarios/changed-scenario.ts';
-import { type Arms, armsOfScenarios } from '../diff/arms.ts';
+import type { Arms } from '../diff/arms.ts';
+import { armsOfScenarios } from '../diff/compare-files.ts';
 import type { DigestedMutation } from './catch-table.ts';
 import { fingerprint } from './fingerprint.ts';
 import type { Mutation } from './mutation.ts';

@@ -1,8 +1,9 @@
 import { cpus, totalmem } from 'node:os';
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
-import { type ExecuteOptions, executeGate, type ReadyGate } from '../execute.ts';
+import { type ExecuteOptions, executeGate } from '../execute.ts';
 import { changedPhases } from '../plan/predicted-times.ts';
+import type { ReadyGate } from '../prepare/ready-gate.ts';
 import type { GatePreview } from '../report/report.ts';
 import { failedMeasures } from './failed-measures.ts';
 import type { ResolvedMutation } from './resolve.ts';

@@ -1,6 +1,7 @@
 import { tryCollecting } from '../../core/errors/collect-problems.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { type Arms, type ArmsOptions, armsOfScenarios } from '../diff/arms.ts';
+import type { Arms, ArmsOptions } from '../diff/arms.ts';
+import { armsOfScenarios } from '../diff/compare-files.ts';
 import { differencesOf } from '../diff/differences.ts';
 import { notJudged } from '../diff/summary.ts';
 import type { GateSets } from './scenario-sets.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { galeraKill } from '../../../suites/galera/basic.ts';
 import { differenceLine } from '../../configuration/compare/difference.ts';
-import { readLayer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import { chaos } from '../../core/model/chaos.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { at, nothingLost, objects, partition, pause, queue, role, service } from '../../index.ts';

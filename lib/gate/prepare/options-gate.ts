@@ -6,11 +6,11 @@ import { changedScenario, type OptionChanges } from '../../scenarios/changed-sce
 import { readScenario } from '../../scenarios/read-scenario.ts';
 import { describeBaseline } from '../diff/baseline.ts';
 import { type Change, patchOf } from '../diff/patches.ts';
-import type { ReadyGate } from '../execute.ts';
 import { planSampling } from '../plan/sampling.ts';
 import type { GatePreview } from '../report/report.ts';
 import { type ArmOfRun, type TrialRunOptions, trialRunner } from '../run/trial-runner.ts';
 import type { PrepareGateOptions } from './files-gate.ts';
+import type { ReadyGate } from './ready-gate.ts';
 
 export interface OptionsGate
   extends Omit<PrepareGateOptions, 'baseline' | 'candidate'>,

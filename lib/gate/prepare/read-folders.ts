@@ -1,5 +1,6 @@
 import { isEmpty } from '../../configuration/read/empty-files.ts';
-import { type Layer, readLayer } from '../../configuration/read/layer.ts';
+import type { Layer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import {
   problemsOf,
   readToEnd,
@@ -8,8 +9,8 @@ import {
 } from '../../core/errors/collect-problems.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { importSuites } from '../../runner/scenarios/suites.ts';
-import { assertUsable } from '../diff/arms.ts';
 import { type Baseline, readBaseline } from '../diff/baseline.ts';
+import { assertUsable } from '../diff/compare-files.ts';
 import { newCaveats } from '../diff/new-caveats.ts';
 import { type GateScenariosOptions, gateScenarios } from '../plan/scenario-sets.ts';
 import { formatCaveat } from '../report/format.ts';

@@ -1,7 +1,7 @@
 import { formatValue } from '../../core/verdict/format-value.ts';
 import type { Span } from '../../statistics/sample.ts';
 import type { Comparison } from '../verdict/comparison.ts';
-import type { Series } from '../verdict/series.ts';
+import type { Series } from '../verdict/groups.ts';
 
 type Unit = Series['measure'];
 

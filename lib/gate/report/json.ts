@@ -2,10 +2,10 @@ import type { Span } from '../../statistics/sample.ts';
 import type { Arm } from '../diff/arms.ts';
 import { expectedMs } from '../plan/expected-time.ts';
 import { changedPhases, type PredictedTime } from '../plan/predicted-times.ts';
-import type { GateTrial } from '../run/trial.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import { smallestVisible } from '../verdict/conclude.ts';
 import type { GateVerdict } from '../verdict/judgement.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import type { GateReport } from './report.ts';
 
 /**

@@ -2,10 +2,10 @@ import type { Progress } from '../../core/async/progress.ts';
 import type { Arm } from '../diff/arms.ts';
 import { scenarioMs, usualPairs } from '../plan/expected-time.ts';
 import type { GatePlan, PlannedFault } from '../plan/plan.ts';
-import type { Sample } from '../run/outcome.ts';
 import type { GateEvents } from '../run/run-gate.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import type { GateJudgement } from '../verdict/judgement.ts';
+import type { Sample } from '../verdict/outcome.ts';
 import { formatComparison, formatFigure, formatMinutes, isWorthARow } from './format.ts';
 import { formatTimeDifference } from './format-difference.ts';
 

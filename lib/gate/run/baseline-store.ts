@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { Header } from '../../core/history/history.ts';
 import { replaceFile } from '../../runner/reports/replace-file.ts';
-import type { Sample } from './outcome.ts';
+import type { Sample } from '../verdict/outcome.ts';
 
 /**
  * A cache of baseline samples from earlier gates, by set-up. Old or damaged entries are ignored.

@@ -8,9 +8,10 @@ import { reportRun } from '../../runner/report-run.ts';
 import { type RunOptions, runScenario } from '../../runner/run-scenario.ts';
 import { namedScenarios } from '../../runner/scenarios/from-arguments.ts';
 import { savedScenarioPath, saveScenario } from '../../runner/scenarios/save.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import { sampledTrialOf } from './sampled-trial.ts';
 import { samplerOf } from './sampler.ts';
-import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
+import { gateTrialOf } from './trial.ts';
 import type { TrialControl } from './trial-control.ts';
 import type { TrialRequest } from './trial-messages.ts';
 

@@ -1,7 +1,7 @@
 // Two clusters side by side may overload a host. Their times are unreliable then, so the arms run
 // one after the other instead.
-import type { Sample } from './outcome.ts';
-import type { GateTrial } from './trial.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 
 const MIN_UNUSABLE = 4;
 

@@ -1,6 +1,6 @@
 import type { Arm } from '../diff/arms.ts';
 import { MIN_PAIRS, PAIRS_WITH_OUTLIER } from '../plan/plan.ts';
-import type { Need } from '../verdict/judgement.ts';
+import type { Need } from '../verdict/regressions.ts';
 import { usefulOfBaseline } from '../verdict/sequential-tests.ts';
 import type { Quota } from './next-pair.ts';
 

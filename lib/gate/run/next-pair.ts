@@ -5,8 +5,8 @@ import {
   type PlannedFault,
   type PlannedScenario,
 } from '../plan/plan.ts';
-import type { Need } from '../verdict/judgement.ts';
-import type { GateTrial } from './trial.ts';
+import type { Need } from '../verdict/regressions.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 
 /** One cluster for each arm, and the samples to take from them. */
 export interface PairPlan {

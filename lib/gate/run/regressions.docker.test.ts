@@ -2,14 +2,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { readLayer } from '../../configuration/read/layer.ts';
+import { readLayer } from '../../configuration/read/read-layer.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { chooseScenarios, loadScenarios } from '../../runner/scenarios/suites.ts';
 import { readBaseline } from '../diff/baseline.ts';
 import { executeGate } from '../execute.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import { prepareGate } from '../prepare/files-gate.ts';
-import { gateTrials } from './gate-trials.ts';
+import { gateTrials } from '../prepare/gate-trials.ts';
 
 /** Four black starts of each arm, on a busy host. */
 const GATE_MS = 1_200_000;

@@ -1,9 +1,9 @@
 import { type Margin, withMargin } from '../plan/margin.ts';
 import { MIN_PAIRS } from '../plan/plan.ts';
 import { isSame } from '../verdict/assertions.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import type { BaselineStore } from './baseline-store.ts';
-import type { Sample } from './outcome.ts';
-import type { GateTrial } from './trial.ts';
 import type { RunTrial } from './trial-control.ts';
 
 /** This many new samples of a fault must agree with the stored ones. */

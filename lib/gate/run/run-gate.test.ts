@@ -14,7 +14,7 @@ import {
   simulatedPlan,
   simulatedRuns,
 } from '../testing/simulated-gate.ts';
-import type { Sample } from './outcome.ts';
+import type { Sample } from '../verdict/outcome.ts';
 import { type RunGateOptions, runGate } from './run-gate.ts';
 
 const MINUTE_MS = 60_000;

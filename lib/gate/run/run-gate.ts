@@ -5,13 +5,15 @@ import { scenarioMs } from '../plan/expected-time.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { PredictedTime } from '../plan/predicted-times.ts';
 import { judgeGate } from '../verdict/judge.ts';
-import type { GateJudgement, Need } from '../verdict/judgement.ts';
+import type { GateJudgement } from '../verdict/judgement.ts';
 import { withNextStep } from '../verdict/next-step.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { Need } from '../verdict/regressions.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import { isEvidence, isHostOverloaded, neverBegan } from './host-overload.ts';
 import { nextPair, type PairPlan } from './next-pair.ts';
-import type { Sample } from './outcome.ts';
 import { type PairOptions, runPair } from './run-pair.ts';
-import { brokenTrial, type GateTrial } from './trial.ts';
+import { brokenTrial } from './trial.ts';
 import type { RunTrial } from './trial-control.ts';
 
 /** Callbacks for the progress of a gate. */

@@ -2,11 +2,11 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Clock } from '../../core/async/clock.ts';
 import type { Arm } from '../diff/arms.ts';
 import { orderOf } from '../plan/plan.ts';
-import type { Need } from '../verdict/judgement.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { Need } from '../verdict/regressions.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import { type ArmState, countOf, nextFault } from './next-fault.ts';
 import type { PairPlan, Quota } from './next-pair.ts';
-import type { Sample } from './outcome.ts';
-import type { GateTrial } from './trial.ts';
 import type { RunTrial, SampleRequest } from './trial-control.ts';
 
 export interface PairOptions {

@@ -1,7 +1,7 @@
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import { inconclusiveReasonsOf } from '../../core/verdict/inconclusive.ts';
+import { judge } from '../../core/verdict/judge.ts';
 import type { Report } from '../../core/verdict/report.ts';
-import { judge } from '../../core/verdict/verdict.ts';
 import { lossesByFault } from '../../measures/durability/lost-to-fault.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import { isSame } from '../verdict/assertions.ts';
@@ -11,9 +11,10 @@ import {
   filterResults,
   type Results,
   type Sample,
-} from './outcome.ts';
+} from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import { LIVE_MEASURES } from './sample-report.ts';
-import { type GateTrial, gateTrialOf, type TrialKey } from './trial.ts';
+import { gateTrialOf } from './trial.ts';
 
 interface SampledRun {
   readonly key: TrialKey;

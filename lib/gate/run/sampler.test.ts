@@ -10,8 +10,8 @@ import { kill } from '../../faults/process/kill.ts';
 import { longestOutage, nothingLost, rto } from '../../measures/assertions.ts';
 import { measures } from '../../measures/index.ts';
 import { type MemoryRunOptions, runInMemory } from '../../simulation/run-in-memory.ts';
+import type { Sample } from '../verdict/outcome.ts';
 import { injectionTimeOf, phaseOf } from './injection-time.ts';
-import type { Sample } from './outcome.ts';
 import { sampledTrialOf } from './sampled-trial.ts';
 import { samplerOf } from './sampler.ts';
 

@@ -10,13 +10,13 @@ import { awaitHealthy, type Health, healthyForMs } from '../../phases/health.ts'
 import { plannedFault } from '../../phases/recording/header.ts';
 import type { Injector, SteadyStage } from '../../phases/stage.ts';
 import { limitsOf, mayHealEarly, runAssertions } from '../plan/repetition.ts';
+import { aboutFault, resultsIn, type Sample } from '../verdict/outcome.ts';
+import type { TrialKey } from '../verdict/trial.ts';
 import { setUpOf } from './baseline-store.ts';
 import { injectFault } from './inject-fault.ts';
 import { injectionTimeOf } from './injection-time.ts';
-import { aboutFault, resultsIn, type Sample } from './outcome.ts';
 import { sampleReport } from './sample-report.ts';
 import { slowHostEffectIn } from './slow-host.ts';
-import type { TrialKey } from './trial.ts';
 import type { SampleRequest, TrialControl } from './trial-control.ts';
 
 export interface SamplerOptions {

@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { HarnessError, UsageError } from '../../core/errors/errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import type { GateTrial } from './trial.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import type { TrialControl } from './trial-control.ts';
 import type { TrialMessage, TrialNext, TrialRequest, TrialStart } from './trial-messages.ts';
 

@@ -1,5 +1,5 @@
-import type { Sample } from './outcome.ts';
-import type { GateTrial, TrialKey } from './trial.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 
 /** Runs one scenario under one arm, on a new cluster. */
 export type RunTrial = (key: TrialKey, guide: TrialControl) => Promise<GateTrial>;

@@ -1,6 +1,6 @@
 import type { Configs } from '../../config-files/with-config.ts';
-import type { Sample } from './outcome.ts';
-import type { GateTrial, TrialKey } from './trial.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import type { SampleRequest } from './trial-control.ts';
 
 /**

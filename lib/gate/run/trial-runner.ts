@@ -2,8 +2,8 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { setUpFor } from '../../runner/preflight/set-up-docker.ts';
 import { STEP_SUMMARY } from '../../runner/reports/announce.ts';
 import type { RunOptions } from '../../runner/run-scenario.ts';
+import type { TrialKey } from '../verdict/trial.ts';
 import { startTrial } from './start-trial.ts';
-import type { TrialKey } from './trial.ts';
 import type { RunTrial } from './trial-control.ts';
 import type { TrialRequest } from './trial-messages.ts';
 

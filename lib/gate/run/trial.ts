@@ -1,50 +1,11 @@
 import type { HarnessError } from '../../core/errors/errors.ts';
+import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
 import { busyHostIn } from '../../core/verdict/host-overload.ts';
 import type { Report } from '../../core/verdict/report.ts';
-import type { VerdictKind } from '../../core/verdict/verdict.ts';
-import type { Arm } from '../diff/arms.ts';
 import { comparedTimes } from '../plan/repetition.ts';
-import { notRecoveredIn } from '../verdict/unrecovered-runs.ts';
-import {
-  type AssertionResult,
-  filterResults,
-  type Outcome,
-  resultsIn,
-  type Sample,
-} from './outcome.ts';
+import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import { slowHostEffectIn } from './slow-host.ts';
-
-/** Identifies a run of a gate. Pairs count from 0, and both arms of a pair have the same seed. */
-export interface TrialKey {
-  readonly scenario: string;
-  readonly arm: Arm;
-  readonly pair: number;
-  readonly seed: number;
-}
-
-/**
- * The result of one run, which is the lifetime of one cluster. Results about a single fault are in
- * `samples`.
- */
-export interface GateTrial extends TrialKey, Outcome {
-  readonly verdict: VerdictKind;
-  readonly because: string;
-  /** Whether the cluster was steady before the first fault, if the run got that far. */
-  readonly steady: 'yes' | 'no' | 'slow host';
-  /** Why the harness did not finish it. */
-  readonly error: { readonly code: string; readonly message: string } | undefined;
-  /** How a slow host made a result unknown or less precise. */
-  readonly heldUp?: string | undefined;
-  /** What did not recover after a fault, unless a slow host is the only cause. */
-  readonly unrecovered?: string | undefined;
-  /** Whether this host was short of CPUs during the run. */
-  readonly onSlowHost?: boolean;
-  readonly samples: readonly Sample[];
-  /** The command that runs its scenario again. */
-  readonly replay: string;
-  /** The folder with its report and history; undefined for an in-memory run. */
-  readonly folder?: string | undefined;
-}
 
 /** Reduces a run to what a comparison needs, with one sample for each fault of its schedule. */
 export function gateTrialOf(report: Report, key: TrialKey, folder?: string): GateTrial {
@@ -95,3 +56,21 @@ export const brokenTrial = ({ code, message }: HarnessError, key: TrialKey): Gat
   ...{ claims: [], findings: [], samples: [] },
   replay: `npx blackstart run ${key.scenario} --seed ${key.seed}`,
 });
+
+/**
+ * Describes what did not recover in time after a fault. Undefined if all recovered, or if a fault
+ * or its healing is not proven.
+ */
+export function notRecoveredIn({ history, verdict }: Report): string | undefined {
+  const { events } = history;
+  const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
+  if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
+  const isDown = verdict.judgements.some((one) => one.measure.implied && one.verdict !== 'pass');
+  const down = isDown ? downNodesIn(history).map(describeDown) : [];
+  const unwell = events
+    .of('steadiness')
+    .flatMap(({ index, steady, detail }) =>
+      steady || index === undefined ? [] : `before fault ${index + 1}: ${detail}`,
+    );
+  return [...down, ...unwell][0];
+}

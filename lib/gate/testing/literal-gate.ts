@@ -1,8 +1,8 @@
 import { defaultMargin } from '../plan/margin.ts';
 import type { GateReport } from '../report/report.ts';
-import type { GateTrial } from '../run/trial.ts';
 import { compare } from '../verdict/comparison.ts';
-import type { Value } from '../verdict/series.ts';
+import type { Value } from '../verdict/groups.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const fault = { index: 0, name: 'kill at role primary', isCompared: true, sampleMs: 15_000 };

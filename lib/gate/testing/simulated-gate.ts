@@ -2,9 +2,9 @@ import type { Clock } from '../../core/async/clock.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import { DEFAULT_PAIRS, type GatePlan, type PlannedFault } from '../plan/plan.ts';
-import type { AssertionResult, Results, Sample } from '../run/outcome.ts';
-import type { GateTrial, TrialKey } from '../run/trial.ts';
 import type { RunTrial } from '../run/trial-control.ts';
+import type { AssertionResult, Results, Sample } from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 
 /** A fault whose cost is computed instead of measured. */
 export interface SimulatedFault extends Pick<PlannedFault, 'risk'> {

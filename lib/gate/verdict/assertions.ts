@@ -1,7 +1,7 @@
 import { formatSubject } from '../../core/verdict/format-subject.ts';
 import type { Subject } from '../../core/verdict/measure.ts';
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import type { AssertionResult, Outcome } from '../run/outcome.ts';
+import type { AssertionResult, Outcome } from './outcome.ts';
 
 type About = Pick<TrialFinding, 'measure' | 'subject'>;
 

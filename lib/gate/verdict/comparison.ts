@@ -2,6 +2,7 @@ import type { Span } from '../../statistics/sample.ts';
 import type { Arm } from '../diff/arms.ts';
 import { type Margin, withMargin } from '../plan/margin.ts';
 import { estimateOf, intervalOf, median } from './difference.ts';
+import type { Series, Value } from './groups.ts';
 import {
   lacksOnlyBaseline,
   type SpanPair,
@@ -9,7 +10,6 @@ import {
   shownWorseAfter,
   type TestOptions,
 } from './sequential-tests.ts';
-import type { Series, Value } from './series.ts';
 
 export interface Comparison extends Series {
   readonly spans: Readonly<Record<Arm, readonly Span[]>>;

@@ -1,12 +1,12 @@
 import { formatValue } from '../../core/verdict/format-value.ts';
 import type { GatePlan } from '../plan/plan.ts';
-import type { GateTrial } from '../run/trial.ts';
 import { labelOf } from './assertions.ts';
 import { blocksPass, type Comparison } from './comparison.ts';
 import { median } from './difference.ts';
+import type { Series } from './groups.ts';
 import { nameOf, ofArm, runsOf } from './groups.ts';
 import type { Conclusion, GateJudgement } from './judgement.ts';
-import type { Series } from './series.ts';
+import type { GateTrial } from './trial.ts';
 
 export type Found = Pick<
   GateJudgement,

@@ -1,7 +1,7 @@
 import type { Span } from '../../statistics/sample.ts';
 import { type Margin, withMargin } from '../plan/margin.ts';
+import type { Series, Value } from './groups.ts';
 import { GROSS } from './sequential-tests.ts';
-import type { Series, Value } from './series.ts';
 
 /**
  * Splits a series whose samples depend on each other. The first sample of each cluster must then be

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { GateTrial } from '../run/trial.ts';
 import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge.ts';
+import type { GateTrial } from './trial.ts';
 
 const plan = simulatedPlan({ scenarios: { 'a-fault': [{ costs: () => ({ rtoMs: 0 }) }] } });
 

@@ -1,9 +1,9 @@
 import { products } from '../../systems/index.ts';
 import type { GatePlan } from '../plan/plan.ts';
-import type { GateTrial } from '../run/trial.ts';
 import { runsOf } from './groups.ts';
 import type { Conclusion } from './judgement.ts';
 import { isUnformed, type Regression } from './regressions.ts';
+import type { GateTrial } from './trial.ts';
 import { unrecoveredRuns } from './unrecovered-runs.ts';
 
 /**

@@ -1,8 +1,9 @@
+import type { Subject } from '../../core/verdict/measure.ts';
+import type { TrialFinding } from '../../statistics/trial-findings.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { PlannedFault, PlannedScenario } from '../plan/plan.ts';
-import type { Outcome, Sample } from '../run/outcome.ts';
-import type { GateTrial } from '../run/trial.ts';
-import type { Series } from './series.ts';
+import type { Outcome, Sample } from './outcome.ts';
+import type { GateTrial } from './trial.ts';
 
 /** Outcomes that are compared with each other: the runs of a scenario, or the samples of one of its faults. */
 export type Group = { readonly scenario: string; readonly planned: PlannedScenario } & (
@@ -62,3 +63,24 @@ export const runsOf = (
         ('run' in one ? one.run : one.pair) === trial.pair,
     ),
   );
+
+/** One figure of one fault or scenario, under both arms. */
+export interface Series {
+  readonly scenario: string;
+  /** Undefined for a figure of whole runs. */
+  readonly fault?: PlannedFault | undefined;
+  readonly measure: TrialFinding['measure'];
+  readonly subject: Subject;
+  /** Whether the scenario has an assertion about it; only then must it be shown to be no worse. */
+  readonly hasAssertion: boolean;
+  /** If a sample depends on the one before: which samples of each cluster these are. */
+  readonly part?: 'first' | 'later';
+  /** In the order of the pairs. */
+  readonly of: Readonly<Record<Arm, readonly Value[]>>;
+}
+
+export interface Value extends TrialFinding {
+  readonly pair: number;
+  /** Whether its cluster had not had this fault before. */
+  readonly isFirst: boolean;
+}

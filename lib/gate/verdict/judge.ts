@@ -1,16 +1,17 @@
 import type { GatePlan } from '../plan/plan.ts';
-import type { Sample } from '../run/outcome.ts';
-import type { GateTrial } from '../run/trial.ts';
 import { blocksPass, type Comparison, compare } from './comparison.ts';
 import { conclude, type Found } from './conclude.ts';
 import { splitIfDependent } from './dependence.ts';
 import { earlyVerdict } from './early-verdict.ts';
 import { type Group, groupsOf, nameOf, paired } from './groups.ts';
-import type { GateJudgement, Need } from './judgement.ts';
+import type { GateJudgement } from './judgement.ts';
 import { missingEvidenceIn } from './missing-evidence.ts';
+import type { Sample } from './outcome.ts';
 import { rateOf } from './rate.ts';
+import type { Need } from './regressions.ts';
 import { isLoss, regressionsIn, takesOf } from './regressions.ts';
 import { comparedSeries, countedSeries } from './series.ts';
+import type { GateTrial } from './trial.ts';
 import { withUnrecoveredBaseline } from './unrecovered-baseline.ts';
 import { violationsOfBaseline } from './violations.ts';
 

@@ -1,8 +1,8 @@
-import type { GateTrial } from '../run/trial.ts';
 import type { Comparison } from './comparison.ts';
 import type { MissingEvidence } from './missing-evidence.ts';
 import type { Rate } from './rate.ts';
-import type { Regression } from './regressions.ts';
+import type { Need, Regression } from './regressions.ts';
+import type { GateTrial } from './trial.ts';
 
 export type GateVerdict = 'pass' | 'fail' | 'unknown' | 'error';
 
@@ -30,21 +30,6 @@ export interface GateJudgement {
   readonly pairs: number;
   /** How many pairs would probably decide an inconclusive time. */
   readonly enough?: number | undefined;
-}
-
-/** An undecided question, and what is needed to decide it. */
-export interface Need {
-  readonly scenario: string;
-  /** Undefined if it is about whole runs. */
-  readonly fault?: number | undefined;
-  readonly takes: 'sample' | 'final read' | 'new cluster' | 'nothing';
-  /** Whether the candidate was worse in most pairs so far. */
-  readonly isUrgent: boolean;
-  /**
-   * Whether only the baseline should continue, because another sample of the candidate would take
-   * far longer.
-   */
-  readonly awaitsBaseline?: boolean;
 }
 
 /** A run that supports the verdict. */

@@ -1,10 +1,10 @@
 import { MIN_SAMPLES, type PlannedScenario } from '../plan/plan.ts';
-import type { AssertionResult, Outcome, Sample } from '../run/outcome.ts';
-import type { GateTrial } from '../run/trial.ts';
 import { assertionIn, keyOf, subjectPrefix } from './assertions.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
-import type { Need } from './judgement.ts';
+import type { AssertionResult, Outcome, Sample } from './outcome.ts';
+import type { Need } from './regressions.ts';
 import { takesOf } from './regressions.ts';
+import type { GateTrial } from './trial.ts';
 import { unrecoveredRuns } from './unrecovered-runs.ts';
 import { violationsOfBaseline } from './violations.ts';
 

@@ -1,6 +1,6 @@
 import { type Counted, fisher } from '../../statistics/fisher.ts';
 import type { Arm } from '../diff/arms.ts';
-import type { Series, Value } from './series.ts';
+import type { Series, Value } from './groups.ts';
 import { mayBeRandom } from './significance.ts';
 
 /**

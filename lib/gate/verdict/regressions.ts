@@ -1,10 +1,9 @@
 import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import type { Outcome, Sample } from '../run/outcome.ts';
-import type { GateTrial } from '../run/trial.ts';
 import { isSame, keyOf, labelOf, subjectPrefix } from './assertions.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
-import type { Need } from './judgement.ts';
+import type { Outcome, Sample } from './outcome.ts';
 import { isMoreFrequent, mayBeRandom, type Tally, tallyOf } from './significance.ts';
+import type { GateTrial } from './trial.ts';
 import { failedUnder, hasFailed, violationsOfBaseline } from './violations.ts';
 
 /**
@@ -156,3 +155,18 @@ function assertions(outcomes: readonly (GateTrial | Sample)[]): readonly Problem
 /** What is needed to measure this again for one fault. */
 export const takesOf = (measure: string): Need['takes'] =>
   ['lost-writes', 'rpo'].includes(measure) ? 'final read' : 'sample';
+
+/** An undecided question, and what is needed to decide it. */
+export interface Need {
+  readonly scenario: string;
+  /** Undefined if it is about whole runs. */
+  readonly fault?: number | undefined;
+  readonly takes: 'sample' | 'final read' | 'new cluster' | 'nothing';
+  /** Whether the candidate was worse in most pairs so far. */
+  readonly isUrgent: boolean;
+  /**
+   * Whether only the baseline should continue, because another sample of the candidate would take
+   * far longer.
+   */
+  readonly awaitsBaseline?: boolean;
+}

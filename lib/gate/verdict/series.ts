@@ -1,32 +1,7 @@
-import type { Subject } from '../../core/verdict/measure.ts';
-import type { TrialFinding } from '../../statistics/trial-findings.ts';
-import type { Arm } from '../diff/arms.ts';
-import type { PlannedFault } from '../plan/plan.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { isSame, labelOf } from './assertions.ts';
-import { type Group, ofArm } from './groups.ts';
+import { type Group, ofArm, type Series } from './groups.ts';
 import { failedUnder, violationsOfBaseline } from './violations.ts';
-
-/** One figure of one fault or scenario, under both arms. */
-export interface Series {
-  readonly scenario: string;
-  /** Undefined for a figure of whole runs. */
-  readonly fault?: PlannedFault | undefined;
-  readonly measure: TrialFinding['measure'];
-  readonly subject: Subject;
-  /** Whether the scenario has an assertion about it; only then must it be shown to be no worse. */
-  readonly hasAssertion: boolean;
-  /** If a sample depends on the one before: which samples of each cluster these are. */
-  readonly part?: 'first' | 'later';
-  /** In the order of the pairs. */
-  readonly of: Readonly<Record<Arm, readonly Value[]>>;
-}
-
-export interface Value extends TrialFinding {
-  readonly pair: number;
-  /** Whether its cluster had not had this fault before. */
-  readonly isFirst: boolean;
-}
 
 /**
  * The figures whose size is compared: recovery times, and measures whose assertion fails under both

@@ -1,6 +1,6 @@
 import { type Counted, fisher } from '../../statistics/fisher.ts';
 import type { Arm } from '../diff/arms.ts';
-import type { Outcome } from '../run/outcome.ts';
+import type { Outcome } from './outcome.ts';
 
 /**
  * How many runs or samples of each arm had a problem. Outcomes that could not show the problem are

@@ -1,6 +1,6 @@
 import { MIN_SAMPLES } from '../plan/plan.ts';
-import type { GateTrial } from '../run/trial.ts';
 import type { GateJudgement } from './judgement.ts';
+import type { GateTrial } from './trial.ts';
 
 /**
  * Handles a baseline that fails to recover in every run of a scenario. More runs would give no time

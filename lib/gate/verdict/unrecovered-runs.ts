@@ -1,28 +1,5 @@
-// A node may stay down at random under both configurations. Such runs are counted here, and do not
-// show that any assertion holds. A candidate that leaves a node down in every second run must not
-// pass because of its other runs.
-import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
-import type { Report } from '../../core/verdict/report.ts';
 import type { Arm } from '../diff/arms.ts';
-import type { GateTrial } from '../run/trial.ts';
-
-/**
- * Describes what did not recover in time after a fault. Undefined if all recovered, or if a fault
- * or its healing is not proven.
- */
-export function notRecoveredIn({ history, verdict }: Report): string | undefined {
-  const { events } = history;
-  const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
-  if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
-  const isDown = verdict.judgements.some((one) => one.measure.implied && one.verdict !== 'pass');
-  const down = isDown ? downNodesIn(history).map(describeDown) : [];
-  const unwell = events
-    .of('steadiness')
-    .flatMap(({ index, steady, detail }) =>
-      steady || index === undefined ? [] : `before fault ${index + 1}: ${detail}`,
-    );
-  return [...down, ...unwell][0];
-}
+import type { GateTrial } from './trial.ts';
 
 /**
  * The runs of one scenario that did not fully recover, if the candidate has more of them than the

@@ -1,7 +1,7 @@
 import type { Arm } from '../diff/arms.ts';
-import type { AssertionResult, Outcome } from '../run/outcome.ts';
 import { assertionIn, isSame, keyOf, subjectPrefix } from './assertions.ts';
 import { ofArm } from './groups.ts';
+import type { AssertionResult, Outcome } from './outcome.ts';
 
 /** An assertion that fails under one arm. */
 export interface Violation {

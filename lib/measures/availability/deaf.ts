@@ -1,4 +1,5 @@
-import type { EventOf, Fact, History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf, Fact } from '../../core/history/history.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import { probesOf } from '../history/probes.ts';
 

@@ -1,4 +1,4 @@
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import { summarizeLatency } from '../../statistics/latency-histogram.ts';

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 import {
   findMissingResult,
   outcomeOf,

@@ -1,4 +1,5 @@
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 import { memoizePerWorkload } from '../history/memoize.ts';
 import type { Probe } from '../history/probes.ts';
 

@@ -1,4 +1,5 @@
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 import { block } from './block.ts';
 import { cache } from './cache.ts';
 import type { CheckName, Count, DataModelChecks } from './checks.ts';

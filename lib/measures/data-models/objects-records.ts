@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { type Judged, judgeObjects } from '../../checkers/objects/check.ts';
 import type { ObjectRead, ObjectWrite } from '../../checkers/objects/types.ts';
-import type { History, Json, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { Json, WorkloadFacts } from '../../core/history/history.ts';
 import { type FinalRead, type FinalReads, finalReads } from '../history/final-reads.ts';
 import {
   findMissingResult,

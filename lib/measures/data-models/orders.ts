@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import type { History, Json, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { Json, WorkloadFacts } from '../../core/history/history.ts';
 import { type FinalRead, type FinalReads, finalReads } from '../history/final-reads.ts';
 import { parseOperations } from '../history/parse-operations.ts';
 import type { Probe } from '../history/probes.ts';

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { checkQueue } from '../../checkers/queue/check.ts';
 import type { Delivery, QueueResult } from '../../checkers/queue/types.ts';
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 import { type FinalRead, type FinalReads, finalReads, isNumber } from '../history/final-reads.ts';
 import {
   findMissingResult,

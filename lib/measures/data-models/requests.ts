@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { checkRequests, type Request, type RequestsResult } from '../../checkers/requests.ts';
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 import { type ParsedOperation, parseOperations } from '../history/parse-operations.ts';
 import { type Count, defineChecks } from './checks.ts';
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { checkSet } from '../../checkers/set/check.ts';
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 import { type FinalRead, finalReads, isNumber, placeOf } from '../history/final-reads.ts';
 import { parseOperations } from '../history/parse-operations.ts';
 import type { Probe } from '../history/probes.ts';

@@ -1,4 +1,4 @@
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import { runCheck } from '../data-models/index.ts';
 import { type InjectedFault, injectedFaults } from '../history/injections.ts';
 import type { Probe } from '../history/probes.ts';

@@ -1,4 +1,5 @@
-import type { EventOf, History, Json, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf, Json, WorkloadFacts } from '../../core/history/history.ts';
 
 /** The data on one machine at the end of the run. */
 export interface FinalRead<Element = Json> {

@@ -1,4 +1,5 @@
-import type { EventOf, History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf } from '../../core/history/history.ts';
 
 /** An injected fault. `at` is the fault time, f in the definitions of the measures. */
 export interface InjectedFault {

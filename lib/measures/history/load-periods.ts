@@ -1,4 +1,5 @@
-import type { EventOf, History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import type { Probe } from './probes.ts';
 
 /** A period in which a workload was running, on the history's clock. */

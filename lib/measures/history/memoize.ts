@@ -1,4 +1,5 @@
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 
 /**
  * Memoizes a function per history and workload, because most measures need the same derived data.

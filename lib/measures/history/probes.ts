@@ -1,4 +1,4 @@
-import type { OperationRecord } from '../../core/history/operation-columns.ts';
+import type { OperationRecord } from '../../core/history/events.ts';
 import type { Finding, Subject } from '../../core/verdict/measure.ts';
 import { memoizePerWorkload } from './memoize.ts';
 

@@ -1,10 +1,11 @@
-import type { EventOf, History, Recorded, WorkloadFacts } from '../../core/history/history.ts';
+import type { History, Recorded } from '../../core/history/events.ts';
+import type { EventOf, WorkloadFacts } from '../../core/history/history.ts';
 import {
   LOGGED_PHASES,
   OUTAGE_PHASES,
   type OutagePhase,
   type Predicted,
-} from '../../core/product/recovery.ts';
+} from '../../core/history/outage-records.ts';
 import type { Known, Subject } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { type InjectedFault, injectedFaults } from '../history/injections.ts';

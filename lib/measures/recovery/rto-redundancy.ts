@@ -1,4 +1,5 @@
-import type { EventOf, History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import { type InjectedFault, injectedFaults, subjectOf } from '../history/injections.ts';
 

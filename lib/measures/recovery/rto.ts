@@ -1,4 +1,5 @@
-import type { History, WorkloadFacts } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
 import { type InjectedFault, subjectOf } from '../history/injections.ts';

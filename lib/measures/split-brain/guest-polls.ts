@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import type { Finding } from '../../core/verdict/measure.ts';
 import { type CheckResult, checkDataModel } from '../history/parse-operations.ts';
 import type { Probe } from '../history/probes.ts';

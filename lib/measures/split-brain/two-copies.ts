@@ -1,4 +1,4 @@
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import type { Measure } from '../../core/verdict/measure.ts';
 import type { CheckResult } from '../history/parse-operations.ts';

@@ -1,5 +1,6 @@
 import { historyOf } from '../../core/history/event-log.ts';
-import type { EventOf, Header, History, HistoryEvent, Json } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf, Header, HistoryEvent, Json } from '../../core/history/history.ts';
 
 /**
  * A probe for a test: due at `due`, with a response `after` ms later. Without `after` it gets no

@@ -5,7 +5,6 @@ import { type Random, seededRandom } from '../../core/async/random.ts';
 import type { UndoStack } from '../../core/async/undo.ts';
 import type { Capability } from '../../core/cluster/capability.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { Cluster } from '../../core/cluster/platform.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { awaitStartup } from '../../core/cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
@@ -14,6 +13,7 @@ import type { Timeline } from '../../core/history/timeline.ts';
 import type { FaultContext } from '../../core/model/fault.ts';
 import { scopeOf } from '../../core/model/fault-scope.ts';
 import type { Fencing } from '../../core/model/fencing.ts';
+import type { Cluster } from '../../core/model/platform.ts';
 import type { AfterTick } from '../../core/model/schedule.ts';
 import {
   type Candidates,

@@ -1,4 +1,4 @@
-import { OUTAGE_PHASES } from '../../core/product/recovery.ts';
+import { OUTAGE_PHASES } from '../../core/history/outage-records.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { formatSubject } from '../../core/verdict/format-subject.ts';
 import type { Report } from '../../core/verdict/report.ts';

@@ -1,4 +1,5 @@
-import type { EventOf, Fact, History, Proof } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf, Fact, Proof } from '../../core/history/history.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { faultWords } from '../text/wording.ts';
 

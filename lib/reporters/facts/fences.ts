@@ -1,4 +1,5 @@
-import type { History, Proof } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { Proof } from '../../core/history/history.ts';
 import { shortList } from '../../core/text/short-list.ts';
 
 /**

@@ -1,4 +1,5 @@
-import type { EffectiveSettings, History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EffectiveSettings } from '../../core/history/history.ts';
 
 /** The settings that each system reported after it had formed. */
 export const reportedSettings = ({ events }: History): readonly EffectiveSettings[] =>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Predicted } from '../../core/product/recovery.ts';
+import type { Predicted } from '../../core/history/outage-records.ts';
 import { reportOf } from '../../core/verdict/report.ts';
 import { rtoAll } from '../../measures/recovery/rto.ts';
 import {

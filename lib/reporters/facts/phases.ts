@@ -1,9 +1,9 @@
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import type {
   OutagePhase,
   Predicted,
   RecordedPredictionPart,
-} from '../../core/product/recovery.ts';
+} from '../../core/history/outage-records.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
 import { shortLine } from '../../core/text/short-line.ts';

@@ -1,5 +1,6 @@
 import { historyOf } from '../../core/history/event-log.ts';
-import type { EventOf, History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import { type Report, reportOf } from '../../core/verdict/report.ts';
 import { measures } from '../../measures/index.ts';
 

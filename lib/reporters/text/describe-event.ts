@@ -1,4 +1,5 @@
-import type { Completion, EventOf, Events, HistoryEvent } from '../../core/history/history.ts';
+import type { Events } from '../../core/history/events.ts';
+import type { Completion, EventOf, HistoryEvent } from '../../core/history/history.ts';
 import { formatMs } from '../../core/text/duration.ts';
 
 /** An event as one line of text. */

@@ -1,4 +1,4 @@
-import type { History } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
 

@@ -1,4 +1,5 @@
-import type { History, HistoryEvent } from '../../core/history/history.ts';
+import type { History } from '../../core/history/events.ts';
+import type { HistoryEvent } from '../../core/history/history.ts';
 import { describeEvent } from './describe-event.ts';
 import { formatTime } from './format.ts';
 

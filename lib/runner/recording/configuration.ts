@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
-import { configFiles } from '../../core/cluster/copied-files.ts';
+import { configFiles } from '../../core/model/copied-files.ts';
 import { configuredAs, type ServicePlan, type Topology } from '../../core/model/topology.ts';
 
 /** A longer file is probably data, so only its line count is recorded. */

@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { type AttachedProject, servicesWithMachines } from '../../core/cluster/attached-project.ts';
 import { messageOf } from '../../core/errors/errors.ts';
-import type { JournalEntry } from '../../core/history/journal.ts';
+import type { JournalEntry } from '../../core/model/journal.ts';
 import { healNetwork } from '../../engine/attached/heal-network.ts';
 import { restore } from '../../engine/attached/restore.ts';
 import type { Ready } from '../../engine/setup/set-up.ts';

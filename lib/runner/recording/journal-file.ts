@@ -7,7 +7,7 @@ import {
   attachedProjectSchema,
 } from '../../core/cluster/attached-project.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
-import type { Journal, JournalEntry } from '../../core/history/journal.ts';
+import type { Journal, JournalEntry } from '../../core/model/journal.ts';
 import type { Environment } from '../../engine/docker/endpoint.ts';
 import { ownerState, thisProcess } from '../../engine/docker/owner.ts';
 import { readIfThere } from '../../engine/host/read-if-there.ts';

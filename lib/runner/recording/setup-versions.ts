@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { configFiles } from '../../core/cluster/copied-files.ts';
 import { imageName } from '../../core/cluster/image-name.ts';
+import { configFiles } from '../../core/model/copied-files.ts';
 import { defaultTiming, type Scenario } from '../../core/model/scenario.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';

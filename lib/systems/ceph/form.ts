@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
   whileRunning,
-} from '../../core/cluster/forming.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
+} from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 import { clientMachine, requestOnce } from './clients/gateway.ts';
 import { CEPH, POOL } from './constants.ts';

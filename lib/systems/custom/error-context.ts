@@ -1,7 +1,8 @@
 import type { ZodType } from 'zod';
 import { HarnessError } from '../../core/errors/errors.ts';
+import type { DataModelClient } from '../../core/model/custom-product.ts';
 import { userLocationOf } from '../../core/user-files/source-location.ts';
-import type { DataModelClient, ProductDefinition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { reasonOf } from './error-reason.ts';
 import {
   type DefinitionFunction,

@@ -1,7 +1,7 @@
-import { untilAccepts } from '../../core/cluster/forming.ts';
 import { listenersIn } from '../../core/cluster/listening-sockets.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
+import { untilAccepts } from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 
 /** The wait for a node that already responds to polls, but not yet on its port. */

@@ -1,13 +1,13 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
-} from '../../core/cluster/forming.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
-import type { Service } from '../../core/cluster/service.ts';
-import { HarnessError, messageOf } from '../../core/errors/errors.ts';
+} from '../../core/model/forming.ts';
 import type { FormOptions, System } from '../../core/model/system.ts';
 import { customDataModel } from './client.ts';
 import type { ProductDefinition } from './definition.ts';

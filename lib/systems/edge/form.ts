@@ -1,5 +1,7 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
 import {
   type StartupWaitOptions,
   servicesOf,
@@ -8,9 +10,7 @@ import {
   untilAccepts,
   untilRedundant,
   whileRunning,
-} from '../../core/cluster/forming.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
-import type { Service } from '../../core/cluster/service.ts';
+} from '../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy, System } from '../../core/model/system.ts';
 import { BACKEND_PORT, EDGE, HAPROXY, KEEPALIVED, NGINX, STATS_PORT } from './names.ts';
 

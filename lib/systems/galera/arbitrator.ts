@@ -1,11 +1,11 @@
+import { serviceOf } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilAccepts,
-} from '../../core/cluster/forming.ts';
-import { serviceOf } from '../../core/cluster/machine.ts';
-import type { Service } from '../../core/cluster/service.ts';
+} from '../../core/model/forming.ts';
 import type { Observation, System } from '../../core/model/system.ts';
 import type { MachinePlan } from '../../core/model/topology.ts';
 import { ARBITRATOR, PEER_PORT } from './constants.ts';

@@ -7,7 +7,7 @@ import { notInEffect } from '../../configuration/compare/not-in-effect.ts';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { silent } from '../../core/async/progress.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
-import type { LogLine } from '../../core/cluster/platform.ts';
+import type { LogLine } from '../../core/model/platform.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/setup/set-up.ts';

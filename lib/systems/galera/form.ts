@@ -1,5 +1,7 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -7,9 +9,7 @@ import {
   untilAccepts,
   untilRedundant,
   whileRunning,
-} from '../../core/cluster/forming.ts';
-import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
-import type { Service } from '../../core/cluster/service.ts';
+} from '../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
 import { CLUSTERCHECK, GALERA, PEER_PORT } from './constants.ts';
 import { areSynced, watchGalera } from './watch.ts';

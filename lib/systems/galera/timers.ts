@@ -1,9 +1,10 @@
 import { configTexts } from '../../config-files/read.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { watchCounter } from '../../core/cluster/watch-counter.ts';
+import type { TickSource } from '../../core/history/instant.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import { lastOf } from '../../core/product/parsed-setting.ts';
-import type { PeriodicTimer, TickSource } from '../../core/product/periodic-timer.ts';
+import type { PeriodicTimer } from '../../core/product/periodic-timer.ts';
 import { connectSql } from '../clients/mariadb.ts';
 import { readGaleraServer } from './config/server-settings.ts';
 import { checkPeriodMs } from './predict.ts';

@@ -1,15 +1,15 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
-import {
-  servicesOf,
-  startUnlessRunning,
-  stopIfRunning,
-  untilRedundant,
-} from '../../core/cluster/forming.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { assertRunning, errorLineIn, logName } from '../../core/cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import { lastException } from '../../core/errors/python-traceback.ts';
+import {
+  servicesOf,
+  startUnlessRunning,
+  stopIfRunning,
+  untilRedundant,
+} from '../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
 import { KEYSTONE } from './names.ts';
 import { keystoneRedundancy } from './redundancy.ts';

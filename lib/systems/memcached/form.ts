@@ -1,11 +1,11 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
-} from '../../core/cluster/forming.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
+} from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 import { MEMCACHED } from './names.ts';
 import { memcachedRedundancy } from './redundancy.ts';

@@ -1,16 +1,16 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
-import {
-  servicesOf,
-  startUnlessRunning,
-  stopIfRunning,
-  whileRunning,
-} from '../../core/cluster/forming.ts';
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { assertRunning, logName } from '../../core/cluster/service-startup.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
 import { lastException } from '../../core/errors/python-traceback.ts';
+import {
+  servicesOf,
+  startUnlessRunning,
+  stopIfRunning,
+  whileRunning,
+} from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 import type { Daemon } from './daemons.ts';
 import { listsVersions } from './watch/api.ts';

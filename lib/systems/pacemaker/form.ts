@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { logName } from '../../core/cluster/service-startup.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
-} from '../../core/cluster/forming.ts';
-import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
-import type { Service } from '../../core/cluster/service.ts';
-import { logName } from '../../core/cluster/service-startup.ts';
-import { HarnessError } from '../../core/errors/errors.ts';
+} from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 import { requestOnce } from '../clients/gateway.ts';
 import { NODE_PORT, PACEMAKER } from './names.ts';

@@ -1,11 +1,11 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { serviceOf } from '../../core/cluster/machine.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
-} from '../../core/cluster/forming.ts';
-import { serviceOf } from '../../core/cluster/machine.ts';
+} from '../../core/model/forming.ts';
 import type { System } from '../../core/model/system.ts';
 
 const WITHIN_MS = 20_000;

@@ -1,9 +1,9 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
-import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/cluster/forming.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { logName } from '../../core/cluster/service-startup.ts';
+import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
 import { AMQP_PORT, RABBITMQ } from './constants.ts';
 import { assertNodeRuns } from './startup-error.ts';

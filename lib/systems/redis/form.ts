@@ -1,12 +1,12 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   untilRedundant,
   whileRunning,
-} from '../../core/cluster/forming.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
+} from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 import { hasSentinel } from './clients/session.ts';
 import { connectWatcher } from './connection.ts';

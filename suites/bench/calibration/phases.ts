@@ -1,10 +1,10 @@
-import type { History } from '../../../lib/core/history/history.ts';
+import type { History } from '../../../lib/core/history/events.ts';
 import {
   LOGGED_PHASES,
   OUTAGE_PHASES,
   type OutagePhase,
-  type RecoveryPath,
-} from '../../../lib/core/product/recovery.ts';
+} from '../../../lib/core/history/outage-records.ts';
+import type { RecoveryPath } from '../../../lib/core/product/recovery.ts';
 import { reportOf } from '../../../lib/core/verdict/report.ts';
 import { outagePhases } from '../../../lib/measures/recovery/outage-phases.ts';
 import { rtoAll } from '../../../lib/measures/recovery/rto.ts';

@@ -1,4 +1,4 @@
-import type { History } from '../../../lib/core/history/history.ts';
+import type { History } from '../../../lib/core/history/events.ts';
 import type { Finding } from '../../../lib/core/verdict/measure.ts';
 import { probesOf } from '../../../lib/measures/history/probes.ts';
 import { rtoAll, rtoAny } from '../../../lib/measures/recovery/rto.ts';

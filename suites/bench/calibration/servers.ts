@@ -3,7 +3,7 @@ import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { eventually } from '../../../lib/core/async/eventually.ts';
 import { silent } from '../../../lib/core/async/progress.ts';
 import { serviceOf } from '../../../lib/core/cluster/machine.ts';
-import type { Cluster, LogLine, Platform } from '../../../lib/core/cluster/platform.ts';
+import type { Cluster, LogLine, Platform } from '../../../lib/core/model/platform.ts';
 import type { Topology } from '../../../lib/core/model/topology.ts';
 import { helperRun } from '../../../lib/engine/docker/labels.ts';
 

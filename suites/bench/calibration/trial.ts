@@ -1,11 +1,12 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { eventually } from '../../../lib/core/async/eventually.ts';
 import type { Machine } from '../../../lib/core/cluster/machine.ts';
-import type { LogLine } from '../../../lib/core/cluster/platform.ts';
 import { HarnessError } from '../../../lib/core/errors/errors.ts';
 import { EventLog } from '../../../lib/core/history/event-log.ts';
-import type { Header, History, HistoryEvent } from '../../../lib/core/history/history.ts';
+import type { History } from '../../../lib/core/history/events.ts';
+import type { Header, HistoryEvent } from '../../../lib/core/history/history.ts';
 import { startTimeline } from '../../../lib/core/history/timeline.ts';
+import type { LogLine } from '../../../lib/core/model/platform.ts';
 import type { Scenario } from '../../../lib/core/model/scenario.ts';
 import type { Topology } from '../../../lib/core/model/topology.ts';
 import type { Workload } from '../../../lib/core/model/workload.ts';

@@ -1,7 +1,7 @@
 import { defaultLoad } from '../../../lib/by-hand/default-load.ts';
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { type Progress, silent } from '../../../lib/core/async/progress.ts';
-import type { Platform } from '../../../lib/core/cluster/platform.ts';
+import type { Platform } from '../../../lib/core/model/platform.ts';
 import type { Scenario } from '../../../lib/core/model/scenario.ts';
 import { helperRun } from '../../../lib/engine/docker/labels.ts';
 import type { Ready } from '../../../lib/engine/setup/set-up.ts';

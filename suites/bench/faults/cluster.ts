@@ -1,7 +1,7 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { silent } from '../../../lib/core/async/progress.ts';
 import type { Capability } from '../../../lib/core/cluster/capability.ts';
-import type { Cluster, Platform } from '../../../lib/core/cluster/platform.ts';
+import type { Cluster, Platform } from '../../../lib/core/model/platform.ts';
 import { helperRun } from '../../../lib/engine/docker/labels.ts';
 import { ledger } from '../../../lib/systems/ledger/topology.ts';
 

@@ -1,10 +1,10 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { seededRandom } from '../../../lib/core/async/random.ts';
-import type { Cluster } from '../../../lib/core/cluster/platform.ts';
 import { awaitStartup } from '../../../lib/core/cluster/service-startup.ts';
 import { messageOf } from '../../../lib/core/errors/errors.ts';
 import type { Proof } from '../../../lib/core/history/history.ts';
 import type { AnyFault, ConfiguredFault, FaultContext } from '../../../lib/core/model/fault.ts';
+import type { Cluster } from '../../../lib/core/model/platform.ts';
 import { helperRun } from '../../../lib/engine/docker/labels.ts';
 import { repeated, type Timing, timingOf } from '../timing.ts';
 import { watchCommands } from './command-watch.ts';

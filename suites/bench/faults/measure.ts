@@ -1,7 +1,7 @@
 import type { Progress } from '../../../lib/core/async/progress.ts';
 import type { Capability } from '../../../lib/core/cluster/capability.ts';
-import type { Cluster, Platform } from '../../../lib/core/cluster/platform.ts';
 import type { AnyFault } from '../../../lib/core/model/fault.ts';
+import type { Cluster, Platform } from '../../../lib/core/model/platform.ts';
 import type { Ready } from '../../../lib/engine/setup/set-up.ts';
 import { faults } from '../../../lib/faults/index.ts';
 import { type PlainContainers, plainContainers } from '../baselines/containers.ts';

@@ -1,6 +1,6 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { silent } from '../../../lib/core/async/progress.ts';
-import type { Platform } from '../../../lib/core/cluster/platform.ts';
+import type { Platform } from '../../../lib/core/model/platform.ts';
 import type { Topology } from '../../../lib/core/model/topology.ts';
 import type { PlainStart } from '../../../lib/core/product/product.ts';
 import { helperRun } from '../../../lib/engine/docker/labels.ts';

@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import type { AdviceTestResult, WrittenAdvice } from '../../../advice/write-advice.ts';
 import { writeFiles } from '../../../advice/write-files.ts';
 import { ownFiles } from '../../../configuration/files.ts';
-import { readLayer } from '../../../configuration/read/layer.ts';
+import { readLayer } from '../../../configuration/read/read-layer.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { formatSubject } from '../../../core/verdict/format-subject.ts';
@@ -14,8 +14,8 @@ import { type Baseline, readBaseline } from '../../../gate/diff/baseline.ts';
 import { defaultMargin } from '../../../gate/plan/margin.ts';
 import { prepareGate } from '../../../gate/prepare/files-gate.ts';
 import { prepareOptionsGate } from '../../../gate/prepare/options-gate.ts';
-import type { Outcome } from '../../../gate/run/outcome.ts';
 import type { GateJudgement } from '../../../gate/verdict/judgement.ts';
+import type { Outcome } from '../../../gate/verdict/outcome.ts';
 import { fullScenario } from '../../../replay/current-set-up.ts';
 import type { StoredRun } from '../../../replay/stored-run.ts';
 

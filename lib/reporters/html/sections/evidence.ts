@@ -1,4 +1,5 @@
-import type { Fact, History } from '../../../core/history/history.ts';
+import type { History } from '../../../core/history/events.ts';
+import type { Fact } from '../../../core/history/history.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Subject } from '../../../core/verdict/measure.ts';
 import type { Report } from '../../../core/verdict/report.ts';

@@ -1,5 +1,5 @@
-import type { History } from '../../../core/history/history.ts';
-import { OUTAGE_PHASES } from '../../../core/product/recovery.ts';
+import type { History } from '../../../core/history/events.ts';
+import { OUTAGE_PHASES } from '../../../core/history/outage-records.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { formatSubject } from '../../../core/verdict/format-subject.ts';
 import type { Report } from '../../../core/verdict/report.ts';

@@ -1,4 +1,4 @@
-import type { History } from '../../../core/history/history.ts';
+import type { History } from '../../../core/history/events.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { probesOf } from '../../../measures/history/probes.ts';
 import { type FaultFacts, faultsOf } from '../../facts/faults.ts';

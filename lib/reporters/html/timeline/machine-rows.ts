@@ -1,4 +1,5 @@
-import type { EventOf, Fact, History } from '../../../core/history/history.ts';
+import type { History } from '../../../core/history/events.ts';
+import type { EventOf, Fact } from '../../../core/history/history.ts';
 import { type Span, spansOf } from './spans.ts';
 
 /** The state that one system reported on one machine, over time. */

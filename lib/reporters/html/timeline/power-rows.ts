@@ -1,4 +1,4 @@
-import type { History } from '../../../core/history/history.ts';
+import type { History } from '../../../core/history/events.ts';
 import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
 import { fencesOf } from '../../facts/fences.ts';
 import { faultWords } from '../../text/wording.ts';

@@ -1,5 +1,4 @@
 import type { ParsedSetting } from '../../../core/product/parsed-setting.ts';
-import type { NewLine } from './translate-listener.ts';
 
 /** An ACL that matches the source address, or a list in a file. */
 const CLIENT_ACL = /^(\S+) (?:.*\s-f\s|src\s)/;
@@ -28,3 +27,11 @@ const isAllowList = (acl: string, own: readonly ParsedSetting[]): boolean =>
     const isUnwanted = words.includes(how === 'if' ? `!${acl}` : acl);
     return (ALLOWS.test(rule) && isWanted) || (DENIES.test(rule) && isUnwanted);
   });
+
+/** One of the user's lines, and its replacement. */
+export interface NewLine {
+  readonly line: number;
+  readonly key: string;
+  readonly value: string;
+  readonly becomes: readonly string[];
+}

@@ -1,5 +1,5 @@
 import type { ParsedSetting } from '../../../core/product/parsed-setting.ts';
-import { clientLists } from './client-acls.ts';
+import { clientLists, type NewLine } from './client-acls.ts';
 import type { Listener } from './listeners.ts';
 
 /** The bind address, servers and checks of a service in a run. */
@@ -11,14 +11,6 @@ export interface Service {
   readonly httpCheck: string | undefined;
   /** The line that adds a response header with the name of the forwarding machine. */
   readonly tells: string | undefined;
-}
-
-/** One of the user's lines, and its replacement. */
-export interface NewLine {
-  readonly line: number;
-  readonly key: string;
-  readonly value: string;
-  readonly becomes: readonly string[];
 }
 
 /** The replacements for the host-specific lines of a matched proxy and its backends. */

@@ -1,10 +1,11 @@
 import type { TranslatedFile } from '../../../core/product/file-kind.ts';
 import type { ConfigTexts, ParsedSetting } from '../../../core/product/parsed-setting.ts';
+import type { NewLine } from './client-acls.ts';
 import { activeLines } from './conditionals.ts';
 import { withoutDefaultTimes } from './default-times.ts';
 import { counterparts, type Listener, listenersIn } from './listeners.ts';
 import { type HaproxyReading, readHaproxy } from './parse.ts';
-import { type NewLine, newLinesOf, type Service } from './translate-listener.ts';
+import { newLinesOf, type Service } from './translate-listener.ts';
 
 const FILE = 'haproxy.cfg';
 /** Rules that resolve names. The servers of a run need no resolvers. */

@@ -1,7 +1,7 @@
 import type { Caveat } from '../../../core/product/caveat.ts';
 import type { ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import { isKnownToKeepalived } from './known-settings.ts';
-import { wordsOf } from './parse.ts';
+import { wordsOf } from './words.ts';
 
 type Settings = readonly ParsedSetting[];
 

@@ -7,9 +7,10 @@ import type {
   ParseProblem,
 } from '../../../core/product/parsed-setting.ts';
 import { includable } from '../names.ts';
-import { definitionExpander, withoutComment } from './definitions.ts';
+import { definitionExpander } from './definitions.ts';
 import { type Line, withClosingBraces } from './missing-braces.ts';
 import { withoutRepeated } from './repeated-blocks.ts';
+import { wordsOf } from './words.ts';
 
 /**
  * Parses keepalived.conf as lib/parser.c does. Blocks are in braces and named by the words before
@@ -97,16 +98,3 @@ export const includesOfKeepalived = (text: string): readonly IncludeDirective[] 
 
 /** "Unterminated quote" (lib/parser.c). */
 const hasOpenQuote = (line: string): boolean => /^(?:"[^"]*"|\\.|[^"!#\\])*"[^"]*$/.test(line);
-
-/** A command may be in single quotes as well: alloc_strvec_quoted_escaped (lib/parser.c). */
-const COMMAND = /((?:^|[\s{])(?:script|notify\w*)\s+)'([^'"]*)'/;
-
-/**
- * Splits a line into words, quoted strings and braces. The braces of ${NAME} belong to their word.
- */
-export const wordsOf = (line: string): readonly string[] =>
-  [
-    ...withoutComment(line)
-      .replace(COMMAND, '$1"$2"')
-      .matchAll(/"([^"]*)"|((?:\$\{\w+\}|[^\s{}"])+)|([{}])/g),
-  ].map(([, quoted, word, brace]) => quoted ?? word ?? brace ?? '');

@@ -1,7 +1,7 @@
 import type { Caveat } from '../../../core/product/caveat.ts';
 import type { ConfigTexts, ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import type { Line } from './missing-braces.ts';
-import { wordsOf } from './parse.ts';
+import { wordsOf } from './words.ts';
 
 interface Kept {
   readonly lines: readonly Line[];

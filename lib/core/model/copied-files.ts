@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ServiceConfig } from '../model/topology.ts';
+import type { ServiceConfig } from './topology.ts';
 
 /** A file on this host and its destination in a container. */
 export interface CopiedFile {

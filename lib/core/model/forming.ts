@@ -1,8 +1,8 @@
 import { eventually, type PollResult } from '../async/eventually.ts';
-import type { FormOptions, Observation, System } from '../model/system.ts';
-import type { Machine } from './machine.ts';
-import type { Service } from './service.ts';
-import { assertRunning, logName } from './service-startup.ts';
+import type { Machine } from '../cluster/machine.ts';
+import type { Service } from '../cluster/service.ts';
+import { assertRunning, logName } from '../cluster/service-startup.ts';
+import type { FormOptions, Observation, System } from './system.ts';
 
 /** A system's services on these machines, ordered by `names` and then by machine. */
 export const servicesOf = (

@@ -1,12 +1,12 @@
 import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
+import type { Capability } from '../cluster/capability.ts';
+import type { Machine } from '../cluster/machine.ts';
+import type { NetworkObserver } from '../cluster/network.ts';
 import type { HarnessError } from '../errors/errors.ts';
 import type { CpuUse } from '../history/history.ts';
-import type { Journal } from '../history/journal.ts';
-import type { Topology } from '../model/topology.ts';
-import type { Capability } from './capability.ts';
-import type { Machine } from './machine.ts';
-import type { NetworkObserver } from './network.ts';
+import type { Journal } from './journal.ts';
+import type { Topology } from './topology.ts';
 
 export interface LogLine {
   readonly machine: string;

@@ -1,7 +1,7 @@
 import { join, relative } from 'node:path';
-import type { PreparedGate } from '../prepare/files-gate.ts';
-import type { RunTrial } from './trial-control.ts';
-import { type TrialRunOptions, trialRunner } from './trial-runner.ts';
+import type { RunTrial } from '../run/trial-control.ts';
+import { type TrialRunOptions, trialRunner } from '../run/trial-runner.ts';
+import type { PreparedGate } from './files-gate.ts';
 
 /** Runs each scenario with the files of the requested arm applied on top. */
 export function gateTrials(

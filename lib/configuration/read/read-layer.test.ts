@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { caveatsIn } from '../warnings/warnings.ts';
-import { readLayer } from './layer.ts';
+import { readLayer } from './read-layer.ts';
 
 let folder = '';
 beforeEach(() => {

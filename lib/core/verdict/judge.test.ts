@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { literalHistory } from '../../measures/testing/literal-history.ts';
 import type { Assertion, HistoryEvent } from '../history/history.ts';
+import { judge } from './judge.ts';
 import type { Finding, Measure } from './measure.ts';
 import { ofFault, ofSystem, ofWorkload } from './scoped-assertions.ts';
-import { judge } from './verdict.ts';
 
 const base = { subject: {}, evidence: [], note: '' };
 const known = (value: number): Finding => ({ ...base, status: 'known', value, resolution: 1 });

@@ -1,4 +1,4 @@
-import type { FaultSpec } from '../model/fault.ts';
+import type { FaultSpec } from './fault.ts';
 
 /** A fault that is about to be injected, with all that another process needs to heal it. */
 export interface JournalEntry {

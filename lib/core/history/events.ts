@@ -1,0 +1,59 @@
+import type { Completion, EventOf, Header, HistoryEvent, Json, OperationError } from './history.ts';
+
+/** The types of events that are not operations. Such events are comparatively rare. */
+export type NonOperationType = Exclude<HistoryEvent['type'], 'invoke' | Completion['type']>;
+
+/** An event and its position in the history. */
+export interface Recorded<Event extends HistoryEvent> {
+  readonly event: Event;
+  readonly position: number;
+}
+
+/** Events in the order in which they were recorded; positions count them from 0. */
+export interface Events extends Iterable<HistoryEvent> {
+  readonly length: number;
+  /** The time of the latest event, or 0 if there is none. */
+  readonly endMs: number;
+  at(position: number): HistoryEvent | undefined;
+  /** The events of one type. */
+  of<Type extends NonOperationType>(type: Type): readonly EventOf<Type>[];
+  /** The events of one type, with their positions. */
+  recorded<Type extends NonOperationType>(type: Type): readonly Recorded<EventOf<Type>>[];
+  /** The operations of a workload in the order in which they began. */
+  operations(workload: string): Iterable<OperationRecord>;
+  /** The invocation event of an operation. */
+  invocation(workload: string, id: number): EventOf<'invoke'> | undefined;
+}
+
+/** The complete input of a measure. A finding refers to its evidence by positions in `events`. */
+export interface History {
+  readonly header: Header;
+  readonly events: Events;
+  /** What is wrong with the file. Undefined if it was read completely. */
+  readonly damage?: string;
+}
+
+/** One operation, put together from its two events. */
+export interface OperationRecord {
+  readonly id: number;
+  readonly lane: number;
+  readonly due: number;
+  readonly invokedAt: number;
+  readonly f: string;
+  readonly value: Json;
+  /** The result, if the operation has one. */
+  readonly answer: Json | undefined;
+  /** The machine that responded. */
+  readonly machine: string | undefined;
+  /**
+   * `open` if the history ends before the completion. The outcome is then unknown, as with `info`.
+   */
+  readonly outcome: Completion['type'] | 'open';
+  /** Infinity while open. */
+  readonly settledAt: number;
+  /** Position of its invocation in `history.events`. */
+  readonly invoked: number;
+  /** The position of its completion, or of its invocation while it is open. */
+  readonly settled: number;
+  readonly error: OperationError | undefined;
+}
