@@ -1,5 +1,6 @@
 import './core/old-node.ts';
 
+export { type Asking, type Expectation, ofBlow, type Said } from './core/aliases.ts';
 export type { Host } from './core/cluster/machine.ts';
 export { CLIENTS } from './core/cluster/network.ts';
 export type { Assertion } from './core/history/history.ts';

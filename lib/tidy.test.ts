@@ -1,60 +1,69 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
 import { products } from './systems/index.ts';
-import { LEDGER } from './systems/ledger/topology.ts';
+import { LEDGER } from './systems/ledger/index.ts';
 
-/** Which folders of lib a folder may import from, beside itself; from the ground up. */
-const arrows: Readonly<Record<string, readonly string[]>> = {
+/** The folders of lib that each folder may import from, lowest layer first. */
+const layers: Readonly<Record<string, readonly string[]>> = {
   core: [],
+  'config-files': ['core'],
   checkers: ['core'],
   statistics: ['core'],
-  run: ['core'],
+  phases: ['core', 'config-files'],
   engine: ['core'],
   faults: ['core'],
   workloads: ['core'],
   live: ['core'],
   measures: ['core', 'checkers', 'statistics'],
-  systems: ['core', 'faults', 'workloads', 'measures'],
-  predictions: ['core', 'systems'],
-  configuration: ['core', 'systems'],
-  memory: ['core', 'run', 'faults', 'workloads', 'measures'],
-  scenarios: ['core', 'run', 'faults', 'workloads', 'measures', 'systems'],
+  systems: ['core', 'config-files', 'faults', 'workloads', 'measures'],
+  predictions: ['core', 'config-files', 'systems'],
+  configuration: ['core', 'config-files', 'systems'],
+  simulation: ['core', 'phases', 'faults', 'workloads', 'measures'],
+  scenarios: ['core', 'config-files', 'phases', 'faults', 'workloads', 'measures', 'systems'],
   reporters: ['core', 'statistics', 'measures'],
-  harness: [
-    ...['core', 'run', 'engine', 'faults', 'measures', 'systems', 'predictions', 'configuration'],
-    ...['scenarios', 'reporters'],
+  runner: [
+    ...['core', 'config-files', 'phases', 'engine', 'faults', 'measures', 'systems'],
+    ...['predictions', 'configuration', 'scenarios', 'reporters'],
   ],
-  vitest: ['core', 'measures', 'reporters', 'harness'],
+  vitest: ['core', 'measures', 'reporters', 'runner'],
   'by-hand': [
-    ...['core', 'run', 'engine', 'faults', 'workloads', 'live', 'measures', 'systems'],
-    ...['scenarios', 'harness'],
+    ...['core', 'config-files', 'phases', 'engine', 'faults', 'workloads', 'live', 'measures'],
+    ...['systems', 'scenarios', 'runner'],
   ],
-  replay: ['core', 'run', 'measures', 'configuration', 'scenarios', 'reporters', 'harness'],
-  search: ['core', 'run', 'faults', 'workloads', 'measures', 'systems', 'reporters', 'harness'],
+  replay: [
+    ...['core', 'config-files', 'phases', 'measures', 'configuration', 'scenarios'],
+    ...['reporters', 'runner'],
+  ],
+  search: ['core', 'phases', 'faults', 'workloads', 'measures', 'systems', 'reporters', 'runner'],
   gate: [
-    ...['core', 'statistics', 'run', 'faults', 'measures', 'systems', 'predictions'],
-    ...['configuration', 'scenarios', 'reporters', 'harness'],
+    ...['core', 'config-files', 'statistics', 'phases', 'faults', 'measures', 'systems'],
+    ...['predictions', 'configuration', 'scenarios', 'reporters', 'runner'],
   ],
-  advice: ['core', 'systems', 'predictions', 'scenarios', 'reporters'],
-  sweep: ['core', 'statistics', 'predictions', 'reporters', 'harness'],
+  advice: ['core', 'config-files', 'systems', 'predictions', 'scenarios', 'reporters'],
+  sweep: ['core', 'statistics', 'predictions', 'reporters', 'runner'],
   mcp: ['core'],
   cli: [
-    ...['core', 'run', 'engine', 'faults', 'workloads', 'live', 'measures', 'systems'],
-    ...['scenarios', 'reporters', 'harness', 'by-hand', 'replay', 'search', 'gate'],
+    ...['core', 'config-files', 'phases', 'engine', 'faults', 'workloads', 'live', 'measures'],
+    ...['systems', 'scenarios', 'reporters', 'runner', 'by-hand', 'replay', 'search', 'gate'],
     ...['configuration', 'advice', 'sweep', 'mcp'],
-  ],
-  bench: [
-    ...['core', 'checkers', 'run', 'engine', 'faults', 'live', 'measures', 'systems', 'memory'],
-    ...['scenarios', 'reporters', 'harness', 'by-hand'],
   ],
 };
 
-/** What a command does beyond a run, each with its reports: nothing but the command line knows them. */
+/** The sub-folders of these folders are layers too. Each may import only from those before it. */
+const subLayers: Readonly<Record<string, readonly string[]>> = {
+  core: [
+    ...['errors', 'text', 'async', 'schema', 'user-files', 'history', 'cluster', 'model'],
+    ...['product', 'verdict', 'testing'],
+  ],
+  gate: ['diff', 'plan', 'verdict', 'run', 'report', 'prepare', 'mutations', 'testing'],
+};
+
+/** Features beyond a single run. Only the command line imports them. */
 const features = ['gate', 'search', 'replay', 'advice', 'sweep', 'mcp'];
 
-/** Packages that only one folder may know. */
+/** Packages that only one folder may import. */
 const owners: Readonly<Record<string, string>> = {
   dockerode: 'engine',
   testcontainers: 'engine',
@@ -66,55 +75,46 @@ const owners: Readonly<Record<string, string>> = {
   ioredis: 'systems',
   mysql2: 'systems',
   uplot: 'reporters',
-  'playwright-core': 'bench',
   'tar-stream': 'replay',
 };
 
-/** The engine's types, which a folder may name without doing the engine's work. */
+/** These folders may import the types of a package that they do not own. */
 const typesOnly = ['cli', 'by-hand'];
 
-interface Import {
-  readonly file: string;
-  readonly folder: string;
-  readonly from: string;
-  readonly isType: boolean;
-}
+const read = (file: string) => readFileSync(join(packageFolder, 'lib', file), 'utf8');
 
-const sources = readdirSync(join(packageFolder, 'lib'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.ts') && !file.endsWith('.test.ts') && file !== 'index.ts')
+const sources = globSync('**/*.ts', { cwd: join(packageFolder, 'lib') })
+  .filter((file) => !file.endsWith('.test.ts') && file !== 'index.ts')
   .toSorted();
 
-const imports = sources.flatMap((file): Import[] => {
-  const text = readFileSync(join(packageFolder, 'lib', file), 'utf8');
-  const [folder = ''] = file.split('/');
-  return [...text.matchAll(/^(?:import|export)(\s+type)?[^'";]*?from '([^']+)'/gm)].map(
-    ([, type, from = '']) => ({ file, folder, from, isType: type !== undefined }),
-  );
+const imports = sources.flatMap((file) =>
+  [...read(file).matchAll(/^(?:import|export)(\s+type)?[^'";]*?from '([^']+)'/gm)].map(
+    ([, type, from = '']) => ({
+      ...{ file, from, folder: file.split('/')[0] ?? '', isType: type !== undefined },
+      target: from.startsWith('.') ? join(file, '..', from) : undefined,
+    }),
+  ),
+);
+
+const named = (some: typeof imports) => some.map(({ file, from }) => `${file} imports ${from}`);
+const folderOf = (target: string | undefined) => target?.split('/')[0];
+
+test('every folder of lib is a layer', () => {
+  expect([...new Set(sources.map(folderOf))].toSorted()).toEqual(Object.keys(layers).toSorted());
 });
 
-/** The folder of lib that a relative import leads to. */
-function targetOf({ file, from }: Import): string | undefined {
-  if (!from.startsWith('.')) return undefined;
-  return join(file, '..', from).split('/')[0];
-}
-
-test('every folder of lib is on the map', () => {
-  const folders = new Set(sources.map((file) => file.split('/')[0] ?? ''));
-  expect([...folders].toSorted()).toEqual(Object.keys(arrows).toSorted());
-});
-
-test('imports follow the arrows', () => {
-  const against = imports.filter((one) => {
-    const target = targetOf(one);
-    return target !== undefined && target !== one.folder && !arrows[one.folder]?.includes(target);
+test('a folder imports only from the layers that it may use', () => {
+  const wrong = imports.filter(({ folder, target }) => {
+    const to = folderOf(target);
+    return to !== undefined && to !== folder && !layers[folder]?.includes(to);
   });
-  expect(against.map(({ file, from }) => `${file} imports ${from}`)).toEqual([]);
+  expect(named(wrong)).toEqual([]);
 });
 
-test('the map has no circle, and no arrow that nobody needs', () => {
-  const folders = Object.keys(arrows);
-  const used = new Set(imports.map((one) => `${one.folder} ${targetOf(one)}`));
-  const wrong = Object.entries(arrows).flatMap(([folder, may]) =>
+test('the layers have no cycle and no unused dependency', () => {
+  const folders = Object.keys(layers);
+  const used = new Set(imports.map(({ folder, target }) => `${folder} ${folderOf(target)}`));
+  const wrong = Object.entries(layers).flatMap(([folder, may]) =>
     may
       .filter(
         (to) => folders.indexOf(to) >= folders.indexOf(folder) || !used.has(`${folder} ${to}`),
@@ -124,76 +124,130 @@ test('the map has no circle, and no arrow that nobody needs', () => {
   expect(wrong).toEqual([]);
 });
 
-test('only the command line knows a feature', () => {
-  const readers = Object.entries(arrows).filter(([, may]) =>
+test.for(Object.entries(subLayers))('imports within %s flow one way', ([top, order]) => {
+  const subFolder = (file = '') => new RegExp(`^${top}/([^/]+)/`).exec(file)?.[1];
+  expect(new Set(sources.flatMap((file) => subFolder(file) ?? []))).toEqual(new Set(order));
+  const wrong = imports.filter(({ file, target }) => {
+    const [from, to] = [subFolder(file), subFolder(target)];
+    return from !== undefined && to !== undefined && order.indexOf(to) > order.indexOf(from);
+  });
+  expect(named(wrong)).toEqual([]);
+});
+
+test('no files import each other in a cycle, not even for types', () => {
+  const targets = Map.groupBy(imports, ({ file }) => file);
+  const done = new Set<string>();
+  const cyclesFrom = (file: string, path: readonly string[]): string[] => {
+    if (path.includes(file)) return [[...path.slice(path.indexOf(file)), file].join(' -> ')];
+    if (done.has(file)) return [];
+    done.add(file);
+    return (targets.get(file) ?? []).flatMap(({ target }) =>
+      target === undefined ? [] : cyclesFrom(target, [...path, file]),
+    );
+  };
+  expect(sources.flatMap((file) => cyclesFrom(file, []))).toEqual([]);
+});
+
+test('a folder has at most 25 source files', () => {
+  const files = globSync('{lib,suites}/**/*.{ts,js}', { cwd: packageFolder });
+  const folders = Map.groupBy(
+    files.filter((file) => !file.endsWith('.test.ts')),
+    (file) => dirname(file),
+  );
+  expect([...folders].filter(([, own]) => own.length > 25).map(([name]) => name)).toEqual([]);
+});
+
+test('only tests and other test helpers import from a testing folder', () => {
+  const wrong = imports.filter(
+    ({ file, target }) => target?.includes('/testing/') && !file.includes('/testing/'),
+  );
+  expect(named(wrong)).toEqual([]);
+});
+
+test('a path in a comment names a file that exists', () => {
+  const all = globSync('{bin,examples,fixtures,lib,suites}/**/*.ts', { cwd: packageFolder });
+  const tails = new Set(
+    all.flatMap((file) => file.split('/').map((_, from, parts) => parts.slice(from).join('/'))),
+  );
+  const missing = sources.flatMap((file) =>
+    (read(file).match(/^ *(?:\/\/|\/?\*).*/gm) ?? [])
+      .flatMap((comment) => comment.match(/(?<![\w./*<>}-])[\w./-]*\w\.ts\b/g) ?? [])
+      .filter((path) => !tails.has(path))
+      .filter((path) => !existsSync(join(packageFolder, 'lib', dirname(file), path)))
+      .map((path) => `${file}: ${path}`),
+  );
+  expect(missing).toEqual([]);
+});
+
+test('only the command line imports a feature', () => {
+  const users = Object.entries(layers).filter(([, may]) =>
     features.some((one) => may.includes(one)),
   );
-  expect(readers.map(([folder]) => folder)).toEqual(['cli']);
+  expect(users.map(([folder]) => folder)).toEqual(['cli']);
 });
 
-test('a package is known to its owner alone', () => {
-  const against = imports.filter(({ folder, from, isType }) => {
+test('a package is imported only by its owner', () => {
+  const wrong = imports.filter(({ folder, from, isType }) => {
     const owner = owners[from.split('/')[0] ?? ''];
-    const namesType = isType && typesOnly.includes(folder);
-    return owner !== undefined && owner !== folder && !namesType;
+    return owner !== undefined && owner !== folder && !(isType && typesOnly.includes(folder));
   });
-  expect(against.map(({ file, from }) => `${file} imports ${from}`)).toEqual([]);
+  expect(named(wrong)).toEqual([]);
 });
 
-/** The list of all, what adds to it, and several products in one topology. */
-const ofMany = [
-  ...['systems/index.ts', 'systems/own/', 'systems/control-plane/'],
-  'systems/messaging/topology.ts',
+/** The list of all products, the code that adds to it, and topologies with several products. */
+const combinesProducts = [
+  ...['systems/index.ts', 'systems/custom/', 'systems/control-plane/'],
+  'systems/messaging/index.ts',
 ];
 
-test('a product knows no other product', () => {
-  const against = imports.filter(({ file, from, folder }) => {
-    if (folder !== 'systems' || !from.startsWith('.')) return false;
-    if (ofMany.some((one) => file.startsWith(one))) return false;
+test('a product imports no other product', () => {
+  const wrong = imports.filter(({ file, target }) => {
+    if (!file.startsWith('systems/') || !target?.startsWith('systems/')) return false;
+    if (combinesProducts.some((one) => file.startsWith(one))) return false;
     const own = file.split('/').slice(0, 2).join('/');
-    const target = join(file, '..', from);
-    // Two products may run one server: its client is neither's, and is held to this rule itself.
-    const isShared = target.startsWith('systems/clients/');
-    return target.startsWith('systems/') && !target.startsWith(own) && !isShared;
+    // Shared clients belong to no product. This rule applies to them as well.
+    return !target.startsWith(own) && !target.startsWith('systems/clients/');
   });
-  expect(against.map(({ file, from }) => `${file} imports ${from}`)).toEqual([]);
+  expect(named(wrong)).toEqual([]);
 });
 
-/** Files that say a product's name all the same, and why. */
+/** Files outside lib/systems that may name a product, with the reason. */
 const namesProducts: Readonly<Record<string, string>> = {
-  'gate/mutations/fingerprint.ts': 'results are known by its digests, so that it never changes',
-  'gate/testing/literal-gate.ts': 'what a page is written for, as an example',
+  'gate/mutations/fingerprint.ts': 'stored results are keyed by its digests, so it cannot change',
+  'gate/testing/literal-gate.ts': 'it is example data for tests',
 };
 
-test('outside lib/systems nothing names a product, but the one that a workload asks by default', () => {
+test('outside lib/systems, only the default system of a workload names a product', () => {
   const names = products.map(({ name }) => name).filter((name) => name !== LEDGER);
   const literal = new RegExp(`^(?! *(?://|\\*|/\\*)).*'(?:${names.join('|')})'`, 'm');
   const own = /from '[^']*\/systems\/(?!index\.ts|attached\/|ledger\/)/;
-  const against = sources.filter((file) => {
+  const wrong = sources.filter((file) => {
     if (/^(?:systems|workloads)\//.test(file) || namesProducts[file] !== undefined) return false;
-    const text = readFileSync(join(packageFolder, 'lib', file), 'utf8');
-    return literal.test(text) || own.test(text);
+    return literal.test(read(file)) || own.test(read(file));
   });
-  expect(against).toEqual([]);
+  expect(wrong).toEqual([]);
 });
 
-test('suites import the public door alone', () => {
-  const folder = join(packageFolder, 'suites');
-  const files = readdirSync(folder).filter((name) => name.endsWith('.ts'));
-  const foreign = files.flatMap((name) =>
-    [...readFileSync(join(folder, name), 'utf8').matchAll(/from '(\.[^']+)'/g)]
-      .map(([, from = '']) => from)
-      .filter((from) => from.startsWith('../') && !/^\.\.\/(lib\/index\.ts$|examples\/)/.test(from))
-      .map((from) => `${name} imports ${from}`),
+test('suites import only the public entry point of lib', () => {
+  const files = globSync('suites/*/*.ts', {
+    cwd: packageFolder,
+    exclude: ['suites/{advice,bench,runner,support}/**'],
+  });
+  const wrong = files.flatMap((file) =>
+    [...readFileSync(join(packageFolder, file), 'utf8').matchAll(/from '(\.[^']+)'/g)]
+      .map(([, from = '']) => join(file, '..', from))
+      .filter((target) => target.startsWith('lib/') && target !== 'lib/index.ts')
+      .map((target) => `${file} imports ${target}`),
   );
-  expect(foreign).toEqual([]);
+  expect(files.length).toBeGreaterThan(50);
+  expect(wrong).toEqual([]);
 });
 
-test('only core/async/clock.ts and core/async/random.ts ask for time and chance', () => {
-  const against = sources.filter((file) => {
-    if (['core/async/clock.ts', 'core/async/random.ts'].includes(file)) return false;
-    const text = readFileSync(join(packageFolder, 'lib', file), 'utf8');
-    return /\bMath\.random\(|\bDate\.now\(|process\.hrtime/.test(text);
-  });
-  expect(against).toEqual([]);
+test('time and randomness have one source each', () => {
+  const wrong = sources.filter(
+    (file) =>
+      !['core/async/clock.ts', 'core/async/random.ts'].includes(file) &&
+      /\bMath\.random\(|\bDate\.now\(|process\.hrtime/.test(read(file)),
+  );
+  expect(wrong).toEqual([]);
 });

@@ -28,8 +28,8 @@ export const etcd = defineProduct({
     `--initial-advertise-peer-urls=http://${self.address}:${PEERS}`,
     `--initial-cluster=${all.map(({ name, address }) => `${name}=http://${address}:${PEERS}`)}`,
   ],
-  look,
-  vocabularies: { register: { execute } },
+  poll,
+  dataModels: { register: { execute } },
   // A follower that misses the leader starts an election after a random 1 to 2 election timeouts. A
   // follower whose log lags cannot win. Without pre-vote, each of its attempts restarts the
   // election timers of the others.
@@ -72,7 +72,7 @@ async function post(
  * The role that this node reports. A partitioned leader still reports itself as leader until its
  * timeout.
  */
-async function look(node: Host, all: readonly Host[], signal: AbortSignal): Promise<NodeStatus> {
+async function poll(node: Host, all: readonly Host[], signal: AbortSignal): Promise<NodeStatus> {
   const { header, leader, raftTerm, raftIndex } = await post(
     node,
     'maintenance/status',

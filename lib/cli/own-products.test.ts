@@ -21,8 +21,8 @@ beforeAll(() => {
     join(project, 'blackstart.config.ts'),
     `import { defineProduct, nothingLost, set } from '${join(packageFolder, 'lib', 'index.ts')}';
 defineProduct({
-  ...{ name: 'pair', nodes: 2, image: '${project}/image', port: 1, look: async () => ({}) },
-  vocabularies: { set: { execute: async () => ({ type: 'ok' }) } },
+  ...{ name: 'pair', nodes: 2, image: '${project}/image', port: 1, poll: async () => ({}) },
+  dataModels: { set: { execute: async () => ({ type: 'ok' }) } },
   survives: { workloads: [set({ on: 'pair' })], expect: [nothingLost] },
 });
 `,

@@ -36,7 +36,9 @@ describe.each(releases)('%s', (name) => {
   test('every command has its options', () => {
     const options = readFileSync(join(release, 'options.txt'), 'utf8').trim().split('\n');
     const today = optionsToday();
-    expect(options.filter((option) => !today.includes(option))).toEqual([]);
+    // An old name is hidden from the completion. aliases.test.ts shows that it still works.
+    const current = options.map((one) => one.replace('sweep --blow', 'sweep --fault'));
+    expect(current.filter((option) => !today.includes(option))).toEqual([]);
   }, 60_000);
 
   test('its program loads, and each scenario does the same to the same machines', async () => {

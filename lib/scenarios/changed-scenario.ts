@@ -1,3 +1,4 @@
+import { ALIASES, withCurrentNames } from '../core/aliases.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { packageFolder } from '../core/package-folder.ts';
@@ -41,7 +42,9 @@ export function changedScenario(
   const after: WrittenDocument = {
     ...before,
     topology: withOptions(before.topology, topology),
-    workloads: before.workloads.map((one) => withOptions(one, workloads[chosenName(one)] ?? {})),
+    workloads: before.workloads.map((one) =>
+      withOptions(one, withCurrentNames(workloads[chosenName(one)] ?? {}, ALIASES.workload)),
+    ),
   };
   return { before: yamlOf(before), after: yamlOf(after) };
 }

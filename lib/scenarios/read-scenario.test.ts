@@ -44,7 +44,7 @@ test('a YAML file gives the same scenario as a suite', () => {
 expect:
   - nothing-lost
   - two-primaries.never
-  - { measure: rto.all, atMost: 9.5s, ofBlow: 2, ofWorkload: set, ofSystem: galera }
+  - { measure: rto.all, atMost: 9.5s, ofFault: 2, ofWorkload: set, ofSystem: galera }
   - { measure: latency.after, atMost: 20 }
   - { measure: unavailability, atMost: 0.5 }
 timing: { stabilityMs: 2s }
@@ -261,8 +261,8 @@ test.each<[string, string, string]>([
   ],
   [
     'a limit on a fault that does not exist',
-    `${galera}schedule: []\nexpect: [{ measure: rpo, atMost: 1s, ofBlow: 1 }]\n`,
-    '6:46: expect[0].ofBlow: expected a fault of the schedule (1 to 0), found 1',
+    `${galera}schedule: []\nexpect: [{ measure: rpo, atMost: 1s, ofFault: 1 }]\n`,
+    '6:46: expect[0].ofFault: expected a fault of the schedule (1 to 0), found 1',
   ],
   [
     'a limit on a workload that does not exist',
@@ -299,7 +299,7 @@ test('inconsistencies are reported together with unknown settings', () => {
   const text = `${head}topology: { galera: { node: 2 } }
 workloads: [set: { on: galerra }, queue: { on: galera }]
 schedule: [{ at: 1s, fault: { kill: { downFor: 1s } }, target: { role: leader } }]
-expect: [{ measure: rto.all, atMost: 1s, ofBlow: 2 }, { measure: rto.some, atMost: 1s }]
+expect: [{ measure: rto.all, atMost: 1s, ofFault: 2 }, { measure: rto.some, atMost: 1s }]
 `;
   expect(problemsOf(text)).toEqual([
     expect.stringMatching(/^incident.yaml:3:.* found 'node'; did you mean 'nodes'/),

@@ -114,7 +114,7 @@ function assertionCode(words: AssertionEntry, use: UseImport): string {
   const wrappers = [
     ...(system === undefined ? [] : [[use('ofSystem'), text(system)]]),
     ...(workload === undefined ? [] : [[use('ofWorkload'), text(workload)]]),
-    ...(blow === undefined ? [] : [[use('ofBlow'), String(blow + 1)]]),
+    ...(blow === undefined ? [] : [[use('ofFault'), String(blow + 1)]]),
   ];
   return wrappers.reduce(
     (inner, [word, told]) => `${word}(${told}, ${inner})`,

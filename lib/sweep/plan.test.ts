@@ -25,7 +25,7 @@ test.each([
   ['redis-primary-killed', 'ping-period', 1_000, false],
   ['pacemaker-crash', 'monitor', 2_000, false],
 ])('%s is affected by %s', (name, ...expected) => {
-  const { timer } = plan(name, { blow: 1 });
+  const { timer } = plan(name, { fault: 1 });
   expect([timer.name, timer.periodMs, timer.tick !== undefined]).toEqual(expected);
 });
 
@@ -65,7 +65,7 @@ test('the scenario file of an offset waits for the same tick, and is rejected if
 test.each([
   ['redis-all-power', {}, 'no known timer'],
   ['redis-process', {}, 'expected one fault'],
-  ['galera-kill', { blow: 2 }, 'expected at most 1'],
+  ['galera-kill', { fault: 2 }, 'expected at most 1'],
   ['galera-kill', { timer: 'advert_int' }, "found 'advert_int'"],
   ['galera-kill', { moments: 1 }, 'at least 2 moments'],
   ['galera-kill', { moments: 1e9 }, 'at most 500 runs'],

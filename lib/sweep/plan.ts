@@ -9,7 +9,7 @@ import { periodicTimersFor, periodicTimersOf } from '../predictions/periodic-tim
 
 export interface SweepOptions {
   /** The fault's number, from 1. Required if the scenario has several faults. */
-  readonly blow?: number | undefined;
+  readonly fault?: number | undefined;
   readonly timer?: string | undefined;
   /** The period in ms, for a timer that Blackstart does not know. */
   readonly period?: number | undefined;
@@ -66,7 +66,7 @@ export function planSweep(
       { hint: 'The number of runs is --moments times --trials, and each run uses a new cluster.' },
     );
   }
-  const { was, blow } = chosenFault(scenario, options.blow);
+  const { was, blow } = chosenFault(scenario, options.fault);
   const timer = chosenTimer(blow, topology, options);
   const all = Array.from({ length: moments }, (_, index) => {
     const afterMs = Math.round((index * timer.periodMs) / moments);

@@ -176,7 +176,7 @@ describe('a recovery that never came', () => {
 describe('selecting a recovery', () => {
   test('by clock, workload or fault', async () => {
     const report = await toyReport();
-    expect(report).toRecoverWithin(seconds(2), { clock: 'any', workload: 'set', blow: 1 });
+    expect(report).toRecoverWithin(seconds(2), { clock: 'any', workload: 'set', fault: 1 });
     expect(report).toRecoverWithin(seconds(8), { clock: 'redundancy', workload: 'set' });
     expect(report).not.toRecoverWithin(seconds(2), { clock: 'redundancy' });
   });
@@ -188,8 +188,8 @@ describe('selecting a recovery', () => {
     ];
     const { history } = await runInMemory({ dials: { electionMs: 4_000 }, schedule });
     const report = reportOf(history, measures);
-    expect(report).toRecoverWithin(seconds(2), { blow: 1 });
-    expect(report).not.toRecoverWithin(seconds(2), { blow: 2 });
+    expect(report).toRecoverWithin(seconds(2), { fault: 1 });
+    expect(report).not.toRecoverWithin(seconds(2), { fault: 2 });
     expect(report).toRecoverWithin(seconds(8));
   });
 
@@ -197,7 +197,7 @@ describe('selecting a recovery', () => {
     const report = await toyReport();
     for (const subject of [expect(report), expect(report).not]) {
       expect(() => subject.toRecoverWithin(1, { workload: 'sat' })).toThrow("found 'sat'");
-      expect(() => subject.toRecoverWithin(1, { blow: 2 })).toThrow('number of a fault, found 2');
+      expect(() => subject.toRecoverWithin(1, { fault: 2 })).toThrow('number of a fault, found 2');
       expect(() => subject.toRecoverWithin(Number.NaN)).toThrow('a duration in ms');
       expect(() => subject.toStayAvailable(101)).toThrow('from 0 to 100');
     }

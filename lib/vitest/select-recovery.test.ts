@@ -25,8 +25,8 @@ const subjects: readonly Subject[] = [
 test.each([
   ['everything by default', {}, subjects],
   ['a workload and its system', { workload: 'rows' }, [subjects[0], subjects[2]]],
-  ['a fault with all its steps', { blow: 1 }, subjects.slice(0, 3)],
-  ['both', { workload: 'keys', blow: 1 }, [subjects[1]]],
+  ['a fault with all its steps', { fault: 1 }, subjects.slice(0, 3)],
+  ['both', { workload: 'keys', fault: 1 }, [subjects[1]]],
 ])('%s', (_, options, meant) => {
   expect(subjects.filter(subjectFilter(header, options))).toEqual(meant);
 });

@@ -1,3 +1,4 @@
+import { ALIASES, withCurrentNames } from '../core/aliases.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import type { Header } from '../core/history/history.ts';
 import type { Subject } from '../core/verdict/measure.ts';
@@ -11,6 +12,8 @@ export interface RecoveryOptions {
   /** Only this workload. With the clock `redundancy`, only its system. */
   readonly workload?: string;
   /** Only this fault of the schedule, numbered from 1 as in reports. */
+  readonly fault?: number;
+  /** @deprecated The old name of `fault`. */
   readonly blow?: number;
 }
 
@@ -20,21 +23,22 @@ export interface RecoveryOptions {
  */
 export function subjectFilter(
   { workloads, schedule }: Header,
-  { workload: name, blow }: RecoveryOptions,
+  options: RecoveryOptions,
 ): (subject: Subject) => boolean {
+  const { workload: name, fault } = withCurrentNames(options, ALIASES.matcher);
   const workload = workloads.find((candidate) => candidate.name === name);
   if (name !== undefined && workload === undefined) {
     throw new UsageError(`expected the name of a workload, found '${name}'`, {
       hint: `Known workloads: ${workloads.map((one) => one.name).join(', ')}.`,
     });
   }
-  if (blow !== undefined && schedule[blow - 1] === undefined) {
-    throw new UsageError(`expected the number of a fault, found ${blow}`, {
+  if (fault !== undefined && schedule[fault - 1] === undefined) {
+    throw new UsageError(`expected the number of a fault, found ${fault}`, {
       hint: `The schedule has ${schedule.length}, counted from 1.`,
     });
   }
   return (subject) =>
-    (blow === undefined || subject.blow === blow - 1) &&
+    (fault === undefined || subject.blow === fault - 1) &&
     (workload === undefined ||
       subject.workload === workload.name ||
       subject.system === workload.system);

@@ -1,13 +1,12 @@
 import { z } from 'zod';
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { load, loadOptions } from './load.ts';
+import { load, loadOptions, workloadRecipe } from './load.ts';
 
 /**
  * Checks a guest on each compute host twice a second. A check is good if every guest runs on some
  * host.
  */
-export const guests = recipe({
+export const guests = workloadRecipe({
   word: 'guests',
   options: loadOptions.extend({
     disk: z
@@ -25,6 +24,6 @@ export const guests = recipe({
         settings: { disk },
         operation: () => ({ f: 'visit', value: null }),
       },
-      { ratePerSecond: 2, lanes: 1, ...options },
+      { ratePerSecond: 2, clients: 1, ...options },
     ),
 });

@@ -1,10 +1,9 @@
 import type { Workload } from '../core/model/workload.ts';
 import { duration } from '../core/schema/duration.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { KEYSTONE_TIMEOUT_MS, load, loadOptions } from './load.ts';
+import { KEYSTONE_TIMEOUT_MS, load, loadOptions, workloadRecipe } from './load.ts';
 
 /** Gets a token, and uses one that it got earlier, as a long upload or a migration does. */
-export const heldTokens = recipe({
+export const heldTokens = workloadRecipe({
   word: 'held-tokens',
   options: loadOptions.extend({
     heldFor: duration
@@ -19,6 +18,6 @@ export const heldTokens = recipe({
         settings: { heldForMs: heldFor },
         operation: () => ({ f: 'show', value: null }),
       },
-      { ratePerSecond: 1, lanes: 1, deadlineMs: KEYSTONE_TIMEOUT_MS, ...options },
+      { ratePerSecond: 1, clients: 1, deadlineMs: KEYSTONE_TIMEOUT_MS, ...options },
     ),
 });

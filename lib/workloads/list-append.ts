@@ -1,9 +1,8 @@
 import { z } from 'zod';
 import { seededRandom } from '../core/async/random.ts';
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
 import { isolationLevels } from '../core/verdict/isolation-level.ts';
-import { load, loadOptions } from './load.ts';
+import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   isolation: z
@@ -29,7 +28,7 @@ const LONGEST = 4;
  * By default eight lists are used for 2.5 s. A read returns a whole list, which grows to about 40
  * numbers.
  */
-export const listAppend = recipe({
+export const listAppend = workloadRecipe({
   word: 'list-append',
   options: optionsSchema,
   make: transactions,

@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import { ALIASES, deprecated } from '../core/aliases.ts';
 import type { Workload } from '../core/model/workload.ts';
 import { duration } from '../core/schema/duration.ts';
+import { recipe } from '../core/schema/recipe.ts';
 
 /** The options that every workload accepts. */
 export const loadOptions = z.strictObject({
@@ -16,7 +18,8 @@ export const loadOptions = z.strictObject({
     .positive()
     .exactOptional()
     .describe('Operations per second, for all clients together.'),
-  lanes: z.int().positive().exactOptional().describe('How many clients share the rate.'),
+  clients: z.int().positive().exactOptional().describe('How many clients share the rate.'),
+  lanes: z.int().positive().exactOptional().meta(deprecated(ALIASES.workload.lanes)),
   deadlineMs: duration
     .exactOptional()
     .describe('An operation is good if it succeeds within this time after it was due.'),
@@ -27,6 +30,10 @@ export const loadOptions = z.strictObject({
 
 export type LoadOptions = z.output<typeof loadOptions>;
 
+/** Defines a workload for suites and scenario files. It also accepts the old names of options. */
+export const workloadRecipe: typeof recipe = (definition) =>
+  recipe({ ...definition, aliases: ALIASES.workload });
+
 /**
  * How long a Keystone client waits for a response. A response after the deadline still counts as
  * late. OpenStack's services wait forever (keystoneauth has no default timeout). Clients that give
@@ -36,7 +43,7 @@ export type LoadOptions = z.output<typeof loadOptions>;
 export const KEYSTONE_TIMEOUT_MS = 5_000;
 
 /** The default rate for a service of unknown capacity: a fifth of the usual rate. */
-export const cautiousRate = { ratePerSecond: 20, lanes: 4 } satisfies LoadOptions;
+export const cautiousRate = { ratePerSecond: 20, clients: 4 } satisfies LoadOptions;
 
 /** The operations of a workload, and the system that it targets by default. */
 export interface Load extends Pick<Workload, 'vocabulary' | 'settings' | 'operation'> {
@@ -53,10 +60,10 @@ export function load(
     name = asked.vocabulary,
     on = usually,
     ratePerSecond = 100,
-    lanes = 6,
+    clients = 6,
     deadlineMs = 1_000,
     timeoutMs = deadlineMs,
   }: LoadOptions,
 ): Workload {
-  return { ...asked, name, system: on, ratePerSecond, lanes, deadlineMs, timeoutMs };
+  return { ...asked, name, system: on, ratePerSecond, lanes: clients, deadlineMs, timeoutMs };
 }

@@ -2,8 +2,7 @@ import { z } from 'zod';
 import { seededRandom } from '../core/async/random.ts';
 import type { Operation } from '../core/model/system.ts';
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { load, loadOptions } from './load.ts';
+import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   names: z.int().exactOptional().describe('How many objects there are.'),
@@ -24,7 +23,11 @@ const optionsSchema = loadOptions.extend({
  * By default 20 objects are written in turn, each every 0.4 s, so writes to one object rarely
  * overlap.
  */
-export const objects = recipe({ word: 'objects', options: optionsSchema, make: wholeObjects });
+export const objects = workloadRecipe({
+  word: 'objects',
+  options: optionsSchema,
+  make: wholeObjects,
+});
 
 function wholeObjects({
   names = 20,

@@ -1,30 +1,29 @@
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { type LoadOptions, load, loadOptions } from './load.ts';
+import { type LoadOptions, load, loadOptions, workloadRecipe } from './load.ts';
 
 /** Starts servers. An operation is good when its server is ACTIVE. */
-export const servers = recipe({
+export const servers = workloadRecipe({
   word: 'servers',
   options: loadOptions,
   make: orders('servers', 'nova-api'),
 });
 
 /** Creates volumes. An operation is good when its volume is available. */
-export const volumes = recipe({
+export const volumes = workloadRecipe({
   word: 'volumes',
   options: loadOptions,
   make: orders('volumes', 'cinder-api'),
 });
 
 /** Creates network ports. */
-export const ports = recipe({
+export const ports = workloadRecipe({
   word: 'ports',
   options: loadOptions,
   make: orders('ports', 'neutron-api'),
 });
 
 /** Uploads images. An operation is good when its image was read back byte for byte. */
-export const images = recipe({
+export const images = workloadRecipe({
   word: 'images',
   options: loadOptions,
   make: orders('images', 'glance-api'),
@@ -41,6 +40,6 @@ function orders(name: string, on: string): (options: LoadOptions) => Workload {
   return (options) =>
     load(
       { on, vocabulary: 'orders', operation: (id) => ({ f: 'order', value: id }) },
-      { name, ratePerSecond: 0.25, lanes: 1, deadlineMs: 12_000, ...options },
+      { name, ratePerSecond: 0.25, clients: 1, deadlineMs: 12_000, ...options },
     );
 }

@@ -1,6 +1,5 @@
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { KEYSTONE_TIMEOUT_MS } from './load.ts';
+import { KEYSTONE_TIMEOUT_MS, workloadRecipe } from './load.ts';
 import { set, setOptions } from './set.ts';
 
 /**
@@ -10,7 +9,7 @@ import { set, setOptions } from './set.ts';
  * A request costs Keystone 15 to 60 ms of CPU, so the rate is low, and projects are listed only at
  * the end.
  */
-export const projects = recipe({
+export const projects = workloadRecipe({
   word: 'projects',
   options: setOptions,
   make: (options): Workload =>
@@ -18,7 +17,7 @@ export const projects = recipe({
       name: 'projects',
       on: 'keystone',
       ratePerSecond: 10,
-      lanes: 3,
+      clients: 3,
       timeoutMs: KEYSTONE_TIMEOUT_MS,
       readEvery: 0,
       ...options,

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { load, loadOptions } from './load.ts';
+import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   receiveEvery: z.int().exactOptional().describe('Every nth operation receives; the others send.'),
@@ -21,7 +20,7 @@ const optionsSchema = loadOptions.extend({
  * up, and catch up after an outage. Four of the six clients send and two receive, so that ordering
  * can be checked per producer and consumer.
  */
-export const queue = recipe({ word: 'queue', options: optionsSchema, make: messages });
+export const queue = workloadRecipe({ word: 'queue', options: optionsSchema, make: messages });
 
 function messages({ receiveEvery = 3, kib, ...options }: z.output<typeof optionsSchema>): Workload {
   const receives = (id: number) => id % receiveEvery === receiveEvery - 1;

@@ -2,8 +2,7 @@ import { z } from 'zod';
 import { seededRandom } from '../core/async/random.ts';
 import type { Operation } from '../core/model/system.ts';
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { load, loadOptions } from './load.ts';
+import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   keys: z.int().exactOptional().describe('How many registers are in use at one time.'),
@@ -23,7 +22,11 @@ const optionsSchema = loadOptions.extend({
  * registers are used for 5 s, because the check may take time exponential in the operations on one
  * register.
  */
-export const register = recipe({ word: 'register', options: optionsSchema, make: registers });
+export const register = workloadRecipe({
+  word: 'register',
+  options: optionsSchema,
+  make: registers,
+});
 
 function registers({
   keys = 5,

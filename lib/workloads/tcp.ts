@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../core/cluster/attached-project.ts';
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { cautiousRate, load, loadOptions } from './load.ts';
+import { cautiousRate, load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   port: z
@@ -14,7 +13,7 @@ const optionsSchema = loadOptions.extend({
 });
 
 /** Connects to one port and disconnects. It sends and stores no data. */
-export const tcp = recipe({ word: 'tcp', options: optionsSchema, make: connects });
+export const tcp = workloadRecipe({ word: 'tcp', options: optionsSchema, make: connects });
 
 function connects({ port, ...options }: z.output<typeof optionsSchema>): Workload {
   return load(

@@ -1,13 +1,12 @@
 import type { Workload } from '../core/model/workload.ts';
-import { recipe } from '../core/schema/recipe.ts';
-import { KEYSTONE_TIMEOUT_MS, loadOptions } from './load.ts';
+import { KEYSTONE_TIMEOUT_MS, loadOptions, workloadRecipe } from './load.ts';
 import { requests } from './requests.ts';
 
 /**
  * Validates a token with Keystone, as every OpenStack service does for each request. This tests the
  * read path, including the cache. It stores no data.
  */
-export const tokens = recipe({
+export const tokens = workloadRecipe({
   word: 'tokens',
   options: loadOptions,
   make: (options): Workload =>
@@ -15,7 +14,7 @@ export const tokens = recipe({
       name: 'tokens',
       on: 'keystone',
       ratePerSecond: 10,
-      lanes: 3,
+      clients: 3,
       timeoutMs: KEYSTONE_TIMEOUT_MS,
       ...options,
     }),

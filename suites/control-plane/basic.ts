@@ -56,10 +56,10 @@ const everything = [
   set({ name: 'database', ratePerSecond: 50 }),
   queue({ name: 'messages', ratePerSecond: 25, deadlineMs: seconds(2) }),
   set({ name: 'coordination', on: 'redis', ratePerSecond: 25 }),
-  cache({ ratePerSecond: 25, lanes: 3 }),
-  requests({ name: 'web', ratePerSecond: 25, lanes: 5 }),
-  projects({ ratePerSecond: 1, lanes: 1 }),
-  tokens({ ratePerSecond: 2, lanes: 2 }),
+  cache({ ratePerSecond: 25, clients: 3 }),
+  requests({ name: 'web', ratePerSecond: 25, clients: 5 }),
+  projects({ ratePerSecond: 1, clients: 1 }),
+  tokens({ ratePerSecond: 2, clients: 2 }),
 ];
 
 const edgeFolders = [fixtureFolder('edge'), fixtureFolder('control-plane')];

@@ -38,7 +38,7 @@ const within = (loss: EdgeLoss, folders?: readonly string[]) =>
   rto.all.atMost(predictEdgeLoss(loss, { folders }).maxMs);
 
 /** Requests to each machine's own backend, bypassing HAProxy. */
-const backends = requests({ name: 'backends', ratePerSecond: 30, lanes: 3, to: 'each-backend' });
+const backends = requests({ name: 'backends', ratePerSecond: 30, clients: 3, to: 'each-backend' });
 
 /** The control: without a fault there is no downtime, and each machine's own backend responds. */
 export const edgeNone = chaos('edge-none', {

@@ -48,14 +48,14 @@ export const edgeHalfIll = chaos('edge-half-ill', {
 export const edgeStorm = chaos('edge-storm', {
   title: 'The VRRP master loses power with 500 clients connected',
   topology: edge({ preempt: false }),
-  workloads: [requests({ ratePerSecond: 500, lanes: 500 })],
+  workloads: [requests({ ratePerSecond: 500, clients: 500 })],
   schedule: [at(0, powerCycle({ offFor: seconds(8) }), vrrpMaster)],
   // Each client sends one request per second, and only then notices that it must reconnect.
   expect: [rto.all.atMost(predictEdgeLoss('holder-silent').maxMs + seconds(1))],
   timing,
 });
 
-const pooled = { to: 'each-machine', lanes: 3, timeoutMs: seconds(30) } as const;
+const pooled = { to: 'each-machine', clients: 3, timeoutMs: seconds(30) } as const;
 
 /** With tcp_retries2 = 3 a kernel gives up after 0.2 + 0.4 + 0.8 + 1.6 s: tcp(7). */
 const GIVES_UP_MS = seconds(3);

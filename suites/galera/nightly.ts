@@ -95,7 +95,7 @@ export const galeraDiskFails = chaos('galera-disk-fails', {
 });
 
 const storm = {
-  workloads: [set({ ratePerSecond: 250, lanes: 500, readEvery: 0 })],
+  workloads: [set({ ratePerSecond: 250, clients: 500, readEvery: 0 })],
   schedule: [at(0, kill({ downFor: seconds(25) }), machine(1))],
   // Each client sends a request every 2 s, and only then notices that it must reconnect.
   expect: [rto.all.atMost(predictGaleraLoss().maxMs + seconds(2)), nothingLost],

@@ -8,7 +8,7 @@ export const galeraUnlocked = chaos('galera-unlocked', {
   title:
     'A Galera cluster runs without a fault, while its clients do not lock the rows that they read',
   topology: galera({ nodes: 3 }),
-  workloads: [bank({ ratePerSecond: 150, lanes: 12, accounts: 4, locks: 'none', thinkMs: 20 })],
+  workloads: [bank({ ratePerSecond: 150, clients: 12, accounts: 4, locks: 'none', thinkMs: 20 })],
   schedule: [at(seconds(1), none({ lasts: seconds(5) }), one())],
   expect: [noBankErrors],
 });

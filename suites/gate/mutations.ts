@@ -173,7 +173,7 @@ export const galeraAllPower = chaos('galera-all-power', {
 export const galeraTransfers = chaos('galera-transfers', {
   title: 'A Galera cluster runs bank transfers between a few accounts, without a fault',
   topology: galera({ nodes: 3 }),
-  workloads: [bank({ ratePerSecond: 40, lanes: 12, accounts: 4, thinkMs: 20 })],
+  workloads: [bank({ ratePerSecond: 40, clients: 12, accounts: 4, thinkMs: 20 })],
   schedule: [at(seconds(1), none({ lasts: seconds(5) }), machine(1))],
   expect: [noBankErrors],
 });

@@ -34,13 +34,13 @@ export const keystoneHalfIll = chaos('keystone-half-ill', {
   ...greyFailures,
   ...plane,
   title: 'One controller has a stalled disk and a lossy link, and its Keystone is starved of CPU',
-  workloads: [projects({ ratePerSecond: 1, lanes: 1 }), tokens({ ratePerSecond: 2, lanes: 2 })],
+  workloads: [projects({ ratePerSecond: 1, clients: 1 }), tokens({ ratePerSecond: 2, lanes: 2 })],
   expect: [nothingLost, noPhantoms, nothingDiverged],
 });
 
 const clockAhead = (aheadSeconds: number) => ({
   ...plane,
-  workloads: [heldTokens({ heldFor: seconds(1), ratePerSecond: 2, lanes: 2 })],
+  workloads: [heldTokens({ heldFor: seconds(1), ratePerSecond: 2, clients: 2 })],
   schedule: [at(0, clockSkew({ lasts: seconds(12), jumpMs: seconds(aheadSeconds) }), machine(2))],
   expect: [noRefusedTokens],
 });

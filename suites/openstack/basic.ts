@@ -39,7 +39,7 @@ const users = {
     volumes(),
     ports(),
     images(),
-    logins({ ratePerSecond: 0.25, lanes: 1, deadlineMs: seconds(5) }),
+    logins({ ratePerSecond: 0.25, clients: 1, deadlineMs: seconds(5) }),
   ],
   timing: {
     steadyMs: seconds(1),

@@ -30,7 +30,13 @@ function twoLosses({ nodes, services, files }: Model): Omit<Scenario, 'name' | '
   return {
     topology: pacemaker(options),
     workloads: addresses.map((address) =>
-      requests({ ...clientLoad, ratePerSecond: 10, lanes: 1, address, name: `service-${address}` }),
+      requests({
+        ...clientLoad,
+        ratePerSecond: 10,
+        clients: 1,
+        address,
+        name: `service-${address}`,
+      }),
     ),
     schedule: [
       at(0, powerCycle({ offFor: 2 * apartMs }), machine(1)),

@@ -7,7 +7,7 @@ import { consoleReport, type Report } from '../../lib/index.ts';
  * exist, and every other assertion must pass.
  */
 export function ordersWereInFlight(report: Report): boolean {
-  const words = consoleReport(report, { colour: 'no' });
+  const words = consoleReport(report, { colour: 'no', verbose: true });
   const { kind, doubts, judgements } = report.verdict;
   if (kind !== 'fail') return false;
   expect(doubts, words).toEqual([]);

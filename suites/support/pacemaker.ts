@@ -32,7 +32,7 @@ export const takeoverMs = (options: PacemakerOptions = {}): number =>
  * Recoveries take seconds, so a 50 ms probe interval is enough. It leaves CPU time for several
  * clusters.
  */
-export const clientLoad = { on: 'pacemaker', ratePerSecond: 20, lanes: 2 };
+export const clientLoad = { on: 'pacemaker', ratePerSecond: 20, clients: 2 };
 
 export const timing = { steadyMs: seconds(1), stabilityMs: seconds(1), observeEveryMs: 200 };
 

@@ -26,7 +26,7 @@ export function aNodeStayedDown(report: Report, { skip }: TestContext): boolean 
   const { kind, doubts, judgements } = report.verdict;
   const defect = defectIn(report);
   if (kind === 'pass' || defect === undefined) return false;
-  const words = consoleReport(report, { colour: 'no' });
+  const words = consoleReport(report, { colour: 'no', verbose: true });
   expect(['fail', 'unknown'], words).toContain(kind);
   expect(
     doubts.filter((doubt) => !NOT_INJECTED.test(doubt)),

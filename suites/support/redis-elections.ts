@@ -12,7 +12,7 @@ const lostElections = ({ history }: Report): number =>
  */
 export function lostAnElection(report: Report): boolean {
   if (lostElections(report) === 0) return false;
-  const words = consoleReport(report, { colour: 'no' });
+  const words = consoleReport(report, { colour: 'no', verbose: true });
   const { maxMs, lostElectionMs } = predictRedisLoss();
   const { kind, doubts, judgements } = report.verdict;
   expect(['pass', 'fail'], words).toContain(kind);

@@ -94,7 +94,7 @@ async function runOrSkip(
 }
 
 function expectVerdict(report: Report, failsBy: readonly string[]): void {
-  const words = consoleReport(report, { colour: 'no' }) + outageLogs(report);
+  const words = consoleReport(report, { colour: 'no', verbose: true }) + outageLogs(report);
   const { kind, doubts, judgements } = report.verdict;
   expect(kind, words).toBe(failsBy.length === 0 ? 'pass' : 'fail');
   expect(doubts, words).toEqual([]);

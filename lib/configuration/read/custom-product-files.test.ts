@@ -22,7 +22,7 @@ function folderWith(name: string, ...files: readonly string[]): string {
 for (const name of ['mine', 'yours']) {
   defineProduct({
     ...{ name, image: folderWith(`${name}-image`, 'Dockerfile'), port: 1 },
-    ...{ look: async () => ({}), vocabularies: {} },
+    ...{ poll: async () => ({}), dataModels: {} },
     config: {
       folder: folderWith(`${name}-config`, `${name}.conf`, 'both.conf'),
       target: `/etc/${name}`,

@@ -1,4 +1,5 @@
 import { type ZodType, z } from 'zod';
+import { withCurrentNames } from '../aliases.ts';
 
 /** Builds a part of a scenario from options that a scenario file can contain. */
 export interface Recipe<Made extends object> {
@@ -26,6 +27,8 @@ export interface RecipeDefinition<Written, Further, Made extends object> {
   readonly options: ZodType<Written>;
   /** May accept options that files cannot express, such as functions. */
   readonly make: (told: Written & Partial<Further>) => Made;
+  /** Old names of options, each with its current name. */
+  readonly aliases?: Readonly<Record<string, string>>;
 }
 
 interface Origin {
@@ -42,9 +45,11 @@ export function recipe<Written extends object, Made extends object, Further = un
   word,
   options,
   make,
+  aliases = {},
 }: RecipeDefinition<Written, Further, Made>): Builder<Written & Partial<Further>, Made> {
   type Options = Written & Partial<Further>;
-  const build = (told: Options = {} as Options): Made => {
+  const build = (given: Options = {} as Options): Made => {
+    const told = withCurrentNames(given, aliases);
     const made = make(told);
     origins.set(made, { word, options, told });
     return made;

@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
 import { z } from 'zod';
+import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import type { CacheLoss, CacheLossPolicy } from '../../core/cluster/disk.ts';
 import { HarnessError, UsageError } from '../../core/errors/errors.ts';
 import type { Environment } from '../docker/endpoint.ts';
@@ -21,11 +22,11 @@ export interface DiskStoreOptions {
 
 export type DiskStoreMedium = 'memory' | 'disk';
 
-/** Reads BLACKSTART_RACK. The default is memory. */
+/** Reads BLACKSTART_DISK_STORE. The default is memory. */
 export function diskStoreMedium(env: Environment): DiskStoreMedium {
-  const wanted = env['BLACKSTART_RACK'] || 'memory';
+  const wanted = withCurrentNames(env, ALIASES.environment)['BLACKSTART_DISK_STORE'] || 'memory';
   if (wanted === 'memory' || wanted === 'disk') return wanted;
-  throw new UsageError(`BLACKSTART_RACK: expected memory or disk, found '${wanted}'`, {
+  throw new UsageError(`BLACKSTART_DISK_STORE: expected memory or disk, found '${wanted}'`, {
     hint: 'It sets where the disks of the machines are stored: `memory` is faster, `disk` uses no memory.',
   });
 }

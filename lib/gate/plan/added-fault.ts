@@ -80,7 +80,7 @@ export function singleFaultScenario(
   const lastsMs = seconds(Math.ceil((boundMs + EXTRA_DURATION_MS) / 1_000));
   return {
     ...scenario,
-    name: `${scenario.name}-blow-${injection + 1}`,
+    name: `${scenario.name}-fault-${injection + 1}`,
     title: `Only fault ${injection + 1} of ${scenario.name} (${scenario.schedule[injection]?.fault.kind}), for ${formatMs(lastsMs)}: longer than the baseline should need to recover`,
     schedule: scenario.schedule
       .slice(injection, injection + 1)

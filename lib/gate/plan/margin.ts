@@ -1,3 +1,4 @@
+import { ALIASES } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { formatMs } from '../../core/text/duration.ts';
 
@@ -26,17 +27,17 @@ export const withMargin = ({ share, ms }: Margin, time: number): number =>
   time === Number.POSITIVE_INFINITY ? time : time + Math.max(share * time, ms);
 
 /**
- * Parses `10%`, `500ms`, `1s`, or a share and a time (`10%,500ms`), optionally with `scatter`. An
+ * Parses `10%`, `500ms`, `1s`, or a share and a time (`10%,500ms`), optionally with `noise`. An
  * omitted part is 0.
  */
 export function parseMargin(text: string): Margin {
   const words = text.split(',').map((part) => part.trim());
-  const parts = words.filter((word) => word !== 'scatter');
+  const parts = words.filter((word) => word !== 'noise' && !Object.hasOwn(ALIASES.margin, word));
   const read = parts.map((part) => /^(\d+(?:\.\d+)?)\s*(%|ms|s)$/.exec(part));
   const units = read.map((match) => (match?.[2] === '%' ? '%' : 'ms'));
   if (read.some((match) => match === null) || new Set(units).size < units.length) {
     throw new UsageError(`--margin: expected for example 10%,500ms, found '${text}'`, {
-      hint: 'Give a percentage of the baseline’s time, a duration (ms or s), or both; the larger one applies. Add `scatter` to also allow as much variance as the baseline has.',
+      hint: 'Give a percentage of the baseline’s time, a duration (ms or s), or both; the larger one applies. Add `noise` to also allow as much variance as the baseline has.',
     });
   }
   const numberOf = (...wanted: readonly string[]): number => {
@@ -56,4 +57,4 @@ export function describeMargin({ share, ms }: Margin): string {
 
 /** The margin in the format that `parseMargin` accepts. */
 export const formatMargin = ({ share, ms, scatter }: Margin): string =>
-  [`${Number((share * 100).toPrecision(3))}%`, `${ms}ms`, ...(scatter ? ['scatter'] : [])].join();
+  [`${Number((share * 100).toPrecision(3))}%`, `${ms}ms`, ...(scatter ? ['noise'] : [])].join();

@@ -228,7 +228,7 @@ const withGrace = (before: number, after: number) => {
 
 test('a fault that ends before the baseline detects it is made longer and run first', () => {
   const { outlook, arms } = withGrace(20, 90);
-  expect(outlook.plan.scenarios).toEqual(['hangs-blow-1', 'hangs']);
+  expect(outlook.plan.scenarios).toEqual(['hangs-fault-1', 'hangs']);
   // The predicted maximum is 35.4 s, and the margin is 25 %.
   expect(readScenario(arms[0]?.scenario.file ?? '')).toMatchObject({
     schedule: [{ fault: { kind: 'pause', lastsMs: 48_000 } }],
@@ -332,7 +332,7 @@ test('a partition in which the candidate may lose writes lasts until the baselin
     ...{ budgetMs: undefined, reports: folder, again: '', pairs: 1, seed: 1 },
     margin: defaultMargin,
   });
-  expect(outlook.plan.scenarios).toEqual(['cut-blow-1', 'cut']);
+  expect(outlook.plan.scenarios).toEqual(['cut-fault-1', 'cut']);
   const added = readScenario(arms[0]?.scenario.file ?? '');
   expect(added.expect).toEqual([nothingLost]);
   expect(added.schedule[0]?.fault.lastsMs).toBeGreaterThan(75_000);

@@ -114,7 +114,7 @@ export function assertionProblems(
         ];
   const message = `expected a fault of the schedule (1 to ${blows}), found ${(blow ?? 0) + 1}`;
   return [
-    ...(blow === undefined || blow < blows ? [] : [{ path: [...path, 'ofBlow'], message }]),
+    ...(blow === undefined || blow < blows ? [] : [{ path: [...path, 'ofFault'], message }]),
     ...unknown('ofWorkload', 'a workload', workload, workloads),
     ...unknown('ofSystem', 'a system', system, systems),
   ];

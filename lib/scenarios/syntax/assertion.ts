@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
+import { ALIASES, deprecated, withCurrentNames } from '../../core/aliases.ts';
 import {
   type Assertion,
   assertionSchema as assertionDataSchema,
@@ -66,11 +67,12 @@ export const assertionSchema = z.union(
       atMost: z
         .union([z.number(), z.string()], { error: 'expected a number or a duration' })
         .describe('The largest allowed value: a duration, a count or a percentage.'),
-      ofBlow: z
+      ofFault: z
         .int()
         .min(1)
         .optional()
         .describe('Applies only to this fault of the schedule, counted from 1.'),
+      ofBlow: z.int().min(1).optional().meta(deprecated(ALIASES.assertion.ofBlow)),
       ofWorkload: z.string().optional().describe('Applies only to this workload.'),
       ofSystem: z.string().optional().describe('Applies only to this system.'),
       violatedInAtMost: z
@@ -101,7 +103,10 @@ export function assertionOf(words: AssertionEntry): Assertion | string {
   if (typeof words === 'string') {
     return namedAssertions.get(words) ?? `there is no assertion named '${words}'`;
   }
-  const { measure, ofBlow, ofWorkload, ofSystem, violatedInAtMost, confidence } = words;
+  const { measure, ofFault, ofWorkload, ofSystem, violatedInAtMost, confidence } = withCurrentNames(
+    words,
+    ALIASES.assertion,
+  );
   const atMost = limitOf(words);
   if (typeof atMost === 'string') return atMost;
   if (violatedInAtMost === undefined && confidence !== undefined)
@@ -113,7 +118,7 @@ export function assertionOf(words: AssertionEntry): Assertion | string {
     measure,
     atMost,
     ...(rate === undefined ? {} : { rate }),
-    ...(ofBlow === undefined ? {} : { blow: ofBlow - 1 }),
+    ...(ofFault === undefined ? {} : { blow: ofFault - 1 }),
     ...(ofWorkload === undefined ? {} : { workload: ofWorkload }),
     ...(ofSystem === undefined ? {} : { system: ofSystem }),
   };
@@ -144,7 +149,7 @@ export function assertionEntryOf(assertion: Assertion): AssertionEntry {
   return {
     measure,
     atMost: isDuration(measure) ? writeDuration(atMost) : atMost,
-    ...(blow === undefined ? {} : { ofBlow: blow + 1 }),
+    ...(blow === undefined ? {} : { ofFault: blow + 1 }),
     ...(workload === undefined ? {} : { ofWorkload: workload }),
     ...(system === undefined ? {} : { ofSystem: system }),
     ...(rate === undefined

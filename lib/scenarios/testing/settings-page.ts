@@ -45,7 +45,9 @@ const settingsOf = (options: z.ZodType) => z.toJSONSchema(options, { io: 'input'
 function table(options: z.ZodType, common?: z.ZodType): string {
   const { properties = {}, required = [] } = settingsOf(options);
   const known = common === undefined ? {} : settingsOf(common).properties;
-  const own = Object.entries(properties).filter(([name]) => !(name in (known ?? {})));
+  const own = Object.entries(properties).filter(
+    ([name, property]) => !(name in (known ?? {})) && !isDeprecated(property),
+  );
   if (own.length === 0)
     return common === undefined ? 'It takes no settings.' : 'It has no further settings.';
   const rows = own.map(([name, property]) => {
@@ -56,6 +58,9 @@ function table(options: z.ZodType, common?: z.ZodType): string {
 }
 
 type Property = z.core.JSONSchema._JSONSchema;
+
+const isDeprecated = (property: Property): boolean =>
+  typeof property === 'object' && property.deprecated === true;
 
 const describe = (property: Property): string =>
   typeof property === 'object' ? (property.description ?? '').replaceAll('|', '\\|') : '';

@@ -54,6 +54,6 @@ const cloud = [
   queue({ name: 'messages', ratePerSecond: 50, deadlineMs: seconds(2) }),
   set({ name: 'coordination', on: 'redis', ratePerSecond: 30 }),
   requests({ name: 'web', ratePerSecond: 30 }),
-  projects({ ratePerSecond: 2, lanes: 2 }),
-  tokens({ ratePerSecond: 2, lanes: 2 }),
+  projects({ ratePerSecond: 2, clients: 2 }),
+  tokens({ ratePerSecond: 2, clients: 2 }),
 ];

@@ -7,7 +7,7 @@ import { packageFolder } from '../../core/package-folder.ts';
 import { keysAt } from '../../core/schema/keys.ts';
 import { nearest } from '../../core/text/suggest.ts';
 import { dataModels } from '../../workloads/data-models.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition } from './definition.ts';
 
 const action = z.custom<unknown>((value) => typeof value === 'function', {
   error: ({ input }) =>
@@ -65,9 +65,9 @@ const schema = z.strictObject({
   arguments: action.optional(),
   environment: action.optional(),
   memoryMiB: z.number(found('a number')).positive(found('more than 0')).optional(),
-  look: action,
+  poll: action,
   redundancy: action.optional(),
-  vocabularies: z.strictObject(
+  dataModels: z.strictObject(
     Object.fromEntries(dataModels.map((word) => [word, clientSchema.optional()])),
     { error: dataModelError },
   ),
@@ -85,7 +85,7 @@ const schema = z.strictObject({
  * Validates a definition at run time, because the commands do not check types. Reports all errors
  * at once.
  */
-export function checkDefinition(definition: ProductDefinition): void {
+export function checkDefinition(definition: Definition): void {
   const { success, error } = schema.safeParse(definition);
   if (success) return;
   const problems = error.issues.map((issue) => {

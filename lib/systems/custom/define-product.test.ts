@@ -15,7 +15,7 @@ import { promiseFor, promiseNamed } from '../../search/promises.ts';
 import { register } from '../../workloads/register.ts';
 import { forgetOwnProducts } from '../index.ts';
 import { defineProduct } from './define-product.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition } from './definition.ts';
 import { defaultRedundancy, duringStartup, watchNode } from './watch.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-own-'));
@@ -26,12 +26,12 @@ afterAll(() => {
 writeFileSync(join(folder, 'mine.conf'), '# seconds\nelection = "2"\n');
 writeFileSync(join(folder, 'Dockerfile'), 'ARG BASE\nFROM $BASE\n');
 
-const least: ProductDefinition = {
+const least: Definition = {
   name: 'mine',
   image: folder,
   port: 1,
-  look: async () => ({}),
-  vocabularies: { register: { execute: async () => ({ type: 'ok' }) } },
+  poll: async () => ({}),
+  dataModels: { register: { execute: async () => ({ type: 'ok' }) } },
 };
 
 const mine = defineProduct({
@@ -47,19 +47,19 @@ const mine = defineProduct({
 test('all errors in a definition are reported at once, before anything is started', () => {
   const wrong = {
     ...{ name: 'yours', image: '/nowhere', port: '4222', memoryMiB: '1g', args: () => [] },
-    vocabularies: { set: {}, sets: { execute: async () => ({ type: 'ok' }) } },
+    dataModels: { set: {}, sets: { execute: async () => ({ type: 'ok' }) } },
     data: ['var/lib/mine'],
     survives: { expect: [] },
   };
-  const define = () => defineProduct(wrong as unknown as ProductDefinition);
+  const define = () => defineProduct(wrong as unknown as Definition);
   for (const words of [
     'image: expected a folder with a Dockerfile, found none in /nowhere',
     'port: ',
     'memoryMiB: ',
     'args',
-    'look: expected a function, found nothing',
-    'vocabularies.set.execute: expected a function',
-    /vocabularies: expected a data model \(bank, .*register.*\), found sets/,
+    'poll: expected a function, found nothing',
+    'dataModels.set.execute: expected a function',
+    /dataModels: expected a data model \(bank, .*register.*\), found sets/,
     'data.0: expected the absolute path of a folder in the image, found "var/lib/mine"',
     'survives.workloads: expected a list of workloads, found nothing',
   ]) {
@@ -69,10 +69,10 @@ test('all errors in a definition are reported at once, before anything is starte
 
 test('an unknown field is reported with a suggestion', () => {
   const asking = { execute: async () => ({ type: 'ok' }), readall: async () => [] };
-  const misspelt = { ...least, dta: ['/var/lib/mine'], vocabularies: { set: asking } };
-  const define = () => defineProduct(misspelt as unknown as ProductDefinition);
+  const misspelt = { ...least, dta: ['/var/lib/mine'], dataModels: { set: asking } };
+  const define = () => defineProduct(misspelt as unknown as Definition);
   expect(define).toThrow('"dta"; did you mean data?');
-  expect(define).toThrow('vocabularies.set: Unrecognized key: "readall"; did you mean readAll?');
+  expect(define).toThrow('dataModels.set: Unrecognized key: "readall"; did you mean readAll?');
 });
 
 test('scenario files can use it by name, with its options', () => {
@@ -136,7 +136,7 @@ test('files are rejected for a product without config', () => {
 
 test('a node that throws, or takes too long, is unreachable', async () => {
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
-  const looks: ProductDefinition['look'][] = [
+  const polls: Definition['poll'][] = [
     async () => {
       throw new Error('refused');
     },
@@ -145,21 +145,21 @@ test('a node that throws, or takes too long, is unreachable', async () => {
         signal.addEventListener('abort', () => reject(signal.reason));
       }),
   ];
-  for (const look of looks) {
-    await using watcher = watchNode(look)(node, [node]);
+  for (const poll of polls) {
+    await using watcher = watchNode(poll)(node, [node]);
     expect(await watcher.observe()).toMatchObject({ reachable: false });
   }
 });
 
 test('a bug in the definition aborts cluster startup, but not the polling of a running cluster', async () => {
-  const look = async () => {
-    throw new UsageError('its look returned nothing', { hint: '' });
+  const poll = async () => {
+    throw new UsageError('its poll returned nothing', { hint: '' });
   };
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
-  await using forming = watchNode(look, duringStartup)(node, [node]);
-  await using standing = watchNode(look)(node, [node]);
+  await using forming = watchNode(poll, duringStartup)(node, [node]);
+  await using standing = watchNode(poll)(node, [node]);
   await expect(forming.observe()).rejects.toThrow(UsageError);
-  expect(await standing.observe()).toMatchObject({ state: { look: 'its look returned nothing' } });
+  expect(await standing.observe()).toMatchObject({ state: { look: 'its poll returned nothing' } });
 
   const redundancy = () => {
     throw new Error('it has no leader');
@@ -171,17 +171,17 @@ test('a bug in the definition aborts cluster startup, but not the polling of a r
   });
 });
 
-test('during cluster startup, an error from `look` is reported with its location, because it may be a bug', async () => {
-  const file = join(folder, 'look.mjs');
+test('during cluster startup, an error from `poll` is reported with its location, because it may be a bug', async () => {
+  const file = join(folder, 'poll.mjs');
   writeFileSync(
     file,
-    "export const look = async () => {\n  throw new Error('I know nothing');\n};\n",
+    "export const poll = async () => {\n  throw new Error('I know nothing');\n};\n",
   );
-  const { look } = await import(pathToFileURL(file).href);
+  const { poll } = await import(pathToFileURL(file).href);
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
-  await using forming = watchNode(look, duringStartup)(node, [node]);
+  await using forming = watchNode(poll, duringStartup)(node, [node]);
   const { detail } = defaultRedundancy(new Map([['mine-1', await forming.observe()]]));
-  expect(detail).toBe(`0 of 1 respond (its look failed at ${file}:2: I know nothing)`);
+  expect(detail).toBe(`0 of 1 respond (its poll failed at ${file}:2: I know nothing)`);
 });
 
 test('a node’s error is reported even with a custom redundancy function', () => {

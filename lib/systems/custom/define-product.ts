@@ -1,6 +1,7 @@
 import { relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
+import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
@@ -8,7 +9,7 @@ import { type Builder, recipe } from '../../core/schema/recipe.ts';
 import { userLocationOf } from '../../core/user-files/source-location.ts';
 import { addProduct } from '../index.ts';
 import { checkDefinition } from './check-definition.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition, ProductDefinition } from './definition.ts';
 import { withErrorContext } from './error-context.ts';
 import { promiseOf } from './guarantees.ts';
 import { lineBasedFiles } from './parse.ts';
@@ -38,8 +39,9 @@ export interface OwnOptions {
  * @throws UsageError if the definition is invalid (all errors are listed), or if its name is taken
  */
 export function defineProduct(given: ProductDefinition): Builder<OwnOptions, Topology> {
-  checkDefinition(given);
-  const definition = withErrorContext(given);
+  const current = withCurrentNames(given, ALIASES.product) as Definition;
+  checkDefinition(current);
+  const definition = withErrorContext(current);
   const { name, config, failover, survives } = definition;
   const topology = recipe({
     word: name,
@@ -61,7 +63,7 @@ const lacksSurvives = (name: string): string =>
   `the definition of ${name} has no 'survives'. It defines the load on ${name} while a search injects faults into one machine after another (workloads), and the assertions that must still hold (expect)`;
 
 function topologyOf(
-  definition: ProductDefinition,
+  definition: Definition,
   { nodes = definition.nodes ?? 3, config, overlays = [] }: OwnOptions,
 ): Topology {
   const { name } = definition;
@@ -88,7 +90,7 @@ function topologyOf(
 }
 
 function planOf(
-  definition: ProductDefinition,
+  definition: Definition,
   folderOfFiles: string | undefined,
   overlays: readonly string[],
 ): ServicePlan {

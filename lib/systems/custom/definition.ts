@@ -1,3 +1,4 @@
+import type { OrOldName } from '../../core/aliases.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Assertion } from '../../core/history/history.ts';
 import type { DataModelClient, NodeStatus } from '../../core/model/custom-product.ts';
@@ -33,7 +34,7 @@ export interface Survival {
 }
 
 /** A custom product: what Blackstart needs to start it, send it load and poll its status. */
-export interface ProductDefinition {
+export interface Definition {
   /**
    * Its name in topologies, workloads and reports. Its machines have this name followed by a
    * number.
@@ -47,7 +48,7 @@ export interface ProductDefinition {
   readonly image: string | URL;
   /**
    * The TCP port on which a running node accepts connections from other machines. Faults use it to
-   * verify that the node died and came back. `look` and `execute` may use any port.
+   * verify that the node died and came back. `poll` and `execute` may use any port.
    */
   readonly port: number;
   /** The number of machines, each with one node. The default is 3. */
@@ -75,19 +76,19 @@ export interface ProductDefinition {
   /**
    * Polls a node for its role, its members and other facts for reports, ten times a second. If it
    * throws or takes longer than 500 ms, the node counts as unreachable. While the cluster forms, a
-   * TypeError that persists for 10 s is treated as a bug in `look`. If a node may not have a value
+   * TypeError that persists for 10 s is treated as a bug in `poll`. If a node may not have a value
    * yet, throw an Error or omit the value.
    */
-  readonly look: (node: Host, all: readonly Host[], signal: AbortSignal) => Promise<NodeStatus>;
+  readonly poll: (node: Host, all: readonly Host[], signal: AbortSignal) => Promise<NodeStatus>;
   /**
-   * Whether the cluster is healthy, given the result of `look` for each machine. The cluster has
+   * Whether the cluster is healthy, given the result of `poll` for each machine. The cluster has
    * formed, or recovered, when this is full. By default, all nodes must respond; exactly one must
    * be primary, if nodes have roles; and each must list all as `members`, if any lists others.
    * Write your own if that does not fit, as with standbys that do not see each other.
    */
   readonly redundancy?: System['redundancy'];
   /** The client for each data model: `{ register: ... }` for `register({ on: 'etcd' })`. */
-  readonly vocabularies: Readonly<Partial<Record<DataModelName, DataModelClient>>>;
+  readonly dataModels: Readonly<Partial<Record<DataModelName, DataModelClient>>>;
   /**
    * Predicts how long clients wait when the primary is lost. Without it there are no predictions.
    */
@@ -98,3 +99,8 @@ export interface ProductDefinition {
    */
   readonly survives?: Survival;
 }
+
+/** The argument of `defineProduct`: a `Definition`, whose keys may have their old names. */
+export type ProductDefinition = Omit<Definition, 'poll' | 'dataModels'> &
+  OrOldName<Definition, 'look', 'poll'> &
+  OrOldName<Definition, 'vocabularies', 'dataModels'>;

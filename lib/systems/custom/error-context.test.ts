@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { HarnessError, UsageError } from '../../core/errors/errors.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition } from './definition.ts';
 import { withErrorContext } from './error-context.ts';
 import { reasonOf } from './error-reason.ts';
 
@@ -29,15 +29,15 @@ const node = { name: 'theirs-1', address: '127.0.0.1' };
 const { signal } = new AbortController();
 const operation = { f: 'read', value: null };
 
-const definition = (changed: Partial<ProductDefinition>): ProductDefinition =>
+const definition = (changed: Partial<Definition>): Definition =>
   withErrorContext({
-    ...{ name: 'theirs', image: folder, port: 1, look: async () => ({}), vocabularies: {} },
+    ...{ name: 'theirs', image: folder, port: 1, poll: async () => ({}), dataModels: {} },
     ...changed,
   });
 
 const asked = (asking: object) =>
-  definition({ vocabularies: { set: { execute: async () => ({ type: 'ok' }), ...asking } } })
-    .vocabularies['set'];
+  definition({ dataModels: { set: { execute: async () => ({ type: 'ok' }), ...asking } } })
+    .dataModels['set'];
 
 async function thrownBy(act: () => unknown): Promise<unknown> {
   try {
@@ -53,7 +53,7 @@ test.each([
   ['environment', () => definition({ environment: fail }).environment?.(node, [node])],
   ['redundancy', () => definition({ redundancy: fail }).redundancy?.(new Map())],
   ['failover', () => definition({ failover: fail }).failover?.(() => undefined)],
-  ['vocabularies.set.prepare', () => asked({ prepare: failLater })?.prepare?.([node])],
+  ['dataModels.set.prepare', () => asked({ prepare: failLater })?.prepare?.([node])],
 ])(
   'an error in %s is reported as a bug in the definition, with its location',
   async (part, act) => {
@@ -72,12 +72,9 @@ test('an error in prepare may be the product’s fault, so it is not a usage err
 });
 
 test.each([
-  ['look', () => definition({ look: misspell }).look(node, [node], signal)],
-  [
-    'vocabularies.set.execute',
-    () => asked({ execute: misspell })?.execute(operation, node, signal),
-  ],
-  ['vocabularies.set.readAll', () => asked({ readAll: misspell })?.readAll?.(node)],
+  ['poll', () => definition({ poll: misspell }).poll(node, [node], signal)],
+  ['dataModels.set.execute', () => asked({ execute: misspell })?.execute(operation, node, signal)],
+  ['dataModels.set.readAll', () => asked({ readAll: misspell })?.readAll?.(node)],
 ])('a ReferenceError is not mistaken for an unreachable node (%s)', async (part, act) => {
   await expect(act).rejects.toThrow(
     `theirs: its ${part} failed at ${file}:5: nobodyDefinedThis is not defined`,
@@ -85,17 +82,17 @@ test.each([
 });
 
 test('an unreachable node is not a bug, and a misread response is reported with its location', async () => {
-  await expect(definition({ look: failLater }).look(node, [node], signal)).rejects.toThrow(
+  await expect(definition({ poll: failLater }).poll(node, [node], signal)).rejects.toThrow(
     /^no such table$/,
   );
-  const thrown = await thrownBy(() => definition({ look: misread }).look(node, [node], signal));
+  const thrown = await thrownBy(() => definition({ poll: misread }).poll(node, [node], signal));
   expect(reasonOf(thrown).message).toMatch(`(${file}:6)`);
 });
 
 test('a TypeError in readAll is recorded with its location, because it is read only after the run', async () => {
   const readAll = (act: () => Promise<never>) => asked({ readAll: act })?.readAll?.(node);
   await expect(readAll(misread)).rejects.toThrow(
-    `theirs: its vocabularies.set.readAll failed at ${file}:6: Cannot read properties of undefined`,
+    `theirs: its dataModels.set.readAll failed at ${file}:6: Cannot read properties of undefined`,
   );
   const unheard = new TypeError('fetch failed', { cause: new Error('connect ECONNREFUSED') });
   await expect(readAll(() => Promise.reject(unheard))).rejects.toThrow('connect ECONNREFUSED');
@@ -103,12 +100,12 @@ test('a TypeError in readAll is recorded with its location, because it is read o
 
 test('a string in place of an error is reported with the expected shape and the definition’s location', async () => {
   const execute = wrong({ type: 'fail', error: 'not the leader' });
-  const { vocabularies } = define(withErrorContext, {
+  const { dataModels } = define(withErrorContext, {
     ...definition({}),
-    vocabularies: { set: { execute } },
+    dataModels: { set: { execute } },
   });
-  await expect(vocabularies.set.execute(operation, node, signal)).rejects.toThrow(
-    `theirs: its vocabularies.set.execute returned "not the leader" as error (expected { code, message }), defined at ${file}:7`,
+  await expect(dataModels.set.execute(operation, node, signal)).rejects.toThrow(
+    `theirs: its dataModels.set.execute returned "not the leader" as error (expected { code, message }), defined at ${file}:7`,
   );
 });
 
@@ -122,21 +119,21 @@ test.each([
     '"1s" as minMs',
   ],
   [
-    'look',
-    () => definition({ look: wrong({ role: 'leader' }) }).look(node, [], signal),
+    'poll',
+    () => definition({ poll: wrong({ role: 'leader' }) }).poll(node, [], signal),
     '"leader" as role',
   ],
   [
-    'look',
-    () => definition({ look: wrong({ members: ['10.0.0.1'] }) }).look(node, [node], signal),
+    'poll',
+    () => definition({ poll: wrong({ members: ['10.0.0.1'] }) }).poll(node, [node], signal),
     "'10.0.0.1' among members",
   ],
   [
-    'vocabularies.set.execute',
+    'dataModels.set.execute',
     () => asked({ execute: wrong(undefined) })?.execute(operation, node, signal),
     'nothing',
   ],
-  ['vocabularies.set.readAll', () => asked({ readAll: wrong('1, 2') })?.readAll?.(node), '"1, 2"'],
+  ['dataModels.set.readAll', () => asked({ readAll: wrong('1, 2') })?.readAll?.(node), '"1, 2"'],
 ])('an invalid result of %s is reported', async (part, act, found) => {
   const thrown = await thrownBy(act);
   expect(thrown).toBeInstanceOf(UsageError);

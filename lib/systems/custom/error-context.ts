@@ -2,7 +2,7 @@ import type { ZodType } from 'zod';
 import { HarnessError } from '../../core/errors/errors.ts';
 import type { DataModelClient } from '../../core/model/custom-product.ts';
 import { userLocationOf } from '../../core/user-files/source-location.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition } from './definition.ts';
 import { reasonOf } from './error-reason.ts';
 import {
   type DefinitionFunction,
@@ -17,8 +17,8 @@ import { isMisreading } from './startup-checks.ts';
  * Wraps a definition's functions, so that their errors name the product, the function and the
  * location in the user's file.
  */
-export function withErrorContext(definition: ProductDefinition): ProductDefinition {
-  const { name: product, look, redundancy, failover, vocabularies } = definition;
+export function withErrorContext(definition: Definition): Definition {
+  const { name: product, poll, redundancy, failover, dataModels } = definition;
   const definedAt = userLocationOf(new Error(product));
   const part = (name: string): DefinitionFunction => ({ product, name, definedAt });
   return {
@@ -33,15 +33,15 @@ export function withErrorContext(definition: ProductDefinition): ProductDefiniti
         definition.environment,
       ),
     }),
-    look: checkingMembers(part('look'), wrapRemote(part('look'), resultSchemas.look, look)),
+    poll: checkingMembers(part('poll'), wrapRemote(part('poll'), resultSchemas.poll, poll)),
     ...(redundancy && {
       redundancy: wrapLocal(part('redundancy'), resultSchemas.redundancy, redundancy),
     }),
     ...(failover && { failover: wrapLocal(part('failover'), resultSchemas.failover, failover) }),
-    vocabularies: Object.fromEntries(
-      Object.entries(vocabularies).map(([word, own]) => [
+    dataModels: Object.fromEntries(
+      Object.entries(dataModels).map(([word, own]) => [
         word,
-        clientWithErrorContext(own, (name) => part(`vocabularies.${word}.${name}`)),
+        clientWithErrorContext(own, (name) => part(`dataModels.${word}.${name}`)),
       ]),
     ),
   };
@@ -91,9 +91,9 @@ const wrapRemote =
 
 /** Checks that the reported members are machine names, because they are compared between nodes. */
 const checkingMembers =
-  (part: DefinitionFunction, look: ProductDefinition['look']): ProductDefinition['look'] =>
+  (part: DefinitionFunction, poll: Definition['poll']): Definition['poll'] =>
   async (node, all, signal) => {
-    const said = await look(node, all, signal);
+    const said = await poll(node, all, signal);
     const names = all.map(({ name }) => name);
     const stranger = said.members?.find((one) => !names.includes(one));
     if (stranger === undefined) return said;

@@ -4,7 +4,7 @@ import { userLocationOf } from '../../core/user-files/source-location.ts';
 /** One function of a product definition. */
 export interface DefinitionFunction {
   readonly product: string;
-  /** Its path in the definition: `vocabularies.register.prepare`. */
+  /** Its path in the definition: `dataModels.register.prepare`. */
   readonly name: string;
   /** Where defineProduct was called. */
   readonly definedAt: string | undefined;

@@ -33,11 +33,11 @@ test.each([
 });
 
 test('a node that is slow to listen is waited for', async () => {
-  let looks = 0;
+  let polls = 0;
   const reach = async () => {
-    looks += 1;
-    return looks > 3 ? 'accepts' : 'refuses';
+    polls += 1;
+    return polls > 3 ? 'accepts' : 'refuses';
   };
   await wait(serviceAt(reach, ''));
-  expect(looks).toBe(4);
+  expect(polls).toBe(4);
 });

@@ -8,7 +8,7 @@ import { type DefinitionFunction, invalidResultError } from './errors.ts';
 export const resultSchemas = {
   arguments: z.array(z.string()),
   environment: z.record(z.string(), z.string()),
-  look: z.object({
+  poll: z.object({
     role: z.enum(['primary', 'replica', 'none', 'unknown']).optional(),
     members: z.array(z.string()).optional(),
     state: facts.optional(),

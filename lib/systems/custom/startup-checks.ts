@@ -1,6 +1,6 @@
 import type { Clock } from '../../core/async/clock.ts';
 import type { FormOptions, System } from '../../core/model/system.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition } from './definition.ts';
 import { definitionError } from './errors.ts';
 
 /**
@@ -17,20 +17,20 @@ export const isMisreading = (thrown: unknown): boolean =>
 const MISREADS_FOR_MS = 10_000;
 
 /**
- * Wraps `look` and `redundancy` during cluster startup. The first TypeError is reported at once,
+ * Wraps `poll` and `redundancy` during cluster startup. The first TypeError is reported at once,
  * and a persistent one aborts the wait. Meanwhile redundancy is never full, whatever `redundancy`
  * returns for the node without a status.
  */
 export function withStartupChecks(
-  { name, look }: Pick<ProductDefinition, 'name' | 'look'>,
+  { name, poll }: Pick<Definition, 'name' | 'poll'>,
   redundancy: System['redundancy'],
   { clock, progress }: { readonly clock: Pick<Clock, 'now'> } & Pick<FormOptions, 'progress'>,
-): Pick<ProductDefinition, 'look'> & Pick<System, 'redundancy'> {
+): Pick<Definition, 'poll'> & Pick<System, 'redundancy'> {
   const misread = new Map<string, { readonly since: number; readonly message: string }>();
   return {
-    look: async (node, all, signal) => {
+    poll: async (node, all, signal) => {
       try {
-        const said = await look(node, all, signal);
+        const said = await poll(node, all, signal);
         misread.delete(node.name);
         return said;
       } catch (thrown) {
@@ -39,7 +39,7 @@ export function withStartupChecks(
           throw thrown;
         }
         const mistake = definitionError(
-          { product: name, name: 'look', definedAt: undefined },
+          { product: name, name: 'poll', definedAt: undefined },
           thrown,
         );
         const { message } = mistake;

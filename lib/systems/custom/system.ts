@@ -10,7 +10,7 @@ import {
 } from '../../core/model/forming.ts';
 import type { FormOptions, System } from '../../core/model/system.ts';
 import { customDataModel } from './client.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition } from './definition.ts';
 import { untilPortAccepts } from './port.ts';
 import { withStartupChecks } from './startup-checks.ts';
 import { defaultRedundancy, duringStartup, watchNode, withReason } from './watch.ts';
@@ -19,13 +19,13 @@ const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 20_000;
 
 /** The system of a custom product: how its nodes form a cluster, and how clients use them. */
-export function systemOf(definition: ProductDefinition): System {
-  const { name, look, vocabularies } = definition;
+export function systemOf(definition: Definition): System {
+  const { name, poll, dataModels } = definition;
   const redundancy = definition.redundancy ? withReason(definition.redundancy) : defaultRedundancy;
   const servicesOn = (machines: readonly Machine[]) => servicesOf(machines, name, [name]);
   return {
     name,
-    watch: watchNode(look),
+    watch: watchNode(poll),
     redundancy: (observations) => {
       try {
         return redundancy(observations);
@@ -42,7 +42,7 @@ export function systemOf(definition: ProductDefinition): System {
       await untilRedundant(
         `${name} has full redundancy`,
         machines,
-        { watch: watchNode(forming.look, duringStartup), redundancy: forming.redundancy },
+        { watch: watchNode(forming.poll, duringStartup), redundancy: forming.redundancy },
         { ...options, services, withinMs: FORM_WITHIN_MS },
       ).catch((error: unknown) => withPorts(error, services, options));
       await allAfterSettled(services.map((service) => untilPortAccepts(service, options)));
@@ -54,7 +54,7 @@ export function systemOf(definition: ProductDefinition): System {
       );
     },
     vocabularies: Object.fromEntries(
-      Object.entries(vocabularies).map(([word, asking]) => [word, customDataModel(asking)]),
+      Object.entries(dataModels).map(([word, asking]) => [word, customDataModel(asking)]),
     ),
   };
 }

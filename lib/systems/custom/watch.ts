@@ -1,16 +1,16 @@
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Observation, Redundancy, System, Watcher } from '../../core/model/system.ts';
-import type { ProductDefinition } from './definition.ts';
+import type { Definition } from './definition.ts';
 import { failureOf, reasonOf } from './error-reason.ts';
 
 /** A slower response counts as no response. */
 const ANSWER_WITHIN_MS = 500;
 
 /** The observation of an unreachable node. The thrown error is the only known reason. */
-const unreachable = (look: string): Observation => ({
+const unreachable = (poll: string): Observation => ({
   ...{ reachable: false, role: 'none', members: [] },
-  state: { look },
+  state: { look: poll },
 });
 
 const silent = (error: unknown): Observation => unreachable(reasonOf(error).message);
@@ -21,12 +21,12 @@ const silent = (error: unknown): Observation => unreachable(reasonOf(error).mess
  */
 export function duringStartup(error: unknown): Observation {
   if (error instanceof UsageError) throw error;
-  return unreachable(failureOf('look', error));
+  return unreachable(failureOf('poll', error));
 }
 
 /** Watches one node by polling it with the definition's function. */
 export const watchNode =
-  (look: ProductDefinition['look'], otherwise = silent) =>
+  (poll: Definition['poll'], otherwise = silent) =>
   (machine: Machine, all: readonly Host[]): Watcher => ({
     observe: async () => {
       try {
@@ -34,7 +34,7 @@ export const watchNode =
           role = 'none',
           members = [machine.name],
           state = {},
-        } = await look(machine, all, AbortSignal.timeout(ANSWER_WITHIN_MS));
+        } = await poll(machine, all, AbortSignal.timeout(ANSWER_WITHIN_MS));
         return { reachable: true, role, members, state };
       } catch (error) {
         return otherwise(error);

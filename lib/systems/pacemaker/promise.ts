@@ -21,7 +21,7 @@ import { pacemaker } from './topology.ts';
 export const pacemakerPromise: ProductPromise = {
   usual: () => ({
     topology: pacemaker({ service: 'database' }),
-    workloads: [set({ on: PACEMAKER, ratePerSecond: 40, lanes: 2 })],
+    workloads: [set({ on: PACEMAKER, ratePerSecond: 40, clients: 2 })],
   }),
   moves: [
     ...[killing, pausing, isolating, cuttingPower].map((move) =>

@@ -28,6 +28,7 @@ export function judgeCommand(exit: (code: number) => void): Command {
       'one or more history.jsonl files; several count as trials of one scenario',
     )
     .option('--expect <file>', 'check them against the assertions in this JSON or YAML file')
+    .option('--verbose', 'also print every assertion, and the phases of each outage')
     .option('--json', 'print the result as JSON (a list for several histories)')
     .addOption(
       new Option('--format <name>', 'print the result of one history in this format')
@@ -35,7 +36,7 @@ export function judgeCommand(exit: (code: number) => void): Command {
         .conflicts('json'),
     )
     .addHelpText('after', EXAMPLES)
-    .action(async (paths: readonly string[], { json, expect, format }: JudgeFlags) => {
+    .action(async (paths: readonly string[], { json, expect, format, verbose }: JudgeFlags) => {
       assertOne(paths, format);
       const assertions = expect === undefined ? undefined : readAssertions(expect);
       const reports: Report[] = [];
@@ -50,7 +51,7 @@ export function judgeCommand(exit: (code: number) => void): Command {
         console.log(JSON.stringify(results.length === 1 ? results[0] : results, null, 2));
       } else {
         const colour = useColour(process.stdout);
-        for (const report of reports) console.log(consoleReport(report, { colour }));
+        for (const report of reports) console.log(consoleReport(report, { colour, verbose }));
         if (reports.length > 1) console.log(`\n${trialsReport(reports)}`);
       }
       exit(concludeTrials(reports, json || print ? console.error : console.log));
@@ -60,6 +61,7 @@ export function judgeCommand(exit: (code: number) => void): Command {
 interface JudgeFlags {
   readonly expect?: string;
   readonly json?: true;
+  readonly verbose?: true;
   readonly format?: string;
 }
 
@@ -74,6 +76,6 @@ function assertOne(paths: readonly string[], format: string | undefined): void {
 const EXAMPLES = `
 Examples:
   blackstart judge reports/latest/history.jsonl
-  blackstart judge reports/latest/history.jsonl --expect tonight.yaml
+  blackstart judge reports/latest/history.jsonl --expect limits.yaml
   blackstart judge reports/latest/history.jsonl --format markdown
   blackstart judge reports/*galera-kill/history.jsonl     combine all trials of a scenario`;

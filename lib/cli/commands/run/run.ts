@@ -18,6 +18,7 @@ interface RunFlags extends DryRunFlags {
   readonly keep?: true;
   readonly dryRun?: true;
   readonly live: boolean;
+  readonly verbose?: true;
 }
 
 /** `blackstart run`: runs scenarios on real containers one at a time, and writes their reports. */
@@ -49,6 +50,7 @@ export function runCommand(exit: (code: number) => void): Command {
     .option('--reports <folder>', 'write the reports into this folder', 'reports')
     .option('--no-live', 'print plain lines instead of the live view')
     .option('--dry-run', 'start nothing; print the faults, their targets and the expected duration')
+    .option('--verbose', 'also print every assertion, and the phases of each outage')
     .option('--json', 'print the results as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (names: readonly string[], flags: RunFlags) => {
@@ -82,7 +84,7 @@ export function runCommand(exit: (code: number) => void): Command {
         });
         results.push(result);
         await trial[Symbol.asyncDispose]();
-        if (flags.json !== true) print(result, flags.keep === true);
+        if (flags.json !== true) print(result, flags);
         const isLast = place.trial > 1 && place.trial === flags.trials;
         if (flags.json !== true && isLast) {
           const together = results.slice(-flags.trials).map(({ report }) => report);
@@ -135,11 +137,11 @@ const trialsOf = (scenarios: readonly Scenario[], trials: number) =>
     })),
   );
 
-function print({ report, folder, files }: RunResult, kept: boolean): void {
+function print({ report, folder, files }: RunResult, { keep, verbose }: RunFlags): void {
   const here = (path: string) => relative(process.cwd(), path) || path;
-  console.log(consoleReport(report, { colour: useColour(process.stdout) }));
+  console.log(consoleReport(report, { colour: useColour(process.stdout), verbose }));
   console.log(`  report: ${here(files.html)}`);
   console.log(`  history and logs: ${here(folder)}`);
-  if (kept)
+  if (keep === true)
     console.log('  kept: the containers are still there; remove them with `blackstart clean`');
 }

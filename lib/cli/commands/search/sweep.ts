@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { assertConfigurable, parseConfig } from '../../../config-files/with-config.ts';
+import { ALIASES, withCurrentNames } from '../../../core/aliases.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
 import { fullScenario } from '../../../replay/current-set-up.ts';
@@ -39,10 +40,11 @@ export function sweepCommand(exit: (code: number) => void): Command {
     )
     .option('--trials <number>', 'number of runs for each injection time', atLeastOne, 2)
     .option(
-      '--blow <number>',
+      '--fault <number>',
       'which fault of the scenario to inject; the others are left out',
       atLeastOne,
     )
+    .addOption(new Option('--blow <number>').argParser(atLeastOne).hideHelp())
     .option(
       '--timer <name>',
       'the timer whose period is swept (default: one that affects the fault)',
@@ -73,7 +75,7 @@ export function sweepCommand(exit: (code: number) => void): Command {
     .option('--json', 'print the results as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (name: string, flags: SweepFlags) => {
-      const plan = await planned(name, flags);
+      const plan = await planned(name, withCurrentNames(flags, ALIASES.sweep));
       if (flags.json !== true) console.log(planConsole(plan));
       else if (flags.dryRun) console.log(JSON.stringify(planJson(plan), null, 2));
       if (flags.dryRun) return;
@@ -93,7 +95,7 @@ const EXAMPLES = `
 Examples:
   blackstart sweep edge-haproxy-killed            downtime by time between two health checks
   blackstart sweep redis-black-start              data loss by time between two flushes
-  blackstart sweep incident.yaml --blow 2 --period 5s --dry-run`;
+  blackstart sweep incident.yaml --fault 2 --period 5s --dry-run`;
 
 async function planned(name: string, flags: SweepFlags): Promise<SweepPlan> {
   const [scenario, ...more] = await namedScenarios([name], flags.suites);

@@ -29,7 +29,7 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-const clientIndex = (settings: WorkloadSettings): WorkloadClientOptions => ({
+const optionsWith = (settings: WorkloadSettings): WorkloadClientOptions => ({
   ...{ clock: monotonicClock, lane: 0, timeoutMs: 500, settings },
 });
 
@@ -44,7 +44,7 @@ const answering = (status: number) =>
 async function request(status: number) {
   const port = await listen(answering(status));
   const url = `http://web:${port}/health?deep=1`;
-  await using client = httpRequests(project).open(machines, clientIndex({ url }));
+  await using client = httpRequests(project).open(machines, optionsWith({ url }));
   return await client.invoke({ f: 'get', value: url });
 }
 
@@ -78,7 +78,7 @@ test('if nothing listens, the request was not sent', async () => {
   const port = await listen(createServer());
   servers.pop()?.close();
   const url = `http://web:${port}/`;
-  await using client = httpRequests(project).open(machines, clientIndex({ url }));
+  await using client = httpRequests(project).open(machines, optionsWith({ url }));
   expect(await client.invoke({ f: 'get', value: url })).toMatchObject({
     ...{ type: 'fail', error: { code: 'NOT_SENT' } },
   });
@@ -88,7 +88,7 @@ test('an accepted connection is a success, and a refused one a definite failure'
   const port = await listen(createServer((socket) => socket.on('error', () => undefined)));
   const knock = async () => {
     const value = `web:${port}`;
-    await using client = tcpConnects(project).open(machines, clientIndex({ port: value }));
+    await using client = tcpConnects(project).open(machines, optionsWith({ port: value }));
     return await client.invoke({ f: 'connect', value });
   };
   expect(await knock()).toEqual({ type: 'ok', machine: 'web' });
@@ -98,16 +98,19 @@ test('an accepted connection is a success, and a refused one a definite failure'
   expect(await knock()).toMatchObject({ type: 'fail', error: { code: 'ECONNREFUSED' } });
 });
 
-test('if a port does not respond, the result is indeterminate', async () => {
-  // The address range reserved for documentation: no host uses it.
-  const nowhere = [{ name: 'web', address: '192.0.2.1' } as Machine];
-  await using client = tcpConnects(project).open(nowhere, {
-    ...clientIndex({ port: 'web:9' }),
-    timeoutMs: 50,
+test('if a connection times out, the result is indeterminate', async () => {
+  const value = `web:${await listen(createServer((socket) => socket.on('error', () => undefined)))}`;
+  const alarm = (_: number, ring: () => void) => {
+    queueMicrotask(ring);
+    return () => undefined;
+  };
+  await using client = tcpConnects(project).open(machines, {
+    ...optionsWith({ port: value }),
+    clock: { ...monotonicClock, alarm },
   });
-  const outcome = await client.invoke({ f: 'connect', value: 'web:9' });
-  expect(['info', 'fail']).toContain(outcome.type);
-  expect(outcome).toHaveProperty('error');
+  expect(await client.invoke({ f: 'connect', value })).toMatchObject({
+    ...{ type: 'info', error: { code: 'NO_ANSWER' } },
+  });
 });
 
 test('an unknown service has no role and no redundancy', async () => {
