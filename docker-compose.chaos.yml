@@ -1,13 +1,13 @@
-# The clusters of lib/systems for a human's hands. Generated: a test holds this file equal to the
-# systems (npx vitest run --project unit lib/runner/compose.test.ts -u writes it anew).
+# The clusters of lib/systems, for manual use. Generated: a test checks this file against the
+# systems (npx vitest run --project unit lib/runner/compose.test.ts -u regenerates it).
 #
 #   docker compose -f docker-compose.chaos.yml --profile galera up -d
 #   docker compose -f docker-compose.chaos.yml --profile galera down
 #
-# docker-compose from 1.28 on does the same, but makes the networks of all profiles, and its down is that
-# of all. What is started so is yours: no command of Blackstart removes it.
+# docker-compose 1.28 or later works too, but it creates the networks of all profiles, and its down
+# stops all profiles. No Blackstart command removes a cluster that was started this way.
 #
-# Where no registry answers, let Blackstart make the base image first (npx blackstart run galera-none)
+# If no registry is reachable, let Blackstart build the base image first (npx blackstart run galera-none)
 # and set BLACKSTART_BASE_IMAGE=blackstart/base:debian-12.
 
 services:

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
 import { products } from './systems/index.ts';
-import { LEDGER } from './systems/ledger/index.ts';
+import { LEDGER } from './systems/ledger/topology.ts';
 
 /** The folders of lib that each folder may import from, lowest layer first. */
 const layers: Readonly<Record<string, readonly string[]>> = {
@@ -171,7 +171,7 @@ test('a path in a comment names a file that exists', () => {
   );
   const missing = sources.flatMap((file) =>
     (read(file).match(/^ *(?:\/\/|\/?\*).*/gm) ?? [])
-      .flatMap((comment) => comment.match(/(?<![\w./*<>}-])[\w./-]*\w\.ts\b/g) ?? [])
+      .flatMap((comment) => comment.match(/(?<![\w./*<>}-])[\w.][\w./-]*\w\.ts\b/g) ?? [])
       .filter((path) => !tails.has(path))
       .filter((path) => !existsSync(join(packageFolder, 'lib', dirname(file), path)))
       .map((path) => `${file}: ${path}`),
@@ -197,7 +197,7 @@ test('a package is imported only by its owner', () => {
 /** The list of all products, the code that adds to it, and topologies with several products. */
 const combinesProducts = [
   ...['systems/index.ts', 'systems/custom/', 'systems/control-plane/'],
-  'systems/messaging/index.ts',
+  'systems/messaging/topology.ts',
 ];
 
 test('a product imports no other product', () => {

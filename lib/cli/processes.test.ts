@@ -135,7 +135,7 @@ test.each([
   writeFileSync(join(own, 'package.json'), JSON.stringify({ type }));
   writeFileSync(join(own, name), text);
   const from = import.meta.resolve('../core/user-files/import.ts');
-  const script = `import('${from}').then((it) => it.importOwnFile('${name}')).catch(({ hint }) => console.log(hint))`;
+  const script = `import('${from}').then((it) => it.importUserFile('${name}')).catch(({ hint }) => console.log(hint))`;
   const { stdout } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8', cwd: own });
   expect(stdout).toContain(cure);
 });

@@ -71,7 +71,7 @@ const narrowingsOfItems = (then: Schema, today: Schema, path: string): readonly 
 
 /** A keyword that is not known here counts as narrower as soon as it differs. */
 function isNarrower(keyword: string, then: Schema, today: Schema): boolean {
-  if (['title', 'description', 'properties', 'items'].includes(keyword)) return false;
+  if (['title', 'description', 'deprecated', 'properties', 'items'].includes(keyword)) return false;
   if (keyword === 'required') return !today.required?.every((key) => then.required?.includes(key));
   if (keyword === 'enum') return !then.enum?.every((word) => today.enum?.includes(word));
   if (/^(min|exclusiveMin)/.test(keyword))

@@ -25,7 +25,7 @@ const suitesAlone: Readonly<Record<string, string>> = {
  */
 const publicExports = [
   ...readFileSync(join(packageFolder, 'lib', 'index.ts'), 'utf8').matchAll(
-    /^export \{([^}]*)\} from '\.\/(faults|workloads|systems)\/(?!.*\bprediction)/gm,
+    /^export \{([^}]*)\} from '\.\/(faults|workloads|systems)\/(?!.*\bpredict)/gm,
   ),
 ].flatMap(([, names = '', folder = '']) =>
   names

@@ -262,7 +262,7 @@ test.each<[string, string, string]>([
   [
     'a limit on a fault that does not exist',
     `${galera}schedule: []\nexpect: [{ measure: rpo, atMost: 1s, ofFault: 1 }]\n`,
-    '6:46: expect[0].ofFault: expected a fault of the schedule (1 to 0), found 1',
+    '6:47: expect[0].ofFault: expected a fault of the schedule (1 to 0), found 1',
   ],
   [
     'a limit on a workload that does not exist',

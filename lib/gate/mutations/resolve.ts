@@ -4,7 +4,6 @@ import { ownFiles } from '../../configuration/files.ts';
 import { readLayer } from '../../configuration/read/read-layer.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { chooseScenarios } from '../../runner/scenarios/suites.ts';
-import { changedScenario } from '../../scenarios/changed-scenario.ts';
 import type { Arms } from '../diff/arms.ts';
 import { armsOfScenarios } from '../diff/compare-files.ts';
 import type { DigestedMutation } from './catch-table.ts';
@@ -41,10 +40,7 @@ function armsIn(mutation: Mutation, scenario: Scenario): readonly unknown[] {
       fingerprint(files.candidate),
     ]);
   }
-  return [
-    fingerprint(ownFiles(withProfile(scenario, baseline))),
-    changedScenario(scenario, settings),
-  ];
+  return [fingerprint(ownFiles(withProfile(scenario, baseline))), settings];
 }
 
 /** Both arms of a mutation that changes files, whether or not it changes a run. */

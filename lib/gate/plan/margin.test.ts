@@ -23,7 +23,7 @@ test.each([
 });
 
 test('noise is allowed for only on request, and a formatted margin is parsed back unchanged', () => {
-  expect(formatMargin(withNoise)).toBe('25%,1000ms,scatter');
+  expect(formatMargin(withNoise)).toBe('25%,1000ms,noise');
   for (const margin of [withNoise, defaultMargin, { share: 0, ms: 0 }]) {
     expect(parseMargin(formatMargin(margin))).toEqual(margin);
   }

@@ -335,7 +335,7 @@ describe('too little evidence gives the verdict unknown', () => {
     const { judgement } = await gate({ scenarios: { a: [noisy(3_000)] } }, { pairs: 8, margin });
     expect(judgement).toMatchObject({
       kind: 'unknown',
-      next: expect.stringContaining('500ms,scatter'),
+      next: expect.stringContaining('500ms,noise'),
     });
   });
 

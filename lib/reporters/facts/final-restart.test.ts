@@ -26,5 +26,5 @@ test('an unclean final restart is reported in the terminal, the summary and the 
 });
 
 test('log lines of services are not reported as problems of the restart', () => {
-  for (const text of textsOf('mine')) expect(text).not.toMatch(/ restart: |last restart/);
+  for (const text of textsOf('mine')) expect(text).not.toMatch(/ restart: |final restart/);
 });

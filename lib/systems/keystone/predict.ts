@@ -22,7 +22,7 @@ const SOCKET_TIMEOUT_S = 1;
  */
 const UP_AGAIN_MS = 3_000;
 
-/** How long a client waits for a response that never arrives: see lib/workloads/patience.ts. */
+/** How long a client waits for a response that never arrives: see lib/workloads/load.ts. */
 const CLIENT_MS = 5_000;
 
 /**

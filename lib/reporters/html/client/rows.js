@@ -4,7 +4,7 @@
  * @typedef {import('../timeline/data.ts').TimelineData} TimelineData
  * @typedef {TimelineData['workloads'][number]} Workload
  * @typedef {TimelineData['machines'][number]} MachineRow
- * @typedef {TimelineData['redundancy'][number]} RedundancyLane
+ * @typedef {TimelineData['redundancy'][number]} RedundancyRow
  * @typedef {TimelineData['power'][number]} PowerRow
  *
  * @typedef {{ y: number, height: number, workload?: Workload, system?: string } & (
@@ -14,7 +14,7 @@
  *   | { kind: 'rate' | 'latency' | 'clients', workload: Workload }
  *   | { kind: 'power', lane: PowerRow }
  *   | { kind: 'machine', lane: MachineRow }
- *   | { kind: 'redundancy', lane: RedundancyLane }
+ *   | { kind: 'redundancy', lane: RedundancyRow }
  * )} Row
  */
 

@@ -109,13 +109,13 @@ function drawClients({ context, palette, frame, data }, { y, height }, { bad, la
   }
 }
 
-/** A machine has power except during a fault that cuts it. @param {Pen} pen @param {Row} row @param {import('./rows.js').PowerLane} lane */
+/** A machine has power except during a fault that cuts it. @param {Pen} pen @param {Row} row @param {import('./rows.js').PowerRow} lane */
 function drawPower(pen, row, { machine, spans }) {
   drawSpan(pen, row, { from: 0, to: pen.data.endMs, look: 'up', label: '' });
   drawLane(pen, row, machine, spans);
 }
 
-/** @param {Pen} pen @param {Row} row @param {import('./rows.js').MachineLane} lane */
+/** @param {Pen} pen @param {Row} row @param {import('./rows.js').MachineRow} lane */
 function drawMachine(pen, row, { machine, spans }) {
   const { context, palette, frame, data } = pen;
   drawLane(pen, row, machine, spans);
