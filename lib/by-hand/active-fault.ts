@@ -43,13 +43,13 @@ export const overlapping = (
 export const matchesFault = ({ number, fault, machines }: ActiveFault, what: string): boolean =>
   what === String(number) || what === fault || machines.includes(what);
 
-/** `2: pause at galera-1, for another 12.00 s`. */
+/** `2: pause on galera-1, for another 12.00 s`. */
 export function describeActiveFault(active: ActiveFault, now: number): string {
   const { number, fault, lastsMs, since } = active;
   const leftMs = Math.max(0, since + lastsMs - now);
   const until =
     lastsMs >= UNTIL_HEALED_MS ? 'until it is healed' : `for another ${formatMs(leftMs)}`;
-  return `${number}: ${fault} at ${describeTargets(active)}, ${until}`;
+  return `${number}: ${fault} on ${describeTargets(active)}, ${until}`;
 }
 
 /** `galera-1, galera-2`, or `galera-1/galera` if one service is targeted. */

@@ -407,7 +407,7 @@ test('the next command heals the faults that a killed daemon left active', async
     'exited',
   ]);
   const cleaned = await done('clean');
-  expect(cleaned).toContain('pause at web/web, web/side');
+  expect(cleaned).toContain('pause on web/web, web/side');
   expect(cleaned).toContain('worker/worker: it had exited');
   expect(await Promise.all(SERVICES.map(statusOf))).toEqual(SERVICES.map(() => 'running'));
   for (const service of ['web', 'db', 'worker']) expect(await rulesAt(service), service).toBe('');

@@ -179,7 +179,7 @@ test(
     expect(output).toContain('1 failed | 1 passed');
     expect(output).toContain('FAIL  night.test.ts > the nightly run passed: slow');
     expect(output).toContain('toy-kill: expected to recover within 2.00 s (rto.all)');
-    expect(output).toContain('kill at toy-1');
+    expect(output).toContain('kill on toy-1');
     expect(status).toBe(1);
   },
   ANSWERS_WITHIN_MS,

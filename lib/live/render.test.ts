@@ -155,44 +155,44 @@ describe('faults', () => {
   });
   const linesOf = (injections: readonly FaultState[]) =>
     render(literalState({}, { blows: injections }), wide).filter((line) =>
-      / at toy-1|…/.test(line),
+      / on toy-1|…/.test(line),
     );
 
   test.each<[FaultStage, string]>([
-    [{ is: 'to come', atMs: 1_000, inMs: undefined }, '·  1  kill at toy-1: 1.0 s into chaos'],
-    [{ is: 'to come', atMs: 1_000, inMs: 400 }, '·  1  kill at toy-1: in 0.4 s'],
-    [{ is: 'to come', atMs: 1_000, inMs: 0 }, '·  1  kill at toy-1: due now'],
-    [{ is: 'after recovery' }, '·  1  kill at toy-1: after recovery'],
-    [{ is: 'falling', forMs: 100 }, '▶  1  kill at toy-1: injecting for 0.1 s'],
+    [{ is: 'to come', atMs: 1_000, inMs: undefined }, '·  1  kill on toy-1: 1.0 s into chaos'],
+    [{ is: 'to come', atMs: 1_000, inMs: 400 }, '·  1  kill on toy-1: in 0.4 s'],
+    [{ is: 'to come', atMs: 1_000, inMs: 0 }, '·  1  kill on toy-1: due now'],
+    [{ is: 'after recovery' }, '·  1  kill on toy-1: after recovery'],
+    [{ is: 'falling', forMs: 100 }, '▶  1  kill on toy-1: injecting for 0.1 s'],
     [
       { is: 'in force', forMs: 4_000, healsInMs: 6_000 },
-      '▶  1  kill at toy-1: active for 4.0 s, heals in 6.0 s',
+      '▶  1  kill on toy-1: active for 4.0 s, heals in 6.0 s',
     ],
     [
       { is: 'in force', forMs: 4_000, healsInMs: UNTIL_HEALED_MS - 4_000 },
-      '▶  1  kill at toy-1: active for 4.0 s, until it is healed',
+      '▶  1  kill on toy-1: active for 4.0 s, until it is healed',
     ],
     [
       { is: 'in force', forMs: 11_000, healsInMs: 0 },
-      '▶  1  kill at toy-1: active for 11.0 s, being healed',
+      '▶  1  kill on toy-1: active for 11.0 s, being healed',
     ],
     [
       { is: 'healed', lastedMs: 10_100, agoMs: 110_000 },
-      '✓  1  kill at toy-1: lasted 10.1 s, healed 1 min 50 s ago',
+      '✓  1  kill on toy-1: lasted 10.1 s, healed 1 min 50 s ago',
     ],
     [
       { is: 'not done', agoMs: 4_000 },
-      '?  1  kill at toy-1: could not be injected, given up 4.0 s ago',
+      '?  1  kill on toy-1: could not be injected, given up 4.0 s ago',
     ],
-    [{ is: 'met nobody' }, '?  1  kill at toy-1: no machine matched the target'],
-    [{ is: 'withheld' }, '–  1  kill at toy-1: not injected: the cluster was not healthy'],
+    [{ is: 'met nobody' }, '?  1  kill on toy-1: no machine matched the target'],
+    [{ is: 'withheld' }, '–  1  kill on toy-1: not injected: the cluster was not healthy'],
   ])('%o', (stage, line) => {
     expect(linesOf([injection('1', stage)])).toEqual([line]);
   });
 
   test('a fault that is not proven is marked', () => {
     const [line] = linesOf([{ ...injection('1', { is: 'falling', forMs: 0 }), proven: 'no' }]);
-    expect(line).toBe('▶  1  kill at toy-1: injecting for 0.0 s  ? not proven');
+    expect(line).toBe('▶  1  kill on toy-1: injecting for 0.0 s  ? not proven');
   });
 
   test('of many faults, the recent and the next ones are shown and the others counted', () => {
@@ -205,13 +205,13 @@ describe('faults', () => {
     );
     expect(linesOf(injections).map((line) => line.slice(0, 25).trim())).toEqual([
       '… 7 earlier faults',
-      '✓  8  kill at toy-1: last',
-      '✓  9  kill at toy-1: last',
-      '✓  10  kill at toy-1: las',
-      '▶  11  kill at toy-1: act',
-      '·  12  kill at toy-1: in',
-      '·  13  kill at toy-1: in',
-      '·  14  kill at toy-1: in',
+      '✓  8  kill on toy-1: last',
+      '✓  9  kill on toy-1: last',
+      '✓  10  kill on toy-1: las',
+      '▶  11  kill on toy-1: act',
+      '·  12  kill on toy-1: in',
+      '·  13  kill on toy-1: in',
+      '·  14  kill on toy-1: in',
       '… 6 more faults to com',
     ]);
   });

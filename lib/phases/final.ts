@@ -58,8 +58,10 @@ export async function restartEverything(
   options: FinalOptions & DownCheckOptions,
 ): Promise<readonly DownService[]> {
   const { systems, progress, clock, signal, isHostBusy } = options;
-  progress('restarting every service once');
-  const how = { clock, progress, signal, isHostBusy };
+  const activity = 'restarting every service once';
+  progress(activity);
+  // The steps of each system are details: there is one for every container.
+  const how = { clock, signal, isHostBusy, progress: (step: string) => progress(activity, step) };
   await inStopOrder(systems, (placed) =>
     placed.system
       .stop(placed.machines, how)

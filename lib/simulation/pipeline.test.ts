@@ -401,7 +401,7 @@ test('every fault is journalled before it is injected, and removed when it is he
   const entries: string[] = [];
   const journal: Journal = {
     begin: async ({ id, fault, machines }) => {
-      entries.push(`begin ${id}: ${fault.kind} at ${machines.join(', ')}`);
+      entries.push(`begin ${id}: ${fault.kind} on ${machines.join(', ')}`);
     },
     finish: async (id) => {
       entries.push(`finish ${id}`);
@@ -411,7 +411,7 @@ test('every fault is journalled before it is injected, and removed when it is he
     schedule: [at(seconds(1), unplug({ lasts: seconds(2) }), machine(2))],
     journal,
   });
-  expect(entries).toEqual(['begin memory_0: unplug at toy-2', 'finish memory_0']);
+  expect(entries).toEqual(['begin memory_0: unplug on toy-2', 'finish memory_0']);
   expect(history.events.of('healed')).toHaveLength(1);
 });
 

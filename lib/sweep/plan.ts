@@ -149,4 +149,4 @@ function atOffset(
 }
 
 const describeSweptFault = ({ fault, target }: Injection): string =>
-  `${fault.kind} at ${describeTarget(target)}`;
+  `${fault.kind} on ${describeTarget(target)}`;

@@ -62,7 +62,7 @@ test('the view shows the set-up, the fault and the end of a trial', async () => 
     expect(text[1]).toContain(`seed ${history.header.seed}`);
     // A frame is up to 0.2 s old.
     const seen = text.join('\n');
-    expect(seen).toMatch(/▶ {2}1 {2}kill at toy-\d: active for (2\.9|3\.[01]) s, heals in /);
+    expect(seen).toMatch(/▶ {2}1 {2}kill on toy-\d: active for (2\.9|3\.[01]) s, heals in /);
     expect(seen).toMatch(/✕ silent (2\.[89]|3\.[01]) s +kill \(1\)/);
   });
 });

@@ -17,8 +17,8 @@ export interface ShownTrial extends AsyncDisposable {
   readonly confirm: Confirm | undefined;
   /** Shows an important notice immediately. */
   readonly note: (words: string) => void;
-  /** Undefined if only activities are shown. */
-  readonly watch: ((header: Header) => Recorder) | undefined;
+  /** Returns the recorder through which the display follows the run. */
+  readonly watch: (header: Header) => Recorder;
 }
 
 export interface ShowTrialOptions {
@@ -36,14 +36,19 @@ export function showTrial(scenario: Named, { place, as }: ShowTrialOptions): Sho
 
 type Named = Pick<Scenario, 'name' | 'title'>;
 
+/** One line for each activity, with the name of the run's phase in front. */
 function plain({ name, title }: Named, { trial, trials }: Place): ShownTrial {
   const { progress } = plainLines();
   progress(`${name}: ${shortLine(title)}${trials > 1 ? `, trial ${trial} of ${trials}` : ''}`);
+  let prefix = '';
+  const record: Recorder['record'] = (event) => {
+    if (event.type === 'phase') prefix = `[${event.phase}] `;
+  };
   return {
-    progress,
+    progress: (activity) => progress(`${prefix}${activity}`),
     confirm: canAsk() ? ask : undefined,
     note: (words) => console.error(`\n${words}`),
-    watch: undefined,
+    watch: () => ({ record }),
     [Symbol.asyncDispose]: async () => undefined,
   };
 }

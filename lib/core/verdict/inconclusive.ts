@@ -133,13 +133,13 @@ function unprovenFaults(history: History): InconclusiveReason[] {
   if (noneFell && injected.length === 0) return [];
   return header.schedule.flatMap(({ fault, target }, index) => {
     if (withheld.some((wait) => wait.index === index)) return [];
-    const named = `fault ${index + 1} (${fault} at ${target})`;
+    const named = `fault ${index + 1} (${fault} on ${target})`;
     const steps = [injected, healed, injections].flatMap((all) =>
       all.filter((event) => event.index === index).map(({ step }) => step),
     );
     const met = steps.length === 0 ? [undefined] : [...new Set(steps)];
     return met.flatMap((step) => {
-      const injection = step === undefined ? named : `${named}, step ${step + 1},`;
+      const injection = step === undefined ? named : `${named}, step ${step + 1}`;
       const own = (event: Pick<Proven, 'index' | 'step'>) =>
         event.index === index && event.step === step;
       const [from, until] = [injections.find(own)?.t, healed.find(own)?.t];
@@ -147,8 +147,8 @@ function unprovenFaults(history: History): InconclusiveReason[] {
         from === undefined || until === undefined
           ? undefined
           : busyHostIn(history, { from, until });
-      const ofFault = proofFailures(`${injection} injection not proven`, injected.find(own), busy);
-      const ofHealing = proofFailures(`${injection} healing not proven`, healed.find(own));
+      const ofFault = proofFailures(`${injection}: injection not proven`, injected.find(own), busy);
+      const ofHealing = proofFailures(`${injection}: healing not proven`, healed.find(own));
       const down = targetsDown(injections.find(own), injected.find(own), injected);
       if (down === undefined) return [...ofFault, ...ofHealing];
       const notInjected = step === undefined ? { blow: index } : { blow: index, step };

@@ -34,7 +34,7 @@ export interface PlannedScenario {
 export interface PlannedFault {
   /** Its position in the schedule, from 0. */
   readonly index: number;
-  /** For display: `kill at role primary`. */
+  /** For display: `kill on role primary`. */
   readonly name: string;
   /** Whether it has a time limit, so that the time must be shown to be no worse. */
   readonly isCompared: boolean;

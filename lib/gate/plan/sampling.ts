@@ -42,7 +42,7 @@ function planScenario(
     const risk = own.some(isLonger) ? 'slower' : mayLose ? 'loss' : undefined;
     return {
       index,
-      name: `${injection.fault.kind} at ${describeTarget(injection.target)}`,
+      name: `${injection.fault.kind} on ${describeTarget(injection.target)}`,
       isCompared: limitsOf(scenario, index).some(({ measure }) => comparedTimes.includes(measure)),
       ...(risk && { risk }),
       sampleMs: sampleMsOf(scenario, index, own),

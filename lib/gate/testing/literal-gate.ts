@@ -5,7 +5,7 @@ import type { Value } from '../verdict/groups.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 
 const subject = { blow: 0, workload: 'set' };
-const fault = { index: 0, name: 'kill at role primary', isCompared: true, sampleMs: 15_000 };
+const fault = { index: 0, name: 'kill on role primary', isCompared: true, sampleMs: 15_000 };
 const sampling = [{ name: 'galera-kill', repeats: true, clusterMs: 30_000, faults: [fault] }];
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
 

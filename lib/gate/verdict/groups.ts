@@ -42,7 +42,7 @@ export const paired = <T extends Outcome>(outcomes: readonly T[]): readonly T[] 
 
 const PARTS = { first: 'first time on a cluster', later: 'repeated on a cluster' } as const;
 
-/** `galera-gate, kill at role primary`. */
+/** `galera-gate, kill on role primary`. */
 export const nameOf = ({
   scenario,
   fault,

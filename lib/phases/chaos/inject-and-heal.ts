@@ -158,9 +158,9 @@ async function injectStep(
     return;
   }
   const whom = (scope.service === undefined ? chosen : meant).join(', ');
-  progress(`${spec.kind} at ${whom}`);
+  progress(`${spec.kind} on ${whom}`);
   await cluster.journal.begin({ id, fault: spec, machines: chosen, services: meant });
-  const heal = undo.defer(`${spec.kind} at ${whom}`, async () => {
+  const heal = undo.defer(`${spec.kind} on ${whom}`, async () => {
     await fault.heal(context);
     await cluster.journal.finish(id);
   });
@@ -194,7 +194,7 @@ async function injectStep(
   await untilHealDue(harm.at + spec.lastsMs - clock.now(), options);
   await heal();
   const healedAt = timeline.now();
-  progress(`${spec.kind} at ${whom} healed`);
+  progress(`${spec.kind} on ${whom} healed`);
   const prove = () => proofsOrFailure(() => harm.proveHealed());
   const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, proofs });

@@ -42,7 +42,7 @@ async function healProject(
   { path, inForce }: DeadJournal,
   attached: AttachedProject,
 ): Promise<HealedProject> {
-  const cured = inForce.map(({ fault, services }) => `${fault.kind} at ${services.join(', ')}`);
+  const cured = inForce.map(({ fault, services }) => `${fault.kind} on ${services.join(', ')}`);
   const failed: string[] = [];
   const trying = (what: string, act: () => Promise<readonly string[]>) =>
     act().then(

@@ -59,7 +59,7 @@ const heading = {
   scenario: header.scenario,
   title: header.title,
   place: PLACE,
-  activity: 'power-cycle at controller-1',
+  activity: 'power-cycle on controller-1',
   notice: undefined,
 };
 

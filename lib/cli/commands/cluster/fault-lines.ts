@@ -14,14 +14,14 @@ export function faultLines(injection: Injection): readonly string[] {
         ? `, until: blackstart heal ${number}`
         : `, for ${formatMs(lastsMs)}`;
   return [
-    `${number}: ${fault} at ${whom}${until}`,
+    `${number}: ${fault} on ${whom}${until}`,
     ...(note === undefined ? [] : [`  note: ${note}`]),
     ...proofs.map(proofLine),
   ];
 }
 
 export const healedLines = ({ number, fault, whom, proofs }: Injection): readonly string[] => [
-  `${number}: ${fault} at ${whom} is healed`,
+  `${number}: ${fault} on ${whom} is healed`,
   ...proofs.map(proofLine),
 ];
 

@@ -117,5 +117,5 @@ test('`blackstart fault` prints the note below the fault', () => {
     note: 'All of a.',
     proofs: [],
   };
-  expect(faultLines(struck)).toEqual(['1: unplug at a', '  note: All of a.']);
+  expect(faultLines(struck)).toEqual(['1: unplug on a', '  note: All of a.']);
 });
