@@ -1,6 +1,6 @@
 name: rack-without-power
 title: All machines lose power at once, for 5 s
-topology: { galera: { overlays: [cured/galera] } }
+topology: { galera: { overlays: [fixed/galera] } }
 workloads:
   - set: { ratePerSecond: 300 }
 schedule:

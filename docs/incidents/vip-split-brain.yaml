@@ -1,12 +1,12 @@
-# The machine that holds the virtual address and the others do not hear each other, while clients reach all. A backup
-# that hears nobody takes over (RFC 5798, 6.4.2): two machines answer for one address until the cut ends.
+# The VRRP master is partitioned from the other two machines, while clients reach all three. A backup that receives no
+# advertisements takes over (RFC 5798, 6.4.2), so two machines own the virtual IP until the partition ends.
 #
-# Cure (cured/edge): a second vrrp_script fails within 2.5 s on a machine that hears no peer, and advert_int 2 keeps
-# the others waiting for 4.8 s at least. Its price: losing the holder costs 5 to 7 s instead of 2 to 4 s, and the last
-# of three machines does not serve. The check goes over TCP, so a filter that drops VRRP alone is not cured by it.
+# Fix (fixed/edge): a second vrrp_script fails within 2.5 s on a machine that reaches no peer, and advert_int 2 makes
+# the backups wait for at least 4.8 s. The cost is that losing the master takes 5 to 7 s instead of 2 to 4 s, and that
+# the last of three machines does not serve. The check uses TCP, so it does not help if a filter drops only VRRP.
 name: vip-split-brain
-title: The machine with the address and the others do not hear each other for 15 s
-topology: { edge: { overlays: [cured/edge] } }
+title: The VRRP master is partitioned from the other machines for 15 s
+topology: { edge: { overlays: [fixed/edge] } }
 workloads:
   - requests
 schedule:

@@ -39,7 +39,7 @@ npm run bench -- calibration  the error of reported recovery times
 npm run bench -- flush        the cost of the simulated drive cache
 npm run bench -- gate [change...]
                               the time that real gates need for a verdict (100 min for all)
-npm run bench -- processors [topology...] [setting=value...]
+npm run bench -- cpu [topology...] [setting=value...]
                               the CPU usage of formed clusters`;
 
 const warm = () =>
@@ -65,7 +65,7 @@ if (process.argv.some((word) => ['--help', '-h'].includes(word))) {
   console.log(USAGE);
   process.exit();
 }
-if (part === 'processors') {
+if (part === 'cpu') {
   await cpuReport({ chosen, note }).then(console.log, printError);
   process.exit();
 }
@@ -75,7 +75,7 @@ if (part === 'gate') {
 }
 if (part !== undefined && !['calibration', 'flush'].includes(part)) {
   console.error(
-    `bench: expected gate, processors, calibration, flush, or nothing for everything, found '${part}'`,
+    `bench: expected gate, cpu, calibration, flush, or nothing for everything, found '${part}'`,
   );
   process.exit(64);
 }

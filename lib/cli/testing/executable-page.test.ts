@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { firstMissingText, sectionsOf } from './executable-page.ts';
+import { commandsOf, firstMissingText } from './executable-page.ts';
 
 const page = `# A page
 
@@ -9,7 +9,7 @@ const page = `# A page
 
 \`\`\`sh
 cat > a.conf <<'END'
-# no promise
+# no output
 key = 1
 END
 npx blackstart up galera
@@ -18,7 +18,7 @@ npx blackstart up galera
 \`\`\`
 
 \`\`\`text
-# no promise, either
+# no output, either
 \`\`\`
 
 ## Only words
@@ -37,39 +37,24 @@ npx blackstart run a.yaml
 \`\`\`
 `;
 
-test('each section has its commands, with the expected results from their comments', () => {
-  expect(sectionsOf(page)).toEqual([
+test('a page has its commands, with the expected results from their comments', () => {
+  expect(commandsOf(page)).toEqual([
+    { text: "cat > a.conf <<'END'\n# no output\nkey = 1\nEND", line: 8, exitCode: 0, outputs: [] },
     {
-      title: 'First',
-      commands: [
-        {
-          text: "cat > a.conf <<'END'\n# no promise\nkey = 1\nEND",
-          ...{ line: 8, exitCode: 0, promises: [] },
-        },
-        {
-          text: 'npx blackstart up galera',
-          ...{ line: 12, exitCode: 0, promises: ['galera is up', 'next: …'] },
-        },
-      ],
+      text: 'npx blackstart up galera',
+      line: 12,
+      exitCode: 0,
+      outputs: ['galera is up', 'next: …'],
     },
-    {
-      title: 'Second',
-      commands: [
-        {
-          text: 'npx blackstart run a.yaml',
-          ...{ line: 30, exitCode: 1, promises: ['✕ fail … lost-writes'] },
-        },
-      ],
-    },
+    { text: 'npx blackstart run a.yaml', line: 30, exitCode: 1, outputs: ['✕ fail … lost-writes'] },
   ]);
 });
 
 test.each([
-  ['```sh\nls\n```', 'line 2: a command before the first ## heading'],
-  ['## A\n```sh\n# nothing\n```', 'line 3: a promise without a command before it'],
-  ["## A\n```sh\ncat <<'END'\n```", 'line 3: a document without its end, END'],
+  ['## A\n```sh\n# nothing\n```', 'line 3: an expected output without a command before it'],
+  ["## A\n```sh\ncat <<'END'\n```", 'line 3: a here-document without its closing END'],
 ])('a malformed page is refused', (text, words) => {
-  expect(() => sectionsOf(text)).toThrow(words);
+  expect(() => commandsOf(text)).toThrow(words);
 });
 
 const output = '│ ✕ fail    │ lost-writes     │ set  │ 41; of 9100 │\n│ ✓ pass    │ divergence │\n';
@@ -83,6 +68,6 @@ test.each<[string[], string | undefined]>([
   [['✕ fail … divergence'], '✕ fail … divergence'],
   // Only … is a wildcard.
   [['of 91.. │'], 'of 91.. │'],
-])('%j: the first missing text is %s', (promises, broken) => {
-  expect(firstMissingText(promises, output)).toBe(broken);
+])('%j: the first missing text is %s', (outputs, broken) => {
+  expect(firstMissingText(outputs, output)).toBe(broken);
 });

@@ -6,13 +6,7 @@ export interface PageCommand {
   readonly line: number;
   readonly exitCode: number;
   /** Texts that its output must contain, in this order. `…` matches what varies between runs. */
-  readonly promises: readonly string[];
-}
-
-/** A section of a page. Its commands run in order in one folder. */
-export interface PageSection {
-  readonly title: string;
-  readonly commands: readonly PageCommand[];
+  readonly outputs: readonly string[];
 }
 
 const EXITS = /^# exits with (\d+)$/;
@@ -21,27 +15,23 @@ const EXITS = /^# exits with (\d+)$/;
  * Parses a page for tests. Every `sh` block is a list of commands. A comment after a command gives
  * its expected result: a non-zero exit code (`# exits with 1`), or part of an output line.
  */
-export function sectionsOf(page: string): readonly PageSection[] {
-  const sections: { title: string; commands: PageCommand[] }[] = [];
+export function commandsOf(page: string): readonly PageCommand[] {
+  const commands: PageCommand[] = [];
   const lines = page.split('\n');
   let isShell = false;
   for (let at = 0; at < lines.length; at += 1) {
     const line = lines[at] ?? '';
-    const commands = sections.at(-1)?.commands;
     if (line.startsWith('```')) isShell = !isShell && line === '```sh';
-    else if (!isShell && line.startsWith('## '))
-      sections.push({ title: line.slice(3), commands: [] });
     else if (!isShell || line.trim() === '') continue;
-    else if (commands === undefined) throw mistake(at, 'a command before the first ## heading');
     else if (line.startsWith('#')) addExpectedResult(commands, line, at);
     else {
       const end = endOf(lines, at);
       const text = lines.slice(at, end + 1).join('\n');
-      commands.push({ text, line: at + 1, exitCode: 0, promises: [] });
+      commands.push({ text, line: at + 1, exitCode: 0, outputs: [] });
       at = end;
     }
   }
-  return sections.filter(({ commands }) => commands.length > 0);
+  return commands;
 }
 
 /** The last line of the command that starts at line `at`. */
@@ -49,17 +39,17 @@ function endOf(lines: readonly string[], at: number): number {
   const [, word] = /<<'(\w+)'/.exec(lines[at] ?? '') ?? [];
   if (word === undefined) return at;
   const end = lines.indexOf(word, at);
-  if (end === -1) throw mistake(at, `a document without its end, ${word}`);
+  if (end === -1) throw mistake(at, `a here-document without its closing ${word}`);
   return end;
 }
 
 function addExpectedResult(commands: PageCommand[], line: string, at: number): void {
   const command = commands.pop();
-  if (command === undefined) throw mistake(at, 'a promise without a command before it');
+  if (command === undefined) throw mistake(at, 'an expected output without a command before it');
   const [, code] = EXITS.exec(line) ?? [];
   commands.push(
     code === undefined
-      ? { ...command, promises: [...command.promises, line.slice(1).trim()] }
+      ? { ...command, outputs: [...command.outputs, line.slice(1).trim()] }
       : { ...command, exitCode: Number(code) },
   );
 }
@@ -67,11 +57,11 @@ function addExpectedResult(commands: PageCommand[], line: string, at: number): v
 const mistake = (at: number, what: string): RangeError => new RangeError(`line ${at + 1}: ${what}`);
 
 /** The first expected text that is missing from the output, or undefined if all appear in order. */
-export function firstMissingText(promises: readonly string[], output: string): string | undefined {
+export function firstMissingText(outputs: readonly string[], output: string): string | undefined {
   const lines = output.split('\n').map(withSingleSpaces);
   let from = 0;
-  return promises.find((promised) => {
-    const parts = promised.split('…').map(withSingleSpaces);
+  return outputs.find((expectedd) => {
+    const parts = expectedd.split('…').map(withSingleSpaces);
     const found = lines.findIndex((line, at) => at >= from && holds(line, parts));
     from = found + 1;
     return found === -1;

@@ -69,7 +69,7 @@ export interface Product {
 
 /**
  * The CPU use of a three-machine cluster plus the harness, in percent of one CPU. It is measured
- * with `npm run bench -- processors`, at the speed of `REFERENCE_PIECE_MS`
+ * with `npm run bench -- cpu`, at the speed of `REFERENCE_PIECE_MS`
  * (lib/engine/host/capacity.ts).
  */
 export interface CpuNeeds {

@@ -23,7 +23,7 @@ function namedTopology(name: string, overrides: object): Named {
   const product = productNamed(name);
   if (product?.runsWithin !== undefined) {
     throw new UsageError(`${name} cannot run on its own`, {
-      hint: `It is measured as part of another topology: npm run bench -- processors ${product.runsWithin}`,
+      hint: `It is measured as part of another topology: npm run bench -- cpu ${product.runsWithin}`,
     });
   }
   const word = product?.topology.recipe.word ?? name;

@@ -9,12 +9,12 @@ import { RABBITMQ } from '../constants.ts';
  * differently.
  */
 const EXPRESSION = `
-  Told = [{K, V} || {K, V} <- application:get_all_env(rabbit), is_atom(V) orelse is_number(V),
+  Set = [{K, V} || {K, V} <- application:get_all_env(rabbit), is_atom(V) orelse is_number(V),
     not lists:member(K, [default_queue_type, queue_index_embed_msgs_below])],
   lists:flatten(io_lib:format("~0p.", [[
     {kernel, [{net_ticktime, net_kernel:get_net_ticktime()}]},
     {aten, [{poll_interval, application:get_env(aten, poll_interval, 1000)}]},
-    {rabbit, Told}]])).`;
+    {rabbit, Set}]])).`;
 
 /**
  * erl_call needs 20 ms of CPU time. `rabbitmqctl eval` starts its own Erlang VM, which takes over

@@ -5,21 +5,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { clusters } from '../by-hand/clusters.ts';
-import { monotonicClock } from '../core/async/clock.ts';
+
 import { packageFolder } from '../core/package-folder.ts';
 import { connectDocker } from '../engine/docker/client.ts';
 import { resolveEndpoint } from '../engine/docker/endpoint.ts';
-import { firstMissingText, type PageCommand, sectionsOf } from './testing/executable-page.ts';
+import { commandsOf, firstMissingText, type PageCommand } from './testing/executable-page.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { spawnBlackstart } from './testing/spawn-blackstart.ts';
 
-/** The expected copies of the files that the page's commands create. */
-const KEPT = join(packageFolder, 'docs', 'incidents');
-const page = readFileSync(`${KEPT}.md`, 'utf8');
+const docs = join(packageFolder, 'docs');
 
-/** The slowest command is `down` for a cluster that does not recover. */
-const COMMAND_WITHIN_MS = 240_000;
-const SECTION_WITHIN_MS = 900_000;
+/** The slowest command is the gate. */
+const COMMAND_WITHIN_MS = 900_000;
+const TUTORIAL_WITHIN_MS = 1_500_000;
 
 /** The original environment, saved because connecting to Docker sets DOCKER_HOST. */
 const given = { ...process.env };
@@ -64,35 +62,37 @@ async function runInShell({ text }: PageCommand, folder: string) {
   return { code, output: said.join('') };
 }
 
-/** The files in a folder, except reports and captures, which differ between runs. */
-const filesIn = (folder: string): readonly string[] =>
-  readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((path) => /^([^/]+\.yaml|(ours|cured)\/.+\/.+)$/.test(path))
-    .toSorted();
+/** Runs the commands of a tutorial in an empty folder, checks their output, and returns the folder. */
+async function follow(name: string): Promise<string> {
+  const folder = emptyFolder(name);
+  const commands = commandsOf(readFileSync(join(docs, 'tutorials', `${name}.md`), 'utf8'));
+  expect(commands.length).toBeGreaterThan(3);
+  for (const command of commands) {
+    const { code, output } = await runInShell(command, folder);
+    const where = `docs/tutorials/${name}.md:${command.line}: ${command.text}\n${output}`;
+    expect(code, where).toBe(command.exitCode);
+    expect(firstMissingText(command.outputs, output), where).toBeUndefined();
+  }
+  return folder;
+}
 
-const sections = sectionsOf(page);
+test.each(['first-scenario', 'gate-a-change'])(
+  'the tutorial %s works as written',
+  async (name) => {
+    await follow(name);
+  },
+  TUTORIAL_WITHIN_MS,
+);
 
-// Two at a time: the one that freezes a broker mostly waits.
-test.concurrent.each(sections.map((section) => [section.title, section] as const))(
-  '%s',
-  async (title, { commands }) => {
-    const folder = emptyFolder(title.replaceAll(/\W+/g, '-').slice(0, 20));
-    for (const command of commands) {
-      const startedAt = monotonicClock.now();
-      const { code, output } = await runInShell(command, folder);
-      const tookMs = Math.round(monotonicClock.now() - startedAt);
-      console.error(`${title}: ${command.text.split('\n')[0]} (${tookMs} ms)`);
-      const where = `docs/incidents.md:${command.line}: ${command.text}\n${output}`;
-      expect(code, where).toBe(command.exitCode);
-      expect(firstMissingText(command.promises, output), where).toBeUndefined();
-    }
-    const made = filesIn(folder);
-    expect(made.filter((path) => path.endsWith('.yaml'))).toHaveLength(1);
-    for (const path of made) {
+test(
+  'the tutorial reproduce-an-incident works as written, and makes the files in docs/incidents',
+  async () => {
+    const folder = await follow('reproduce-an-incident');
+    for (const path of ['rack-without-power.yaml', 'fixed/galera/zz-override.cnf']) {
       expect(readFileSync(join(folder, path), 'utf8'), path).toBe(
-        readFileSync(join(KEPT, path), 'utf8'),
+        readFileSync(join(docs, 'incidents', path), 'utf8'),
       );
     }
   },
-  SECTION_WITHIN_MS,
+  TUTORIAL_WITHIN_MS,
 );
