@@ -33,15 +33,15 @@ function timerChanges(system: string, texts: ConfigTexts): readonly Change[] {
   return timers.flatMap((timer) => {
     if (timer.advice === undefined) return [];
     const { values, risk, source } = timer.advice;
-    const said = (files: ConfigTexts) =>
+    const reported = (files: ConfigTexts) =>
       timersIn(system, files).flatMap((one) => (one.timer === timer ? one.setting.value : []));
-    const before = said(texts);
+    const before = reported(texts);
     return values.flatMap((to, step): Change[] => {
       const changed =
         before.length === 0
           ? addTimer(system, texts, timer, to)
           : setTimer(system, texts, timer, to);
-      const after = changed === undefined ? before : said(changed);
+      const after = changed === undefined ? before : reported(changed);
       if (changed === undefined || after.join() === before.join()) return [];
       const replaced = before.filter((value, index) => value !== after[index]);
       const from =
@@ -71,12 +71,12 @@ function setTimer(
  * Whether the current time is already at most the advised one. A number without a unit counts as
  * seconds. False if the advised value is not a time, so that it is always set.
  */
-function isShorter(said: string, advised: string): boolean {
+function isShorter(reported: string, advised: string): boolean {
   const msOf = (text: string) => {
     const [, number, unit] = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(text) ?? [];
     return Number(number) * (unit === 'ms' ? 1 : 1_000);
   };
-  return advised.endsWith('s') && msOf(said) <= msOf(advised);
+  return advised.endsWith('s') && msOf(reported) <= msOf(advised);
 }
 
 /**

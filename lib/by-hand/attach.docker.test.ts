@@ -135,10 +135,10 @@ async function done(...words: readonly string[]): Promise<string> {
 }
 
 /** Runs a command that must fail with a usage error that contains these texts. */
-async function refused(words: readonly string[], ...said: readonly string[]): Promise<void> {
+async function refused(words: readonly string[], ...reported: readonly string[]): Promise<void> {
   const { code, output } = await blackstart(...words);
   expect(code, output).toBe(64);
-  for (const one of said) expect(output).toContain(one);
+  for (const one of reported) expect(output).toContain(one);
 }
 
 const attach = () => done('attach', '--project', project, '--reports', reports());

@@ -43,12 +43,15 @@ export function missingInProject(
   { project }: Pick<AttachedProject, 'project'>,
   lacking: ReadonlyMap<Capability, string>,
 ): ReadonlyMap<Capability, MissingCapability> {
-  const cure = `Available faults: ${kindsOf('here').join(', ')}. For the others, start a cluster with blackstart up.`;
+  const hint = `Available faults: ${kindsOf('here').join(', ')}. For the others, start a cluster with blackstart up.`;
   const notThere = [...UNSUPPORTED].map(
     ([capability, why]) =>
       [
         capability,
-        { because: `the containers of ${project} were not started by Blackstart: ${why}`, cure },
+        {
+          because: `the containers of ${project} were not started by Blackstart: ${why}`,
+          cure: hint,
+        },
       ] as const,
   );
   const short = [...lacking].filter(([capability]) => ATTACHED_CAPABILITIES.has(capability));
@@ -140,7 +143,7 @@ function checkPartitionSides(
   );
 }
 
-const refused = (kind: string, whom: string, why: string): UsageError =>
-  new UsageError(`${kind}: cannot be injected into ${whom}: ${why}`, {
+const refused = (kind: string, targets: string, why: string): UsageError =>
+  new UsageError(`${kind}: cannot be injected into ${targets}: ${why}`, {
     hint: 'blackstart attach --project <name> --dry-run shows the networks of each service.',
   });

@@ -31,7 +31,7 @@ export async function cleanUpDead(
   docker: Docker,
   { env, progress, kept }: CleanUpOptions,
 ): Promise<CleanedUp> {
-  const cured = await healAttached(docker, journalFolder(env));
+  const healed = await healAttached(docker, journalFolder(env));
   const removed = await removeAbandonedRuns(docker, { kept });
   removeDeadJournals(journalFolder(env));
   const reported: DeadCluster[] = [];
@@ -39,7 +39,7 @@ export async function cleanUpDead(
     reported.push({ cluster, result: await reportOfDead(cluster, { env, progress }) });
     removeClusterState(cluster.place);
   }
-  return { cured, removed, reported };
+  return { cured: healed, removed, reported };
 }
 
 export interface CleanUpOptions {

@@ -6,7 +6,7 @@ import { attachedTopology } from '../systems/attached/topology.ts';
 import type { ClusterSpec } from './clusters.ts';
 
 /** The topology of a requested cluster, for callers that need only its machines and services. */
-export const topologyOf = (claim: ClusterSpec): Topology => scenarioOfSpec(claim).topology;
+export const topologyOf = (spec: ClusterSpec): Topology => scenarioOfSpec(spec).topology;
 
 /** The scenario of a requested cluster. It has no schedule. */
 export const scenarioOfSpec = ({ name, document, project }: ClusterSpec): Scenario =>

@@ -33,7 +33,7 @@ afterEach(() => rmSync(state, { recursive: true }));
 /** A dead process on this host: no process has this start time. */
 const gone = thisProcess().replace(/[^/]*$/, '1');
 
-function claim(name: string): string {
+function reserve(name: string): string {
   const asked = {
     load: 'usual',
     clock: 'plain',
@@ -46,9 +46,9 @@ function claim(name: string): string {
 }
 
 test('a name can be reserved only once, and the second attempt gets a hint', () => {
-  claim('galera');
-  expect(() => claim('galera')).toThrow("a cluster named 'galera' is up already");
-  claim('other');
+  reserve('galera');
+  expect(() => reserve('galera')).toThrow("a cluster named 'galera' is up already");
+  reserve('other');
   expect(clusters(env).map(({ name, state: is }) => [name, is])).toEqual([
     ['galera', 'alive'],
     ['other', 'alive'],
@@ -56,15 +56,15 @@ test('a name can be reserved only once, and the second attempt gets a hint', () 
 });
 
 test('only this user can read the state folder', () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   expect(statSync(place).mode & 0o777).toBe(0o700);
 });
 
 test('a cluster is found by name, or without a name if it is the only one', () => {
   expect(() => findCluster(undefined, env)).toThrow('nothing is up');
-  claim('galera');
+  reserve('galera');
   expect(findCluster(undefined, env).name).toBe('galera');
-  claim('other');
+  reserve('other');
   expect(() => findCluster(undefined, env)).toThrow(
     'expected --name, because several clusters are up: galera, other',
   );
@@ -73,32 +73,32 @@ test('a cluster is found by name, or without a name if it is the only one', () =
 });
 
 test('every command reports a dead daemon, and the name stays reserved', () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   writeDaemon(place, { owner: gone, run: 'x', folder: '/reports/x' });
   expect(readCluster(place)?.state).toBe('dead');
   expect(() => runningCluster(undefined, env)).toThrow(
     'the daemon of galera is gone: it was killed or it crashed; its recorded data is in /reports/x',
   );
-  expect(() => claim('galera')).toThrow("'galera' was left behind by a process that is gone");
+  expect(() => reserve('galera')).toThrow("'galera' was left behind by a process that is gone");
   removeClusterState(place);
   expect(clusters(env)).toEqual([]);
 });
 
 test('the next command reports why a run ended by itself', () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   writeDaemon(place, { owner: gone });
   writeEnded(place, { message: 'Docker is gone', hint: 'Start it.' });
   expect(() => runningCluster('galera', env)).toThrow('galera is not up any more: Docker is gone');
 });
 
 test('a partly written state folder is not a cluster', () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   writeFileSync(join(place, 'claim.json'), '{"protocol":1,');
   expect(clusters(env)).toEqual([]);
 });
 
 test('a request is executed, and its progress and response are delivered', async () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   const orders: DaemonRequest[] = [];
   await using _ = await serveRequests(socketIn(place), async (order, progress) => {
     orders.push(order);
@@ -117,7 +117,7 @@ test('a request is executed, and its progress and response are delivered', async
 });
 
 test('a refusal reaches the caller unchanged, and an invalid request is refused', async () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   await using _ = await serveRequests(socketIn(place), async () => {
     throw new UsageError('nothing is in force', { hint: 'Strike.' });
   });
@@ -126,12 +126,12 @@ test('a refusal reaches the caller unchanged, and an invalid request is refused'
   await expect(refused).rejects.toMatchObject({ message: 'nothing is in force', hint: 'Strike.' });
   const socket = connect(socketIn(place));
   socket.write('{"order":"explode"}\n');
-  const [said] = await once(socket, 'data');
-  expect(JSON.parse(String(said))).toMatchObject({ refused: { code: 'USAGE' } });
+  const [output] = await once(socket, 'data');
+  expect(JSON.parse(String(output))).toMatchObject({ refused: { code: 'USAGE' } });
 });
 
 test('a client that sends or reads nothing does not block the shutdown of the daemon', async () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   const serving = await serveRequests(socketIn(place), async () => ['set']);
   const mute = connect(socketIn(place));
   await once(mute, 'connect');
@@ -145,7 +145,7 @@ test('a client that sends or reads nothing does not block the shutdown of the da
 });
 
 test('a cluster that is taken down during a request is reported as taken down', async () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   removeClusterState(place);
   await expect(sendRequest({ place, name: 'galera' }, { order: 'status' })).rejects.toThrow(
     'galera is not up any more: it was taken down',
@@ -153,7 +153,7 @@ test('a cluster that is taken down during a request is reported as taken down', 
 });
 
 test('a daemon that dies during a request is reported as gone', async () => {
-  const place = claim('galera');
+  const place = reserve('galera');
   const dying = await serveRequests(socketIn(place), async () => new Promise(() => undefined));
   const asking = sendRequest({ place, name: 'galera' }, { order: 'status' });
   asking.catch(() => 'checked below');
@@ -167,6 +167,6 @@ test('a daemon that dies during a request is reported as gone', async () => {
 
 test('a socket path that is too long is refused before anything is created', () => {
   env = { XDG_STATE_HOME: join(state, 'x'.repeat(100)) };
-  expect(() => claim('galera')).toThrow('expected a socket path of at most 107 bytes');
+  expect(() => reserve('galera')).toThrow('expected a socket path of at most 107 bytes');
   expect(clusters(env)).toEqual([]);
 });

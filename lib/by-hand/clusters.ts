@@ -75,13 +75,13 @@ export const clusters = (env: Environment): readonly Cluster[] =>
 
 /** Reads a cluster's state folder. Returns undefined if the folder holds no cluster. */
 export function readCluster(place: string): Cluster | undefined {
-  const claim = readJson(join(place, SPEC_FILE), clusterSpecSchema);
-  if (claim === undefined) return undefined;
+  const spec = readJson(join(place, SPEC_FILE), clusterSpecSchema);
+  if (spec === undefined) return undefined;
   const daemon = readJson(join(place, DAEMON), daemonSchema);
   const ended = readJson(join(place, ENDED), endedSchema);
-  const isAlive = ownerState((daemon ?? claim).owner) === 'alive';
+  const isAlive = ownerState((daemon ?? spec).owner) === 'alive';
   const state = ended !== undefined ? 'ended' : isAlive ? 'alive' : 'dead';
-  return { name: claim.name, place, claim, keeper: daemon, ended, state };
+  return { name: spec.name, place, claim: spec, keeper: daemon, ended, state };
 }
 
 /**
@@ -113,8 +113,8 @@ export function reserveName(
       cause,
     });
   }
-  const claim: ClusterSpec = { ...asked, protocol: PROTOCOL, owner: thisProcess() };
-  replaceFile(join(place, SPEC_FILE), JSON.stringify(claim));
+  const spec: ClusterSpec = { ...asked, protocol: PROTOCOL, owner: thisProcess() };
+  replaceFile(join(place, SPEC_FILE), JSON.stringify(spec));
   return place;
 }
 

@@ -18,12 +18,12 @@ const DEFAULT_WORKLOADS = [
 export function defaultLoad({ name, systems }: Topology): readonly [Named, ...Named[]] {
   const loads = systems.flatMap((system) => loadFor(system) ?? []);
   const taken = new Set<string>();
-  const [first, ...more] = loads.map(({ word, system, told, made }) => {
+  const [first, ...more] = loads.map(({ word, system, options, made }) => {
     const own = taken.has(made.name) ? { name: system } : {};
     taken.add(made.name);
     const rate =
       loads.length === 1 ? {} : { ratePerSecond: shareOf(made.ratePerSecond, loads.length) };
-    return nameOf(word, { ...told, ...own, ...rate });
+    return nameOf(word, { ...options, ...own, ...rate });
   });
   if (first !== undefined) return [first, ...more];
   throw new UsageError(`${name}: there is no default workload for this topology`, {
@@ -44,5 +44,5 @@ function loadFor({ name, vocabularies }: System) {
   const found = own ?? other;
   if (found === undefined) return undefined;
   const settings = own === undefined ? { on: name } : {};
-  return { ...found, system: name, told: settings };
+  return { ...found, system: name, options: settings };
 }

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { UNTIL_HEALED_MS } from '../core/model/fault.ts';
 import { type FaultFlags, parseFaultArguments } from './fault-arguments.ts';
 
-const said = (line: string, flags: FaultFlags = {}) => parseFaultArguments(line.split(' '), flags);
+const output = (line: string, flags: FaultFlags = {}) =>
+  parseFaultArguments(line.split(' '), flags);
 
 describe('command-line arguments are converted to scenario file syntax', () => {
   test.each<[string, FaultFlags, unknown, unknown]>([
@@ -52,7 +53,7 @@ describe('command-line arguments are converted to scenario file syntax', () => {
       { named: ['galera-1'] },
     ],
   ])('%s', (line, flags, fault, target) => {
-    expect(said(line, flags)).toEqual({ fault, target });
+    expect(output(line, flags)).toEqual({ fault, target });
   });
 });
 
@@ -76,6 +77,6 @@ describe('invalid arguments are refused with a list of the valid ones', () => {
     ],
     ['kill a/x,b/y', {}, "expected the same service on all machines, found 'a/x,b/y'"],
   ])('%s', (line, flags, words) => {
-    expect(() => said(line, flags)).toThrow(words);
+    expect(() => output(line, flags)).toThrow(words);
   });
 });

@@ -38,8 +38,8 @@ export function parseFaultArguments(
   const [kind = '', ...rest] = words;
   const recipe = recipeOf(kind);
   const settings = settingsIn(rest);
-  const said = rest.filter((word) => !isSetting(word));
-  const sides = sidesOf(said);
+  const reported = rest.filter((word) => !isSetting(word));
+  const sides = sidesOf(reported);
   if (sides.length > 1 && kind !== 'partition') {
     throw new UsageError(`${kind}: expected one target, found several sides separated by /`, {
       hint: 'Only partition has sides: blackstart fault partition galera-1 / galera-2,galera-3.',
@@ -47,7 +47,8 @@ export function parseFaultArguments(
   }
   const cut = sides.length > 1 ? { shape: 'custom', cuts: cutsBetween(sides) } : {};
   const fields = { ...timeOf(recipe, flags.for), ...cut, ...settings };
-  const target = sides.length > 1 ? { named: sides.flat() } : targetOf(said.join(' '), kind, names);
+  const target =
+    sides.length > 1 ? { named: sides.flat() } : targetOf(reported.join(' '), kind, names);
   return {
     fault: Object.keys(fields).length === 0 ? kind : { [kind]: fields },
     target: { ...withTargetFlags(target, flags) },

@@ -102,7 +102,7 @@ async function byHand(
     const run = { run: 'memory', seed: 1, platform, faults, recorder, progress: silent, signal };
     const idle = load === 'none' ? [toyLoad] : [];
     const running = runPhases(scenario, { ...run, act: control.act, idle });
-    const acting = control.standing().then(() => act({ control, sleep: (ms) => clock.sleep(ms) }));
+    const acting = control.running().then(() => act({ control, sleep: (ms) => clock.sleep(ms) }));
     await acting.finally(() => control.end());
     await running;
   });
@@ -138,8 +138,8 @@ const unknownTo = (topology: Topology): Topology => ({
   })),
 });
 
-const strike = ({ control }: Hands, fault: ReturnType<typeof kill>, target = role('primary')) =>
-  control.blows().strike({ fault, target, words: wordsOf(fault, target) });
+const inject = ({ control }: Hands, fault: ReturnType<typeof kill>, target = role('primary')) =>
+  control.blows().inject({ fault, target, words: wordsOf(fault, target) });
 
 /** In scenario file syntax. */
 function wordsOf(fault: FaultSpec, target: Target): Json {
@@ -147,8 +147,8 @@ function wordsOf(fault: FaultSpec, target: Target): Json {
     documentOf({ ...nothing, workloads: [toyLoad], schedule: [injection] }),
   );
   if (document === undefined || 'because' in document) throw new Error('no words');
-  const [{ fault: said, target: aimed } = {}] = document.schedule;
-  return JSON.parse(JSON.stringify({ fault: said, target: aimed }));
+  const [{ fault: output, target: aimed } = {}] = document.schedule;
+  return JSON.parse(JSON.stringify({ fault: output, target: aimed }));
 }
 
 const nothing: Scenario = {
@@ -163,10 +163,10 @@ const nothing: Scenario = {
 test('unplug at a service is reported at its machine, with a note; pause stays at the service', async () => {
   await byHand(async (hands) => {
     const lasting = { lasts: seconds(2) };
-    const unplugged = await strike(hands, unplug(lasting), service('toyd', named('toy-1')));
+    const unplugged = await inject(hands, unplug(lasting), service('toyd', named('toy-1')));
     expect(unplugged.whom).toBe('toy-1');
     expect(unplugged.note).toContain('unplug affects the whole machine, not only toyd');
-    const paused = await strike(hands, pause(lasting), service('toyd', named('toy-2')));
+    const paused = await inject(hands, pause(lasting), service('toyd', named('toy-2')));
     expect(paused.whom).toBe('toy-2/toyd');
     expect(paused).not.toHaveProperty('note');
   });
@@ -175,7 +175,7 @@ test('unplug at a service is reported at its machine, with a note; pause stays a
 test('attached machines are not restarted at the end, and their redundancy is not reported', async () => {
   const history = await byHand(
     async (hands) => {
-      await strike(hands, kill({ downFor: seconds(5) }));
+      await inject(hands, kill({ downFor: seconds(5) }));
       await hands.sleep(seconds(12));
     },
     { borrowed: true },
@@ -193,9 +193,9 @@ test('attached machines are not restarted at the end, and their redundancy is no
 test('a fault that a machine does not support is refused before it is recorded', async () => {
   const history = await byHand(
     async (hands) => {
-      const struck = strike(hands, kill({ downFor: seconds(1) }), named('toy-2'));
-      await expect(struck).rejects.toThrow('not toy-2');
-      await strike(hands, kill({ downFor: seconds(1) }), named('toy-3'));
+      const injected = inject(hands, kill({ downFor: seconds(1) }), named('toy-2'));
+      await expect(injected).rejects.toThrow('not toy-2');
+      await inject(hands, kill({ downFor: seconds(1) }), named('toy-3'));
     },
     {
       refusal: (_, { machines }) =>
@@ -208,7 +208,7 @@ test('a fault that a machine does not support is refused before it is recorded',
 
 test('a manual session produces a history that is measured like any other', async () => {
   const history = await byHand(async (hands) => {
-    await strike(hands, kill({ downFor: seconds(5) }));
+    await inject(hands, kill({ downFor: seconds(5) }));
     await hands.sleep(seconds(12));
   });
   expect(history.header.schedule).toMatchObject([
@@ -224,9 +224,9 @@ test('a manual session produces a history that is measured like any other', asyn
 
 test('a fault is reported once it is injected and verified, and stays active', async () => {
   const history = await byHand(async (hands) => {
-    const struck = await strike(hands, pause({ lasts: seconds(40) }), named('toy-2'));
-    expect(struck).toMatchObject({ number: 1, fault: 'pause', whom: 'toy-2', lastsMs: 40_000 });
-    expect(struck.proofs.map(({ holds }) => holds)).toEqual([true]);
+    const injected = await inject(hands, pause({ lasts: seconds(40) }), named('toy-2'));
+    expect(injected).toMatchObject({ number: 1, fault: 'pause', whom: 'toy-2', lastsMs: 40_000 });
+    expect(injected.proofs.map(({ holds }) => holds)).toEqual([true]);
     expect(hands.control.blows()).toBeDefined();
   });
   expect(history.events.of('healed')).toHaveLength(1);
@@ -236,7 +236,7 @@ test('faults are healed early by number, kind or machine, or all at once', async
   const history = await byHand(async (hands) => {
     const { control, sleep } = hands;
     for (const what of ['1', 'pause', 'toy-2', undefined]) {
-      await strike(hands, pause({ lasts: seconds(40) }), named('toy-2'));
+      await inject(hands, pause({ lasts: seconds(40) }), named('toy-2'));
       await sleep(seconds(1));
       const healed = await control.blows().heal(what);
       expect(healed.map(({ whom }) => whom)).toEqual(['toy-2']);
@@ -254,7 +254,7 @@ test('faults are healed early by number, kind or machine, or all at once', async
 test('a healed rolling fault does not continue to further machines', async () => {
   const history = await byHand(async (hands) => {
     const rolled = rolling(all());
-    await strike(hands, kill({ downFor: seconds(40) }), rolled);
+    await inject(hands, kill({ downFor: seconds(40) }), rolled);
     await hands.control.blows().heal(undefined);
     await hands.sleep(seconds(60));
   });
@@ -264,8 +264,8 @@ test('a healed rolling fault does not continue to further machines', async () =>
 
 test('taking the cluster down heals the active faults and verifies it', async () => {
   const history = await byHand(async (hands) => {
-    await strike(hands, kill({ downFor: seconds(3_600) }));
-    await strike(hands, partition({ lasts: seconds(3_600) }), named('toy-3'));
+    await inject(hands, kill({ downFor: seconds(3_600) }));
+    await inject(hands, partition({ lasts: seconds(3_600) }), named('toy-3'));
   });
   expect(history.events.of('healed').map(({ index }) => index)).toEqual([0, 1]);
   expect(history.events.of('final-read')).toHaveLength(6);
@@ -299,8 +299,8 @@ test.each([
   );
   const history = await byHand(
     async (hands) => {
-      await strike(hands, pause({ lasts: seconds(30) }), named('toy-2'));
-      const refused = strike(hands, fault, target);
+      await inject(hands, pause({ lasts: seconds(30) }), named('toy-2'));
+      const refused = inject(hands, fault, target);
       await expect(refused).rejects.toThrow(words);
       await expect(refused).rejects.not.toThrow(/^fault \d/);
     },
@@ -312,9 +312,9 @@ test.each([
 
 test('a role that no machine has is refused with a list of the current roles', async () => {
   await byHand(async (hands) => {
-    await strike(hands, kill({ downFor: seconds(30) }), all());
+    await inject(hands, kill({ downFor: seconds(30) }), all());
     await hands.sleep(seconds(1));
-    await expect(strike(hands, restart())).rejects.toMatchObject({
+    await expect(inject(hands, restart())).rejects.toMatchObject({
       message: 'role primary: expected a machine that has this role now, found none',
       hint: 'Current roles: toy-1 unreachable, toy-2 unreachable, toy-3 unreachable.',
     });
@@ -323,10 +323,10 @@ test('a role that no machine has is refused with a list of the current roles', a
 
 test('a fault that cannot be injected is undone and reported, and the session continues', async () => {
   const history = await byHand(async (hands) => {
-    await expect(strike(hands, partition({ lasts: 1_000 }), all())).rejects.toThrow(
+    await expect(inject(hands, partition({ lasts: 1_000 }), all())).rejects.toThrow(
       'has no peers to be isolated from',
     );
-    await strike(hands, kill({ downFor: seconds(1) }));
+    await inject(hands, kill({ downFor: seconds(1) }));
     await hands.sleep(seconds(8));
   });
   expect(history.events.of('injected').map(({ index }) => index)).toEqual([1]);
@@ -394,12 +394,12 @@ test.each([
   [100, 0],
 ])(
   'a cluster that is unhealthy %i s after the last heal gets another %i s',
-  async (looked, left) => {
+  async (polled, left) => {
     const never: ToySettings = { ...healthySettings, recovery: 'never' };
     const history = await byHand(
       async (hands) => {
-        await strike(hands, kill({ downFor: seconds(1) }));
-        await hands.sleep(seconds(1 + looked));
+        await inject(hands, kill({ downFor: seconds(1) }));
+        await hands.sleep(seconds(1 + polled));
       },
       { dials: never },
     );
@@ -428,11 +428,11 @@ test('recovery is not reported while no load is running', async () => {
   const history = await byHand(async (hands) => {
     const { control, sleep } = hands;
     await control.loads().end(undefined);
-    await strike(hands, kill({ downFor: seconds(2) }));
+    await inject(hands, kill({ downFor: seconds(2) }));
     await sleep(seconds(8));
     await control.loads().resume();
     await sleep(seconds(8));
-    await strike(hands, kill({ downFor: seconds(2) }));
+    await inject(hands, kill({ downFor: seconds(2) }));
     await sleep(seconds(1));
     await control.loads().end(undefined);
     await sleep(seconds(8));
@@ -452,7 +452,7 @@ test('an interruption undoes everything, as it does in a run', async () => {
   const interruption = new AbortController();
   const run = byHand(
     async (hands) => {
-      await strike(hands, kill({ downFor: seconds(3_600) }));
+      await inject(hands, kill({ downFor: seconds(3_600) }));
       interruption.abort(new Error('enough'));
     },
     { signal: interruption.signal },
@@ -471,13 +471,13 @@ describe('a manual session saved as a scenario', () => {
   test('has the same faults in the same order, with their actual durations', async () => {
     const history = await byHand(async (hands) => {
       await hands.sleep(seconds(30));
-      await strike(hands, pause({ lasts: seconds(40) }), named('toy-2'));
+      await inject(hands, pause({ lasts: seconds(40) }), named('toy-2'));
       await hands.sleep(seconds(3));
       await hands.control.blows().heal(undefined);
       await hands.sleep(seconds(7));
-      await strike(hands, kill({ downFor: seconds(2) }));
+      await inject(hands, kill({ downFor: seconds(2) }));
       await hands.sleep(seconds(8));
-      await strike(hands, kill({ downFor: UNTIL_HEALED_MS }), one());
+      await inject(hands, kill({ downFor: UNTIL_HEALED_MS }), one());
       await hands.sleep(seconds(4));
     });
     const { schedule, expect: expected } = recorded(history, toy());
@@ -531,7 +531,7 @@ describe('a manual session saved as a scenario', () => {
 
   test('asserts that no data is lost, even if the final read failed', async () => {
     const history = await byHand(async (hands) => {
-      await strike(hands, kill({ downFor: seconds(1) }));
+      await inject(hands, kill({ downFor: seconds(1) }));
       await hands.sleep(seconds(2));
     });
     const error = { code: 'UNREADABLE', message: 'it handed nothing out' };
@@ -554,8 +554,8 @@ describe('a manual session saved as a scenario', () => {
 
   test('omits faults that could not be injected', async () => {
     const history = await byHand(async (hands) => {
-      await strike(hands, partition({ lasts: 1_000 }), all()).catch(() => 'refused');
-      await strike(hands, kill({ downFor: seconds(1) }));
+      await inject(hands, partition({ lasts: 1_000 }), all()).catch(() => 'refused');
+      await inject(hands, kill({ downFor: seconds(1) }));
     });
     expect(recorded(history, toy()).schedule.map(({ fault }) => fault.kind)).toEqual(['kill']);
   });

@@ -29,7 +29,7 @@ export interface ManualControl {
   /** Replaces the schedule. Runs until `end` is called, then heals the active faults. */
   readonly act: InteractiveDriver;
   /** Resolves when the cluster is ready. Rejects if it never will be. */
-  standing(): Promise<Health>;
+  running(): Promise<Health>;
   /** Available only while the cluster is running. */
   blows(): ManualFaults;
   /** Available only while the cluster is running. */
@@ -40,7 +40,7 @@ export interface ManualControl {
 /** Creates the control for a cluster that has not started yet. */
 export function manualControl(options: ManualControlOptions): ManualControl {
   const { topology } = options;
-  const standing = Promise.withResolvers<Health>();
+  const running = Promise.withResolvers<Health>();
   const ending = Promise.withResolvers<void>();
   let hands: { readonly blows: ManualFaults; readonly loads: ManualLoads } | undefined;
 
@@ -54,7 +54,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
     act: async (stage) => {
       const injections = manualFaults(stage, options);
       hands = { blows: injections, loads: manualLoads(stage, topology) };
-      standing.resolve(stage.steady);
+      running.resolve(stage.steady);
       try {
         await endedOr(ending.promise, stage);
       } finally {
@@ -63,7 +63,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
       }
       return injections.calmForMs();
     },
-    standing: () => standing.promise,
+    running: () => running.promise,
     blows: () => now().blows,
     loads: () => now().loads,
     end: () => ending.resolve(),

@@ -45,7 +45,7 @@ export interface FaultStatus {
 /** Injects and heals faults while a cluster is running. */
 export interface ManualFaults {
   /** Resolves when the fault is injected and verified. The fault stays active. */
-  strike(order: FaultRequest): Promise<FaultStatus>;
+  inject(order: FaultRequest): Promise<FaultStatus>;
   /** Heals the faults that match a number, a kind or a machine, or all active faults. */
   heal(what: string | undefined): Promise<readonly FaultStatus[]>;
   /** Heals all faults and waits until they are gone. Never rejects. */
@@ -102,11 +102,11 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
     count += 1;
     const injection = plannedFault(checked.blow);
     recorder.record({ t: timeline.now(), type: 'ordered', index, blow: injection, words });
-    const cure = new AbortController();
+    const healing = new AbortController();
     const active: ActiveFault = {
       ...{ ...meant, number: index + 1, lastsMs: fault.lastsMs, since: clock.now() },
-      ...injectAndTrack(checked, index, steps, { ...striking, cure: cure.signal }),
-      cure: () => cure.abort(),
+      ...injectAndTrack(checked, index, steps, { ...striking, cure: healing.signal }),
+      cure: () => healing.abort(),
     };
     activeFaults.add(active);
     const forget = () => {
@@ -117,7 +117,7 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
     return active;
   };
   return {
-    strike: async (order) => {
+    inject: async (order) => {
       const active = begin(order);
       return statusOf(active, await active.injected);
     },

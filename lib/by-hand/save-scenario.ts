@@ -74,9 +74,9 @@ export async function saveScenario({
 function extraRunOptions({ header }: History, { topology }: Scenario): readonly string[] {
   const { settings } = header.topology;
   const { profile } = settings;
-  const isSaid = profile === undefined || topology.settings['profile'] === profile;
+  const isStated = profile === undefined || topology.settings['profile'] === profile;
   return [
-    ...(isSaid ? [] : ['--profile', `${profile}`]),
+    ...(isStated ? [] : ['--profile', `${profile}`]),
     ...Object.entries(configsIn(settings)).flatMap(([system, path]) => {
       const here = relative(process.cwd(), path);
       return ['--config', shellQuote(`${system}=${here.startsWith('..') ? path : here}`)];

@@ -20,7 +20,7 @@ import { runInProcess } from './testing/run-in-process.ts';
 
 type CatchTableJson = ReturnType<typeof catchJson>;
 
-const noEngine = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
+const noDocker = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
 let folder = '';
 let historyLines: readonly string[] = [];
 
@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const blackstart = (args: readonly string[], env: Readonly<Record<string, string>> = {}) =>
-  runInProcess(args, { env: { ...noEngine, ...env } });
+  runInProcess(args, { env: { ...noDocker, ...env } });
 
 function historyFile(name: string, lines: readonly string[]): string {
   const path = join(folder, name);
@@ -129,7 +129,7 @@ describe('wrong usage exits with 64 and one message that names the value and the
       ['/nonexistent.jsonl', 'next:'],
     ],
   ])('%s', async (_, args, words) => {
-    const { status, stdout, stderr } = await blackstart(args, noEngine);
+    const { status, stdout, stderr } = await blackstart(args, noDocker);
     expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
     for (const word of words) expect(stderr).toContain(word);
   });
@@ -149,14 +149,14 @@ describe('wrong usage exits with 64 and one message that names the value and the
 
 describe('without Docker, a command exits with 3 and names the address that did not respond', () => {
   test.each([[['run', 'galera-none']], [['doctor']], [['clean']]])('%j', async (args) => {
-    const { status, stderr } = await blackstart(args, noEngine);
+    const { status, stderr } = await blackstart(args, noDocker);
     expect(status).toBe(3);
     expect(stderr).toContain('unix:///nonexistent/docker.sock (DOCKER_HOST)');
     expect(stderr).toContain('next:');
   });
 
   test('as JSON with --json', async () => {
-    const { status, stdout } = await blackstart(['doctor', '--json'], noEngine);
+    const { status, stdout } = await blackstart(['doctor', '--json'], noDocker);
     expect(status).toBe(3);
     expect(JSON.parse(stdout)).toMatchObject({ error: { code: 'NO_ENGINE' } });
   });
@@ -173,14 +173,14 @@ test('the gate prints the differences and the predictions before it needs Docker
     '--seed',
     '1',
   ];
-  const { status, stdout, stderr } = await blackstart(args, noEngine);
+  const { status, stdout, stderr } = await blackstart(args, noDocker);
   expect(status).toBe(3);
   expect(stdout).toContain('+innodb_flush_log_at_trx_commit = 0\n');
   expect(stdout).toContain('no formula uses the changed settings');
   expect(stdout).toContain('durability: innodb_flush_log_at_trx_commit 1 -> 0: may lose');
   expect(stderr).toContain('next:');
 
-  const dry = await blackstart([...args, '--dry-run'], noEngine);
+  const dry = await blackstart([...args, '--dry-run'], noDocker);
   expect(dry.stdout).toBe(stdout);
   expect(dry.stderr).toMatch(
     /^fail: the files alone show .*\n {2}innodb_flush_log_at_trx_commit 1 -> 0/,
@@ -213,7 +213,7 @@ test('a gate that needs no run still writes its reports, but its dry run writes 
   const [reports, summary] = [join(folder, 'without-runs'), join(folder, 'job.md')];
   const sides = [...deployment('baseline', '10.0.0.1'), ...deployment('candidate', '127.0.0.1')];
   const args = ['gate', ...sides, '--reports', reports];
-  const env = { ...noEngine, GITHUB_STEP_SUMMARY: summary };
+  const env = { ...noDocker, GITHUB_STEP_SUMMARY: summary };
   expect((await blackstart([...args, '--dry-run'], env)).status).toBe(1);
   expect([reports, summary].filter(existsSync)).toEqual([]);
 
@@ -236,14 +236,14 @@ test('the command that repeats a gate quotes folder names', async () => {
 test('the mutation table marks every mutation that was not run', async () => {
   const results = join(folder, 'none.jsonl');
   const args = ['gate', '--mutations', '--table-only', '--system', 'edge', '--results', results];
-  const { status, stdout } = await blackstart([...args, '--json'], noEngine);
+  const { status, stdout } = await blackstart([...args, '--json'], noDocker);
   expect(status).toBe(2);
   const { rows, harmful } = JSON.parse(stdout) as CatchTableJson;
   expect(harmful.notRun).toBe(harmful.all);
   expect(new Set(rows.map(({ outcome, result }) => [outcome, result].join()))).toEqual(
     new Set(['not run,']),
   );
-  expect((await blackstart(args, noEngine)).stdout).toContain(`0 of ${harmful.all} caught`);
+  expect((await blackstart(args, noDocker)).stdout).toContain(`0 of ${harmful.all} caught`);
 });
 
 describe('judge', () => {
@@ -385,7 +385,7 @@ expect: [nothing-lost]
 
   test('is run by its path, and an error names the file, the line, the value and what was expected', async () => {
     const path = fileWith('wrong.yaml', text.replace('machine: 1', 'machine: 2'));
-    const { status, stdout, stderr } = await blackstart(['run', path], noEngine);
+    const { status, stdout, stderr } = await blackstart(['run', path], noDocker);
     expect({ status, stdout }).toEqual({ status: 64, stdout: '' });
     expect(stderr).toContain(
       `${path}:8:13: schedule[0].target: expected the number of a machine of the topology (ledger-1), found '2'`,
@@ -393,7 +393,7 @@ expect: [nothing-lost]
   });
 
   test('needs Docker like any other scenario', async () => {
-    const { status, stderr } = await blackstart(['run', fileWith('right.yaml', text)], noEngine);
+    const { status, stderr } = await blackstart(['run', fileWith('right.yaml', text)], noDocker);
     expect(status).toBe(3);
     expect(stderr).toContain('no Docker Engine');
   });
@@ -417,7 +417,7 @@ expect: [nothing-lost]
   test('a folder without scenarios is wrong usage', async () => {
     const empty = join(folder, 'empty');
     mkdirSync(empty);
-    const { status, stderr } = await blackstart(['run', empty], noEngine);
+    const { status, stderr } = await blackstart(['run', empty], noDocker);
     expect(status).toBe(64);
     expect(stderr).toContain('expected a folder with scenarios');
   });
@@ -426,7 +426,7 @@ expect: [nothing-lost]
     const path = fileWith('dry.yaml', text);
     const { status, stdout } = await blackstart(
       ['run', path, '--dry-run', '--seed', '7'],
-      noEngine,
+      noDocker,
     );
     expect(status).toBe(0);
     expect(stdout).toContain('at machine 1: ledger-1');
@@ -446,17 +446,17 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
     );
     const args = ['run', 'unasked', '--suites', suites];
     const refusal = 'workload queue: expected a system of the topology (ledger), found rabbitmq';
-    const { status, stderr } = await blackstart(args, noEngine);
+    const { status, stderr } = await blackstart(args, noDocker);
     expect(status).toBe(64);
     expect(stderr).toContain(refusal);
-    const dry = await blackstart([...args, '--dry-run'], noEngine);
+    const dry = await blackstart([...args, '--dry-run'], noDocker);
     expect(dry.stdout).toContain(`the run will be refused: ${refusal}`);
   });
 
   test('a dry run prints a list of plans as JSON', async () => {
     const { status, stdout } = await blackstart(
       ['run', 'redis-power', '--dry-run', '--json', '--seed', '7'],
-      noEngine,
+      noDocker,
     );
     expect(status).toBe(0);
     const [plan] = JSON.parse(stdout);
@@ -480,7 +480,7 @@ export const unasked = chaos('unasked', { ...common, workloads: [queue()] });
     );
     const { stdout } = await blackstart(
       ['run', 'galera-kill', '--dry-run', '--config', `galera=${slow}`],
-      noEngine,
+      noDocker,
     );
     expect(stdout).toContain('predicted: 9.00 s to 20.25 s');
   });

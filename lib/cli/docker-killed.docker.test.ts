@@ -24,7 +24,7 @@ test.runIf(mayKill)('clean removes what a run left in a killed Docker daemon', a
   const words = ['run', 'havoc', '--suites', fixtureFolder('suites'), '--reports', home];
   const { child, ended, says } = spawnBlackstart(words, env);
   await says('disk-full at');
-  killEngine();
+  killDocker();
   child.kill('SIGKILL');
   await ended;
   const { code, output } = await spawnBlackstart(['clean'], env).ended;
@@ -34,11 +34,11 @@ test.runIf(mayKill)('clean removes what a run left in a killed Docker daemon', a
   rmSync(home, { recursive: true });
 });
 
-function killEngine(): void {
+function killDocker(): void {
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name));
-  const engine = pids.filter((pid) =>
+  const daemon = pids.filter((pid) =>
     /^(dockerd|containerd)$/.test(readIfThere(`/proc/${pid}/comm`)?.trim() ?? ''),
   );
-  expect(engine).not.toEqual([]);
-  for (const pid of engine) process.kill(Number(pid), 'SIGKILL');
+  expect(daemon).not.toEqual([]);
+  for (const pid of daemon) process.kill(Number(pid), 'SIGKILL');
 }

@@ -68,11 +68,11 @@ describe('output that is larger than the pipe buffer', () => {
 
   test('is not a failure if the reader exits early', async () => {
     const child = spawn(process.execPath, args, { cwd: folder });
-    const said: string[] = [];
-    child.stderr.on('data', (text) => said.push(String(text)));
+    const output: string[] = [];
+    child.stderr.on('data', (text) => output.push(String(text)));
     child.stdout.once('data', () => child.stdout.destroy());
     expect(await once(child, 'close')).toEqual([0, null]);
-    expect(said).toEqual([]);
+    expect(output).toEqual([]);
   });
 });
 
@@ -90,8 +90,8 @@ test('a title can neither control the terminal nor flood it', () => {
  * Returns the expected text if the output contains it. Otherwise, or if none is expected, the whole
  * output.
  */
-const part = (said: string, words: string): string =>
-  words !== '' && said.includes(words) ? words : said;
+const part = (output: string, words: string): string =>
+  words !== '' && output.includes(words) ? words : output;
 
 describe('a mistake in a user’s file is reported as wrong usage, with its location', () => {
   const texts = {
@@ -112,7 +112,7 @@ describe('a mistake in a user’s file is reported as wrong usage, with its loca
       "name.ts:2: The requested module 'node:fs' does not provide an export named 'gone'",
     ],
     ['runs.ts', "runs.ts:2: Cannot read properties of null (reading 'b')"],
-  ])('%s', (name, said) => {
+  ])('%s', (name, output) => {
     const own = mkdtempSync(join(folder, 'own-'));
     for (const [file, text] of Object.entries(texts)) writeFileSync(join(own, file), text);
     writeFileSync(join(own, 'blackstart.config.ts'), `import './${name}';\n`);
@@ -121,7 +121,7 @@ describe('a mistake in a user’s file is reported as wrong usage, with its loca
       [join(packageFolder, 'bin', 'blackstart.js'), 'list'],
       { encoding: 'utf8', cwd: own },
     );
-    expect({ status, said: part(stderr, said) }).toEqual({ status: 64, said });
+    expect({ status, said: part(stderr, output) }).toEqual({ status: 64, said: output });
     expect(stderr).not.toContain('bug in Blackstart');
   });
 });
@@ -130,22 +130,22 @@ test.each([
   ['commonjs', 'own.ts', "import 'node:fs';", 'npm pkg set type=module'],
   ['commonjs', 'own.js', 'export const a = 1;', 'npm pkg set type=module'],
   ['module', 'own.js', '{ export const a = 1;', 'a bracket may be missing'],
-])('in a project of type %s, %s with `%s` gets a hint', (type, name, text, cure) => {
+])('in a project of type %s, %s with `%s` gets a hint', (type, name, text, hint) => {
   const own = mkdtempSync(join(folder, 'own-'));
   writeFileSync(join(own, 'package.json'), JSON.stringify({ type }));
   writeFileSync(join(own, name), text);
   const from = import.meta.resolve('../core/user-files/import.ts');
   const script = `import('${from}').then((it) => it.importUserFile('${name}')).catch(({ hint }) => console.log(hint))`;
   const { stdout } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8', cwd: own });
-  expect(stdout).toContain(cure);
+  expect(stdout).toContain(hint);
 });
 
 test.each([
   ['22.22.0', 'expected Node 24 or later, found 22.22.0'],
   ['24.0.0', ''],
-])('importing the library reports whether Node %s is too old', (version, said) => {
+])('importing the library reports whether Node %s is too old', (version, output) => {
   const script = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
     import('${import.meta.resolve('../core/old-node.ts')}')`;
   const { stderr } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8' });
-  expect(part(stderr, said)).toBe(said);
+  expect(part(stderr, output)).toBe(output);
 });

@@ -42,8 +42,8 @@ useRealTimePriority();
 console.log(JSON.stringify({ asLibrary, asCommand, besideCluster: await collects() }));`;
 
 test('only a command collects garbage in advance, and not while it measures', () => {
-  const said = execFileSync(process.execPath, ['--input-type=module', '-e', COLLECTS_AHEAD]);
-  expect(JSON.parse(`${said}`)).toEqual({
+  const output = execFileSync(process.execPath, ['--input-type=module', '-e', COLLECTS_AHEAD]);
+  expect(JSON.parse(`${output}`)).toEqual({
     asLibrary: false,
     asCommand: true,
     besideCluster: false,

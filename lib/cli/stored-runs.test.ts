@@ -30,10 +30,10 @@ const events: readonly HistoryEvent[] = [
 ];
 
 /** The folder of a run that ended at once. */
-function runOf(told: Header): string {
-  const folder = join(reports, `${told.run}-ledger-kill`);
+function runOf(given: Header): string {
+  const folder = join(reports, `${given.run}-ledger-kill`);
   mkdirSync(folder);
-  const lines = [told, ...historyOf(told, events).events].map((line) => JSON.stringify(line));
+  const lines = [given, ...historyOf(given, events).events].map((line) => JSON.stringify(line));
   writeFileSync(join(folder, 'history.jsonl'), `${lines.join('\n')}\n`);
   if (scenario !== undefined) saveScenario(savedScenarioPath(folder), scenario);
   return folder;

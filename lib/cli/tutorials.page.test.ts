@@ -54,12 +54,12 @@ async function runInShell({ text }: PageCommand, folder: string) {
     stdio: ['ignore', 'pipe', 'pipe'],
     detached: true,
   });
-  const said: string[] = [];
-  child.stdout.on('data', (words) => said.push(String(words)));
-  child.stderr.on('data', (words) => said.push(String(words)));
+  const output: string[] = [];
+  child.stdout.on('data', (words) => output.push(String(words)));
+  child.stderr.on('data', (words) => output.push(String(words)));
   const hanging = setTimeout(() => process.kill(-(child.pid ?? 0), 'SIGKILL'), COMMAND_WITHIN_MS);
   const [code] = await once(child, 'close').finally(() => clearTimeout(hanging));
-  return { code, output: said.join('') };
+  return { code, output: output.join('') };
 }
 
 /** Runs the commands of a tutorial in an empty folder, checks their output, and returns the folder. */

@@ -2,7 +2,7 @@ import { generateKeyPairSync, getDiffieHellman, sign } from 'node:crypto';
 
 /**
  * A PEM text with a new self-signed certificate, its key, an empty revocation list and DH parameters. OpenSSL takes the
- * block that it needs, so one text stands in for any such file. Node can't create certificates, and most images have no openssl.
+ * block that it needs, so one text can replace any such file. Node can't create certificates, and most images have no openssl.
  */
 export function standInCertificate(): string {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });

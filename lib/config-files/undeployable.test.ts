@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { undeployableProblems } from './undeployable.ts';
 
-const said = (text: string) => undeployableProblems(text).map(({ message }) => message);
+const output = (text: string) => undeployableProblems(text).map(({ message }) => message);
 
 test.each([
   ['$ANSIBLE_VAULT;1.1;AES256\n3132\n', 'is encrypted by ansible-vault'],
@@ -14,7 +14,7 @@ test.each([
   ['worker <%= @workers %>;', 'line 1: unrendered template expression'],
   ['priority {{ .Values.priority }}', 'line 1: unrendered template expression'],
 ])('%j %s', (text, words) => {
-  expect(said(text)).toEqual([words]);
+  expect(output(text)).toEqual([words]);
 });
 
 test.each([
@@ -24,5 +24,5 @@ test.each([
   '; a diagram: <<<<<<< here',
   '[mysqld]\nkind = x',
 ])('%j is deployable', (text) => {
-  expect(said(text)).toEqual([]);
+  expect(output(text)).toEqual([]);
 });

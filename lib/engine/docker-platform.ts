@@ -41,12 +41,12 @@ export interface DockerPlatformOptions {
 export function dockerPlatform(options: DockerPlatformOptions): Platform {
   const { docker, versions, keep } = options;
   const containers = new Map<string, string>();
-  const engine = monitorDocker({ docker, containers, hint: DOCKER_GONE_HINT });
+  const monitor = monitorDocker({ docker, containers, hint: DOCKER_GONE_HINT });
   let disk: DiskWatch | undefined;
   return {
     versions,
-    ...engine,
-    vitals: () => ({ ...engine.vitals(), diskWaitMaxMs: disk?.takeWaitMs() ?? null }),
+    ...monitor,
+    vitals: () => ({ ...monitor.vitals(), diskWaitMaxMs: disk?.takeWaitMs() ?? null }),
     provision: async (topology, provisioning) => {
       // Load this before the harness raises its priority, so that loading does not delay another
       // run.

@@ -23,8 +23,8 @@ const killOfFirst = at(seconds(1), kill({ downFor: seconds(5) }), machine(1), { 
 
 test('while the primary is dead, the view shows the outage, the silent node, the lost redundancy and the time until healing', async () => {
   const { history } = await runInMemory({ schedule: [killOfFirst], dials: { electionMs: 3_000 } });
-  const fell = timeOf('injected', history);
-  const { phases, loads, machines, redundancies, blows } = stateDuring(history, fell + 2_000);
+  const injected = timeOf('injected', history);
+  const { phases, loads, machines, redundancies, blows } = stateDuring(history, injected + 2_000);
   expect(phases.map(({ phase, stage }) => `${phase} ${stage}`)).toEqual([
     'form over',
     'steady over',

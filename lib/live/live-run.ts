@@ -87,7 +87,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
 
   const at = (now: number): RunState => {
     const t = end?.t ?? now;
-    const fallen = injections.at(t);
+    const injected = injections.at(t);
     const load = loadStage(begun, end);
     return {
       seed,
@@ -96,9 +96,9 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
         ...one.at(t),
         stage: load === 'under way' && stopped.has(name) ? ('stopped' as const) : load,
       })),
-      machines: machines.at(t, fallen),
+      machines: machines.at(t, injected),
       redundancies: [...redundancies.values()].map((one) => redundancyState(one, t)),
-      blows: fallen,
+      blows: injected,
       harness:
         load === 'under way' && deadlines.length > 0
           ? { ...late, toleratedMs: Math.min(...deadlines) / 4 }

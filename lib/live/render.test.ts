@@ -72,9 +72,9 @@ describe('loads', () => {
     ]) {
       expect(lineOf(literalLoad(amiss))).toMatch(/^! {2}set /);
     }
-    const away = { awayMs: 7_040, p50Ms: undefined, p99Ms: undefined };
+    const down = { awayMs: 7_040, p50Ms: undefined, p99Ms: undefined };
     const none = { good: 0, late: 0, failed: 50, unknown: 2 };
-    expect(lineOf(literalLoad({ ...away, lately: none, overdue: 6 }))).toBe(
+    expect(lineOf(literalLoad({ ...down, lately: none, overdue: 6 }))).toBe(
       '✕  set         0        0       50        2        6  down for 7.0 s',
     );
   });

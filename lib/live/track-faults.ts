@@ -58,8 +58,8 @@ export function trackFaults(planned: readonly Planned[]): FaultsTrack {
     at: (t) =>
       schedule.flatMap((planned, index): readonly FaultState[] => {
         const { fault, target } = planned;
-        const fallen = trackedByIndex[index] ?? [];
-        if (fallen.length > 0) return fallen.map((tracked) => stateOf(tracked, planned, t));
+        const injected = trackedByIndex[index] ?? [];
+        if (injected.length > 0) return injected.map((tracked) => stateOf(tracked, planned, t));
         const stage: FaultStage = withheld.has(index)
           ? { is: 'withheld' }
           : stageToCome(planned, beganAt, t);

@@ -58,7 +58,7 @@ export function trackLoad({ name, deadlineMs, intervalMs }: WorkloadFacts): Load
       const lately = none();
       for (const { as } of settled) lately[as] += 1;
       const latencies = latenciesOf(settled);
-      const awayMs = servedAt === undefined ? 0 : t - servedAt;
+      const downMs = servedAt === undefined ? 0 : t - servedAt;
       return {
         name,
         lately,
@@ -66,7 +66,7 @@ export function trackLoad({ name, deadlineMs, intervalMs }: WorkloadFacts): Load
         overdue: overdueAt(t),
         p50Ms: nearestRank(latencies, 0.5),
         p99Ms: nearestRank(latencies, 0.99),
-        awayMs: awayMs > Math.max(WINDOW_MS, 2 * intervalMs) ? awayMs : undefined,
+        awayMs: downMs > Math.max(WINDOW_MS, 2 * intervalMs) ? downMs : undefined,
       };
     },
   };

@@ -16,16 +16,16 @@ interface Held extends Omit<ReportedRole, 'forMs'> {
 
 /** Creates a tracker without any observations. */
 export function trackMachines(names: readonly string[]): MachinesTrack {
-  const claims = new Map(names.map((name) => [name, new Map<string, Held>()]));
+  const roles = new Map(names.map((name) => [name, new Map<string, Held>()]));
   return {
     record: (event) => {
       const { t, machine, system } = event;
       const is = reportedRoleOf(event);
-      const own = claims.get(machine);
+      const own = roles.get(machine);
       if (own?.get(system)?.is !== is) own?.set(system, { system, is, since: t });
     },
     at: (t, injections) =>
-      [...claims].map(([name, own]) => {
+      [...roles].map(([name, own]) => {
         const under = injections.filter(
           ({ machines, stage }) =>
             machines.includes(name) && (stage.is === 'falling' || stage.is === 'in force'),

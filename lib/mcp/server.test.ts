@@ -43,7 +43,7 @@ test('an option that no tool offers is refused', async () => {
   expect([result.isError, called]).toEqual([true, []]);
 });
 
-const LOOK = ['attach', '--project=shop', '--dry-run'];
+const DRY_RUN = ['attach', '--project=shop', '--dry-run'];
 const attach = { name: 'attach', arguments: { project: 'shop' } };
 
 test('a project is attached after the user has seen its containers and agreed', async () => {
@@ -53,7 +53,7 @@ test('a project is attached after the user has seen its containers and agreed', 
   });
   await client.callTool(attach);
   expect(asked).toEqual([expect.stringContaining('shop has web and db')]);
-  expect(called).toEqual([LOOK, ['attach', '--project=shop']]);
+  expect(called).toEqual([DRY_RUN, ['attach', '--project=shop']]);
 });
 
 test.each([
@@ -62,7 +62,7 @@ test.each([
   ['can’t be asked', undefined],
 ] as const)('and not where the user %s', async (_, answer) => {
   const { client, called } = await connected(answer);
-  expect([(await client.callTool(attach)).isError, called]).toEqual([true, [LOOK]]);
+  expect([(await client.callTool(attach)).isError, called]).toEqual([true, [DRY_RUN]]);
 });
 
 test('the command serves on stdin and stdout, and reports wrong usage as an error', async () => {

@@ -8,7 +8,7 @@ import { downAmong } from './down-services.ts';
 import type { Observer } from './observer.ts';
 
 const running: ServiceState = { running: true, pid: 7, exitCode: undefined, outOfMemory: false };
-const said = (role: Observation['role'], reachable = true): Observation => ({
+const output = (role: Observation['role'], reachable = true): Observation => ({
   ...{ reachable, role, members: [], state: {} },
 });
 
@@ -29,15 +29,15 @@ async function statesOf(a: Observation, b: Observation, fencing?: Fencing) {
 }
 
 test('a process that was never restarted is down if it does not respond', async () => {
-  expect(await statesOf(said('none', false), said('primary'))).toEqual(['silent']);
+  expect(await statesOf(output('none', false), output('primary'))).toEqual(['silent']);
 });
 
 test('a node that has lost its role is down only if no node is primary', async () => {
-  expect(await statesOf(said('none'), said('none'))).toEqual(['no-primary']);
-  expect(await statesOf(said('none'), said('primary'))).toEqual([]);
+  expect(await statesOf(output('none'), output('none'))).toEqual(['no-primary']);
+  expect(await statesOf(output('none'), output('primary'))).toEqual([]);
 });
 
 test('a node that the cluster keeps fenced does not count as down', async () => {
   const fencing = { keepsOff: () => true } as Partial<Fencing> as Fencing;
-  expect(await statesOf(said('none', false), said('primary'), fencing)).toEqual([]);
+  expect(await statesOf(output('none', false), output('primary'), fencing)).toEqual([]);
 });

@@ -55,6 +55,6 @@ test.each([
   [{}, [10, 20, 30, 110, 120, 130, 210, 220, 230]],
   [{ minPollIntervalMs: 250 }, [10, 20, 30, 260, 270, 280]],
 ])('polls are aligned, and no more frequent than the system allows: %j', async (more, times) => {
-  const looks = (await observed(more)).filter(({ type }) => type === 'observation');
-  expect(looks.map(({ t }) => t)).toEqual(times);
+  const polls = (await observed(more)).filter(({ type }) => type === 'observation');
+  expect(polls.map(({ t }) => t)).toEqual(times);
 });

@@ -44,8 +44,8 @@ async function watched(sleepsMs: readonly number[]) {
   });
   await new Promise((resolve) => setImmediate(resolve));
   await watch[Symbol.asyncDispose]();
-  const looks = events.filter((event) => event.type === 'harness');
-  return looks.slice(0, sleepsMs.length).map(({ loopDelayMaxMs }) => loopDelayMaxMs);
+  const polls = events.filter((event) => event.type === 'harness');
+  return polls.slice(0, sleepsMs.length).map(({ loopDelayMaxMs }) => loopDelayMaxMs);
 }
 
 test('a delay that ends with the sample itself is recorded, although the histogram misses it', async () => {

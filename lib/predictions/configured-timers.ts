@@ -15,10 +15,10 @@ export function timersIn(system: string, texts: ConfigTexts): readonly Configure
     const timers = recovery?.timers.filter((timer) => timer.program === program) ?? [];
     const { settings } = timers.length === 0 ? { settings: [] } : read(texts);
     return timers.flatMap((timer) => {
-      const said = (timer.read?.(texts).settings ?? settings).filter(
+      const reported = (timer.read?.(texts).settings ?? settings).filter(
         ({ name, section }) => name === timer.name && (timer.section?.test(section) ?? true),
       );
-      const last = new Map(said.map((setting) => [setting.section, setting]));
+      const last = new Map(reported.map((setting) => [setting.section, setting]));
       const once = new Map([...last.values()].map((one) => [`${one.file} ${one.line}`, one]));
       return [...once.values()].map((setting) => ({ timer, setting }));
     });

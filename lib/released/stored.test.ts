@@ -73,10 +73,10 @@ describe.each(releases)('%s', (name) => {
       topology,
       workloads,
       schedule,
-      expect: bounds,
+      expect: limits,
     } = (await planRun(scenario, { env })).header;
     const { header } = await readHistoryFile(join(release, 'run', 'history.jsonl'));
-    expect({ topology, workloads, schedule, expect: bounds }).toMatchObject({
+    expect({ topology, workloads, schedule, expect: limits }).toMatchObject({
       ...{ topology: header.topology, workloads: header.workloads },
       ...{ schedule: header.schedule, expect: header.expect },
     });

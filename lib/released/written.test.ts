@@ -24,10 +24,10 @@ describe.each(releases)('%s', (name) => {
   const release = join(released, name);
 
   test('every name is exported by the same entry point', async () => {
-    const { exports: doors } = readJson(packageFolder, 'package.json');
+    const { exports: entryPoints } = readJson(packageFolder, 'package.json');
     const missing: string[] = [];
-    for (const [door, names] of Object.entries<string[]>(readJson(release, 'exports.json'))) {
-      const exported = await import(join(packageFolder, doors[door]));
+    for (const [entryPoint, names] of Object.entries<string[]>(readJson(release, 'exports.json'))) {
+      const exported = await import(join(packageFolder, entryPoints[entryPoint]));
       missing.push(...names.filter((name) => exported[name] === undefined));
     }
     expect(missing).toEqual([]);
@@ -80,7 +80,7 @@ describe.each(releasesWith('etcd'))('%s', (name) => {
 function optionsToday(): readonly string[] {
   const args = [program, 'completion', 'fish'];
   const { stdout } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  const told = stdout.matchAll(/__fish_seen_subcommand_from (\w+)' -l ([\w-]+)/g);
+  const given = stdout.matchAll(/__fish_seen_subcommand_from (\w+)' -l ([\w-]+)/g);
   // An unknown command prints the help of the whole program.
-  return ['connect --help', ...[...told].map(([, command, option]) => `${command} --${option}`)];
+  return ['connect --help', ...[...given].map(([, command, option]) => `${command} --${option}`)];
 }

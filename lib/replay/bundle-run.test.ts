@@ -14,10 +14,10 @@ afterAll(() => rmSync(reports, { recursive: true }));
 
 const { history } = await runInMemory();
 
-function folderOf(name: string, told: History, further: readonly HistoryEvent[] = []): string {
+function folderOf(name: string, given: History, further: readonly HistoryEvent[] = []): string {
   const folder = join(reports, name);
   mkdirSync(folder);
-  const lines = [told.header, ...further, ...told.events];
+  const lines = [given.header, ...further, ...given.events];
   writeFileSync(
     join(folder, 'history.jsonl'),
     `${lines.map((line) => JSON.stringify(line)).join('\n')}\n`,
@@ -61,14 +61,14 @@ test('the same run gives the same archive', async () => {
 test('the archive has no secret from configuration, logs or environment, and lists what was masked', async () => {
   const secret = 'Tr0ub4dor-and-3';
   const { header } = history;
-  const told: History = {
+  const given: History = {
     ...history,
     header: {
       ...header,
       configuration: { toy: [`toy.cnf: db_password = ${secret}`, 'toy.cnf: nodes = 3'] },
     },
   };
-  const folder = folderOf('secret', told, [
+  const folder = folderOf('secret', given, [
     { t: 0, type: 'log', machine: 'toy-1', service: 'toyd', line: `started with token=${secret}` },
   ]);
   writeFileSync(join(folder, 'toy-1-toyd.log'), `0.1 mysql://toy:${secret}@10.0.0.1/toy is up\n`);

@@ -103,8 +103,10 @@ function injectionIn(
   { blow, step }: Pick<ComparedFault, 'blow' | 'step'>,
 ): InjectedAt | undefined {
   const chaos = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;
-  const fell = events.of('blow').find((one) => one.index === blow && one.step === step);
-  return fell === undefined ? undefined : { atMs: fell.t - chaos, machines: fell.machines };
+  const injected = events.of('blow').find((one) => one.index === blow && one.step === step);
+  return injected === undefined
+    ? undefined
+    : { atMs: injected.t - chaos, machines: injected.machines };
 }
 
 const distinct = <T>(all: readonly T[]): readonly T[] =>

@@ -12,11 +12,11 @@ export function inexactIn(history: History, scenario: Scenario): readonly string
   const { events, header } = history;
   const planned = planFaults(scenario, header.seed);
   const ofFaults = planned.flatMap(({ blow, whom }, index) => {
-    const fell = events.of('blow').filter((one) => one.index === index);
-    if (fell.length === 0) return [`fault ${index + 1} was not injected in the original run`];
+    const injected = events.of('blow').filter((one) => one.index === index);
+    if (injected.length === 0) return [`fault ${index + 1} was not injected in the original run`];
     return [
-      ...('recoveredWithinMs' in blow.when ? [inexactTime(index, fell, history)] : []),
-      ...inexactTargets(index, whom, fell),
+      ...('recoveredWithinMs' in blow.when ? [inexactTime(index, injected, history)] : []),
+      ...inexactTargets(index, whom, injected),
     ];
   });
   const end = events.of('end').at(-1);
@@ -36,9 +36,13 @@ function inexactTime(index: number, [first]: Injections, { events }: History): s
   return `fault ${index + 1} was injected after recovery${time}: the recovery time depends on the system`;
 }
 
-function inexactTargets(index: number, whom: PlannedTargets, fell: Injections): readonly string[] {
-  const met = [...new Set(fell.flatMap(({ machines }) => machines))].join(', ') || 'no machine';
-  switch (whom.by) {
+function inexactTargets(
+  index: number,
+  targets: PlannedTargets,
+  injected: Injections,
+): readonly string[] {
+  const met = [...new Set(injected.flatMap(({ machines }) => machines))].join(', ') || 'no machine';
+  switch (targets.by) {
     case 'name':
     case 'seed':
       return [];

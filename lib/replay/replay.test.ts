@@ -114,10 +114,10 @@ describe('the set-up difference of two runs', () => {
 describe('what a replay cannot repeat exactly', () => {
   test('includes roles and recovery times, but not the choices of the seed', async () => {
     const { history } = await run();
-    const said = inexactIn(history, scenarioOf(schedule));
-    expect(said).toHaveLength(3);
-    expect(said[0]).toMatch(/^fault 1 hit toy-1 because of its role/);
-    expect(said[1]).toMatch(/^fault 2 was injected after recovery, at \d/);
+    const output = inexactIn(history, scenarioOf(schedule));
+    expect(output).toHaveLength(3);
+    expect(output[0]).toMatch(/^fault 1 hit toy-1 because of its role/);
+    expect(output[1]).toMatch(/^fault 2 was injected after recovery, at \d/);
 
     const bySeed = [at(seconds(1), killed, one())];
     const { history: certain } = await run({}, bySeed);

@@ -56,11 +56,11 @@ const mark = (kind: VerdictKind): string => `${symbols[kind]} ${kind}`;
 function because({ verdict }: Report): readonly string[] {
   const { kind, doubts, hint } = verdict;
   if (kind === 'pass') return [];
-  const isSaidBelow = verdict.judgements.some((one) => verdict.because.startsWith(one.because));
+  const isListedBelow = verdict.judgements.some((one) => verdict.because.startsWith(one.because));
   const isJudged = kind === 'fail' || kind === 'unknown';
   const inconclusive = isJudged ? doubts : [];
   return [
-    ...(isJudged && (isSaidBelow || doubts.includes(verdict.because))
+    ...(isJudged && (isListedBelow || doubts.includes(verdict.because))
       ? []
       : [`**${kind}:** ${escapeMarkdown(verdict.because)}`]),
     ...(hint === undefined ? [] : [`**What to do:** ${escapeMarkdown(hint)}`]),
@@ -112,8 +112,8 @@ function cell(found: ServiceCell | undefined): string {
   return escapeMarkdown(words.join(' '));
 }
 
-const allowed = ({ measure }: ServiceCell, bound: number): string =>
-  bound === 0 ? 'none allowed' : `limit ${formatValue(measure, bound)}`;
+const allowed = ({ measure }: ServiceCell, limit: number): string =>
+  limit === 0 ? 'none allowed' : `limit ${formatValue(measure, limit)}`;
 
 /** The assertions that failed, then those that are unknown. */
 function reasons({ verdict }: Report): readonly string[] {

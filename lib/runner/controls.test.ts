@@ -19,25 +19,25 @@ const load = (file: string): Promise<object> =>
   import(pathToFileURL(join(packageFolder, 'suites', file)).href);
 
 /** What a suite's test asserts about a scenario. */
-async function claimOf({ suite, scenario }: ScenarioCell): Promise<ExpectedResult> {
-  const claims = await readExpectedResults([join(packageFolder, 'suites', `${suite}.test.ts`)]);
+async function expectedOf({ suite, scenario }: ScenarioCell): Promise<ExpectedResult> {
+  const results = await readExpectedResults([join(packageFolder, 'suites', `${suite}.test.ts`)]);
   const scenarios = Object.values(await load(`${suite}.ts`));
-  const claim = claims.findLast(
+  const expected = results.findLast(
     (one) => one.scenario.name === scenario && scenarios.includes(one.scenario),
   );
-  if (claim === undefined) throw new Error(`no test of ${suite}.test.ts is about ${scenario}`);
-  return claim;
+  if (expected === undefined) throw new Error(`no test of ${suite}.test.ts is about ${scenario}`);
+  return expected;
 }
 
 describe('each red cell has a test that requires the failure', () => {
   test.each(red.filter(isOfScenario))('$scenario', async (cell) => {
-    expect((await claimOf(cell)).failsBy).not.toEqual([]);
+    expect((await expectedOf(cell)).failsBy).not.toEqual([]);
   });
 });
 
 describe('each green cell has a test that requires a pass', () => {
   test.each(green.filter(isOfScenario))('$scenario', async (cell) => {
-    expect((await claimOf(cell)).failsBy).toEqual([]);
+    expect((await expectedOf(cell)).failsBy).toEqual([]);
   });
 });
 
@@ -54,10 +54,10 @@ test('a row without a red cell, or without a green one, says why', () => {
 });
 
 test('docs/controls.md matches this table, with the measures that the suites require', async () => {
-  const claimed = [...red, ...green]
+  const listed = [...red, ...green]
     .filter(isOfScenario)
-    .map(async (cell) => [cell.scenario, await claimOf(cell)] as const);
-  await expect(controlsPage(controls, new Map(await Promise.all(claimed)))).toMatchFileSnapshot(
+    .map(async (cell) => [cell.scenario, await expectedOf(cell)] as const);
+  await expect(controlsPage(controls, new Map(await Promise.all(listed)))).toMatchFileSnapshot(
     join(packageFolder, 'docs', 'controls.md'),
   );
 });

@@ -81,7 +81,7 @@ const settings: Readonly<Record<string, fc.Arbitrary<object>>> = {
 
 const fault = fc.oneof(
   ...faults.map(({ kind }) =>
-    (settings[kind] ?? fc.record({ lasts: duration })).map((told) => ({ [kind]: told })),
+    (settings[kind] ?? fc.record({ lasts: duration })).map((given) => ({ [kind]: given })),
   ),
 );
 
@@ -113,7 +113,7 @@ const recovered = fc.record(
   { requiredKeys: ['at', 'fault', 'target'] },
 );
 
-const bound = fc.constantFrom(...measures).chain(({ name, unit }) =>
+const limit = fc.constantFrom(...measures).chain(({ name, unit }) =>
   fc.record(
     {
       measure: fc.constant(name),
@@ -139,7 +139,7 @@ const document = fc.record(
       }),
     ),
     schedule: fc.array(fc.oneof(timed, recovered), { maxLength: 4 }),
-    expect: fc.array(fc.oneof(fc.constantFrom(...namedAssertions.keys()), bound), {
+    expect: fc.array(fc.oneof(fc.constantFrom(...namedAssertions.keys()), limit), {
       maxLength: 4,
     }),
     timing: fc.record({ steadyMs: duration, stabilityMs: duration }, { requiredKeys: [] }),

@@ -19,7 +19,7 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
   const because: string[] = [];
   const named = (what: string, made: object): Named => {
     const origin = originOf(made);
-    if ('told' in origin) return nameOf(origin.word, origin.told);
+    if ('given' in origin) return nameOf(origin.word, origin.given);
     because.push(`${what}: ${origin.because}`);
     return '';
   };
@@ -54,26 +54,26 @@ type Settings = Readonly<Record<string, unknown>>;
 function faultEntryOf(spec: FaultSpec): Named | undefined {
   const fault = faults.find(({ kind }) => kind === spec.kind);
   if (fault === undefined) return undefined;
-  const told = LASTS.flatMap((lasts): Settings[] => {
+  const given = LASTS.flatMap((lasts): Settings[] => {
     const duration = lasts === undefined ? {} : { [lasts]: spec.lastsMs };
     const settings = Object.entries(spec.settings).filter(([, value]) => value !== null);
     const lists = settings.map(([name, value]) => [name, asList(value)] as const);
     return [settings, lists].map((one) => ({ ...duration, ...Object.fromEntries(one) }));
   }).find((one) => makes(fault, one, spec));
-  return told === undefined ? undefined : nameOf(fault.kind, shortest(fault, told, spec));
+  return given === undefined ? undefined : nameOf(fault.kind, shortest(fault, given, spec));
 }
 
 /** Settings are scalars, so a list of names is stored as one string with spaces. */
 const asList = (value: unknown): unknown =>
   typeof value === 'string' ? value.split(' ').filter((name) => name !== '') : value;
 
-function makes({ recipe }: AnyFault, told: Settings, spec: FaultSpec): boolean {
-  return z.safeEncode(recipe.options, told).success && isDeepStrictEqual(recipe.make(told), spec);
+function makes({ recipe }: AnyFault, given: Settings, spec: FaultSpec): boolean {
+  return z.safeEncode(recipe.options, given).success && isDeepStrictEqual(recipe.make(given), spec);
 }
 
 /** Removes the settings that equal their defaults. */
-const shortest = (fault: AnyFault, told: Settings, spec: FaultSpec): Settings =>
-  Object.keys(told).reduce<Settings>((kept, name) => {
+const shortest = (fault: AnyFault, given: Settings, spec: FaultSpec): Settings =>
+  Object.keys(given).reduce<Settings>((kept, name) => {
     const { [name]: _, ...less } = kept;
     return makes(fault, less, spec) ? less : kept;
-  }, told);
+  }, given);

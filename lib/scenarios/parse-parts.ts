@@ -19,11 +19,11 @@ const hint =
   'docs/scenario-settings.md lists every topology, workload and fault with its settings.';
 
 /** Parses a whole scenario from scenario file syntax. */
-export function parseScenario(said: unknown): {
+export function parseScenario(reported: unknown): {
   readonly document: ScenarioDocument;
   readonly scenario: Scenario;
 } {
-  const document = checked(documentSchema(), said);
+  const document = checked(documentSchema(), reported);
   const scenario = scenarioOf(document);
   if ('name' in scenario) return { document, scenario };
   throw refusal(scenario);
@@ -32,8 +32,8 @@ export function parseScenario(said: unknown): {
 const topologySchema = () => z.strictObject({ topology: namedSchema('topology', topologies) });
 
 /** Parses a topology with its settings. */
-export function parseTopology(said: unknown): Topology {
-  const { topology: named } = checked(topologySchema(), { topology: said });
+export function parseTopology(reported: unknown): Topology {
+  const { topology: named } = checked(topologySchema(), { topology: reported });
   const problems: Problem[] = [];
   const topology = make(named, topologies, ['topology'], (...found) => problems.push(...found));
   if (topology === undefined) throw refusal(problems);
@@ -42,10 +42,10 @@ export function parseTopology(said: unknown): Topology {
 
 /** Parses a fault and its target, and checks them against a topology. */
 export function parseFaultAndTarget(
-  said: Readonly<Record<'fault' | 'target', unknown>>,
+  reported: Readonly<Record<'fault' | 'target', unknown>>,
   topology: Topology,
 ): Pick<Injection, 'fault' | 'target'> {
-  const words = checked(scheduleEntrySchema, { at: 0, ...said });
+  const words = checked(scheduleEntrySchema, { at: 0, ...reported });
   const problems: Problem[] = [];
   const injection = faultAt(words, 0, topology, (...found) => problems.push(...found));
   if (injection === undefined || problems.length > 0) throw refusal(problems);
@@ -55,8 +55,8 @@ export function parseFaultAndTarget(
 const loadSchema = z.strictObject({ load: namedSchema('workload', workloads) });
 
 /** Parses a workload, and checks that the topology supports it. */
-export function parseWorkload(said: unknown, topology: Topology): Workload {
-  const { load } = checked(loadSchema, { load: said });
+export function parseWorkload(reported: unknown, topology: Topology): Workload {
+  const { load } = checked(loadSchema, { load: reported });
   const problems: Problem[] = [];
   const workload = make(load, workloads, ['load'], (...found) => problems.push(...found));
   if (workload !== undefined) problems.push(...workloadProblems(workload, topology, ['load']));
@@ -64,10 +64,10 @@ export function parseWorkload(said: unknown, topology: Topology): Workload {
   return workload;
 }
 
-function checked<T>(schema: z.ZodType<T>, said: unknown): T {
-  const result = schema.safeParse(said);
+function checked<T>(schema: z.ZodType<T>, reported: unknown): T {
+  const result = schema.safeParse(reported);
   if (result.success) return result.data;
-  throw refusal(schemaProblems(schema, said, result.error.issues));
+  throw refusal(schemaProblems(schema, reported, result.error.issues));
 }
 
 const refusal = (problems: readonly Problem[]): UsageError =>

@@ -153,13 +153,13 @@ export function make<Made extends object>(
   path: Path,
   report: Report,
 ): Made | undefined {
-  const { recipe, told } = chosen(named, recipes);
+  const { recipe, given } = chosen(named, recipes);
   try {
-    return recipe.make(told);
+    return recipe.make(given);
   } catch (error) {
     if (!isAboutInput(error)) throw error;
     const message = messageOf(error);
-    const setting = Object.keys(told).find((key) => new RegExp(`\\b${key}\\b`).test(message));
+    const setting = Object.keys(given).find((key) => new RegExp(`\\b${key}\\b`).test(message));
     const inner = typeof named === 'string' ? [] : [recipe.word];
     report({
       path: [...path, ...inner, ...(setting === undefined ? [] : [setting])],

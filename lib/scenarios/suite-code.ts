@@ -18,9 +18,9 @@ export function list(items: readonly string[]): string {
 /** The code that calls a recipe with its options. `written` is the same in file syntax. */
 export function call(named: Named, written: unknown, use: UseImport): string {
   if (typeof named === 'string') return `${use(toCamelCase(named))}()`;
-  const [[word, told] = ['', {}]] = Object.entries(named);
+  const [[word, given] = ['', {}]] = Object.entries(named);
   const inFile = typeof written === 'object' && written !== null ? Object.values(written)[0] : {};
-  return `${use(toCamelCase(word))}(${literal(told, inFile, use)})`;
+  return `${use(toCamelCase(word))}(${literal(given, inFile, use)})`;
 }
 
 /** A value as code. `written` is the same value in file syntax. */

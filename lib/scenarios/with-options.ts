@@ -6,8 +6,8 @@ type Options = Readonly<Record<string, unknown>>;
 export function withOptions(named: Named, changes: Options): Named {
   if (Object.keys(changes).length === 0) return named;
   const name = chosenName(named);
-  const told = typeof named === 'string' ? {} : named[name];
-  return { [name]: merged(isOptions(told) ? told : {}, changes) };
+  const given = typeof named === 'string' ? {} : named[name];
+  return { [name]: merged(isOptions(given) ? given : {}, changes) };
 }
 
 /** The recipe's name. */

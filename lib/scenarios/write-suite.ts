@@ -66,14 +66,14 @@ function faultCode(
     ...(tick && { tick }),
   };
   const options = Object.keys(further).length === 0 ? [] : [literal(further, written, use)];
-  const whatAndWhom = [
+  const faultAndTarget = [
     call(injection.fault, written?.fault, use),
     targetCode(targetOf(injection.target), use),
     ...options,
   ];
   return at === AFTER_RECOVERY
-    ? `${use('afterRecovery')}(${whatAndWhom.join(', ')})`
-    : `${use('at')}(${[literal(at, written?.at, use), ...whatAndWhom].join(', ')})`;
+    ? `${use('afterRecovery')}(${faultAndTarget.join(', ')})`
+    : `${use('at')}(${[literal(at, written?.at, use), ...faultAndTarget].join(', ')})`;
 }
 
 function targetCode({ selection, order, service, system }: Target, use: UseImport): string {
@@ -89,8 +89,8 @@ function targetCode({ selection, order, service, system }: Target, use: UseImpor
 
 function selectionCode(selection: Selection, system: string | undefined, use: UseImport): string {
   const of = system === undefined ? [] : [`{ of: ${text(system)} }`];
-  const among = (word: string, ...told: readonly string[]) =>
-    `${use(word)}(${[...told, ...of].join(', ')})`;
+  const among = (word: string, ...given: readonly string[]) =>
+    `${use(word)}(${[...given, ...of].join(', ')})`;
   const fixed = (code: string) =>
     system === undefined ? code : `{ ...${code}, system: ${text(system)} }`;
   switch (selection.select) {
@@ -117,7 +117,7 @@ function assertionCode(words: AssertionEntry, use: UseImport): string {
     ...(blow === undefined ? [] : [[use('ofFault'), String(blow + 1)]]),
   ];
   return wrappers.reduce(
-    (inner, [word, told]) => `${word}(${told}, ${inner})`,
+    (inner, [word, given]) => `${word}(${given}, ${inner})`,
     limitCode(assertion, use),
   );
 }
@@ -131,6 +131,6 @@ function limitCode({ measure, atMost, rate }: Assertion, use: UseImport): string
   if (found === undefined) return `{ measure: ${text(measure)}, atMost: ${count(atMost)} }`;
   const [root = ''] = found.word.split('.');
   use(root);
-  if (found.told === undefined) return found.word;
-  return `${found.word}(${isDuration(measure) ? durationCode(found.told, use) : count(found.told)})`;
+  if (found.given === undefined) return found.word;
+  return `${found.word}(${isDuration(measure) ? durationCode(found.given, use) : count(found.given)})`;
 }

@@ -46,9 +46,9 @@ test('the same seed gives the same schedules, and another seed gives others', ()
   fc.assert(
     fc.property(seeds, (seed) => {
       const promise = toys(3);
-      const told = (own: number) => first(12, promise, own).map(({ blows }) => blows);
-      expect(told(seed)).toEqual(told(seed));
-      expect(told(seed)).not.toEqual(told(seed + 1));
+      const given = (own: number) => first(12, promise, own).map(({ blows }) => blows);
+      expect(given(seed)).toEqual(given(seed));
+      expect(given(seed)).not.toEqual(given(seed + 1));
     }),
     { numRuns: 20 },
   );
@@ -60,10 +60,10 @@ test('no more machines are targeted between recoveries than the topology guarant
       const promise = toys(machines);
       for (const { blows } of first(16, promise, seed)) {
         for (const group of groupsOf(blows.map(({ blow }) => blow))) {
-          const harmed = new Set(group.flatMap(namesIn));
-          expect(harmed.size).toBeLessThanOrEqual(promise.atOnce);
+          const targeted = new Set(group.flatMap(namesIn));
+          expect(targeted.size).toBeLessThanOrEqual(promise.atOnce);
           // A fault whose target is chosen at injection time is alone in its group.
-          if (harmed.size === 0) expect(group).toHaveLength(1);
+          if (targeted.size === 0) expect(group).toHaveLength(1);
         }
       }
     }),

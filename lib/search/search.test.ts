@@ -157,8 +157,8 @@ test('a fault that was not verified does not count as tried', async () => {
 test('the choices of the seed stay the same when another fault is dropped', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), (seed) => {
-      const harm = kill({ downFor: 1_000 });
-      const schedule = [1_000, 9_000, 17_000].map((time) => at(time, harm, one()));
+      const fault = kill({ downFor: 1_000 });
+      const schedule = [1_000, 9_000, 17_000].map((time) => at(time, fault, one()));
       const scenario = { ...scenarioOfFirst(), schedule, expect: [ofFault(3, rto.all.atMost(1))] };
       const whole = pinned(scenario, seed);
       const [first, , last] = faultsOf(whole);

@@ -65,11 +65,11 @@ test.each([
 
 test('machines are polled at the interval of the scenario, and no measure reports a finer precision', async () => {
   const { verdict, history } = await runInMemory({ timing: { observeEveryMs: 400 } });
-  const looks = history.events
+  const polls = history.events
     .recorded('observation')
     .filter(({ event }) => event.machine === 'toy-1')
     .map(({ event }) => event.t);
-  const pauses = looks.slice(1).map((t, index) => t - (looks[index] ?? 0));
+  const pauses = polls.slice(1).map((t, index) => t - (polls[index] ?? 0));
   expect(Math.min(...pauses)).toBeGreaterThanOrEqual(400);
   const redundancy = verdict.judgements.find(({ measure }) => measure.name === 'rto.redundancy');
   expect(redundancy?.finding).toMatchObject({ status: 'known', resolution: expect.any(Number) });
@@ -157,8 +157,8 @@ test('faults after a recovery that never happens are not injected, and each is r
   });
   expect(history.events.of('blow')).toHaveLength(1);
   expect(verdict.kind).not.toBe('pass');
-  const withheld = verdict.doubts.filter((doubt) => doubt.includes('not injected'));
-  expect(withheld.map((doubt) => doubt.slice(0, 7))).toEqual(['fault 2', 'fault 3']);
+  const withheld = verdict.doubts.filter((reason) => reason.includes('not injected'));
+  expect(withheld.map((reason) => reason.slice(0, 7))).toEqual(['fault 2', 'fault 3']);
   expect(verdict.doubts).toHaveLength(2);
 });
 
@@ -300,23 +300,23 @@ test('every kind of fault is tested here', () => {
   expect(known.filter((kind) => !tried.has(kind))).toEqual(['none']);
 });
 
-const doubtsAbout = async (injection: Injection, dials: Partial<ToySettings> = {}) => {
+const reasonsAbout = async (injection: Injection, dials: Partial<ToySettings> = {}) => {
   const { verdict } = await runInMemory({ schedule: [injection], expect: [], dials });
   return verdict.doubts;
 };
 
 test('the crash of a program that is not running there is not proven', async () => {
-  const [doubt] = await doubtsAbout(at(0, crash({ program: 'toy' }), one()));
-  expect(doubt).toContain('no program of that name ran there');
+  const [reason] = await reasonsAbout(at(0, crash({ program: 'toy' }), one()));
+  expect(reason).toContain('no program of that name ran there');
 });
 
 test('a process that has to be killed at the end of a stop still counts as stopped', async () => {
   const injection = at(seconds(1), stop({ downFor: seconds(5) }), role('primary'));
-  expect(await doubtsAbout(injection, { stops: 'when-killed' })).toEqual([]);
+  expect(await reasonsAbout(injection, { stops: 'when-killed' })).toEqual([]);
 });
 
 test.each(everyFault)('%s is proven if it takes effect', async (_, fault, target) => {
-  expect(await doubtsAbout(at(seconds(1), fault, target))).toEqual([]);
+  expect(await reasonsAbout(at(seconds(1), fault, target))).toEqual([]);
 });
 
 test.each(everyFault)(
@@ -335,8 +335,8 @@ test.each([
   ['jump', clockSkew({ ...ms, jumpMs: 20 })],
   ['drift', clockSkew({ ...ms, drift: 0.00001 })],
 ] as const)('a %s too small to measure is not proven', async (_, fault) => {
-  const [doubt = ''] = await doubtsAbout(at(seconds(1), fault, one()));
-  expect(doubt).toContain("can't be distinguished from");
+  const [reason = ''] = await reasonsAbout(at(seconds(1), fault, one()));
+  expect(reason).toContain("can't be distinguished from");
 });
 
 test.each([
@@ -433,13 +433,13 @@ test('the same seed gives the same history', async () => {
 });
 
 test('the settings of systems are queried after they have formed, and before any other request', async () => {
-  const told = { system: 'toy', asInFiles: 1, others: [] };
+  const given = { system: 'toy', asInFiles: 1, others: [] };
   const { history } = await runInMemory({
     askSettings: async (systems) =>
-      systems.map(({ system: { name } }) => ({ ...told, system: name })),
+      systems.map(({ system: { name } }) => ({ ...given, system: name })),
   });
   const [steady] = history.events.of('phase').filter(({ settings }) => settings !== undefined);
-  expect(steady).toMatchObject({ phase: 'steady', settings: [told] });
+  expect(steady).toMatchObject({ phase: 'steady', settings: [given] });
   const [first] = history.events.operations('set');
   expect(first?.invokedAt).toBeGreaterThanOrEqual(steady?.t ?? Number.POSITIVE_INFINITY);
 });

@@ -96,8 +96,8 @@ function toyService(
   let limits: Limits = {};
   let pausedAt: number | undefined;
   const port = 1;
-  const ifDone = (harm: () => void) => async () => {
-    if (harms === 'done') harm();
+  const ifDone = (inject: () => void) => async () => {
+    if (harms === 'done') inject();
   };
   const inProcess = <Answer>(answer: Answer): Answer => {
     if (node.running || node.hangs) return answer;

@@ -172,7 +172,7 @@ ceph-conf --no-config-file --show-config`;
 test('the defaults of Ceph match the daemons', async () => {
   const [all = [], ...kinds] = (await printed('ceph', CEPH))
     .split(/^(?=\[)/m)
-    .map((told) => told.split('\n').flatMap(cephLine));
+    .map((given) => given.split('\n').flatMap(cephLine));
   // Keeps every name: a name that is not listed is not a setting in this version.
   const others = kinds.map((lines) => lines.filter((line) => !all.includes(line)));
   await expectDefaults('ceph', 'ceph.conf', ['[global]', ...all, ...others.flat()]);

@@ -44,9 +44,9 @@ const endedAs =
     );
 
 /** The message of a matcher that fails. */
-function complaint(claim: () => void): string {
+function complaint(assertion: () => void): string {
   try {
-    claim();
+    assertion();
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }
@@ -54,7 +54,7 @@ function complaint(claim: () => void): string {
 }
 
 /** Every matcher, with arguments that pass for a healthy cluster. */
-const claims: readonly (readonly [string, (report: unknown, not?: 'not') => void])[] = [
+const assertions: readonly (readonly [string, (report: unknown, not?: 'not') => void])[] = [
   ['toPass', (report, not) => subject(report, not).toPass()],
   ['toRecoverWithin', (report, not) => subject(report, not).toRecoverWithin(seconds(2))],
   ['toLoseNothing', (report, not) => subject(report, not).toLoseNothing()],
@@ -65,11 +65,11 @@ const claims: readonly (readonly [string, (report: unknown, not?: 'not') => void
 const subject = (report: unknown, not?: 'not') =>
   not === undefined ? expect(report) : expect(report).not;
 
-describe.each(claims)('%s', (_, claim) => {
+describe.each(assertions)('%s', (_, assertion) => {
   test('passes for a healthy cluster, and its negation fails', async () => {
     const report = await toyReport();
-    claim(report);
-    expect(() => claim(report, 'not')).toThrow(/toy-kill: expected not to .*\n✓ pass/);
+    assertion(report);
+    expect(() => assertion(report, 'not')).toThrow(/toy-kill: expected not to .*\n✓ pass/);
   });
 
   test.each([
@@ -83,9 +83,9 @@ describe.each(claims)('%s', (_, claim) => {
     ['a run that was skipped', () => toyReport({}, endedAs('skipped')), 'next:   start one'],
   ])('fails with and without .not on %s', async (_name, made, words) => {
     const report = await made();
-    for (const said of [() => claim(report), () => claim(report, 'not')]) {
-      expect(complaint(said)).toContain(words);
-      expect(complaint(said)).toContain('proves neither');
+    for (const output of [() => assertion(report), () => assertion(report, 'not')]) {
+      expect(complaint(output)).toContain(words);
+      expect(complaint(output)).toContain('proves neither');
     }
   });
 
@@ -94,8 +94,8 @@ describe.each(claims)('%s', (_, claim) => {
     ['a promise', Promise.resolve()],
     ['another object', { report: {} }],
   ])('rejects %s with and without .not', (_name, received) => {
-    expect(() => claim(received)).toThrow('expected a RunResult or a Report');
-    expect(() => claim(received, 'not')).toThrow('expected a RunResult or a Report');
+    expect(() => assertion(received)).toThrow('expected a RunResult or a Report');
+    expect(() => assertion(received, 'not')).toThrow('expected a RunResult or a Report');
   });
 });
 

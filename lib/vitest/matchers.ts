@@ -59,8 +59,13 @@ export const matchers = {
     const judged = judgedFrom(received);
     const assertion = rto[options.clock ?? 'all'].atMost(ms);
     const isMeant = subjectFilter(judged.report.history.header, options);
-    const claim = `to recover within ${formatMs(ms)} (${assertion.measure})`;
-    return matcherResult(this, judged, claim, judgeAssertion(judged.report, assertion, isMeant));
+    const statement = `to recover within ${formatMs(ms)} (${assertion.measure})`;
+    return matcherResult(
+      this,
+      judged,
+      statement,
+      judgeAssertion(judged.report, assertion, isMeant),
+    );
   },
   toLoseNothing(this: State, received: unknown) {
     return matchAssertion(this, received, 'to lose nothing', nothingLost);
@@ -89,23 +94,23 @@ function assertArgument(holds: boolean, what: string, found: number): void {
 function matchAssertion(
   state: State,
   received: unknown,
-  claim: string,
+  statement: string,
   assertion: Assertion,
 ): MatcherResult {
   const judged = judgedFrom(received);
-  return matcherResult(state, judged, claim, judgeAssertion(judged.report, assertion));
+  return matcherResult(state, judged, statement, judgeAssertion(judged.report, assertion));
 }
 
 /** An inconclusive verdict fails the matcher, with or without `.not`. */
 function matcherResult(
   { isNot }: State,
   judged: Judged,
-  claim: string,
+  statement: string,
   verdict: Verdict,
 ): MatcherResult {
   return {
     pass: isConclusive(verdict) ? verdict.kind === 'pass' : isNot,
-    message: () => explain(judged, { claim, verdict, isNot }),
+    message: () => explain(judged, { claim: statement, verdict, isNot }),
   };
 }
 

@@ -10,12 +10,12 @@ import { runInMemory } from '../simulation/run-in-memory.ts';
 import { BlackstartReporter } from './reporter.ts';
 
 let home = '';
-const said: string[] = [];
+const output: string[] = [];
 beforeEach(() => {
   home = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
-  said.length = 0;
+  output.length = 0;
   vi.stubEnv(RUN_LIST, join(home, 'list'));
-  vi.spyOn(console, 'log').mockImplementation((words: string) => void said.push(words));
+  vi.spyOn(console, 'log').mockImplementation((words: string) => void output.push(words));
 });
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -37,7 +37,7 @@ test('prints the matrix of only the runs from this test run', async () => {
   reporter.onTestRunStart();
   await run(4_000);
   reporter.onTestRunEnd();
-  expect(said).toEqual([expect.stringMatching(/✕ 1 fail +│ toy-kill[\s\S]*1 run: ✕ 1 fail/)]);
+  expect(output).toEqual([expect.stringMatching(/✕ 1 fail +│ toy-kill[\s\S]*1 run: ✕ 1 fail/)]);
 });
 
 test('prints nothing if there were no runs', () => {
@@ -45,5 +45,5 @@ test('prints nothing if there were no runs', () => {
   reporter.onInit();
   reporter.onTestRunStart();
   reporter.onTestRunEnd();
-  expect(said).toEqual([]);
+  expect(output).toEqual([]);
 });

@@ -187,7 +187,7 @@ console.log(
     },
   ]),
 );
-const claims = [
+const targets = [
   ...startTargets(starts),
   { what: 'A network rule takes effect (p95)', foundMs: rule.p95Ms, atMostMs: 5 },
   ...injections.faults
@@ -205,7 +205,7 @@ const claims = [
   { what: 'The trend page of 1,000 stored runs', foundMs: trend.ms, atMostMs: 2_000 },
 ];
 console.log('');
-for (const claim of [...claims, ...judging, ...page]) console.log(targetLine(claim));
+for (const target of [...targets, ...judging, ...page]) console.log(targetLine(target));
 const megabytes = (bytes: number) => `${(bytes / 1e6).toFixed(1)} MB`;
 console.log(
   `1,000 runs: a store of ${megabytes(trend.storeBytes)}, a page of ${megabytes(trend.pageBytes)}`,

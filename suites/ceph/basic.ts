@@ -9,11 +9,7 @@ import {
   longestOutage,
   named,
   none,
-  noPhantoms,
   noStaleReads,
-  nothingCorrupt,
-  nothingDiverged,
-  nothingLost,
   objects,
   ofFault,
   partition,
@@ -27,13 +23,12 @@ import {
   seconds,
   service,
   stop,
-  twoPrimaries,
 } from '../../lib/index.ts';
+import { objectsConsistent } from '../support/assertions.ts';
 
 const load = objects({ ratePerSecond: 50 });
 /** A block device workload. A write counts only after it has been flushed. */
 const disk = block({ ratePerSecond: 20 });
-const soundData = [nothingLost, nothingCorrupt, noPhantoms, nothingDiverged, twoPrimaries.never];
 
 const osdKilled = predictCephLoss('osd-killed').maxMs;
 const machineKilled = predictCephLoss('machine-killed').maxMs;
@@ -72,7 +67,7 @@ export const cephCrash = chaos('ceph-crash', {
     ofFault(3, longestOutage.atMost(osdKilled)),
     ofFault(4, rto.all.atMost(machineKilled)),
     ofFault(4, rto.redundancy.atMost(seconds(14) + backWithinMs)),
-    ...soundData,
+    ...objectsConsistent,
   ],
 });
 
@@ -95,7 +90,7 @@ export const cephSilence = chaos('ceph-silence', {
     ofFault(3, rto.all.atMost(silent)),
     ofFault(4, rto.all.atMost(silent)),
     ofFault(4, rto.redundancy.atMost(seconds(18) + backWithinMs)),
-    ...soundData,
+    ...objectsConsistent,
   ],
 });
 
@@ -117,7 +112,7 @@ export const cephCuts = chaos('ceph-cuts', {
     ofFault(2, rto.all.atMost(silent)),
     ofFault(2, rto.redundancy.atMost(seconds(18) + backWithinMs)),
     noStaleReads,
-    ...soundData,
+    ...objectsConsistent,
   ],
 });
 
@@ -139,7 +134,7 @@ export const cephBlackout = chaos('ceph-blackout', {
     ofFault(3, rto.all.atMost(backWithinMs)),
     // A client that has the map needs no monitor.
     ofFault(4, rto.all.atMost(0)),
-    ...soundData,
+    ...objectsConsistent,
   ],
 });
 
@@ -153,5 +148,5 @@ export const cephBridge = chaos('ceph-bridge', {
   topology: ceph(),
   workloads: [load],
   schedule: [at(0, partition({ lasts: seconds(20), shape: 'bridge' }), cephNodes())],
-  expect: [rto.all.atMost(silent), ...soundData],
+  expect: [rto.all.atMost(silent), ...objectsConsistent],
 });

@@ -6,18 +6,14 @@ import {
   diskError,
   diskFull,
   longestOutage,
-  noPhantoms,
-  nothingCorrupt,
-  nothingDiverged,
-  nothingLost,
   objects,
   predictCephLoss,
   role,
   rto,
   seconds,
   service,
-  twoPrimaries,
 } from '../../lib/index.ts';
+import { objectsConsistent } from '../support/assertions.ts';
 import {
   limitedByDuration,
   lossyLink,
@@ -29,7 +25,6 @@ import {
 } from '../support/grey-failures.ts';
 
 const cluster = { topology: ceph(), workloads: [objects({ ratePerSecond: 20 })], timing };
-const soundData = [nothingLost, nothingCorrupt, noPhantoms, nothingDiverged, twoPrimaries.never];
 const node = role('replica');
 
 const stalls = limitedByDuration([[stall(10), node]]);
@@ -38,7 +33,7 @@ export const cephStall = chaos('ceph-stall', {
   ...cluster,
   ...stalls,
   title: 'The disk of one Ceph machine stalls for 10 s',
-  expect: [...stalls.expect, ...soundData],
+  expect: [...stalls.expect, ...objectsConsistent],
 });
 
 const greyFailures = limitedByDuration([
@@ -51,7 +46,7 @@ export const cephHalfIll = chaos('ceph-half-ill', {
   ...greyFailures,
   title:
     'One Ceph machine has a short disk stall, a lossy link, a wrong clock, a slow disk and CPU starvation',
-  expect: [...greyFailures.expect, ...soundData],
+  expect: [...greyFailures.expect, ...objectsConsistent],
 });
 
 /**
@@ -62,7 +57,7 @@ export const cephLongStall = chaos('ceph-long-stall', {
   ...cluster,
   title: 'The disk of one Ceph machine stalls for 60 s',
   schedule: [at(0, stall(60), node)],
-  expect: [rto.all.atMost(predictCephLoss('machine-silent').maxMs), ...soundData],
+  expect: [rto.all.atMost(predictCephLoss('machine-silent').maxMs), ...objectsConsistent],
 });
 
 export const cephDiskFails = chaos('ceph-disk-fails', {
@@ -71,5 +66,5 @@ export const cephDiskFails = chaos('ceph-disk-fails', {
   schedule: [diskFull({ lasts: seconds(15) }), diskError({ lasts: seconds(15) })].map((fault) =>
     afterRecovery(fault, node),
   ),
-  expect: [longestOutage.atMost(predictCephLoss('machine-silent').maxMs), ...soundData],
+  expect: [longestOutage.atMost(predictCephLoss('machine-silent').maxMs), ...objectsConsistent],
 });

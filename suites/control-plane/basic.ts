@@ -12,9 +12,6 @@ import {
   kill,
   machine,
   milliseconds,
-  noPhantoms,
-  nothingDiverged,
-  nothingLost,
   ofFault,
   ofWorkload,
   partition,
@@ -38,6 +35,7 @@ import {
   tokens,
   twoPrimaries,
 } from '../../lib/index.ts';
+import { dataIntact } from '../support/assertions.ts';
 
 /** Eighteen services are polled. Polling every 100 ms would take a tenth of two CPUs. */
 const timing = {
@@ -104,8 +102,6 @@ const logins = predictKeystoneSilence({ databaseMs: database, addressMs: masterL
 const inTime = (limits: Readonly<Record<string, number>>): readonly Assertion[] =>
   Object.entries(limits).map(([name, maxMs]) => ofWorkload(name, rto.all.atMost(maxMs)));
 
-const soundData = [nothingLost, noPhantoms, nothingDiverged];
-
 /**
  * Cuts the power of the controller that has the virtual IPs, the database writer and the leaders.
  */
@@ -116,7 +112,7 @@ export const controlPlanePower = chaos('control-plane-power', {
   schedule: [at(0, powerCycle({ offFor: seconds(20) }), role('primary', { of: 'edge' }))],
   expect: [
     ...inTime({ ...predicted, projects: logins, tokens: logins }),
-    ...soundData,
+    ...dataIntact,
     twoPrimaries.never,
   ],
   timing,
@@ -138,7 +134,7 @@ export const controlPlaneRolling = chaos('control-plane-rolling', {
   expect: [
     ...inTime(ofEachController),
     ofFault(1, ofWorkload('cache', rto.all.atMost(firstLossOfCache))),
-    ...soundData,
+    ...dataIntact,
     twoPrimaries.never,
   ],
   timing,
@@ -173,7 +169,7 @@ export const controlPlaneKills = chaos('control-plane-kills', {
     ofFault(3, ofWorkload('coordination', rto.all.atMost(predictRedisLoss().maxMs))),
     ofFault(4, ofWorkload('web', rto.all.atMost(loss('haproxy-killed')))),
     ofFault(5, ofWorkload('web', rto.all.atMost(loss('backend-killed')))),
-    ...soundData,
+    ...dataIntact,
     twoPrimaries.never,
   ],
   timing,
@@ -189,7 +185,7 @@ export const controlPlaneIsolated = chaos('control-plane-isolated', {
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [at(0, partition({ lasts: seconds(15) }), machine(3))],
-  expect: [...soundData, twoPrimaries.never],
+  expect: [...dataIntact, twoPrimaries.never],
   timing,
 });
 
@@ -209,7 +205,7 @@ export const controlPlaneUnreachable = chaos('control-plane-unreachable', {
       machine(1),
     ),
   ],
-  expect: [...soundData, twoPrimaries.never],
+  expect: [...dataIntact, twoPrimaries.never],
   timing,
 });
 
@@ -224,7 +220,7 @@ export const controlPlaneManagement = chaos('control-plane-management', {
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [at(0, partition({ lasts: seconds(30), shape: 'apart' }), all({ of: 'edge' }))],
-  expect: [...soundData, twoPrimaries.never],
+  expect: [...dataIntact, twoPrimaries.never],
   timing,
 });
 
@@ -258,7 +254,7 @@ export const controlPlaneBlackStart = chaos('control-plane-black-start', {
   topology: controlPlane({ profile: 'hardened' }),
   workloads: withoutCache,
   schedule: [at(0, ...fullPowerCut)],
-  expect: soundData,
+  expect: dataIntact,
   timing,
 });
 
@@ -291,7 +287,7 @@ export const controlPlaneGate = chaos('control-plane-gate', {
   expect: [
     ...inTime({ database, web: masterLossMs }).map((limit) => ofFault(1, limit)),
     ...inTime({ web: loss('haproxy-killed') }).map((limit) => ofFault(2, limit)),
-    ...soundData,
+    ...dataIntact,
   ],
 });
 

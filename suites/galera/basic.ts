@@ -12,9 +12,6 @@ import {
   noAnomalies,
   noBankErrors,
   none,
-  noPhantoms,
-  nothingDiverged,
-  nothingLost,
   ofFault,
   one,
   partition,
@@ -32,6 +29,7 @@ import {
   stop,
   twoPrimaries,
 } from '../../lib/index.ts';
+import { consistent } from '../support/assertions.ts';
 
 const predicted = predictGaleraLoss();
 const silent = predictGaleraSilence();
@@ -40,7 +38,6 @@ const joining = predictGaleraJoin();
  * Longer than an eviction may take, so that a node that is never evicted cannot pass by returning.
  */
 const DOWN_MS = seconds(15);
-const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 
 /** A killed node costs at most its predicted recovery time, and no acknowledged row. */
 export const galeraKill = chaos('galera-kill', {
@@ -52,7 +49,7 @@ export const galeraKill = chaos('galera-kill', {
     rto.any.atMost(predicted.maxMs),
     rto.all.atMost(predicted.maxMs),
     rto.redundancy.atMost(seconds(30)),
-    ...soundData,
+    ...consistent,
   ],
 });
 
@@ -78,7 +75,7 @@ export const galeraOneNode = chaos('galera-one-node', {
     ofFault(2, rto.all.atMost(SHORT_PAUSE_MS + 1_000)),
     // A partitioned node still accepts clients, and keeps them waiting.
     ...[3, 4, 5].map((injection) => ofFault(injection, rto.all.atMost(silent.maxMs))),
-    ...soundData,
+    ...consistent,
   ],
 });
 
@@ -92,7 +89,7 @@ export const galeraCuts = chaos('galera-cuts', {
     afterRecovery(partition({ lasts: seconds(12), shape: 'bridge' }), all()),
     afterRecovery(partition({ lasts: seconds(12), direction: 'in' }), one()),
   ],
-  expect: [ofFault(1, rto.all.atMost(predicted.maxMs)), ...soundData],
+  expect: [ofFault(1, rto.all.atMost(predicted.maxMs)), ...consistent],
 });
 
 /** Maintenance: each node in turn, the next one when the last is back. */
@@ -103,7 +100,7 @@ export const galeraRolling = chaos('galera-rolling', {
   schedule: [at(seconds(1), restart(), rolling(all()))],
   // The stall during a join has no limit here, because each restart starts while the previous one
   // settles.
-  expect: soundData,
+  expect: consistent,
 });
 
 /** Two nodes with an arbitrator survive the loss of one node. */
@@ -112,7 +109,7 @@ export const galeraArbitrated = chaos('galera-arbitrated', {
   topology: galera({ nodes: 2, arbitrators: 1 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), kill({ downFor: DOWN_MS }), machine(1))],
-  expect: [rto.all.atMost(predicted.maxMs), ...soundData],
+  expect: [rto.all.atMost(predicted.maxMs), ...consistent],
 });
 
 /** Expected to fail: two nodes without an arbitrator do not survive the loss of one. */
@@ -140,5 +137,5 @@ export const galeraNone = chaos('galera-none', {
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), none({ lasts: seconds(5) }), role('primary'))],
-  expect: [rto.any.atMost(0), rto.all.atMost(0), rto.redundancy.atMost(0), ...soundData],
+  expect: [rto.any.atMost(0), rto.all.atMost(0), rto.redundancy.atMost(0), ...consistent],
 });

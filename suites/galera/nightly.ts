@@ -10,8 +10,6 @@ import {
   kill,
   machine,
   memorySqueeze,
-  noPhantoms,
-  nothingDiverged,
   nothingLost,
   ofFault,
   predictGaleraLoss,
@@ -20,8 +18,8 @@ import {
   rto,
   seconds,
   set,
-  twoPrimaries,
 } from '../../lib/index.ts';
+import { consistent } from '../support/assertions.ts';
 import {
   limitedByDuration,
   lossyLink,
@@ -37,7 +35,6 @@ const cluster = {
   workloads: [set({ ratePerSecond: 100 })],
   timing,
 };
-const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 const node = machine(2);
 
 const stalls = limitedByDuration([[stall(10), node]]);
@@ -46,7 +43,7 @@ export const galeraStall = chaos('galera-stall', {
   ...cluster,
   ...stalls,
   title: 'The disk of one Galera node stalls for 10 s',
-  expect: [...stalls.expect, ...soundData],
+  expect: [...stalls.expect, ...consistent],
 });
 
 const greyFailures = limitedByDuration(
@@ -58,7 +55,7 @@ export const galeraHalfIll = chaos('galera-half-ill', {
   ...greyFailures,
   title:
     'One Galera node has a short disk stall, a lossy link, a wrong clock, CPU starvation and a slow disk',
-  expect: [...greyFailures.expect, ...soundData],
+  expect: [...greyFailures.expect, ...consistent],
 });
 
 /**
@@ -69,7 +66,7 @@ export const galeraLongStall = chaos('galera-long-stall', {
   ...cluster,
   title: 'The disk of one Galera node stalls for 60 s',
   schedule: [at(0, stall(60), node)],
-  expect: [rto.any.atMost(predictGaleraSilence().maxMs), ...soundData],
+  expect: [rto.any.atMost(predictGaleraSilence().maxMs), ...consistent],
 });
 
 /**
@@ -80,7 +77,7 @@ export const galeraDiskFull = chaos('galera-disk-full', {
   ...cluster,
   title: 'The disk of one Galera node is full for 10 s, and the node is restarted 20 s later',
   schedule: [at(0, diskFull({ lasts: seconds(10) }), node), at(seconds(30), restart(), node)],
-  expect: [ofFault(1, rto.redundancy.atMost(seconds(20))), ...soundData],
+  expect: [ofFault(1, rto.redundancy.atMost(seconds(20))), ...consistent],
 });
 
 export const galeraDiskFails = chaos('galera-disk-fails', {
@@ -91,7 +88,7 @@ export const galeraDiskFails = chaos('galera-disk-fails', {
     diskReadOnly({ lasts: seconds(10) }),
     memorySqueeze({ lasts: seconds(10), memoryMiB: 16 }),
   ].map((fault) => afterRecovery(fault, node)),
-  expect: soundData,
+  expect: consistent,
 });
 
 const storm = {

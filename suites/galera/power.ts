@@ -15,10 +15,9 @@ import {
   rto,
   seconds,
   set,
-  twoPrimaries,
 } from '../../lib/index.ts';
+import { consistent } from '../support/assertions.ts';
 
-const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 const variant = (name: string) => fixtureFolder(`variants/galera-${name}`);
 
 /**
@@ -30,7 +29,7 @@ export const galeraMajority = chaos('galera-majority', {
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(10) }), majority())],
-  expect: [rto.all.atMost(seconds(20)), ...soundData],
+  expect: [rto.all.atMost(seconds(20)), ...consistent],
 });
 
 /** All lose power at once: with innodb_flush_log_at_trx_commit = 1 no acknowledged row is lost. */
@@ -39,7 +38,7 @@ export const galeraBlackStart = chaos('galera-black-start', {
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(5) }), all())],
-  expect: [rto.all.atMost(seconds(30)), ...soundData],
+  expect: [rto.all.atMost(seconds(30)), ...consistent],
 });
 
 /** A high rate, so that some write has usually been acknowledged since the last flush. */

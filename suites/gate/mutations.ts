@@ -19,8 +19,6 @@ import {
   none,
   noPhantoms,
   noStaleReads,
-  nothingDiverged,
-  nothingLost,
   objects,
   ofFault,
   partition,
@@ -45,14 +43,14 @@ import {
   set,
   twoPrimaries,
 } from '../../lib/index.ts';
-import { load, messages, soundData as soundMessages } from '../support/rabbitmq.ts';
+import { dataIntact } from '../support/assertions.ts';
+import { load, messages, messagesIntact } from '../support/rabbitmq.ts';
 
 // The scenarios that fixtures/mutations are tested with. Each has one fault, so that a gate
 // finishes quickly, and asserts what the configuration predicts. `blackstart gate --mutations` runs
 // them; no test suite does.
 
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
-const soundData = [nothingLost, noPhantoms, nothingDiverged];
 
 const failover = predictRedisLoss();
 /** Longer than Sentinel may take, so a group that waits for the primary to return fails. */
@@ -64,7 +62,7 @@ export const redisPrimaryKilled = chaos('redis-primary-killed', {
   topology: redisSentinel({ rejoin: 'ask-sentinels' }),
   workloads: inRedis,
   schedule: [at(seconds(1), kill(replaced), service('redis', role('primary')))],
-  expect: [rto.all.atMost(failover.maxMs), ...soundData],
+  expect: [rto.all.atMost(failover.maxMs), ...dataIntact],
   timing,
 });
 
@@ -98,7 +96,7 @@ export const redisAllPower = chaos('redis-all-power', {
   topology: redisSentinel({ ...hardened, clients: 'direct' }),
   workloads: [set({ on: 'redis', ratePerSecond: 300 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(2) }), all())],
-  expect: soundData,
+  expect: dataIntact,
   timing,
 });
 
@@ -143,7 +141,7 @@ export const galeraNodePower = chaos('galera-node-power', {
   topology: galera({ nodes: 3 }),
   workloads: inGalera,
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(15) }), machine(1))],
-  expect: [rto.all.atMost(silentNode.maxMs), ...soundData, twoPrimaries.never],
+  expect: [rto.all.atMost(silentNode.maxMs), ...dataIntact, twoPrimaries.never],
   timing,
 });
 
@@ -152,7 +150,7 @@ export const galeraCutOff = chaos('galera-cut-off', {
   topology: galera({ nodes: 3 }),
   workloads: inGalera,
   schedule: [at(seconds(1), partition({ lasts: seconds(12) }), machine(1))],
-  expect: [...soundData, twoPrimaries.never],
+  expect: [...dataIntact, twoPrimaries.never],
   timing,
 });
 
@@ -162,7 +160,7 @@ export const galeraAllPower = chaos('galera-all-power', {
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 300 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(5) }), all())],
-  expect: soundData,
+  expect: dataIntact,
   timing,
 });
 
@@ -187,7 +185,7 @@ export const rabbitmqLeaderPower = chaos('rabbitmq-leader-power', {
   schedule: [
     at(seconds(1), powerCycle({ offFor: silentLeader.maxMs + seconds(1) }), role('primary')),
   ],
-  expect: [rto.all.atMost(silentLeader.maxMs), ...soundMessages],
+  expect: [rto.all.atMost(silentLeader.maxMs), ...messagesIntact],
   timing,
 });
 
@@ -200,7 +198,7 @@ export const rabbitmqCutOff = chaos('rabbitmq-cut-off', {
   topology: rabbitmq(),
   workloads: [queue({ ...load, receiveEvery: 1_000, timeoutMs: seconds(14) })],
   schedule: [at(seconds(1), partition({ lasts: seconds(18) }), role('primary'))],
-  expect: soundMessages,
+  expect: messagesIntact,
   // A split cluster stays split. This is long enough to see that, and for a healed cluster to
   // recover.
   timing: { ...timing, recoverWithinMs: seconds(30) },
@@ -213,7 +211,7 @@ export const cephOsdKilled = chaos('ceph-osd-killed', {
   topology: ceph(),
   workloads: inCeph,
   schedule: [at(0, kill({ downFor: seconds(8) }), service('osd', role('replica')))],
-  expect: [ofFault(1, longestOutage.atMost(predictCephLoss('osd-killed').maxMs)), ...soundData],
+  expect: [ofFault(1, longestOutage.atMost(predictCephLoss('osd-killed').maxMs)), ...dataIntact],
 });
 
 export const cephOsdHangs = chaos('ceph-osd-hangs', {
@@ -221,7 +219,7 @@ export const cephOsdHangs = chaos('ceph-osd-hangs', {
   topology: ceph(),
   workloads: inCeph,
   schedule: [at(0, pause({ lasts: seconds(20) }), service('osd', role('replica')))],
-  expect: [rto.all.atMost(predictCephLoss('machine-silent').maxMs), ...soundData],
+  expect: [rto.all.atMost(predictCephLoss('machine-silent').maxMs), ...dataIntact],
 });
 
 export const cephLeaderKilled = chaos('ceph-leader-killed', {
@@ -229,7 +227,7 @@ export const cephLeaderKilled = chaos('ceph-leader-killed', {
   topology: ceph(),
   workloads: inCeph,
   schedule: [at(0, kill({ downFor: seconds(20) }), role('primary'))],
-  expect: [rto.all.atMost(predictCephLoss('machine-killed').maxMs), ...soundData],
+  expect: [rto.all.atMost(predictCephLoss('machine-killed').maxMs), ...dataIntact],
 });
 
 const KEYS = 25;

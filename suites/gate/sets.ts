@@ -53,8 +53,9 @@ import { pacemakerCrash, pacemakerCut, pacemakerPower } from '../pacemaker/basic
 import * as pacemakerSizes from '../pacemaker/sizes.ts';
 import { rabbitmq4Quorum } from '../rabbitmq/version-4.ts';
 import { redisMinReplicas } from '../redis/basic.ts';
+import { consistent } from '../support/assertions.ts';
 import { stall } from '../support/grey-failures.ts';
-import { load, soundData as soundMessages } from '../support/rabbitmq.ts';
+import { load, messagesIntact } from '../support/rabbitmq.ts';
 
 // The faults of the default gate. A failover has a time limit, so the gate must show that it is no
 // slower. Its duration depends on timers, which a configuration change can affect. A black start, a
@@ -62,7 +63,6 @@ import { load, soundData as soundMessages } from '../support/rabbitmq.ts';
 // reports their times, and checks that nothing is lost.
 
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
-const soundData = [nothingLost, noPhantoms, nothingDiverged, twoPrimaries.never];
 
 /** Limits for the first faults of a scenario, in their order. */
 const failovers = (...predicted: readonly { readonly maxMs: number }[]) =>
@@ -83,7 +83,7 @@ export const galeraGate = chaos('galera-gate', {
   ],
   expect: [
     ...failovers(predictGaleraLoss(), predictGaleraSilence(), predictGaleraSilence()),
-    ...soundData,
+    ...consistent,
   ],
   timing,
 });
@@ -103,7 +103,7 @@ export const rabbitmqGate = chaos('rabbitmq-gate', {
     afterRecovery(partition({ lasts: seconds(16) }), role('primary')),
     afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
   ],
-  expect: [...failovers(predictRabbitmqKill(), silentLeader), ...soundMessages],
+  expect: [...failovers(predictRabbitmqKill(), silentLeader), ...messagesIntact],
   timing,
 });
 
@@ -114,7 +114,7 @@ export const rabbitmqQuorumGate = chaos('rabbitmq-quorum-gate', {
   topology: rabbitmq({ queue: 'quorum' }),
   workloads: [impatient],
   schedule: [afterRecovery(powerCycle({ offFor: elected.maxMs + seconds(1) }), role('primary'))],
-  expect: [...failovers(elected), ...soundMessages],
+  expect: [...failovers(elected), ...messagesIntact],
   timing,
 });
 
@@ -189,7 +189,7 @@ export const cephGate = chaos('ceph-gate', {
   ],
   expect: [
     ...failovers(silentHost, predictCephLoss('machine-killed'), silentHost),
-    ...[...soundData, nothingCorrupt],
+    ...[...consistent, nothingCorrupt],
   ],
 });
 

@@ -22,7 +22,7 @@ import {
   rto,
   seconds,
 } from '../../lib/index.ts';
-import { load, messages, SHORT_PAUSE_MS, soundData, timing } from '../support/rabbitmq.ts';
+import { load, messages, messagesIntact, SHORT_PAUSE_MS, timing } from '../support/rabbitmq.ts';
 
 const killed = predictRabbitmqKill();
 const silent = predictRabbitmqSilence();
@@ -76,7 +76,7 @@ export const rabbitmqMirrored = chaos('rabbitmq-mirrored', {
     // cut, no node has paused.
     ofFault(6, rto.all.atMost(MISSED_MS + BOOT_MS + returned.maxMs)),
     ofFault(7, rto.all.atMost(BRIEF_MS + BOOT_MS + killed.maxMs)),
-    ...soundData,
+    ...messagesIntact,
   ],
   timing,
 });
@@ -97,7 +97,7 @@ export const rabbitmqQuorum = chaos('rabbitmq-quorum', {
     ofFault(1, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
     ofFault(2, rto.all.atMost(killed.maxMs)),
     ofFault(3, rto.all.atMost(elected.maxMs)),
-    ...soundData,
+    ...messagesIntact,
   ],
   timing,
 });
@@ -108,7 +108,7 @@ const losesItsMirror = {
     at(seconds(1), kill({ downFor: seconds(1) }), role('replica')),
     at(seconds(11), kill({ downFor: seconds(1) }), role('primary')),
   ],
-  expect: soundData,
+  expect: messagesIntact,
 };
 
 /** Expected to fail: a mirror that never got the messages is promoted, and they are lost. */
@@ -137,7 +137,7 @@ export const rabbitmqPlain = chaos('rabbitmq-plain', {
   topology: rabbitmq({ queue: 'plain' }),
   workloads: [backlog],
   schedule: [at(seconds(1), powerCycle({ offFor: MISSED_MS }), role('primary'))],
-  expect: [rto.all.atMost(killed.maxMs), ...soundData],
+  expect: [rto.all.atMost(killed.maxMs), ...messagesIntact],
   timing,
 });
 

@@ -23,7 +23,7 @@ import {
   timing,
   wrongClock,
 } from '../support/grey-failures.ts';
-import { messages, soundData } from '../support/rabbitmq.ts';
+import { messages, messagesIntact } from '../support/rabbitmq.ts';
 
 const mirrored = { topology: rabbitmq(), workloads: [messages], timing };
 const replica = role('replica');
@@ -34,7 +34,7 @@ export const rabbitmqStall = chaos('rabbitmq-stall', {
   ...mirrored,
   ...stalls,
   title: 'The disk of one mirror of a queue stalls for 10 s',
-  expect: [...stalls.expect, ...soundData],
+  expect: [...stalls.expect, ...messagesIntact],
 });
 
 const greyFailures = limitedByDuration([
@@ -49,13 +49,13 @@ export const rabbitmqHalfIll = chaos('rabbitmq-half-ill', {
   ...greyFailures,
   title:
     'Nodes of a mirrored queue have a short disk stall, a lossy link, a wrong clock and CPU starvation',
-  expect: [...greyFailures.expect, ...soundData],
+  expect: [...greyFailures.expect, ...messagesIntact],
 });
 
 const longStall = {
   workloads: [messages],
   schedule: [at(0, stall(60), replica)],
-  expect: [rto.all.atMost(predictRabbitmqSilence().maxMs), ...soundData],
+  expect: [rto.all.atMost(predictRabbitmqSilence().maxMs), ...messagesIntact],
   timing,
 };
 
@@ -78,7 +78,7 @@ export const rabbitmqDiskFails = chaos('rabbitmq-disk-fails', {
   schedule: [diskFull({ lasts: seconds(15) }), diskError({ lasts: seconds(8) })].map((fault) =>
     afterRecovery(fault, replica),
   ),
-  expect: soundData,
+  expect: messagesIntact,
 });
 
 const littleMemory = fixtureFolder('variants/rabbitmq-little-memory');

@@ -18,7 +18,7 @@ import {
   rto,
   seconds,
 } from '../../lib/index.ts';
-import { load, messages, soundData, timing } from '../support/rabbitmq.ts';
+import { load, messages, messagesIntact, timing } from '../support/rabbitmq.ts';
 
 const killed = predictRabbitmqKill();
 const silent = predictRabbitmqSilence();
@@ -63,7 +63,7 @@ const oneSideServes = (replacedMs: number) => [
   ofFault(2, rto.all.atMost(replacedMs)),
   ofFault(3, rto.all.atMost(cutFor(replacedMs) + killed.maxMs)),
   ofFault(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
-  ...soundData,
+  ...messagesIntact,
 ];
 
 /** The middle node of a bridge continues alone, which is enough for a mirrored queue. */
@@ -107,7 +107,7 @@ const isCutOff = {
   schedule: [at(seconds(1), partition({ lasts: SPLIT_MS }), role('primary'))],
   // A split cluster stays split. This is long enough to see that.
   timing: { ...timing, recoverWithinMs: seconds(5) },
-  expect: soundData,
+  expect: messagesIntact,
 };
 
 /** Expected to fail: both sides keep serving, and the messages of one side are lost in the end. */

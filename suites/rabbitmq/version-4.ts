@@ -14,7 +14,7 @@ import {
   rto,
   seconds,
 } from '../../lib/index.ts';
-import { messages, soundData } from '../support/rabbitmq.ts';
+import { messages, messagesIntact } from '../support/rabbitmq.ts';
 
 const killed = predictRabbitmqKill();
 const silent = predictRabbitmqQuorumSilence();
@@ -44,7 +44,7 @@ export const rabbitmq4Quorum = chaos('rabbitmq-4-quorum', {
     ofFault(2, rto.all.atMost(killed.maxMs)),
     ofFault(3, rto.all.atMost(silent.maxMs)),
     ofFault(4, rto.all.atMost(silent.maxMs)),
-    ...soundData,
+    ...messagesIntact,
   ],
 });
 
@@ -61,5 +61,5 @@ export const rabbitmq4KeptPolicy = chaos('rabbitmq-4-kept-policy', {
   }),
   workloads: [messages],
   schedule: [at(seconds(1), kill({ downFor: seconds(10) }), role('primary'))],
-  expect: [rto.any.atMost(killed.maxMs), ...soundData],
+  expect: [rto.any.atMost(killed.maxMs), ...messagesIntact],
 });

@@ -12,7 +12,6 @@ import {
   none,
   noPhantoms,
   nothingDiverged,
-  nothingLost,
   ofFault,
   partition,
   pause,
@@ -32,6 +31,7 @@ import {
   stop,
   twoPrimaries,
 } from '../../lib/index.ts';
+import { dataIntact } from '../support/assertions.ts';
 
 const variant = (name: string) => fixtureFolder(`variants/redis-${name}`);
 const boundedLoss = { overlays: [variant('min-replicas')] };
@@ -41,7 +41,6 @@ const lossWindow = predictRedisLossWindow(boundedLoss);
 const load = [set({ on: 'redis' })];
 const twoLoads = [...load, register({ on: 'redis' })];
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
-const soundData = [nothingLost, noPhantoms, nothingDiverged];
 const primary = service('redis', role('primary'));
 
 /** Longer than a failover may take, so a group that waits for the primary to return fails. */
@@ -74,7 +73,7 @@ export const redisProcess = chaos('redis-process', {
     ofFault(2, rto.all.atMost(predicted.maxMs)),
     ofFault(3, rto.all.atMost(SHORT_PAUSE_MS + 1_000)),
     ofFault(4, rto.all.atMost(predicted.maxMs)),
-    ...soundData,
+    ...dataIntact,
   ],
   timing,
 });
@@ -96,7 +95,7 @@ export const redisPower = chaos('redis-power', {
     ofFault(1, rto.all.atMost(predicted.maxMs)),
     ofFault(3, rto.all.atMost(seconds(2) + BOOT_MS)),
     ofFault(5, rto.all.atMost(ROLLING_RESTART_MS)),
-    ...soundData,
+    ...dataIntact,
     twoPrimaries.never,
   ],
   timing,
@@ -111,7 +110,7 @@ export const redisBlackStart = chaos('redis-black-start', {
   topology: redisSentinel({ clients: 'direct' }),
   workloads: [set({ on: 'redis', ratePerSecond: 300 })],
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(2) }), all())],
-  expect: soundData,
+  expect: dataIntact,
   timing,
 });
 
@@ -159,7 +158,7 @@ export const redisTwoSentinels = chaos('redis-two-sentinels', {
   topology: redisSentinel({ sentinels: 2, quorum: 1 }),
   workloads: load,
   schedule: [at(seconds(1), kill({ downFor: seconds(14) }), machine(1))],
-  expect: [rto.any.atMost(predicted.maxMs), ...soundData],
+  expect: [rto.any.atMost(predicted.maxMs), ...dataIntact],
   timing,
 });
 
@@ -171,7 +170,7 @@ export const redisNone = chaos('redis-none', {
   schedule: [at(seconds(1), none({ lasts: seconds(3) }), role('primary'))],
   expect: [
     ...[rto.any.atMost(0), rto.all.atMost(0), rto.redundancy.atMost(0)],
-    ...soundData,
+    ...dataIntact,
     linearizable,
     twoPrimaries.never,
   ],
@@ -183,6 +182,6 @@ export const redisClockJumps = chaos('redis-clock-jumps', {
   topology: redisSentinel(),
   workloads: load,
   schedule: [at(0, clockSkew({ lasts: seconds(3), jumpMs: seconds(30) }), machine(1))],
-  expect: [...soundData, twoPrimaries.never],
+  expect: [...dataIntact, twoPrimaries.never],
   timing,
 });

@@ -3,8 +3,6 @@ import {
   chaos,
   diskFull,
   diskReadOnly,
-  noPhantoms,
-  nothingDiverged,
   nothingLost,
   ofFault,
   predictRedisLoss,
@@ -16,6 +14,7 @@ import {
   set,
   twoPrimaries,
 } from '../../lib/index.ts';
+import { dataIntact } from '../support/assertions.ts';
 import { limitedByDuration, lossyLink, stall, starved, timing } from '../support/grey-failures.ts';
 
 const group = {
@@ -23,7 +22,6 @@ const group = {
   workloads: [set({ on: 'redis' })],
   timing,
 };
-const soundData = [nothingLost, noPhantoms, nothingDiverged];
 const primary = role('primary');
 
 const greyFailures = limitedByDuration([
@@ -39,7 +37,7 @@ export const redisHalfIll = chaos('redis-half-ill', {
   ...greyFailures,
   title:
     'Disks of a Redis group stall, the primary has a lossy link, and a replica is starved of CPU',
-  expect: [...greyFailures.expect, ofFault(2, rto.all.atMost(0)), ...soundData],
+  expect: [...greyFailures.expect, ofFault(2, rto.all.atMost(0)), ...dataIntact],
 });
 
 /**
@@ -53,7 +51,7 @@ export const redisLongStall = chaos('redis-long-stall', {
   expect: [
     rto.all.atMost(seconds(15) + predictRedisLoss().maxMs),
     twoPrimaries.never,
-    ...soundData,
+    ...dataIntact,
   ],
 });
 

@@ -69,13 +69,13 @@ export function addressOwners(
   when: number | 'in the end',
   address = 1,
 ): readonly string[] {
-  const fell = events.of('injected').find(({ index }) => index + 1 === when);
+  const injected = events.of('injected').find(({ index }) => index + 1 === when);
   const until =
-    fell === undefined
+    injected === undefined
       ? events.of('phase').find(({ phase }) => phase === 'final')?.t
-      : fell.t + (header.schedule[fell.index]?.lastsMs ?? 0);
-  const looks = events.of('observation').filter(({ t }) => t < (until ?? 0));
-  const last = new Map(looks.map(({ machine, holds }) => [machine, holds]));
+      : injected.t + (header.schedule[injected.index]?.lastsMs ?? 0);
+  const polls = events.of('observation').filter(({ t }) => t < (until ?? 0));
+  const last = new Map(polls.map(({ machine, holds }) => [machine, holds]));
   return [...last]
     .flatMap(([machine, holds]) => (holds?.includes(`address ${address}`) ? machine : []))
     .toSorted();

@@ -29,7 +29,7 @@ export function aNodeStayedDown(report: Report, { skip }: TestContext): boolean 
   const words = consoleReport(report, { colour: 'no', verbose: true });
   expect(['fail', 'unknown'], words).toContain(kind);
   expect(
-    doubts.filter((doubt) => !NOT_INJECTED.test(doubt)),
+    doubts.filter((reason) => !NOT_INJECTED.test(reason)),
     words,
   ).toEqual([]);
   const failed = judgements.filter(({ verdict }) => verdict === 'fail');

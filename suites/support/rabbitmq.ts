@@ -1,7 +1,7 @@
 import { noPhantoms, nothingLost, queue, seconds, twoPrimaries } from '../../lib/index.ts';
 
 /** Duplicates are allowed, because delivery is at-least-once. */
-export const soundData = [nothingLost, noPhantoms, twoPrimaries.never];
+export const messagesIntact = [nothingLost, noPhantoms, twoPrimaries.never];
 
 /** A publish counts as successful if it is confirmed within 2 s. */
 export const load = { ratePerSecond: 50, deadlineMs: seconds(2) };

@@ -19,7 +19,7 @@ export function handleRequest(
     case 'fault': {
       const { fault, target } = order;
       const injection = parseFaultAndTarget({ fault, target }, topology);
-      return control.blows().strike({ ...injection, words: { fault, target } });
+      return control.blows().inject({ ...injection, words: { fault, target } });
     }
     case 'heal':
       return control.blows().heal(order.what);
@@ -35,12 +35,12 @@ export function handleRequest(
  * starts the default load.
  */
 async function startLoad(
-  said: Json | undefined,
+  reported: Json | undefined,
   control: ManualControl,
   topology: Topology,
 ): Promise<readonly string[]> {
   const loads = control.loads();
-  if (said !== undefined) return [await begin(said, control, topology)];
+  if (reported !== undefined) return [await begin(reported, control, topology)];
   const resumed = await loads.resume();
   if (resumed.length > 0) return resumed;
   if (loads.underWay().length > 0) {

@@ -46,15 +46,15 @@ export interface DaemonOptions {
  * have to synchronise their clocks.
  */
 export async function runDaemon(place: string, options: DaemonOptions): Promise<void> {
-  const claim = readCluster(place)?.claim;
-  if (claim === undefined) {
+  const spec = readCluster(place)?.claim;
+  if (spec === undefined) {
     throw new UsageError(`${place}: expected the state folder of a cluster, found none`, {
       hint: 'blackstart up galera starts a cluster and its daemon.',
     });
   }
   writeDaemon(place, { owner: thisProcess() });
   // A command that is waiting when the run ends gets the result. Otherwise it is stored for later.
-  const kept = startSession(claim, place, options);
+  const kept = startSession(spec, place, options);
   {
     await using _ = await serveRequests(socketIn(place), kept.answer);
     await kept.over;
@@ -74,14 +74,14 @@ interface Session {
 }
 
 function startSession(
-  claim: ClusterSpec,
+  spec: ClusterSpec,
   place: string,
   { env, progress, interruption }: DaemonOptions,
 ): Session {
-  const { project } = claim;
-  const scenario = scenarioOfSpec(claim);
-  const offer = project === undefined ? capabilitiesFor(claim.clock) : ATTACHED_CAPABILITIES;
-  const watched = watchedRun(claim.name, scenario.title);
+  const { project } = spec;
+  const scenario = scenarioOfSpec(spec);
+  const offer = project === undefined ? capabilitiesFor(spec.clock) : ATTACHED_CAPABILITIES;
+  const watched = watchedRun(spec.name, scenario.title);
   const calledOff = new AbortController();
   const listeners = new Set<Progress>([progress, watched.progress]);
   const opened = Promise.withResolvers<ManualControl>();
@@ -94,7 +94,7 @@ function startSession(
     writeDaemon(place, { owner: thisProcess(), run, folder });
     const { topology } = scenario;
     if (project === undefined) {
-      const { document } = relativeTo('/', () => parseScenario(claim.document));
+      const { document } = relativeTo('/', () => parseScenario(spec.document));
       writeFileSync(join(folder, BROUGHT_UP), yamlOf(encodeDocument(document, folder)));
       control = manualControl({ topology, faults, withheld: missingCapabilities(offer, lacking) });
     } else {
@@ -105,7 +105,7 @@ function startSession(
     return control.act;
   };
   const [workloads, idle] =
-    claim.load === 'none' ? [[], scenario.workloads] : [scenario.workloads, []];
+    spec.load === 'none' ? [[], scenario.workloads] : [scenario.workloads, []];
   const broadcast: Progress = (words) => {
     for (const listener of listeners) listener(words);
   };
@@ -115,7 +115,7 @@ function startSession(
       progress: broadcast,
       signal: AbortSignal.any([interruption, calledOff.signal]),
     };
-    const { config, profile, seed, reports } = claim;
+    const { config, profile, seed, reports } = spec;
     const prepared = await prepareRun(
       { ...scenario, workloads },
       { ...common, config, profile, offer, attached: project },
@@ -133,7 +133,7 @@ function startSession(
   const ending = running.then(endOf, failureOf);
 
   const stand = async () => {
-    const standing = opened.promise.then((one) => one.standing());
+    const standing = opened.promise.then((one) => one.running());
     const failed = ending.then(({ code, message, hint }) => {
       isReported = true;
       throw new HarnessError(code, message, { hint });
@@ -142,7 +142,7 @@ function startSession(
   };
   const down = async () => {
     if (watched.isRunning()) control?.end();
-    else calledOff.abort(cancelledError(claim.name));
+    else calledOff.abort(cancelledError(spec.name));
     await ending;
     isReported = true;
     return { folder: (await running).folder };
@@ -161,7 +161,7 @@ function startSession(
           default:
             return await handleRequest(
               order,
-              control ?? notYet(claim.name, watched),
+              control ?? notYet(spec.name, watched),
               scenario.topology,
             );
         }

@@ -40,14 +40,14 @@ describe('compared with a brute-force search', () => {
         const before = until(operations, stuck.settledAt).filter((one) => one !== stuck);
         expect(finalValues([...before, stuck]).size).toBe(0);
         expect(new Set(found.values)).toEqual(finalValues(before));
-        expect(found.prefix).toBe(before.filter(tells).length + 1);
+        expect(found.prefix).toBe(before.filter(isInformative).length + 1);
       }),
       { numRuns: 4_000 },
     );
   });
 });
 
-const tells = (operation: RegisterOperation): boolean => operation.outcome === 'ok';
+const isInformative = (operation: RegisterOperation): boolean => operation.outcome === 'ok';
 
 describe('correct registers', () => {
   test.each(['unique', 'few'] as const)('with %s values are linearizable', (values) => {

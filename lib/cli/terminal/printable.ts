@@ -23,9 +23,9 @@ export function escapeConsoleOutput(): void {
     ['error', process.stderr],
   ] as const) {
     const say = console[name].bind(console);
-    console[name] = (...said: readonly unknown[]) => {
+    console[name] = (...reported: readonly unknown[]) => {
       const colour = useColour(stream);
-      say(...said.map((one) => (typeof one === 'string' ? printable(one, { colour }) : one)));
+      say(...reported.map((one) => (typeof one === 'string' ? printable(one, { colour }) : one)));
     };
   }
 }

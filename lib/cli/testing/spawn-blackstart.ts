@@ -34,12 +34,12 @@ export function spawnBlackstart(
     timeout: ENDS_WITHIN_MS,
     killSignal: 'SIGKILL',
   });
-  const said: string[] = [];
-  child.stdout.on('data', (text) => said.push(String(text)));
-  child.stderr.on('data', (text) => said.push(String(text)));
-  const ended = once(child, 'exit').then(([code]) => ({ code, output: said.join('') }));
+  const reported: string[] = [];
+  child.stdout.on('data', (text) => reported.push(String(text)));
+  child.stderr.on('data', (text) => reported.push(String(text)));
+  const ended = once(child, 'exit').then(([code]) => ({ code, output: reported.join('') }));
   const poll = async (words: string): Promise<PollResult<true>> => {
-    const output = said.join('');
+    const output = reported.join('');
     if (output.includes(words)) return { done: true };
     if (child.exitCode === null && child.signalCode === null) return { state: output };
     throw new HarnessError('ENDED', `blackstart ended without '${words}': ${output}`, { hint: '' });

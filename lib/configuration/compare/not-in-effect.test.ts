@@ -63,8 +63,8 @@ test('a clamped value is reported with the configured and the effective value', 
 });
 
 test('a default that predictions depend on is reported if it differs', () => {
-  const told = optionFile([['wsrep_provider_options', 'evs.suspect_timeout = PT9S']]);
-  expect(notInEffect('galera', file('my.cnf', '[mysqld]\n'), told).others).toEqual([
+  const given = optionFile([['wsrep_provider_options', 'evs.suspect_timeout = PT9S']]);
+  expect(notInEffect('galera', file('my.cnf', '[mysqld]\n'), given).others).toEqual([
     {
       setting: 'galera: evs.suspect_timeout',
       ...{ inFiles: 'PT5S', effective: 'PT9S', byDefault: true },
@@ -74,7 +74,7 @@ test('a default that predictions depend on is reported if it differs', () => {
 
 describe('each product reports its effective settings in its own format', () => {
   test('Redis', () => {
-    const told = serverFile({
+    const given = serverFile({
       ...{ hz: '500', save: '60 1', 'maxmemory-policy': 'allkeys-lru', appendfsync: 'everysec' },
       ...{ 'client-output-buffer-limit': 'normal 0 0 0 slave 67108864 16777216 60 pubsub 0 0 0' },
       ...{ 'proc-title-template': '{title} "{port}"', requirepass: '' },
@@ -86,18 +86,18 @@ describe('each product reports its effective settings in its own format', () => 
         `save 60 1\nmaxmemory-policy ALLKEYS-LRU\nclient-output-buffer-limit replica 64mb 16mb 60\nproc-title-template '{title} "{port}"'`,
       ],
     ]);
-    expect(notInEffect('redis', files, file('redis.conf', told))).toEqual({
+    expect(notInEffect('redis', files, file('redis.conf', given))).toEqual({
       asInFiles: 5,
       others: [{ setting: 'redis: hz', inFiles: '1000', effective: '500' }],
     });
   });
 
   test('RabbitMQ', () => {
-    const told = termsFile(
+    const given = termsFile(
       '{ok, "[{kernel,[{net_ticktime,8}]},{aten,[{poll_interval,1000}]},{rabbit,[{channel_max,2047},{cluster_partition_handling,pause_minority}]}]."}',
     );
     const text = 'net_ticktime = 6\ncluster_partition_handling = pause_minority';
-    expect(notInEffect('rabbitmq', file('rabbitmq.conf', text), told)).toEqual({
+    expect(notInEffect('rabbitmq', file('rabbitmq.conf', text), given)).toEqual({
       asInFiles: 1,
       others: [{ setting: 'rabbitmq: net_ticktime', inFiles: '6', effective: '8' }],
     });
@@ -106,19 +106,19 @@ describe('each product reports its effective settings in its own format', () => 
   test('Ceph, with the section that applies to each daemon type', () => {
     const answer = (settings: Readonly<Record<string, string>>) =>
       settingLines(JSON.stringify(settings));
-    const told = [
+    const given = [
       ...['[mon]', answer({ osd_heartbeat_grace: '6', mon_lease: '2.000000' })],
       ...['[osd]', answer({ osd_heartbeat_grace: '20', debug_osd: '1/5' })],
     ].join('\n');
     const text = '[global]\nosd heartbeat grace = 6\n[mon]\nmon_lease = 2';
-    expect(notInEffect('ceph', file('ceph.conf', text), file('ceph.conf', told))).toEqual({
+    expect(notInEffect('ceph', file('ceph.conf', text), file('ceph.conf', given))).toEqual({
       asInFiles: 2,
       others: [{ setting: 'ceph: osd: osd_heartbeat_grace', inFiles: '6', effective: '20' }],
     });
   });
 
   test('memcached', () => {
-    const told = optionLines(
+    const given = optionLines(
       new Map([
         ['maxbytes', '67108864'],
         ['maxconns', '5000'],
@@ -127,7 +127,7 @@ describe('each product reports its effective settings in its own format', () => 
       ]),
     );
     expect(
-      notInEffect('memcached', file('memcached.conf', '-m 64\n-I 1m\n-c 6000\n-l 10.0.0.1'), told),
+      notInEffect('memcached', file('memcached.conf', '-m 64\n-I 1m\n-c 6000\n-l 10.0.0.1'), given),
     ).toEqual({
       asInFiles: 2,
       others: [{ setting: 'memcached: -c', inFiles: '6000', effective: '5000' }],

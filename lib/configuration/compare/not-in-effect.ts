@@ -17,20 +17,20 @@ export type NotInEffect = Pick<EffectiveSettings, 'asInFiles' | 'others'>;
  * Finds settings whose value in the running system differs from the files: clamped or overridden.
  *
  * @param files the user's files, by name in the system's folder
- * @param told the settings that the running product reports, in the same file format
+ * @param reported the settings that the running product reports, in the same file format
  */
 export function notInEffect(
   system: string,
   files: ConfigTexts,
   reported: ConfigTexts,
 ): NotInEffect {
-  const said = settingsIn(ofSystem(system, files));
+  const stated = settingsIn(ofSystem(system, files));
   const theirs = ownedIn(system, files);
   const predictionInputs = productNamed(system)?.effective?.usedByPredictions;
   const compared = [...settingsIn(ofSystem(system, reported))].flatMap(
     ([where, after]): readonly ChangedSetting[] => {
       if (theirs.has(where)) return [];
-      const before = valueFor(where, said);
+      const before = valueFor(where, stated);
       if (before !== undefined) return [{ where, before, after }];
       const known = affectsPredictions(predictionInputs, where)
         ? valueFor(where, productDefaults())

@@ -33,22 +33,22 @@ export const isNotUnderstood = ({ where }: Pick<ChangedSetting, 'where'>): boole
 
 function parsedSettings(kind: KnownFile, texts: Files): Settings {
   const { program, read, names } = kind;
-  const said = new Map<string, string>();
+  const reported = new Map<string, string>();
   const { settings, notUnderstood } = read(texts);
   const isIgnored = names && knownNamesOf(kind, names).isIgnored;
   for (const setting of settings) {
     if (isIgnored?.(setting)) continue;
     const key = keyOf(program, setting);
     // An empty value resets the earlier ones: `save ""`.
-    const before = setting.adds && setting.value !== '' ? said.get(key) : undefined;
-    said.set(key, before ? `${before}\n${setting.value}` : setting.value);
+    const before = setting.adds && setting.value !== '' ? reported.get(key) : undefined;
+    reported.set(key, before ? `${before}\n${setting.value}` : setting.value);
   }
   // A line that the product will reject still counts as a difference.
   for (const place of notUnderstood) {
     const text = texts.get(place.file)?.split('\n')[place.line - 1] ?? '';
-    said.set(notUnderstoodKey(program, place), text);
+    reported.set(notUnderstoodKey(program, place), text);
   }
-  return said;
+  return reported;
 }
 
 /** The key of a setting, unique in its system. */

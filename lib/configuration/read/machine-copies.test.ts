@@ -37,7 +37,7 @@ function write(
   }
 }
 
-const said = () =>
+const output = () =>
   caveatsIn(readLayer('--candidate', folder)).map(({ where, words }) => `${where}: ${words}`);
 
 test('an error in one machine’s file is reported with machine and line', () => {
@@ -45,7 +45,7 @@ test('an error in one machine’s file is reported with machine and line', () =>
     ctl2: ['haproxy"\n}', 'haproxy"'],
     ctl3: ['priority', 'prority'],
   });
-  expect(said()).toEqual([
+  expect(output()).toEqual([
     'ctl2/etc/keepalived/keepalived.conf line 1: keepalived cannot parse this line: a { without a }',
     expect.stringMatching(
       /^ctl3\/etc\/keepalived\/keepalived.conf line 7: .* did you mean priority\?$/,
@@ -55,13 +55,13 @@ test('an error in one machine’s file is reported with machine and line', () =>
 
 test('an error on all machines is reported once', () => {
   write('keepalived/keepalived.conf', KEEPALIVED.replace('priority', 'prority'), {});
-  expect(said()).toEqual([expect.stringMatching(/^edge\/keepalived.conf line 7: /)]);
+  expect(output()).toEqual([expect.stringMatching(/^edge\/keepalived.conf line 7: /)]);
 });
 
 test('a misspelled setting is not also reported as missing', () => {
   const text = '[mysqld]\ninnodb_flush_log_at_trx_commit = 1\n';
   write('mysql/my.cnf', text, { ctl2: ['commit', 'comit'] });
-  expect(said()).toEqual([expect.stringMatching(/^ctl2\/etc\/mysql\/my.cnf line 2: /)]);
+  expect(output()).toEqual([expect.stringMatching(/^ctl2\/etc\/mysql\/my.cnf line 2: /)]);
 });
 
 test.each([
@@ -71,7 +71,7 @@ test.each([
   '%s: a typo that changes a line is not reported as a difference between machines',
   (path, text, was, is) => {
     write(path, text, { ctl2: [was, is] });
-    expect(said()).toEqual([expect.stringContaining(`ctl2/etc/${path} line`)]);
+    expect(output()).toEqual([expect.stringContaining(`ctl2/etc/${path} line`)]);
   },
 );
 
@@ -94,16 +94,16 @@ test.each([
   ['redis/redis.conf', 'masterauth a\n', 'masterauth a', 'masterauth b', 'after a failover'],
 ])(
   '%s: a difference between machines is reported with its consequence',
-  (path, text, was, is, harm) => {
+  (path, text, was, is, regression) => {
     write(path, text, { ctl2: [was, is] });
-    expect(said).toThrow(harm);
-    expect(said).toThrow(`ctl2/etc/${path} line`);
-    expect(said).not.toThrow('ctl1/');
+    expect(output).toThrow(regression);
+    expect(output).toThrow(`ctl2/etc/${path} line`);
+    expect(output).not.toThrow('ctl1/');
   },
 );
 
 test('a password that differs is masked', () => {
   write('redis/redis.conf', 'masterauth first-secret\n', { ctl2: ['first', 'second'] });
-  expect(said).toThrow('masterauth ***');
-  expect(said).not.toThrow(/-secret/);
+  expect(output).toThrow('masterauth ***');
+  expect(output).not.toThrow(/-secret/);
 });

@@ -24,23 +24,23 @@ export interface OnMachine {
 export function differencesIn(machines: readonly OnMachine[]): readonly MachineDifference[] {
   if (machines.length < 2) return [];
   const slips = typosIn(machines);
-  const said = machines.map(({ file }) => ({ file, settings: sharedSettingsIn(file) }));
-  const words = said.map(({ settings }) => new Set(settings.map(wordsOf)));
-  const names = said.map(({ settings }) => new Set(settings.map(nameOf)));
+  const reported = machines.map(({ file }) => ({ file, settings: sharedSettingsIn(file) }));
+  const words = reported.map(({ settings }) => new Set(settings.map(wordsOf)));
+  const names = reported.map(({ settings }) => new Set(settings.map(nameOf)));
   const slipped = new Set(
-    said.flatMap(({ file, settings }) =>
+    reported.flatMap(({ file, settings }) =>
       settings.filter(({ line }) => slips.has(lineLocation(file, line))).map(nameOf),
     ),
   );
-  const isSaidByAll = (one: ParsedSetting) => names.every((all) => all.has(nameOf(one)));
+  const isSetByAll = (one: ParsedSetting) => names.every((all) => all.has(nameOf(one)));
   const countOf = (one: ParsedSetting) => words.filter((all) => all.has(wordsOf(one))).length;
-  return said.flatMap(({ file, settings }) =>
+  return reported.flatMap(({ file, settings }) =>
     settings
       .filter((one) => countOf(one) < machines.length && !slipped.has(nameOf(one)))
       // A setting that is misspelled on one machine would otherwise be reported as missing there.
-      .filter((one) => slips.size === 0 || isSaidByAll(one))
+      .filter((one) => slips.size === 0 || isSetByAll(one))
       // If a majority agrees, report only the minority.
-      .filter((one) => !isSaidByAll(one) || countOf(one) <= machines.length / 2)
+      .filter((one) => !isSetByAll(one) || countOf(one) <= machines.length / 2)
       .map((setting) => ({ file, setting, harm: file.kind.whenNodesDiffer?.(setting) })),
   );
 }
@@ -81,9 +81,9 @@ export const mismatchErrors = (
 ): readonly { readonly message: string; readonly hint: string }[] =>
   [...Map.groupBy(differences, ({ harm }) => harm)]
     .toSorted(([one], [other]) => Number(one === undefined) - Number(other === undefined))
-    .map(([harm, same]) => ({
-      message: `${harm ?? MISMATCH_MESSAGE}:\n  ${[...new Set(same.map(lineOf))].join('\n  ')}`,
-      hint: harm === undefined ? MISMATCH_HINT : 'Use the same value on all machines.',
+    .map(([regression, same]) => ({
+      message: `${regression ?? MISMATCH_MESSAGE}:\n  ${[...new Set(same.map(lineOf))].join('\n  ')}`,
+      hint: regression === undefined ? MISMATCH_HINT : 'Use the same value on all machines.',
     }));
 
 const MISMATCH_MESSAGE =

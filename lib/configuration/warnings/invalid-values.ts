@@ -70,19 +70,19 @@ function invalidValue(
   { outcome, expected, byDefault }: InvalidValue,
 ): Caveat {
   const { written, name, value } = setting;
-  const said = `${written} '${shortLine(valueWithoutSecrets({ [name]: value }).value[name] ?? '')}'`;
+  const reported = `${written} '${shortLine(valueWithoutSecrets({ [name]: value }).value[name] ?? '')}'`;
   const product = productNameOf(kind);
   if (outcome === 'refused') {
-    const words = `${product} does not start with ${said}: expected ${expected}`;
+    const words = `${product} does not start with ${reported}: expected ${expected}`;
     return { setting, words, stops: true };
   }
   const wordsFor = (): string => {
-    if (outcome === 'unknown') return `${product} expects ${expected}, found ${said}`;
+    if (outcome === 'unknown') return `${product} expects ${expected}, found ${reported}`;
     if (outcome === 'ignored') {
       const own = byDefault === '' ? '' : ` (${byDefault})`;
-      return `${product} uses its default${own} instead of ${said}: expected ${expected}`;
+      return `${product} uses its default${own} instead of ${reported}: expected ${expected}`;
     }
-    return `${product} interprets ${said} as ${outcome.takes}: expected ${expected}`;
+    return `${product} interprets ${reported} as ${outcome.takes}: expected ${expected}`;
   };
   const stops = typeof outcome === 'object' && outcome.stops;
   return { setting, words: wordsFor(), ...(stops && { stops }) };

@@ -6,7 +6,7 @@ import type { KnownFile } from '../file-kinds.ts';
 
 interface NamesOfKind {
   /** The setting names in the product's dump of its defaults. */
-  readonly told: ReadonlySet<string>;
+  readonly known: ReadonlySet<string>;
   readonly isKnown: (setting: ParsedSetting) => boolean;
   /** Whether the product ignores the setting. */
   readonly isIgnored: (setting: ParsedSetting) => boolean;
@@ -22,7 +22,7 @@ export function knownNamesOf({ system, read }: KnownFile, names: KnownNames): Na
   const isKnown = (setting: ParsedSetting) => names.has(setting, reported);
   const isIgnored = (setting: ParsedSetting) =>
     !isKnown(setting) && (names.otherwise === 'ignored' || names.ignoredInLog?.(setting) === true);
-  const named = { told: reported, isKnown, isIgnored };
+  const named = { known: reported, isKnown, isIgnored };
   found.set(names, named);
   return named;
 }

@@ -17,24 +17,24 @@ export function unknownNamesIn(
 ): readonly Caveat[] {
   const { names } = kind;
   if (names === undefined) return [];
-  const { told, isKnown, isIgnored } = knownNamesOf(kind, names);
+  const { known, isKnown, isIgnored } = knownNamesOf(kind, names);
   const product = productNameOf(kind);
   return settings
     .filter((setting) => !isKnown(setting))
     .map((setting) => {
-      const { near, isSlip } = guessAt(setting, names, told);
+      const { near, isSlip } = guessAt(setting, names, known);
       // The setting exists, but in another section.
       const isAstray = near === setting.name;
       const meant = isAstray ? undefined : near;
       const ending = meant === undefined ? '' : `; did you mean ${meant}?`;
-      const said = `the tested version of ${product} has no setting ${withoutSecrets(setting.written).text}${isAstray ? ' in this section' : ''}`;
+      const reported = `the tested version of ${product} has no setting ${withoutSecrets(setting.written).text}${isAstray ? ' in this section' : ''}`;
       const about = { setting, ...(meant !== undefined && { meant }) };
       return isIgnored(setting)
-        ? { ...about, words: `${said}, and ignores it${ending}`, dependsOnValue: true }
+        ? { ...about, words: `${reported}, and ignores it${ending}`, dependsOnValue: true }
         : {
             ...about,
             ...(isSlip ? { isSlip } : { mayBeOfOtherVersion: true }),
-            words: `${said}, and does not start with it${ending}`,
+            words: `${reported}, and does not start with it${ending}`,
             stops: true,
           };
     });

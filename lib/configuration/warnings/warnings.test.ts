@@ -103,8 +103,8 @@ test('an unparsable line causes no follow-up warnings', () => {
 test('an unknown setting is reported with a suggestion, and without a secret attached to its name', () => {
   const [found] = of('ceph/ceph.conf', '[osd]\nosd heartbeat grce = 6');
   expect(found).toMatchObject({ meant: 'osd_heartbeat_grace' });
-  const said = JSON.stringify(of('edge/haproxy.cfg', 'global\n  password=TOPSECRET x'));
-  expect(said).not.toContain('TOPSECRET');
+  const output = JSON.stringify(of('edge/haproxy.cfg', 'global\n  password=TOPSECRET x'));
+  expect(output).not.toContain('TOPSECRET');
 });
 
 describe('an invalid value', () => {
@@ -323,7 +323,7 @@ describe('there is no warning', () => {
   test('for the files of this project', () => {
     const all = readdirSync(fixtureFolder('.'), { recursive: true, encoding: 'utf8' });
     const files = all.filter((path) => /^(?!field\/).*\.(conf|cnf|cfg|config|ini)$/.test(path));
-    const said = files.flatMap((path) => {
+    const output = files.flatMap((path) => {
       // fixtures/mutations/edge-advert-5/files/edge/keepalived.conf, fixtures/variants/edge-tcp/haproxy.cfg
       const [, system = '', name = ''] =
         new RegExp(`^(?:.*/)?(${knownSystems().join('|')})(?:-[^/]+)?/(.+)$`).exec(path) ?? [];
@@ -331,6 +331,6 @@ describe('there is no warning', () => {
       return of(`${system}/${name}`, text).map(({ words }) => `${path}: ${words}`);
     });
     expect(files.length).toBeGreaterThan(50);
-    expect(said).toEqual([]);
+    expect(output).toEqual([]);
   });
 });

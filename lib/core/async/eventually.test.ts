@@ -25,8 +25,8 @@ test('a wait ends in time, and lasts up to four times as long on a busy host', a
 test('the poll interval grows during a wait, up to the given maximum', async () => {
   const clock = virtualClock();
   const times: number[] = [];
-  const look = async () => (times.push(clock.now()) < 100 ? { state: 'dry' } : { done: true });
-  await clock.run(() => eventually('rain', look, { clock, withinMs: 60_000, slowsToMs: 500 }));
+  const poll = async () => (times.push(clock.now()) < 100 ? { state: 'dry' } : { done: true });
+  await clock.run(() => eventually('rain', poll, { clock, withinMs: 60_000, slowsToMs: 500 }));
   const pauses = times.slice(1).map((time, index) => Math.round(time - (times[index] ?? 0)));
   expect([pauses[0], Math.max(...pauses), pauses.at(-1)]).toEqual([50, 500, 500]);
 });

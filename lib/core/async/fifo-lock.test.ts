@@ -5,13 +5,13 @@ import { FifoLock } from './fifo-lock.ts';
 test('callers get the lock one at a time in request order, except those that timed out', async () => {
   const clock = virtualClock();
   const turns = new FifoLock();
-  const said: string[] = [];
+  const output: string[] = [];
   const use = async (name: string, patienceMs: number, forMs: number) => {
     if (!(await turns.take(clock, patienceMs))) {
-      said.push(`${name} gave up at ${clock.now()}`);
+      output.push(`${name} gave up at ${clock.now()}`);
       return;
     }
-    said.push(`${name} at ${clock.now()}`);
+    output.push(`${name} at ${clock.now()}`);
     await clock.sleep(forMs);
     turns.pass();
   };
@@ -23,7 +23,12 @@ test('callers get the lock one at a time in request order, except those that tim
       use('third', 200, 0),
     ]),
   );
-  expect(said).toEqual(['first at 0', 'impatient gave up at 50', 'second at 100', 'third at 130']);
+  expect(output).toEqual([
+    'first at 0',
+    'impatient gave up at 50',
+    'second at 100',
+    'third at 130',
+  ]);
 });
 
 test('a lock that was released with no caller waiting is free for the next one', async () => {

@@ -4,10 +4,10 @@ import { UndoStack } from './undo.ts';
 test('undo actions run in reverse order, and each only once', async () => {
   const done: string[] = [];
   const undo = new UndoStack();
-  const cure = (name: string) => undo.defer(name, async () => done.push(name));
-  cure('a');
-  const early = cure('b');
-  cure('c');
+  const register = (name: string) => undo.defer(name, async () => done.push(name));
+  register('a');
+  const early = register('b');
+  register('c');
   await early();
   await early();
   await undo.unwind();

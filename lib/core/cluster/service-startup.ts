@@ -65,12 +65,12 @@ export async function describeExit(
  * in a file. Errors are preferred to warnings, which do not end a process.
  */
 export function errorLineIn(lines: readonly string[]): string | undefined {
-  const said = lines
+  const reported = lines
     .map((line) => line.trim())
     .filter((line) => line !== '')
     .slice(-20);
-  const complaints = said.filter((line) => ERROR_LINE.test(line));
+  const complaints = reported.filter((line) => ERROR_LINE.test(line));
   const fatal = complaints.find((line) => !WARNING.test(line)) ?? complaints[0];
-  const first = fatal === undefined ? -1 : said.indexOf(fatal);
-  return first === -1 ? said.at(-1) : said.slice(first, first + 3).join(' / ');
+  const first = fatal === undefined ? -1 : reported.indexOf(fatal);
+  return first === -1 ? reported.at(-1) : reported.slice(first, first + 3).join(' / ');
 }

@@ -15,7 +15,7 @@ export interface ServiceState {
   /** When its process ended, in ms of wall time; absent while it runs. */
   readonly endedAt?: number;
   /** Further details from the platform, for display. */
-  readonly told?: Readonly<Record<string, Fact>>;
+  readonly facts?: Readonly<Record<string, Fact>>;
 }
 
 /** The result of a connection attempt from outside the machine. */

@@ -30,5 +30,5 @@ export interface Fencing extends AsyncDisposable {
   /** Whether a machine is fenced now. */
   keepsOff(machine: string): boolean;
   /** Collects proofs during a period in which no machine was fenced. */
-  undisturbed(look: () => Promise<readonly Proof[]>): Promise<readonly Proof[]>;
+  undisturbed(check: () => Promise<readonly Proof[]>): Promise<readonly Proof[]>;
 }

@@ -4,8 +4,8 @@ import type { Observation } from './system.ts';
 import { named, resolveTarget } from './target.ts';
 import { resolveReference } from './target-reference.ts';
 
-const said = { 'rpc-1': { broker: 'rabbitmq-2', tries: 3 } };
-const saidBy = (machine: string) => (machine === 'rpc-1' ? said['rpc-1'] : {});
+const output = { 'rpc-1': { broker: 'rabbitmq-2', tries: 3 } };
+const stateOf = (machine: string) => (machine === 'rpc-1' ? output['rpc-1'] : {});
 
 test.each([
   ['rpc-1.broker', 'rabbitmq-2'],
@@ -14,11 +14,11 @@ test.each([
   ['rpc-2.broker', undefined],
   ['rpc-1', undefined],
 ])('%s is %s', (name, machine) => {
-  expect(resolveReference(name, saidBy)).toBe(machine);
+  expect(resolveReference(name, stateOf)).toBe(machine);
 });
 
 test('a fault targets the machine that another one reports, and no machine if it reports none', () => {
-  const seen: Observation = { reachable: true, role: 'none', members: [], state: said['rpc-1'] };
+  const seen: Observation = { reachable: true, role: 'none', members: [], state: output['rpc-1'] };
   const candidates = {
     machines: ['rabbitmq-1', 'rabbitmq-2', 'rpc-1'],
     observations: new Map([['messaging', new Map([['rpc-1', seen]])]]),

@@ -24,9 +24,9 @@ export function parseReference(
 }
 
 /** Resolves a reference to a machine name now. Undefined if the referring machine reports none. */
-export function resolveReference(name: string, saidBy: ReportedState): string | undefined {
+export function resolveReference(name: string, stateOf: ReportedState): string | undefined {
   const found = parseReference(name);
   if (found === undefined) return undefined;
-  const said = saidBy(found.machine)[found.word];
-  return typeof said === 'string' ? said : undefined;
+  const reported = stateOf(found.machine)[found.word];
+  return typeof reported === 'string' ? reported : undefined;
 }

@@ -33,7 +33,7 @@ export interface FaultSummary {
 
 /** The machines of the timer's system, just before a fault is injected. */
 export interface MachinesAtInjection {
-  readonly struck: readonly Machine[];
+  readonly targets: readonly Machine[];
   readonly others: readonly Machine[];
   readonly primaries: readonly Machine[];
   /** The only targeted service. Undefined means all services. */

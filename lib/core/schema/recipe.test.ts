@@ -32,13 +32,13 @@ test('a recipe can be called as a function, or with options from a file', () => 
 test('the options of a built value can be recovered', () => {
   expect(originOf(thing({ count: 3, lasts: 2_000 }))).toEqual({
     word: 'a-thing',
-    told: { count: 3, lasts: 2_000 },
+    given: { count: 3, lasts: 2_000 },
   });
-  expect(originOf(thing())).toEqual({ word: 'a-thing', told: {} });
+  expect(originOf(thing())).toEqual({ word: 'a-thing', given: {} });
 });
 
 test('a value that one recipe builds with another belongs to the outer recipe', () => {
-  expect(originOf(twoThings())).toEqual({ word: 'two-things', told: {} });
+  expect(originOf(twoThings())).toEqual({ word: 'two-things', given: {} });
 });
 
 test('a copy has no origin, because it may have been modified', () => {

@@ -8,7 +8,7 @@ export interface Recipe<Made extends object> {
   /** The schema of its options, with descriptions that editors show. */
   readonly options: ZodType;
   /** Builds it from options that `options` has parsed. */
-  make(told: unknown): Made;
+  make(given: unknown): Made;
 }
 
 /** A function for suites that scenario files can refer to as well. */
@@ -17,7 +17,7 @@ export type Builder<Told, Made extends object> = BuilderFunction<Told, Made> & {
 };
 
 type BuilderFunction<Told, Made> =
-  Record<never, never> extends Told ? (told?: Told) => Made : (told: Told) => Made;
+  Record<never, never> extends Told ? (given?: Told) => Made : (given: Told) => Made;
 
 export interface RecipeDefinition<Written, Further, Made extends object> {
   readonly word: string;
@@ -26,7 +26,7 @@ export interface RecipeDefinition<Written, Further, Made extends object> {
    */
   readonly options: ZodType<Written>;
   /** May accept options that files cannot express, such as functions. */
-  readonly make: (told: Written & Partial<Further>) => Made;
+  readonly make: (given: Written & Partial<Further>) => Made;
   /** Old names of options, each with its current name. */
   readonly aliases?: Readonly<Record<string, string>>;
 }
@@ -34,7 +34,7 @@ export interface RecipeDefinition<Written, Further, Made extends object> {
 interface Origin {
   readonly word: string;
   readonly options: ZodType;
-  readonly told: object;
+  readonly given: object;
 }
 
 /** The origin is stored outside the built value, so that a modified copy does not inherit it. */
@@ -48,20 +48,20 @@ export function recipe<Written extends object, Made extends object, Further = un
   aliases = {},
 }: RecipeDefinition<Written, Further, Made>): Builder<Written & Partial<Further>, Made> {
   type Options = Written & Partial<Further>;
-  const build = (given: Options = {} as Options): Made => {
-    const told = withCurrentNames(given, aliases);
-    const made = make(told);
-    origins.set(made, { word, options, told });
+  const build = (written: Options = {} as Options): Made => {
+    const given = withCurrentNames(written, aliases);
+    const made = make(given);
+    origins.set(made, { word, options, given });
     return made;
   };
-  const own: Recipe<Made> = { word, options, make: (told) => build(told as Options) };
+  const own: Recipe<Made> = { word, options, make: (given) => build(given as Options) };
   return Object.assign(build, { recipe: own }) as Builder<Options, Made>;
 }
 
 /** The name of a recipe and the options that it was called with. */
 export interface Made {
   readonly word: string;
-  readonly told: object;
+  readonly given: object;
 }
 
 /** Why a value cannot be written to a scenario file. */
@@ -76,9 +76,9 @@ export interface NotSerialisable {
 export function originOf(made: object): Made | NotSerialisable {
   const origin = origins.get(made);
   if (origin === undefined) return { because: 'it was built or modified in TypeScript' };
-  const { word, options, told } = origin;
-  const encoded = z.safeEncode(options, told);
-  if (encoded.success) return { word, told };
+  const { word, options, given } = origin;
+  const encoded = z.safeEncode(options, given);
+  if (encoded.success) return { word, given };
   const why = encoded.error.issues.map(({ path, message }) => [...path, message].join(': '));
   return { because: `${word} has options that a scenario file cannot express (${why.join('; ')})` };
 }

@@ -126,13 +126,13 @@ describe('a JSON value', () => {
   });
 
   test('is masked by key name, by string content and by known secrets', () => {
-    const told = {
+    const given = {
       adminPassword: 'x',
       'sentinel auth-pas': 'x',
       lines: ['a = 1', 'password = y'],
       note: 'seen hunter2hunter2 there',
     };
-    expect(valueWithoutSecrets(told, ['hunter2hunter2'])).toEqual({
+    expect(valueWithoutSecrets(given, ['hunter2hunter2'])).toEqual({
       value: {
         adminPassword: MASK,
         'sentinel auth-pas': MASK,

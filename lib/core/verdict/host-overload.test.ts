@@ -3,7 +3,7 @@ import { literalHistory } from '../../measures/testing/literal-history.ts';
 import type { EventOf, HistoryEvent } from '../history/history.ts';
 import { busyHostIn } from './host-overload.ts';
 
-const look = (t: number, seen: Partial<EventOf<'harness'>>): HistoryEvent => ({
+const poll = (t: number, seen: Partial<EventOf<'harness'>>): HistoryEvent => ({
   t,
   type: 'harness',
   loopDelayMaxMs: 1,
@@ -30,9 +30,9 @@ const busy = (...events: readonly HistoryEvent[]) => busyHostIn(literalHistory(e
 test('the message gives the CPU shortage first, then the consumers, highest first', () => {
   const slow = { cpuPressurePercent: 97 };
   const found = busy(
-    look(1_000, { ...slow, ...use(200, services) }),
-    look(2_000, { ...slow, cpuPressurePercent: 94, ...use(198, services) }),
-    look(3_000, use(20, {})),
+    poll(1_000, { ...slow, ...use(200, services) }),
+    poll(2_000, { ...slow, cpuPressurePercent: 94, ...use(198, services) }),
+    poll(3_000, use(20, {})),
   );
   expect(found).toEqual({
     because:
@@ -42,21 +42,21 @@ test('the message gives the CPU shortage first, then the consumers, highest firs
 });
 
 test('if other programs used little CPU, the hint says that the host is too small', () => {
-  const found = busy(look(1_000, { cpuPressurePercent: 97, ...use(90, services) }));
+  const found = busy(poll(1_000, { cpuPressurePercent: 97, ...use(90, services) }));
   expect(found?.hint).toMatch(/^This host is too small for this scenario/);
 });
 
 test('without CPU use by process, the message gives only the shortage', () => {
-  expect(busy(look(1_000, { cpuPressurePercent: 97 }))?.because).toMatch(/\(tolerated: 90 %\)$/);
-  expect(busy(look(1_000, { cpuStealPercent: 60 }))).toMatchObject({
+  expect(busy(poll(1_000, { cpuPressurePercent: 97 }))?.because).toMatch(/\(tolerated: 90 %\)$/);
+  expect(busy(poll(1_000, { cpuStealPercent: 60 }))).toMatchObject({
     because: expect.stringContaining('CPU steal was 60 %'),
     hint: expect.stringContaining('other virtual machines'),
   });
 });
 
 test('a host that was overloaded for less than half of a time range does not count as overloaded', () => {
-  const slow = [1_000, 2_000].map((t) => look(t, { cpuPressurePercent: 97 }));
-  const calm = [3_000, 4_000, 5_000].map((t) => look(t, {}));
+  const slow = [1_000, 2_000].map((t) => poll(t, { cpuPressurePercent: 97 }));
+  const calm = [3_000, 4_000, 5_000].map((t) => poll(t, {}));
   const within = (until: number) =>
     busyHostIn(literalHistory([...slow, ...calm]), { from: 0, until }) !== undefined;
   expect([4_000, 5_000].map(within)).toEqual([true, false]);

@@ -15,15 +15,15 @@ const refused = (code: string): HistoryEvent[] => {
     { ...asked, type: 'info', error: { code, message: 'toy: its execute answered nothing' } },
   ];
 };
-const doubts = (...events: readonly HistoryEvent[]) =>
+const reasons = (...events: readonly HistoryEvent[]) =>
   inconclusiveReasonsOf(literalHistory(events));
 
 test('a complete run with a steady start and proven faults is conclusive', () => {
-  expect(doubts(steady, injected, healed, end)).toEqual([]);
+  expect(reasons(steady, injected, healed, end)).toEqual([]);
 });
 
 test('an error from a node leaves a run conclusive, but a mistake in the product definition does not', () => {
-  const whole = (code: string) => doubts(steady, ...refused(code), injected, healed, end);
+  const whole = (code: string) => reasons(steady, ...refused(code), injected, healed, end);
   expect(whole('ECONNRESET')).toEqual([]);
   expect(whole('USAGE')).toEqual([
     'toy: its execute answered nothing. So the outcome of one operation of set is unknown',
@@ -61,9 +61,9 @@ test.each<[string, HistoryEvent[], string]>([
   ],
   ['a heal that is not proven', [steady, injected, end], 'healing not proven'],
 ] as [string, HistoryEvent[], string][])('%s makes a run inconclusive', (_, events, words) => {
-  const found = doubts(...events);
+  const found = reasons(...events);
   expect(
-    found.some((doubt) => doubt.includes(words)),
+    found.some((reason) => reason.includes(words)),
     found.join('; '),
   ).toBe(true);
 });

@@ -129,8 +129,8 @@ function unprovenFaults(history: History): InconclusiveReason[] {
   const withheld = events.of('steadiness').filter(({ steady }) => !steady);
   // If the cluster was never steady, no fault is injected. Report that once, not twice for each
   // fault.
-  const noneFell = withheld.some(({ index }) => index === undefined) && injections.length === 0;
-  if (noneFell && injected.length === 0) return [];
+  const noneInjected = withheld.some(({ index }) => index === undefined) && injections.length === 0;
+  if (noneInjected && injected.length === 0) return [];
   return header.schedule.flatMap(({ fault, target }, index) => {
     if (withheld.some((wait) => wait.index === index)) return [];
     const named = `fault ${index + 1} (${fault} on ${target})`;

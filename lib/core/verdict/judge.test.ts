@@ -51,18 +51,18 @@ describe('an assertion', () => {
 });
 
 describe('an inconclusive run', () => {
-  const doubts = ['the fault was not proven'];
+  const reasons = ['the fault was not proven'];
 
   test('cannot pass', () => {
-    expect(verdictOf([known(0)], { doubts })).toBe('unknown');
+    expect(verdictOf([known(0)], { doubts: reasons })).toBe('unknown');
   });
 
   test('does not fail for a time above its limit, because the harness may have caused it', () => {
-    expect(verdictOf([known(11)], { doubts })).toBe('unknown');
+    expect(verdictOf([known(11)], { doubts: reasons })).toBe('unknown');
   });
 
   test('still fails for data loss, which is evidence by itself', () => {
-    expect(verdictOf([known(11)], { doubts, kind: 'safety' })).toBe('fail');
+    expect(verdictOf([known(11)], { doubts: reasons, kind: 'safety' })).toBe('fail');
   });
 });
 
@@ -96,11 +96,11 @@ test('an assertion about one workload or system is checked only against that one
     const { kind, judgements } = judge({ history, doubts: [], expect: [assertion], measures });
     return [kind, ...judgements.map(({ finding }) => finding.subject)];
   };
-  const bound = { measure: 'm', atMost: 10 };
-  expect(judgedOn(ofWorkload('database', bound))).toEqual(['pass', { workload: 'database' }]);
-  expect(judgedOn(ofWorkload('messages', bound))).toEqual(['fail', { workload: 'messages' }]);
-  expect(judgedOn(ofSystem('edge', bound))).toEqual(['fail', { system: 'edge' }]);
-  expect(judgedOn(ofSystem('redis', bound))).toEqual(['unknown', { system: 'redis' }]);
+  const limit = { measure: 'm', atMost: 10 };
+  expect(judgedOn(ofWorkload('database', limit))).toEqual(['pass', { workload: 'database' }]);
+  expect(judgedOn(ofWorkload('messages', limit))).toEqual(['fail', { workload: 'messages' }]);
+  expect(judgedOn(ofSystem('edge', limit))).toEqual(['fail', { system: 'edge' }]);
+  expect(judgedOn(ofSystem('redis', limit))).toEqual(['unknown', { system: 'redis' }]);
 });
 
 test('a harness failure is an error, whatever was measured', () => {

@@ -78,7 +78,7 @@ function judgeAssertion(
   assertion: Assertion,
   history: History,
   measures: readonly Measure[],
-  doubts: readonly string[],
+  reasons: readonly string[],
 ): Judgement[] {
   const measure = measures.find(({ name }) => name === assertion.measure);
   if (measure === undefined) {
@@ -96,14 +96,14 @@ function judgeAssertion(
     const finding = withStallEffect(caution, found);
     const { verdict, because } = compare(finding, assertion.atMost, measure, caution);
     const isInconclusive =
-      verdict === 'fail' ? isExcused(found, doubts, history) : doubts.length > 0;
+      verdict === 'fail' ? isExcused(found, reasons, history) : reasons.length > 0;
     const slow = caution.kind === 'doubtful' ? caution.because : undefined;
-    const doubt = slow ?? (isInconclusive ? 'the run is inconclusive' : undefined);
+    const reason = slow ?? (isInconclusive ? 'the run is inconclusive' : undefined);
     const why =
       verdict === 'pass'
-        ? doubt
+        ? reason
         : measure.kind === 'timing'
-          ? (doubt ?? whyMaybeInTime({ measure, found, caution }, assertion.atMost, history))
+          ? (reason ?? whyMaybeInTime({ measure, found, caution }, assertion.atMost, history))
           : undefined;
     const judgement = { expectation: assertion, measure, finding };
     // A system that never recovered during the recording is more than slow. The host alone cannot
@@ -122,15 +122,15 @@ function judgeAssertion(
  * Whether an inconclusive run keeps a finding from failing. It does not if the only reason is that
  * a later fault found the cluster down.
  */
-function isExcused({ subject }: Finding, doubts: readonly string[], history: History): boolean {
-  if (doubts.length === 0) return false;
+function isExcused({ subject }: Finding, reasons: readonly string[], history: History): boolean {
+  if (reasons.length === 0) return false;
   const consequences = inconclusiveReasonsWithCause(history)
     .filter(
       ({ notInjected: fault }) =>
         fault !== undefined && !(fault.blow === subject.blow && fault.step === subject.step),
     )
     .map(({ because }) => because);
-  return doubts.some((doubt) => !consequences.includes(doubt));
+  return reasons.some((reason) => !consequences.includes(reason));
 }
 
 /** Says in a sentence how this host could explain the whole excess of a time over its limit. */
@@ -174,9 +174,9 @@ const appliesTo = ({ blow, workload, system }: Assertion, subject: Subject): boo
 function nothingFound(
   measure: Measure,
   { blow, workload, system }: Assertion,
-  hasFallen: boolean,
+  wasInjected: boolean,
 ): Finding {
-  const reason = hasFallen
+  const reason = wasInjected
     ? `the history has no data for ${measure.name}`
     : `no fault was injected, so ${measure.name} could not be measured`;
   const subject = {
@@ -230,8 +230,9 @@ function fold(
     const nodes = down.length === 0 ? '' : `; ${summarizeDown(down)}`;
     return { kind: 'fail', because: `${failed.because}${nodes}` };
   }
-  const [doubt] = doubts;
-  if (doubt !== undefined) return { kind: 'unknown', because: doubt, ...slowHost(doubts, history) };
+  const [reason] = doubts;
+  if (reason !== undefined)
+    return { kind: 'unknown', because: reason, ...slowHost(doubts, history) };
   const unknown = judgements.find(({ verdict }) => verdict === 'unknown');
   if (unknown !== undefined) return { kind: 'unknown', ...whyUnknown(unknown, history) };
   const [first] = notApplicable;
@@ -262,11 +263,11 @@ function whyNotComplete(
 
 /** Among the reasons for an inconclusive run, finds the one that the user can act on. */
 function slowHost(
-  doubts: readonly string[],
+  reasons: readonly string[],
   history: History,
 ): Pick<InconclusiveReason, 'because' | 'hint'> | undefined {
   const found = inconclusiveReasonsWithCause(history).find(
-    ({ because, hint }) => hint !== undefined && doubts.includes(because),
+    ({ because, hint }) => hint !== undefined && reasons.includes(because),
   );
   return found?.hint === undefined ? undefined : { because: found.because, hint: found.hint };
 }

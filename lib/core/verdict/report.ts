@@ -24,10 +24,10 @@ export function reportOf(
   measures: readonly Measure[],
   expect?: readonly Assertion[],
 ): Report {
-  const doubts = inconclusiveReasonsOf(history);
+  const reasons = inconclusiveReasonsOf(history);
   return {
     history,
     measurements: measures.map((measure) => ({ measure, findings: measure.of(history) })),
-    verdict: judge({ history, measures, doubts, expect }),
+    verdict: judge({ history, measures, doubts: reasons, expect }),
   };
 }

@@ -17,7 +17,7 @@ const nothingLost: Assertion = { measure: 'lost-writes', atMost: 0 };
 const END = 30_000;
 const INJECTION = 5_000;
 
-const looks = (seen: Partial<EventOf<'harness'>>): HistoryEvent[] =>
+const polls = (seen: Partial<EventOf<'harness'>>): HistoryEvent[] =>
   Array.from({ length: END / 1_000 }, (_, second) => ({
     t: second * 1_000,
     type: 'harness',
@@ -28,9 +28,9 @@ const looks = (seen: Partial<EventOf<'harness'>>): HistoryEvent[] =>
     ...seen,
   }));
 
-const slowHost = looks({ cpuPressurePercent: 97 });
-const calmHost = looks({});
-const lateHarness = looks({ loopDelayMaxMs: 400 });
+const slowHost = polls({ cpuPressurePercent: 97 });
+const calmHost = polls({});
+const lateHarness = polls({ loopDelayMaxMs: 400 });
 
 const steadiness = (steady: boolean): HistoryEvent => ({
   t: 4_000,
@@ -48,7 +48,7 @@ const healed: HistoryEvent = { t: INJECTION + 1_000, type: 'healed', index: 0, p
 const end: HistoryEvent = { t: END, type: 'end', outcome: 'complete' };
 
 /** Operations succeed except for the given time after the fault. */
-const awayFor = (ms: number): readonly LiteralProbe[] => [
+const downFor = (ms: number): readonly LiteralProbe[] => [
   ...goodProbes(0, INJECTION),
   ...Array.from({ length: Math.min(END - INJECTION, ms) / 100 }, (_, index) => ({
     due: INJECTION + index * 100,
@@ -66,8 +66,8 @@ interface Run {
   readonly blow?: HistoryEvent;
 }
 
-function harmed({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: Run) {
-  const probes = awayFor(awayMs);
+function afterFault({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: Run) {
+  const probes = downFor(awayMs);
   const written = probes.flatMap(({ type = 'ok' }, id) =>
     type === 'ok' && id !== lost ? [id] : [],
   );
@@ -75,8 +75,8 @@ function harmed({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: 
     ...read,
     t: END,
   }));
-  const harm = [begun, blow ?? faultAt(INJECTION), healed];
-  const events = [steadiness(true), full, ...harm, ...probeEvents(probes)];
+  const regression = [begun, blow ?? faultAt(INJECTION), healed];
+  const events = [steadiness(true), full, ...regression, ...probeEvents(probes)];
   const history = literalHistory([...events, ...host, ...reads, end]);
   return reportOf(history, measures, [expected, nothingLost]);
 }
@@ -96,11 +96,11 @@ const answered = probeEvents(goodProbes(0, 1_000));
 
 describe('a slow host is the only reason for an unknown result', () => {
   test.each([
-    ['if it was too slow for a recovery in time', harmed({ host: slowHost, awayMs: 3_000 })],
-    ['if the harness was late', harmed({ host: lateHarness, awayMs: 3_000 })],
+    ['if it was too slow for a recovery in time', afterFault({ host: slowHost, awayMs: 3_000 })],
+    ['if the harness was late', afterFault({ host: lateHarness, awayMs: 3_000 })],
     [
       'if a fault was observed, but was too slow',
-      harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
+      afterFault({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
     ],
     ['if the cluster was not steady on it', neverSteady(slowHost, [full, ...answered])],
   ])('%s', (_, report) => {
@@ -111,40 +111,48 @@ describe('a slow host is the only reason for an unknown result', () => {
 
 describe('a slow host hides no failure', () => {
   test.each([
-    ['lost data', harmed({ host: slowHost, awayMs: 1_000, lost: 7 }), 'fail'],
+    ['lost data', afterFault({ host: slowHost, awayMs: 1_000, lost: 7 }), 'fail'],
     [
       'lost data, with a late harness',
-      harmed({ host: lateHarness, awayMs: 1_000, lost: 7 }),
+      afterFault({ host: lateHarness, awayMs: 1_000, lost: 7 }),
       'fail',
     ],
-    ['a recovery that never came', harmed({ host: slowHost, awayMs: END }), 'unknown'],
+    ['a recovery that never came', afterFault({ host: slowHost, awayMs: END }), 'unknown'],
     [
       'a fault that was not proven',
-      harmed({ host: slowHost, awayMs: 1_000, blow: ignored }),
+      afterFault({ host: slowHost, awayMs: 1_000, blow: ignored }),
       'unknown',
     ],
     [
       'a fault that was too slow on an idle host',
-      harmed({ host: calmHost, awayMs: 1_000, blow: measuredTooSlow }),
+      afterFault({ host: calmHost, awayMs: 1_000, blow: measuredTooSlow }),
       'unknown',
     ],
     [
       'a fault that was too slow, on a host that was slow at other times',
-      harmed({ host: slowHost.filter(({ t }) => t > 20_000), awayMs: 0, blow: measuredTooSlow }),
+      afterFault({
+        host: slowHost.filter(({ t }) => t > 20_000),
+        awayMs: 0,
+        blow: measuredTooSlow,
+      }),
       'unknown',
     ],
     [
       'lost data after a fault that was too slow',
-      harmed({ host: slowHost, awayMs: 1_000, lost: 7, blow: measuredTooSlow }),
+      afterFault({ host: slowHost, awayMs: 1_000, lost: 7, blow: measuredTooSlow }),
       'fail',
     ],
     ['a system that was never fully redundant', neverSteady(slowHost, answered), 'unknown'],
     ['a workload that was never answered', neverSteady(slowHost, [full]), 'unknown'],
     ['an unsteady cluster on an idle host', neverSteady(calmHost, [full, ...answered]), 'unknown'],
-    ['a late recovery on an idle host', harmed({ host: calmHost, awayMs: 3_000 }), 'fail'],
+    ['a late recovery on an idle host', afterFault({ host: calmHost, awayMs: 3_000 }), 'fail'],
     [
       'a measure that finds nothing',
-      harmed({ host: slowHost, awayMs: 1_000, expected: { measure: 'two-primaries', atMost: 0 } }),
+      afterFault({
+        host: slowHost,
+        awayMs: 1_000,
+        expected: { measure: 'two-primaries', atMost: 0 },
+      }),
       'unknown',
     ],
   ])('%s', (_, report, kind) => {
@@ -169,36 +177,36 @@ test('a cluster that did not form in time on a slow host is an error that names 
 
 test('if two measures must fail, a slow host may hide one of the failures, but nothing else', () => {
   const both = { awayMs: 3_000, lost: 7 };
-  const late = harmed({ host: slowHost, ...both });
+  const late = afterFault({ host: slowHost, ...both });
   expect(late.verdict.kind).toBe('fail');
   expect(heldUpByHost(late, ['lost-writes', 'rto.all'])).toContain('this host was slow');
   expect(heldUpByHost(late, ['lost-writes', 'phantoms'])).toBeUndefined();
   expect(heldUpByHost(late, ['lost-writes'])).toBeUndefined();
   expect(heldUpByHost(late, ['rto.all'])).toBeUndefined();
-  const soon = harmed({ host: slowHost, ...both, awayMs: 1_000 });
+  const soon = afterFault({ host: slowHost, ...both, awayMs: 1_000 });
   expect(heldUpByHost(soon, ['lost-writes', 'rto.all'])).toBeUndefined();
-  const calm = harmed({ host: calmHost, ...both });
+  const calm = afterFault({ host: calmHost, ...both });
   expect(heldUpByHost(calm, ['lost-writes', 'rto.all'])).toBeUndefined();
 });
 
 test('an expected failure does not count if the slow host kept its fault from being proven', () => {
   const lost = { host: slowHost, awayMs: 1_000, lost: 7 };
-  expect(heldUpByHost(harmed({ ...lost, blow: measuredTooSlow }), ['lost-writes'])).toMatch(
+  expect(heldUpByHost(afterFault({ ...lost, blow: measuredTooSlow }), ['lost-writes'])).toMatch(
     /^this host was slow.* So fault 1 .* injection not proven/,
   );
-  expect(heldUpByHost(harmed({ ...lost, blow: ignored }), ['lost-writes'])).toBeUndefined();
+  expect(heldUpByHost(afterFault({ ...lost, blow: ignored }), ['lost-writes'])).toBeUndefined();
 });
 
 test('a run that passes on a slow host passes', () => {
-  const report = harmed({ host: slowHost, awayMs: 1_000 });
+  const report = afterFault({ host: slowHost, awayMs: 1_000 });
   expect(report.verdict.kind).toBe('pass');
   expect(heldUpByHost(report)).toBeUndefined();
 });
 
 test('the verdict first says how slow the host was, and what to do', () => {
   for (const { verdict } of [
-    harmed({ host: slowHost, awayMs: 3_000 }),
-    harmed({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
+    afterFault({ host: slowHost, awayMs: 3_000 }),
+    afterFault({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
     neverSteady(slowHost, [full, ...answered]),
     neverSteady(slowHost, []),
   ]) {

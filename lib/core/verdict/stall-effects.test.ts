@@ -8,7 +8,7 @@ import type { Finding, Measure, Subject } from './measure.ts';
 // of error of 626 ms.
 const TOLERATED = 125;
 const FAULTS = [faultAt(3_000), { ...faultAt(20_000), index: 1 }];
-const BOUND = 6_000;
+const LIMIT = 6_000;
 
 const watched = (t: number, seen: Partial<EventOf<'harness'>>): EventOf<'harness'> => ({
   t,
@@ -40,7 +40,7 @@ function judged(
   const measure: Measure = { ...terms, name: 'm', unit: 'ms', meaning: '', of: () => [finding] };
   const end: HistoryEvent = { t: 30_000, type: 'end', outcome: 'complete' };
   const history = literalHistory([...FAULTS, ...stalls, end], header);
-  const expect = [{ measure: 'm', atMost: BOUND }];
+  const expect = [{ measure: 'm', atMost: LIMIT }];
   return judge({ history, doubts: [], measures: [measure], expect });
 }
 
@@ -121,7 +121,7 @@ test('the message says what the harness was doing during the stall', () => {
 });
 
 test('data loss is a failure despite a stall', () => {
-  expect(data(BOUND + 1, late(3_500, 600)).kind).toBe('fail');
+  expect(data(LIMIT + 1, late(3_500, 600)).kind).toBe('fail');
 });
 
 test('a stall between polls is reported as a coarser resolution', () => {
@@ -134,7 +134,7 @@ test('a stall makes other findings inconclusive, both for the whole run and for 
   const stall = late(10_000, 600);
   expect(judged(0, { workload: 'set' }, [stall], { kind: 'timing' }).kind).toBe('unknown');
   expect(judged(0, { system: 'toy' }, [stall], { kind: 'safety' }).kind).toBe('unknown');
-  const found = judged(BOUND + 1, { workload: 'set' }, [stall], { kind: 'timing' });
+  const found = judged(LIMIT + 1, { workload: 'set' }, [stall], { kind: 'timing' });
   expect(found).toMatchObject({
     kind: 'unknown',
     because: expect.stringContaining('but the harness itself was slow: late, by 600 ms'),
@@ -166,14 +166,14 @@ test.each([
   '%s can explain a slow recovery from that fault, and makes nothing else inconclusive',
   (_, seen, words) => {
     const slow = watched(12_000, seen);
-    expect(duration(BOUND + 1, slow)).toMatchObject({
+    expect(duration(LIMIT + 1, slow)).toMatchObject({
       kind: 'unknown',
       because: expect.stringContaining(words),
     });
-    expect(duration(BOUND, slow).kind).toBe('pass');
-    expect(duration(BOUND + 1, watched(40_000, seen)).kind).toBe('fail');
+    expect(duration(LIMIT, slow).kind).toBe('pass');
+    expect(duration(LIMIT + 1, watched(40_000, seen)).kind).toBe('fail');
     expect(data(0, slow).kind).toBe('pass');
-    expect(data(BOUND + 1, slow).kind).toBe('fail');
+    expect(data(LIMIT + 1, slow).kind).toBe('fail');
   },
 );
 
@@ -184,10 +184,10 @@ test.each([
   ['two in a row', [6_000, 7_000], 3_500],
   ['two apart', [6_000, 12_000], 5_000],
   ['one that began with the fault', [4_000], 1_500],
-])('%s explains no more delay than it can have caused', (_, looks, ms) => {
-  const slow = looks.map((t) => watched(t, { cpuStealPercent: 50 }));
-  expect(duration(BOUND + ms, ...slow).kind).toBe('unknown');
-  expect(duration(BOUND + ms + 1, ...slow).kind).toBe('fail');
+])('%s explains no more delay than it can have caused', (_, polls, ms) => {
+  const slow = polls.map((t) => watched(t, { cpuStealPercent: 50 }));
+  expect(duration(LIMIT + ms, ...slow).kind).toBe('unknown');
+  expect(duration(LIMIT + ms + 1, ...slow).kind).toBe('fail');
 });
 
 test('the delays of an overloaded second, a harness stall and a late heal add up', () => {
@@ -196,13 +196,13 @@ test('the delays of an overloaded second, a harness stall and a late heal add up
     late(10_000, 126),
     { t: 8_000, type: 'healed', index: 0, proofs: [] },
   ];
-  expect(duration(BOUND + 2_500 + 626 + 4_000, ...held).kind).toBe('unknown');
-  expect(duration(BOUND + 2_500 + 626 + 4_001, ...held).kind).toBe('fail');
+  expect(duration(LIMIT + 2_500 + 626 + 4_000, ...held).kind).toBe('unknown');
+  expect(duration(LIMIT + 2_500 + 626 + 4_001, ...held).kind).toBe('fail');
 });
 
 test('an overload after a stable recovery does not explain a slow recovery', () => {
   const recovery = (t: number) =>
-    judged(BOUND + 1, { workload: 'set', blow: 0 }, [watched(t, { cpuStealPercent: 50 })], {
+    judged(LIMIT + 1, { workload: 'set', blow: 0 }, [watched(t, { cpuStealPercent: 50 })], {
       kind: 'timing',
       stalls: 'blur-until-recovered',
     }).kind;
@@ -211,17 +211,17 @@ test('an overload after a stable recovery does not explain a slow recovery', () 
 
 test('an overloaded second can explain any excess in a time that is not a duration after a fault', () => {
   const slow = [watched(6_000, { cpuStealPercent: 50 })];
-  expect(judged(BOUND * 10, { workload: 'set' }, slow, { kind: 'timing' }).kind).toBe('unknown');
+  expect(judged(LIMIT * 10, { workload: 'set' }, slow, { kind: 'timing' }).kind).toBe('unknown');
 });
 
 test('a flush that waited for half a deadline explains no delay', () => {
-  expect(duration(BOUND + 1, watched(12_000, { diskWaitMaxMs: 250 })).kind).toBe('fail');
+  expect(duration(LIMIT + 1, watched(12_000, { diskWaitMaxMs: 250 })).kind).toBe('fail');
 });
 
 test.each([
   // The fault was planned for 1 s and lasted 5 s, so this host caused 4 s of the wait.
-  [BOUND + 4_000, 'unknown'],
-  [BOUND + 4_001, 'fail'],
+  [LIMIT + 4_000, 'unknown'],
+  [LIMIT + 4_001, 'fail'],
 ])('a fault that lasted 4 s too long explains 4 s of %i ms: %s', (value, kind) => {
   const healed: HistoryEvent = { t: 8_000, type: 'healed', index: 0, proofs: [] };
   const found = duration(value, healed);
@@ -237,7 +237,7 @@ test('a late heal does not affect a recovery that ended before the heal was due'
     { atMs: 0, jitterMs: 0, fault: 'kill', settings: {}, lastsMs: 10_000, target: 'machine 1' },
   ];
   const subject = { workload: 'set', blow: 0 };
-  const failed = judged(BOUND + 1, subject, [healed], { kind: 'timing' }, { schedule });
+  const failed = judged(LIMIT + 1, subject, [healed], { kind: 'timing' }, { schedule });
   expect(failed.kind).toBe('fail');
 });
 

@@ -149,10 +149,10 @@ function spanOf({ stalls }: Measure, finding: Finding, history: History): Span |
   const whole = spanOfFault(history, blow);
   // If no downtime was seen, a stall at any time may have hidden some.
   if (stalls === 'blur' || finding.status !== 'known' || finding.value === 0) return whole;
-  const fellAt = history.events
+  const injectedAt = history.events
     .of('injected')
     .find((event) => event.index === blow && event.step === step)?.t;
-  const recovered = (fellAt ?? whole.until) + finding.value + history.header.stabilityMs;
+  const recovered = (injectedAt ?? whole.until) + finding.value + history.header.stabilityMs;
   return { ...whole, until: Math.min(whole.until, recovered) };
 }
 

@@ -103,18 +103,18 @@ export function attachedService(options: AttachedServiceOptions): Service {
       const { Status: status, Health: health } = info.State;
       return {
         ...serviceStateOf(info),
-        told: {
+        facts: {
           container: status,
           ...(health === undefined ? {} : { health: health.Status }),
         },
       };
     },
     lastLines: async () => {
-      const said = await container
+      const reported = await container
         .logs({ stdout: true, stderr: true, tail: LAST_LINES })
         .catch(unlessRemoved(found.containerName));
-      if (found.terminal) return said.toString().split('\n');
-      const outputs = demultiplex(docker, Readable.from([said]));
+      if (found.terminal) return reported.toString().split('\n');
+      const outputs = demultiplex(docker, Readable.from([reported]));
       return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');
     },
     exec: (command) => pauseLock.enter(() => exec(docker, container, command)),

@@ -4,14 +4,14 @@ import Docker from 'dockerode';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import { messageOf } from '../../core/errors/errors.ts';
-import { type Endpoint, FOUND_ENGINE } from './endpoint.ts';
+import { type Endpoint, FOUND_DOCKER } from './endpoint.ts';
 
 const RESPONSE_WITHIN_MS = 5_000;
 
 /** Creates a client for an endpoint, and points testcontainers to the same one. */
 export function connectDocker({ host, certificates, explicit }: Endpoint): Docker {
   process.env['DOCKER_HOST'] = host;
-  if (!explicit) process.env[FOUND_ENGINE] = host;
+  if (!explicit) process.env[FOUND_DOCKER] = host;
   if (certificates !== undefined) {
     process.env['DOCKER_TLS_VERIFY'] = '1';
     process.env['DOCKER_CERT_PATH'] = certificates;

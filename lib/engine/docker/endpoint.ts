@@ -23,14 +23,14 @@ export const DEFAULT_SOCKET = '/var/run/docker.sock';
  * Marks a DOCKER_HOST that Blackstart set for testcontainers, not the user. Child processes inherit
  * both variables, and so may still restart that daemon if it is gone.
  */
-export const FOUND_ENGINE = 'BLACKSTART_FOUND_ENGINE';
+export const FOUND_DOCKER = 'BLACKSTART_FOUND_ENGINE';
 
 /**
  * The daemon named by DOCKER_HOST, DOCKER_CONTEXT or the current context, or else the default one.
  */
 export function resolveEndpoint(env: Environment): Endpoint {
   const host = env['DOCKER_HOST'];
-  if (host && host !== env[FOUND_ENGINE]) {
+  if (host && host !== env[FOUND_DOCKER]) {
     const certificates = env['DOCKER_TLS_VERIFY']
       ? (env['DOCKER_CERT_PATH'] ?? dockerFolder(env))
       : undefined;

@@ -8,10 +8,10 @@ test('the processes of this host are found, except this one', () => {
 });
 
 test('processes of one name are added up, including new ones and excluding idle ones', () => {
-  const look = (...times: [string, number][]) =>
+  const poll = (...times: [string, number][]) =>
     new Map(times.map(([name, usedMs], id) => [`${id}`, { name, usedMs }]));
-  const before = look(['java', 9_000], ['cc1', 500], ['cc1', 70]);
-  const after = look(['java', 9_100], ['cc1', 700], ['cc1', 70], ['cc1', 40]);
+  const before = poll(['java', 9_000], ['cc1', 500], ['cc1', 70]);
+  const after = poll(['java', 9_100], ['cc1', 700], ['cc1', 70], ['cc1', 40]);
   expect(consumersBetween(before, after, 200)).toEqual([
     { name: 'cc1', processes: 2, percent: 120 },
     { name: 'java', processes: 1, percent: 50 },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { reportBuilds } from './build-report.ts';
 
 test('there is one line for each finished image, and the live detail shows every step', () => {
-  const told: (readonly [string, string | undefined])[] = [];
+  const reported: (readonly [string, string | undefined])[] = [];
   let nowMs = 0;
   const planned = [
     { name: 'a', usualSeconds: 10 },
@@ -10,7 +10,7 @@ test('there is one line for each finished image, and the live detail shows every
   ];
   const report = reportBuilds(
     planned,
-    (activity, detail) => told.push([activity, detail]),
+    (activity, detail) => reported.push([activity, detail]),
     () => nowMs,
   );
   report.begun('a');
@@ -20,7 +20,7 @@ test('there is one line for each finished image, and the live detail shows every
   report.begun('b');
   nowMs = 31_000;
   report.done('b');
-  expect(told).toEqual([
+  expect(reported).toEqual([
     ['building 2 images: a, b', 'a'],
     ['building 2 images: a, b', 'a 2/7'],
     ['image a is ready after 20 s; 1 left, about 10 s', ''],
@@ -30,17 +30,17 @@ test('there is one line for each finished image, and the live detail shows every
 });
 
 test('the estimate assumes two parallel builds if two have run in parallel', () => {
-  const told: string[] = [];
+  const reported: string[] = [];
   let nowMs = 0;
   const planned = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ name, usualSeconds: 10 }));
   const report = reportBuilds(
     planned,
-    (activity) => told.push(activity),
+    (activity) => reported.push(activity),
     () => nowMs,
   );
   report.begun('a');
   report.begun('b');
   nowMs = 10_000;
   report.done('a');
-  expect(told.at(-1)).toBe('image a is ready after 10 s; 5 left, about 20 s');
+  expect(reported.at(-1)).toBe('image a is ready after 10 s; 5 left, about 20 s');
 });

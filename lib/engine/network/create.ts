@@ -52,11 +52,11 @@ export async function hasOtherRuns(docker: Docker, run: string): Promise<boolean
 
 async function takenSubnets(docker: Docker): Promise<readonly string[]> {
   const networks = await docker.listNetworks();
-  const engine = networks.flatMap(({ IPAM }) => IPAM?.Config ?? []).map(({ Subnet }) => Subnet);
+  const ofDocker = networks.flatMap(({ IPAM }) => IPAM?.Config ?? []).map(({ Subnet }) => Subnet);
   const host = Object.values(networkInterfaces()).flatMap((addresses) =>
     (addresses ?? []).map(({ cidr }) => cidr),
   );
-  return [...engine, ...host].filter((subnet) => subnet !== null && subnet !== undefined);
+  return [...ofDocker, ...host].filter((subnet) => subnet !== null && subnet !== undefined);
 }
 
 /** Creates the network; undefined if Docker reports that the subnet is taken after all. */

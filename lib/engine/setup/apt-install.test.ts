@@ -24,10 +24,10 @@ if [ -f "$1.error" ] && [ "$(grep -c "$1" calls)" -le 2 ]; then cat "$1.error" >
 `;
   writeFileSync(join(folder, 'apt-get'), script, { mode: 0o755 });
   vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH']}`);
-  const told: string[] = [];
+  const reported: string[] = [];
   return {
-    told,
-    install: () => aptInstall(['nats'], 'no nats', (words) => told.push(words)),
+    reported,
+    install: () => aptInstall(['nats'], 'no nats', (words) => reported.push(words)),
     calls: () => readFileSync(join(folder, 'calls'), 'utf8').trim().split('\n'),
   };
 }
@@ -41,7 +41,7 @@ test('it waits for another process that holds an apt lock, and reports that proc
   });
   await apt.install();
   expect(apt.calls()).toEqual(['update', 'update', 'update', 'install', 'install', 'install']);
-  expect(apt.told).toEqual([
+  expect(apt.reported).toEqual([
     'no nats: updating the package index',
     `no nats: waiting for ${lists}`,
     'no nats: installing nats',

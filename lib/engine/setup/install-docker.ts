@@ -46,13 +46,13 @@ export interface StartOptions {
 /** Starts the installed Docker daemon and waits until it responds. It outlives this process. */
 export async function startDocker({ docker, progress }: StartOptions): Promise<void> {
   progress('starting the Docker Engine');
-  const engine = hasSystemd() ? undefined : startDetached();
-  if (engine === undefined) await runProgram('systemctl', ['start', 'docker']);
+  const daemon = hasSystemd() ? undefined : startDetached();
+  if (daemon === undefined) await runProgram('systemctl', ['start', 'docker']);
   const poll = async (): Promise<PollResult<true>> => {
     const { answers, why } = await ping(docker);
     if (answers) return { done: true };
-    if (engine === undefined || engine.exitCode === null) return { state: why };
-    throw dockerFailed(`the Docker Engine exited with code ${engine.exitCode} during start-up`);
+    if (daemon === undefined || daemon.exitCode === null) return { state: why };
+    throw dockerFailed(`the Docker Engine exited with code ${daemon.exitCode} during start-up`);
   };
   await eventually('the Docker Engine responds', poll, {
     clock: monotonicClock,
@@ -72,10 +72,10 @@ function startDetached(): ChildProcess {
   // Docker starts several short-lived programs per container. With this, they exit before Go's
   // first garbage collection.
   const env = { GOGC: '400', ...process.env };
-  const engine = spawn('dockerd', { env, detached: true, stdio: ['ignore', log, log] });
-  engine.unref();
+  const daemon = spawn('dockerd', { env, detached: true, stdio: ['ignore', log, log] });
+  daemon.unref();
   closeSync(log);
-  return engine;
+  return daemon;
 }
 
 /**

@@ -42,9 +42,9 @@ test.each<[string, Partial<DockerHost & OwnHost>, boolean]>([
   ['one on another kernel', { KernelVersion: '6.6.1', overSocket: true }, false],
   ['a virtual machine', { OperatingSystem: 'Docker Desktop', overSocket: true }, false],
 ])('%s is local or not', (_, more, local) => {
-  const engine = { Name: 'node-1', KernelVersion: '6.1.0-9', OperatingSystem: 'Debian', ...more };
+  const docker = { Name: 'node-1', KernelVersion: '6.1.0-9', OperatingSystem: 'Debian', ...more };
   const here = { name: 'node-1', kernel: '6.1.0-9', platform: 'linux', overSocket: false, ...more };
-  expect(isLocal(engine, here)).toBe(local);
+  expect(isLocal(docker, here)).toBe(local);
 });
 
 test('an unknown fact does not fail its check', () => {
@@ -52,10 +52,10 @@ test('an unknown fact does not fail its check', () => {
 });
 
 test('without real-time priority, the check explains the risk and how to get the priority', () => {
-  const told = assess({ ...enough, goesFirst: false }, needs).find(
+  const given = assess({ ...enough, goesFirst: false }, needs).find(
     ({ name }) => name === 'punctuality',
   );
-  expect(told).toMatchObject({
+  expect(given).toMatchObject({
     status: 'ok',
     found: expect.stringMatching(/unknown.*CAP_SYS_NICE/),
   });

@@ -98,13 +98,13 @@ export interface OwnHost {
  * connection.
  */
 export const isLocal = (
-  engine: DockerHost,
+  docker: DockerHost,
   { name, kernel, platform, overSocket }: OwnHost,
 ): boolean =>
   platform === 'linux' &&
-  engine.KernelVersion === kernel &&
-  (overSocket || engine.Name === name) &&
-  !engine.OperatingSystem.includes('Docker Desktop');
+  docker.KernelVersion === kernel &&
+  (overSocket || docker.Name === name) &&
+  !docker.OperatingSystem.includes('Docker Desktop');
 
 /** The kernel's estimate of the memory available on this host (MemAvailable). */
 export function memoryAvailableMiB(): number | undefined {
@@ -169,18 +169,18 @@ export function assess(facts: DockerFacts, needs: Needs): readonly Check[] {
   ];
 }
 
-function atLeast(name: string, found: number | undefined, needed: number, cure: string): Check {
+function atLeast(name: string, found: number | undefined, needed: number, remedy: string): Check {
   if (found === undefined) return ok(name, `unknown; ${needed} MiB needed`);
   const text = `${found} MiB available, ${needed} MiB needed`;
-  return found >= needed ? ok(name, text) : missing(name, text, 'running this topology', cure);
+  return found >= needed ? ok(name, text) : missing(name, text, 'running this topology', remedy);
 }
 
 const ok = (name: string, found: string): Check => ({ name, status: 'ok', found });
 
-const missing = (name: string, found: string, disables: string, cure: string): Check => ({
+const missing = (name: string, found: string, disables: string, remedy: string): Check => ({
   name,
   status: 'missing',
   found,
   disables,
-  cure,
+  cure: remedy,
 });

@@ -41,13 +41,13 @@ export async function setUp({
   signal?.throwIfAborted();
   const base = await ensureBaseImage({ docker, env, progress, signal });
   const images = await ensureImages({ docker, base, folder, names, progress, signal });
-  const { Version: engine, KernelVersion: kernel } = await docker.version();
+  const { Version: dockerVersion, KernelVersion: kernel } = await docker.version();
   return {
     docker,
     base,
     images,
     versions: {
-      engine: engine ?? 'unknown',
+      engine: dockerVersion ?? 'unknown',
       kernel: kernel ?? 'unknown',
       node: process.version,
       base: `${base.tag} ${base.id.slice(7, 19)}`,

@@ -72,8 +72,8 @@ function readOnlyService(
     port,
     state: async () => serviceStateOf(await container.inspect()),
     lastLines: async () => {
-      const said = await container.logs({ stdout: true, stderr: true, tail: LAST_LINES });
-      const outputs = demultiplex(docker, Readable.from([said]));
+      const reported = await container.logs({ stdout: true, stderr: true, tail: LAST_LINES });
+      const outputs = demultiplex(docker, Readable.from([reported]));
       return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');
     },
     exec: (command) => exec(docker, container, command),

@@ -23,7 +23,7 @@ function listener(
   stallsMs: readonly number[],
   delayMs: number,
 ): { readonly vantage: NetworkObserver; looks(): number } {
-  let looks = 0;
+  let polls = 0;
   const receiptOf = (sequence: number, stallMs: number): Receipt => {
     const sentAt = sequence / 2;
     const freeAt = 200 + stallMs;
@@ -41,12 +41,12 @@ function listener(
     address: '198.18.0.3',
     send: async () => undefined,
     heard: async () => {
-      const stallMs = stallsMs[looks] ?? 0;
-      looks += 1;
+      const stallMs = stallsMs[polls] ?? 0;
+      polls += 1;
       return Array.from({ length: 1_000 }, (_, sequence) => receiptOf(sequence, stallMs));
     },
   };
-  return { vantage: observer, looks: () => looks };
+  return { vantage: observer, looks: () => polls };
 }
 
 async function measured(stallsMs: readonly number[], delayMs = quality.delayMs) {
@@ -125,8 +125,8 @@ test.each([
 ] as const)(
   'in %s, %d in place of %d measured as %d is %o',
   (unit, expected, without, measured, found) => {
-    const told = { what: 'part', unit, expected, without, measured, chance: 0.5 };
-    const { holds, tooSlow } = proofOfProperty(told, 'a → b');
+    const given = { what: 'part', unit, expected, without, measured, chance: 0.5 };
+    const { holds, tooSlow } = proofOfProperty(given, 'a → b');
     expect({ holds, tooSlow }).toEqual(found);
   },
 );

@@ -118,16 +118,17 @@ const notJudgedWith = (words: string) =>
 describe('a change that no run uses is not judged, and is listed with its old and new value', () => {
   const instance = (priority: number) =>
     `vrrp_instance a {\n  priority ${priority}\n  virtual_ipaddress {\n    10.0.0.9\n  }\n}\n`;
-  const site = (location: string) =>
+  const deployment = (location: string) =>
     `events {\n}\nhttp {\n  server {\n    listen 80;\n    ${location}\n  }\n}\n`;
   const pool = (size: string) => `[mysqld]\ninnodb_buffer_pool_size = ${size}\n`;
-  const pages = (time: string) => site(`location / { proxy_pass http://app; expires ${time}; }`);
+  const pages = (time: string) =>
+    deployment(`location / { proxy_pass http://app; expires ${time}; }`);
 
   test.each([
     ['keepalived.conf', instance(150), instance(90), 'priority: 150 -> 90'],
     ['my.cnf', pool('2G'), pool('1G'), 'innodb_buffer_pool_size: 2147483648 -> 1073741824'],
     ['nginx.conf', pages('1d'), pages('9d'), 'location /: expires: 1d -> 9d'],
-    ['nginx.conf', pages('1d'), site(''), 'expires: 1d -> '],
+    ['nginx.conf', pages('1d'), deployment(''), 'expires: 1d -> '],
   ])('%s', (file, before, after, words) => {
     const topology = file === 'my.cnf' ? galera({ nodes: 3 }) : edge();
     expect(() => between(topology, { [file]: before }, { [file]: after })).toThrow(
@@ -212,9 +213,9 @@ test('the same is true if the baseline is the scenario’s own files', () => {
 });
 
 test('lines that are added for the harness are not a difference', () => {
-  const site = 'vrrp_instance a {\n  interface e\n  advert_int 1\n}\n';
-  const cut = { 'keepalived.conf': site.replace('\n}\n', '') };
-  const [arms] = between(edge(), { 'keepalived.conf': site }, cut);
+  const deployment = 'vrrp_instance a {\n  interface e\n  advert_int 1\n}\n';
+  const cut = { 'keepalived.conf': deployment.replace('\n}\n', '') };
+  const [arms] = between(edge(), { 'keepalived.conf': deployment }, cut);
   expect(arms?.changes[0]?.patch).not.toMatch(/NOT_TOLD|edge-state|machine\.conf/);
 });
 
@@ -306,10 +307,10 @@ describe('host-specific settings are translated for the machines of a run', () =
     ],
   ])('%s', (_, topology, path, text, becomes, words) => {
     const [arms] = change(topology, path, text);
-    const told = arms?.translations.map(
+    const given = arms?.translations.map(
       ({ where, setting, said, becomes: to }) => `${where} ${setting} '${said}' ${to}`,
     );
-    expect(told).toEqual([words]);
+    expect(given).toEqual([words]);
     const [system] = words.split('/');
     expect(arms?.files.candidate.get(`${system}/${path}`)).toBe(becomes);
   });
@@ -348,11 +349,11 @@ describe('host-specific settings are translated for the machines of a run', () =
 });
 
 describe('a change is compared', () => {
-  const site = 'bind 10.0.0.1\n';
+  const deployment = 'bind 10.0.0.1\n';
 
   test('if the scenario itself overrides the changed setting', () => {
     const topology = redisSentinel({ overlays: [fixtureFolder('variants/redis-fsync-always')] });
-    const [arms] = change(topology, 'redis.conf', `${site}appendfsync no\n`);
+    const [arms] = change(topology, 'redis.conf', `${deployment}appendfsync no\n`);
     expect(arms?.files.candidate.get('redis/redis-durability.conf') || '').toBe('');
   });
 

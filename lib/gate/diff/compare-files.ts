@@ -213,8 +213,8 @@ function assertPresent(what: string, { files }: Layer, owns: readonly Files[]): 
  * configurations sets. The harness supplies the value, so runs are the same under both.
  */
 function isLeftToHarness({ where, before, after, byDefault }: ChangedSetting): boolean {
-  const isSaidByBoth = before !== undefined && after !== undefined && byDefault === undefined;
-  if (isSaidByBoth) return false;
+  const isSetByBoth = before !== undefined && after !== undefined && byDefault === undefined;
+  if (isSetByBoth) return false;
   const [program = '', ...rest] = where.split(': ');
   const kind = fileKinds().find((one) => one.program === program);
   // In other file formats, these values must be in the file for it to work.

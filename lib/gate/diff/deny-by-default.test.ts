@@ -248,7 +248,7 @@ test('a Sentinel default has the same meaning, whatever the primary is called', 
 test.for(['../sites-available/web', '/etc/nginx/sites-available/web'])(
   'an nginx virtual host that is enabled by a link to %s is read',
   (target) => {
-    const site = (line: string) => {
+    const deployment = (line: string) => {
       const folder = edited(
         put('etc/nginx/nginx.conf', 'events { }\nhttp {\ninclude /etc/nginx/sites-enabled/*;\n}\n'),
         put('etc/nginx/sites-available/web', `server {\n  listen 80;\n  ${line}\n}\n`),
@@ -257,8 +257,8 @@ test.for(['../sites-available/web', '/etc/nginx/sites-available/web'])(
       symlinkSync(target, join(folder, 'etc/nginx/sites-enabled/web'));
       return folder;
     };
-    expect(gate(site('# why'), [], site('')).canPass).toBe(true);
-    expect(gate(site('deny all;'), [], site('')).canPass).toBe(false);
+    expect(gate(deployment('# why'), [], deployment('')).canPass).toBe(true);
+    expect(gate(deployment('deny all;'), [], deployment('')).canPass).toBe(false);
   },
 );
 

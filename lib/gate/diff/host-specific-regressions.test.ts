@@ -19,7 +19,7 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** `@` marks the place where a line is inserted. */
-const SITE = {
+const DEPLOYMENT = {
   'my.cnf': '[mysqld]\nwsrep_provider = /g.so\nwsrep_cluster_address = gcomm://a,b,c\n@\n',
   'rabbitmq.conf': 'heartbeat = 30\n@\n',
   enabled_plugins: '[rabbitmq_management@].\n',
@@ -33,7 +33,7 @@ const SITE = {
   'nginx.conf':
     'events { }\nhttp { server { listen 80; @ location / { proxy_pass http://10.0.0.1; } } }\n',
 };
-type File = keyof typeof SITE;
+type File = keyof typeof DEPLOYMENT;
 
 const topology = controlPlane({ storage: 'ceph' });
 const scenario = chaos('all', { title: '', topology, workloads: [], schedule: [], expect: [] });
@@ -42,7 +42,7 @@ function between(file: File, was: string, is: string) {
   const layer = (name: string, line: string) => {
     mkdirSync(join(folder, name));
     writeFileSync(join(folder, name, 'memcached.conf'), '-m 64\n');
-    writeFileSync(join(folder, name, file), SITE[file].replace('@', line));
+    writeFileSync(join(folder, name, file), DEPLOYMENT[file].replace('@', line));
     return readLayer(`--${name}`, join(folder, name));
   };
   const both = [layer('candidate', is), layer('baseline', was)] as const;
@@ -122,16 +122,16 @@ test.each([
   ['proxy_protocol_networks = *', []],
 ])(
   'a proxy starts to send the PROXY header to a database that is configured with %j',
-  (line, harm) => {
-    const layer = (name: string, option: string, told: string) => {
+  (line, regression) => {
+    const layer = (name: string, option: string, given: string) => {
       mkdirSync(join(folder, name));
-      writeFileSync(join(folder, name, 'my.cnf'), SITE['my.cnf'].replace('@', told));
+      writeFileSync(join(folder, name, 'my.cnf'), DEPLOYMENT['my.cnf'].replace('@', given));
       const proxy = `listen db\n bind 10.0.0.9:3306\n server a 10.0.0.1:3306 ${option}\n`;
       writeFileSync(join(folder, name, 'haproxy.cfg'), proxy);
       return readLayer(`--${name}`, join(folder, name));
     };
     const caveats = newCaveats(layer('candidate', 'send-proxy', line), layer('baseline', '', ''));
-    expect(caveats.flatMap(({ stops, words }) => (stops ? [words] : []))).toEqual(harm);
+    expect(caveats.flatMap(({ stops, words }) => (stops ? [words] : []))).toEqual(regression);
   },
 );
 

@@ -15,7 +15,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-const SITE = {
+const DEPLOYMENT = {
   'haproxy.cfg': 'listen db\n  bind 10.0.0.10:3306\n  server a 10.0.0.1:3306 check\n',
   'keepalived.conf':
     'vrrp_instance a {\n interface eth1\n virtual_router_id 7\n virtual_ipaddress {\n  10.0.0.10/24\n }\n}\n',
@@ -31,10 +31,10 @@ const topology = controlPlane({ storage: 'ceph' });
 const scenario = chaos('all', { title: '', topology, workloads: [], schedule: [], expect: [] });
 
 /** The gate's verdict without a run, if this text is replaced in all files. */
-function said(was: string, is: string): string {
+function output(was: string, is: string): string {
   const layer = (name: string, words: string) => {
     mkdirSync(join(folder, name));
-    for (const [file, text] of Object.entries(SITE)) {
+    for (const [file, text] of Object.entries(DEPLOYMENT)) {
       writeFileSync(join(folder, name, file), text.replaceAll(was, words));
     }
     return readLayer(`--${name}`, join(folder, name));
@@ -68,12 +68,14 @@ test.each([
   ['10.0.0.', '10.7.0.', 'public_network'],
   ['geheim', 'anders', 'wsrep_sst_auth'],
 ])('%s -> %s is host-specific, and is not judged', (was, is, words) => {
-  const found = said(was, is);
+  const found = output(was, is);
   expect(found).toMatch(/^unknown: /);
   expect(found).toContain(words);
   expect(found).not.toMatch(/geheim|anders/);
 });
 
 test('moving Redis’s files to an in-memory file system fails', () => {
-  expect(said('masteruser repl', 'dir /run/redis\nmasteruser repl')).toContain('/run is in memory');
+  expect(output('masteruser repl', 'dir /run/redis\nmasteruser repl')).toContain(
+    '/run is in memory',
+  );
 });

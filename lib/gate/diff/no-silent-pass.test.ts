@@ -209,7 +209,7 @@ const MEMCACHED = `-l 10.0.0.1
 const DECISION = /<([^|<>]*)\|([^<>]*)>/g;
 
 /** The deployment's text with one choice changed. */
-function siteWith(text: string, changed?: number): string {
+function deploymentWith(text: string, changed?: number): string {
   let index = -1;
   return text.replaceAll(DECISION, (_, today: string, tomorrow: string) => {
     index += 1;
@@ -256,9 +256,9 @@ describe('no change passes just because runs do not use the setting', () => {
     ['sentinel.conf', redisSentinel(), SENTINEL],
     ['memcached.conf', memcached(), MEMCACHED],
   ])('%s', (file, topology, text) => {
-    const today = layer('today', file, siteWith(text));
+    const today = layer('today', file, deploymentWith(text));
     const passed = [...text.matchAll(DECISION)].flatMap(([words], index) => {
-      const tomorrow = layer('tomorrow', file, siteWith(text, index));
+      const tomorrow = layer('tomorrow', file, deploymentWith(text, index));
       return verdictOn(topology, today, tomorrow) === 'pass' ? [`${index}: ${words}`] : [];
     });
     expect(passed).toEqual([]);

@@ -324,8 +324,9 @@ describe('setting a product’s default starts no runs', () => {
 });
 
 test('a host-specific line that only one of two files has starts no run, and is not judged', () => {
-  const site = 'cluster_formation.peer_discovery_backend = classic_config\nlog.file = false\n';
-  const before = `${site}heartbeat = 30\n`;
+  const deployment =
+    'cluster_formation.peer_discovery_backend = classic_config\nlog.file = false\n';
+  const before = `${deployment}heartbeat = 30\n`;
   expect(() => startsRuns(rabbitmq(), 'rabbitmq.conf', before, 'heartbeat = 30\n')).toThrow(
     'not judged: rabbitmq.conf: cluster_formation.peer_discovery_backend',
   );
@@ -335,9 +336,9 @@ test.each([
   ['rabbitmq/rabbitmq.conf', 'heartbeat = 60\n', 'listeners.tcp.default = 5672\n'],
   ['redis/redis.conf', 'appendonly yes\n', 'unixsocket /run/redis.sock\n'],
   ['keystone/keystone.conf', '[cache]\nexpiration_time = 5\n', 'memcache_servers = db:11211\n'],
-])('one more host-specific line does not change how %s is treated', (path, said, line) => {
-  expect(() => startsRuns(controlPlane(), path, said, said + line)).toThrow('not judged');
-  expect(() => startsRuns(controlPlane(), path, said + line, said)).toThrow('not judged');
+])('one more host-specific line does not change how %s is treated', (path, output, line) => {
+  expect(() => startsRuns(controlPlane(), path, output, output + line)).toThrow('not judged');
+  expect(() => startsRuns(controlPlane(), path, output + line, output)).toThrow('not judged');
 });
 
 describe('a different meaning starts runs', () => {

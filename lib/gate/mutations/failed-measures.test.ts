@@ -7,10 +7,10 @@ import { failedMeasures } from './failed-measures.ts';
 const trial = (changes: Partial<GateTrial>): GateTrial => ({
   ...{ scenario: 'a-blow', arm: 'baseline', pair: 0, seed: 1 },
   ...{ verdict: 'pass', because: '', steady: 'yes', error: undefined },
-  ...{ claims: [], findings: [], samples: [], replay: '' },
+  ...{ assertions: [], findings: [], samples: [], replay: '' },
   ...changes,
 });
-const claim = (name: string, kind: 'safety' | 'timing', verdict: 'pass' | 'fail') => ({
+const assertion = (name: string, kind: 'safety' | 'timing', verdict: 'pass' | 'fail') => ({
   measure: { name, unit: 'ms', kind } as const,
   ...{ subject: {}, atMost: 0, verdict, because: '' },
 });
@@ -21,13 +21,13 @@ const against = (trials: readonly GateTrial[]) =>
   failedMeasures(judgeGate({ plan, trials }), trials);
 
 test('every assertion that the candidate fails is listed, not only the first', () => {
-  const claims = (verdict: 'pass' | 'fail') => [
-    claim('two-primaries', 'safety', verdict),
-    claim('divergence', 'safety', verdict),
+  const assertions = (verdict: 'pass' | 'fail') => [
+    assertion('two-primaries', 'safety', verdict),
+    assertion('divergence', 'safety', verdict),
   ];
   const trials = [
-    trial({ claims: claims('pass') }),
-    trial({ arm: 'candidate', claims: claims('fail') }),
+    trial({ assertions: assertions('pass') }),
+    trial({ arm: 'candidate', assertions: assertions('fail') }),
   ];
   expect(against(fourTimes(trials))).toEqual(['two-primaries', 'divergence']);
 });
@@ -47,7 +47,7 @@ test('a cluster that did not form in four runs is listed as not forming', () => 
 test('nothing is listed for a candidate that did not fail', () => {
   const trials = [
     trial({}),
-    trial({ arm: 'candidate', claims: [claim('rto.all', 'timing', 'fail')] }),
+    trial({ arm: 'candidate', assertions: [assertion('rto.all', 'timing', 'fail')] }),
   ];
   expect(against(trials)).toEqual([]);
 });

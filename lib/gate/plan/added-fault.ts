@@ -75,9 +75,9 @@ const scenarioFor = ({ scenario, time: { blow, workload }, limitMs }: Slower): S
 export function singleFaultScenario(
   scenario: Scenario,
   injection: number,
-  boundMs: number,
+  limitMs: number,
 ): Scenario {
-  const lastsMs = seconds(Math.ceil((boundMs + EXTRA_DURATION_MS) / 1_000));
+  const lastsMs = seconds(Math.ceil((limitMs + EXTRA_DURATION_MS) / 1_000));
   return {
     ...scenario,
     name: `${scenario.name}-fault-${injection + 1}`,

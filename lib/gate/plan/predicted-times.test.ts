@@ -40,7 +40,7 @@ const predictTimes = (...given: Parameters<typeof predictScenario>) =>
   predictScenario(...given).times;
 
 /** The printed prediction for one workload and one fault, before and after a file changes. */
-function told(
+function given(
   scenario: Pick<Scenario, 'topology' | 'workloads'>,
   [fault, target]: readonly [FaultSpec, Target],
   [name, text]: readonly [string, string],
@@ -134,11 +134,11 @@ describe('a fault without a failover', () => {
     ['a command that sentinels need', forbidden],
     ['replicas', ['redis.conf', 'min-replicas-to-write 2\nmin-replicas-max-lag 10\n']],
   ] as const)('for lack of %s lasts until the node returns, and no longer', (_, file) => {
-    expect(told(group, hang(12), file)).toEqual(['4.00 s to 10.00 s', 'until the node returns']);
+    expect(given(group, hang(12), file)).toEqual(['4.00 s to 10.00 s', 'until the node returns']);
   });
 
   test('costs the same if the node returns before its loss is detected', () => {
-    expect(told(group, hang(3), forbidden)).toBeUndefined();
+    expect(given(group, hang(3), forbidden)).toBeUndefined();
   });
 
   test('may be detected later, and still costs the same', () => {
@@ -146,7 +146,7 @@ describe('a fault without a failover', () => {
       'sentinel.conf',
       'sentinel monitor mymaster redis-1 6379 2\nsentinel down-after-milliseconds mymaster 9000\n',
     ] as const;
-    expect(told(group, hang(3), late)).toEqual([
+    expect(given(group, hang(3), late)).toEqual([
       'until the fault ends: detection takes 4.00 s to 10.00 s',
       'until the fault ends: detection takes 8.00 s to 14.00 s',
     ]);
@@ -158,7 +158,7 @@ test('an OSD whose loss is never detected is down for the whole fault, like one 
   const text = readFileSync(join(fixtureFolder('ceph'), 'ceph.conf'), 'utf8');
   const file = ['ceph.conf', `${text}\n[mon]\nmon_osd_min_down_reporters = 3\n`] as const;
   const hang = pause({ lasts: seconds(3) });
-  expect(told(load, [hang, service('osd', one())], file)).toEqual([
+  expect(given(load, [hang, service('osd', one())], file)).toEqual([
     'until the fault ends: detection takes 6.00 s to 13.80 s',
     'until the fault ends',
   ]);
@@ -176,7 +176,7 @@ describe('a VRRP master', () => {
 
   test('that returns before a backup takes over waits as long as the backups do', () => {
     const off = powerCycle({ offFor: seconds(6) });
-    expect(told(web, [off, role('primary')], patient)).toEqual([
+    expect(given(web, [off, role('primary')], patient)).toEqual([
       '1.21 s to 4.05 s',
       '19.71 s to 20.86 s',
     ]);
@@ -184,7 +184,7 @@ describe('a VRRP master', () => {
 
   test('that was only silent keeps the virtual IP', () => {
     const cut = partition({ lasts: seconds(6) });
-    expect(told(web, [cut, role('primary')], patient)).toEqual([
+    expect(given(web, [cut, role('primary')], patient)).toEqual([
       '1.21 s to 4.05 s',
       'until the fault ends: detection takes 19.71 s to 20.86 s',
     ]);
@@ -202,7 +202,7 @@ describe('Galera nodes that do not save their primary component', () => {
     ['all', all()],
     ['most', majority()],
   ])('do not recover by themselves after %s lost power', (_, target) => {
-    expect(told(killed, [off, target], unsaved)).toEqual([
+    expect(given(killed, [off, target], unsaved)).toEqual([
       'no prediction: no formula is known',
       'does not recover by itself',
     ]);
@@ -220,7 +220,7 @@ describe('Galera nodes that do not save their primary component', () => {
 
   test('do recover if they were only partitioned or frozen', () => {
     const frozen = pause({ lasts: seconds(5) });
-    expect(told(killed, [frozen, all()], unsaved)).toBeUndefined();
+    expect(given(killed, [frozen, all()], unsaved)).toBeUndefined();
   });
 });
 

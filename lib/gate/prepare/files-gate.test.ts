@@ -82,8 +82,10 @@ test.each([
 });
 
 test('a database that only the harness could write to fails without a run', () => {
-  const site = (value: string) => ({ 'zz.cnf': `[mysqld]\nread-only = ${value}\n` });
-  expect(untestableRegression(outlookOf([galera()], site('OFF'), site('ON')))).toMatchObject({
+  const deployment = (value: string) => ({ 'zz.cnf': `[mysqld]\nread-only = ${value}\n` });
+  expect(
+    untestableRegression(outlookOf([galera()], deployment('OFF'), deployment('ON'))),
+  ).toMatchObject({
     verdict: 'fail',
     message: expect.stringContaining('rejects writes from ordinary accounts'),
   });
@@ -113,22 +115,22 @@ const proxyAt = (port: number, timeout: string) =>
   `${web(':80', 'roundrobin')}listen mq\n  bind :${port}\n  timeout server ${timeout}\n  server a 10.0.0.2:${port}\n`;
 
 test('a change that is not judged prevents a pass, even with a judged change of any system', () => {
-  const site = (timeout: string, most: number) => ({
+  const deployment = (timeout: string, most: number) => ({
     'haproxy.cfg': proxyAt(5672, timeout),
     'my.cnf': `[mysqld]\nmax_connections = ${most}\n`,
   });
-  const { plan } = outlookOf([edge(), galera()], site('1h', 60), site('9s', 70));
+  const { plan } = outlookOf([edge(), galera()], deployment('1h', 60), deployment('9s', 70));
   expect(plan.outOfSight).toEqual([
     'a difference is not judged: haproxy.cfg line 8: listen mq: timeout server: 1h -> 9s',
   ]);
 });
 
 test('a change in a file that Blackstart does not read prevents a pass too', () => {
-  const site = (seconds: number) => ({
+  const deployment = (seconds: number) => ({
     'rabbitmq.conf': `heartbeat = ${seconds}\n`,
     'definitions.json': `{"policies": [{"definition": {"message-ttl": ${seconds}}}]}\n`,
   });
-  expect(outlookOf([rabbitmq()], site(30), site(120)).plan.outOfSight).toEqual([
+  expect(outlookOf([rabbitmq()], deployment(30), deployment(120)).plan.outOfSight).toEqual([
     'a difference is not judged: definitions.json: changed',
   ]);
 });
@@ -144,11 +146,11 @@ test.each([
   ['', 'SERVER_START_ARGS="+sbwt never"', '+sbwt: not set -> never'],
   ['', 'LOG_BASE=/srv/log', undefined],
 ])('rabbitmq-env.conf, from %j to %j, is not judged as %s', (was, is, words) => {
-  const site = (heartbeat: number, text: string) => ({
+  const deployment = (heartbeat: number, text: string) => ({
     'rabbitmq.conf': `heartbeat = ${heartbeat}\n`,
     ...(text !== '' && { 'rabbitmq-env.conf': `${text}\n` }),
   });
-  const { plan, differences } = outlookOf([rabbitmq()], site(30, was), site(60, is));
+  const { plan, differences } = outlookOf([rabbitmq()], deployment(30, was), deployment(60, is));
   const lines = differences.map(differenceLine).join('\n');
   expect(plan.outOfSight).toHaveLength(words === undefined ? 0 : 1);
   expect(lines).toContain(words ?? 'harmless: rabbitmq-env.conf line 1: LOG_BASE');
@@ -189,10 +191,10 @@ test('a change that runs cannot test prevents a pass, and the output does not pr
 });
 
 test('a deployment’s settings for RabbitMQ’s management API do not lock out the status checks', () => {
-  const site = (seconds: number) => ({
+  const deployment = (seconds: number) => ({
     'rabbitmq.conf': `heartbeat = ${seconds}\nmanagement.path_prefix = /mq\nmanagement.disable_basic_auth = true\n`,
   });
-  const { translations } = outlookOf([rabbitmq()], site(30), site(40));
+  const { translations } = outlookOf([rabbitmq()], deployment(30), deployment(40));
   expect(translations.map(({ setting }) => setting)).toEqual([
     'management.path_prefix',
     'management.disable_basic_auth',
@@ -200,10 +202,10 @@ test('a deployment’s settings for RabbitMQ’s management API do not lock out 
 });
 
 test('a change that may lose writes does not pass, whichever scenarios are run', () => {
-  const site = (flush: number) => ({
+  const deployment = (flush: number) => ({
     'my.cnf': `[mysqld]\ninnodb_flush_log_at_trx_commit = ${flush}\n`,
   });
-  expect(outlookOf([galera()], site(1), site(2)).plan.outOfSight).toEqual([
+  expect(outlookOf([galera()], deployment(1), deployment(2)).plan.outOfSight).toEqual([
     expect.stringMatching(
       /^innodb_flush_log_at_trx_commit 1 -> 2: may lose .* no run has shown this$/,
     ),
@@ -211,7 +213,9 @@ test('a change that may lose writes does not pass, whichever scenarios are run',
 });
 
 const withGrace = (before: number, after: number) => {
-  const site = (grace: number) => ({ 'ceph.conf': `[global]\nosd heartbeat grace = ${grace}\n` });
+  const deployment = (grace: number) => ({
+    'ceph.conf': `[global]\nosd heartbeat grace = ${grace}\n`,
+  });
   return prepareGate({
     scenarios: [
       chaos('hangs', {
@@ -219,8 +223,8 @@ const withGrace = (before: number, after: number) => {
         schedule: [at(0, pause({ lasts: 10_000 }), service('osd', role('replica')))],
       }),
     ],
-    baseline: { kind: 'folder', layer: layerOf('baseline', site(before)) },
-    candidate: layerOf('candidate', site(after)),
+    baseline: { kind: 'folder', layer: layerOf('baseline', deployment(before)) },
+    candidate: layerOf('candidate', deployment(after)),
     ...{ budgetMs: undefined, reports: folder, again: '', pairs: 1, seed: 1 },
     margin: defaultMargin,
   });
@@ -245,7 +249,7 @@ test.each([
 
 const nginx = (more = '') =>
   `events { }\nhttp {\n${more}\ninclude /etc/nginx/conf.d/*.conf;\ninclude /etc/nginx/sites-enabled/*;\n}\n`;
-const nginxSite = (more = '') => ({
+const nginxServer = (more = '') => ({
   'etc/nginx/nginx.conf': nginx(more),
   'etc/nginx/sites-enabled/api': 'server { listen 5000; location / { uwsgi_pass 127.0.0.1:1; } }\n',
 });
@@ -258,8 +262,8 @@ test('a log format that the files do not define is not judged', () => {
 
 test('a server for nginx’s status page does not replace the main server', () => {
   const status = 'server { listen 127.0.0.1:8081; location /status { stub_status; } }\n';
-  const after = { ...nginxSite('server_tokens off;'), 'etc/nginx/conf.d/status.conf': status };
-  const { differences } = outlookOf([edge()], nginxSite(), after);
+  const after = { ...nginxServer('server_tokens off;'), 'etc/nginx/conf.d/status.conf': status };
+  const { differences } = outlookOf([edge()], nginxServer(), after);
   const exercised = differences.filter(({ status }) => status === 'exercised');
   expect(exercised).toMatchObject([{ setting: 'http: server_tokens' }]);
   expect(new Set(notJudged(differences).map(({ file }) => file))).toEqual(
@@ -271,31 +275,31 @@ test.each([
   ['/dev/shm/mysql', 'fail'],
   ['/runs/mysql', undefined],
 ])('moving the data to %s, together with another change: %s at once', (datadir, verdict) => {
-  const site = (path: string, most: number) => ({
+  const deployment = (path: string, most: number) => ({
     'my.cnf': `[mysqld]\ndatadir = ${path}\nmax_connections = ${most}\n`,
   });
-  const outlook = outlookOf([galera()], site('/srv/mysql', 60), site(datadir, 70));
+  const outlook = outlookOf([galera()], deployment('/srv/mysql', 60), deployment(datadir, 70));
   expect(untestableRegression(outlook)?.verdict).toBe(verdict);
 });
 
 test('a separate cache for each Keystone does not pass', () => {
-  const site = (backend: string) => ({ 'keystone.conf': `[cache]\nbackend = ${backend}\n` });
+  const deployment = (backend: string) => ({ 'keystone.conf': `[cache]\nbackend = ${backend}\n` });
   const { plan } = outlookOf(
     [controlPlane()],
-    site('oslo_cache.memcache_pool'),
-    site('dogpile.cache.memory'),
+    deployment('oslo_cache.memcache_pool'),
+    deployment('dogpile.cache.memory'),
   );
   expect(plan.outOfSight).toContainEqual(expect.stringContaining('other nodes do not share'));
 });
 
 test('runs include what a deployment’s location / adds to its responses', () => {
-  const site = (line: string) => ({
+  const deployment = (line: string) => ({
     'nginx.conf': nginx(`server { listen 80; location / { proxy_pass http://10.0.0.1; ${line} } }`),
   });
   const { plan, settings } = outlookOf(
     [edge()],
-    site(''),
-    site('add_header X-Frame-Options DENY;'),
+    deployment(''),
+    deployment('add_header X-Frame-Options DENY;'),
   );
   expect(plan.outOfSight).toEqual([]);
   expect(settings).toMatchObject([{ after: expect.stringContaining('X-Frame-Options') }]);
@@ -317,7 +321,7 @@ test.each([
 });
 
 test('a partition in which the candidate may lose writes lasts until the baseline has detected it', () => {
-  const site = (handling: string) => ({
+  const deployment = (handling: string) => ({
     'rabbitmq.conf': `net_ticktime = 60\ncluster_partition_handling = ${handling}\n`,
   });
   const { outlook, arms } = prepareGate({
@@ -327,8 +331,8 @@ test('a partition in which the candidate may lose writes lasts until the baselin
         schedule: [at(0, partition({ lasts: 18_000 }), role('primary'))],
       }),
     ],
-    baseline: { kind: 'folder', layer: layerOf('baseline', site('pause_minority')) },
-    candidate: layerOf('candidate', site('autoheal')),
+    baseline: { kind: 'folder', layer: layerOf('baseline', deployment('pause_minority')) },
+    candidate: layerOf('candidate', deployment('autoheal')),
     ...{ budgetMs: undefined, reports: folder, again: '', pairs: 1, seed: 1 },
     margin: defaultMargin,
   });

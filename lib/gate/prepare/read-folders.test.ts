@@ -89,13 +89,13 @@ test('both folders are read if nothing is wrong', async () => {
 });
 
 test('a product that the suites define is known when the folders are read', async () => {
-  const door = join(packageFolder, 'lib', 'index.ts');
+  const entryPoint = join(packageFolder, 'lib', 'index.ts');
   write('image/Dockerfile', 'FROM scratch\n');
   write('config/known-late.conf', 'a = 1\n');
   write('change/known-late.conf', 'a = 2\n');
   write(
     'suites/late.ts',
-    `import { defineProduct } from '${door}';
+    `import { defineProduct } from '${entryPoint}';
 export const late = defineProduct({
   ...{ name: 'late', image: '${folder}/image', port: 1, vocabularies: {}, look: async () => ({}) },
   config: { folder: '${folder}/config', target: '/etc/late' },

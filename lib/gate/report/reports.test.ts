@@ -63,9 +63,9 @@ describe('before the first run', () => {
     const changed = (from: string, lines: string) => [
       { system: 'mine', path: 'mine/a', patch: `--- ${from}\n+++ candidate/mine/a\n${lines}` },
     ];
-    const said = 'a candidate file replaces the whole file of the same name';
+    const output = 'a candidate file replaces the whole file of the same name';
     const says = (settings: typeof gone, changes: ReturnType<typeof changed>) =>
-      previewReport(literalGate({ settings, changes }), plain).includes(said);
+      previewReport(literalGate({ settings, changes }), plain).includes(output);
     const shorter = changed('baseline/mine/a', '-a\n-b\n-c\n+d');
     expect(says(gone, shorter)).toBe(true);
     expect(says(gone.slice(1), shorter)).toBe(false);
@@ -73,7 +73,7 @@ describe('before the first run', () => {
     expect(says(gone, changed('/dev/null', '+d'))).toBe(false);
     const caveats = [{ where: 'mine/a line 1', words: 'did you mean a?', meant: 'a' }];
     const misspelt = literalGate({ settings: gone, changes: shorter, caveats });
-    expect(previewReport(misspelt, plain)).not.toContain(said);
+    expect(previewReport(misspelt, plain)).not.toContain(output);
   });
 
   test('nothing is predicted from a file with lines that its product cannot parse', () => {

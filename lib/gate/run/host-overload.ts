@@ -15,8 +15,9 @@ export function isHostOverloaded(samples: readonly Sample[]): boolean {
  * Whether a slow host made a sample unusable. The host is briefly slow during most black starts,
  * which matters only if it hides the sample's result.
  */
-function isUnusable({ heldUp, isProven, claims, findings }: Sample): boolean {
-  const isLimited = (name: string): boolean => claims.some(({ measure }) => measure.name === name);
+function isUnusable({ heldUp, isProven, assertions, findings }: Sample): boolean {
+  const isLimited = (name: string): boolean =>
+    assertions.some(({ measure }) => measure.name === name);
   const isBlurred = findings.some(
     ({ measure, span, caution }) =>
       isLimited(measure.name) &&
@@ -24,7 +25,7 @@ function isUnusable({ heldUp, isProven, claims, findings }: Sample): boolean {
       span !== undefined &&
       span.atLeast < span.atMost / 2,
   );
-  const isUnknown = claims.some(({ verdict }) => verdict === 'unknown');
+  const isUnknown = assertions.some(({ verdict }) => verdict === 'unknown');
   return heldUp !== undefined && (!isProven || isUnknown || isBlurred);
 }
 

@@ -62,7 +62,7 @@ export const reusingBaseline =
  */
 function agrees(sample: Sample, stored: readonly Sample[], margin: Margin): boolean {
   const limited = sample.findings.filter((one) =>
-    sample.claims.some((claim) => isSame(claim, one)),
+    sample.assertions.some((assertion) => isSame(assertion, one)),
   );
   const isInRange = limited.every((one) => {
     const spans = stored.flatMap(
@@ -81,8 +81,9 @@ function agrees(sample: Sample, stored: readonly Sample[], margin: Margin): bool
  * Stores a run's samples. Keeping only the good samples of a fault would make the baseline seem
  * better than it is, so one bad sample deletes all stored samples of that fault.
  */
-function storeSamples({ samples, claims, unrecovered }: GateTrial, store: BaselineStore): void {
-  const isRunSound = unrecovered === undefined && claims.every(({ verdict }) => verdict === 'pass');
+function storeSamples({ samples, assertions, unrecovered }: GateTrial, store: BaselineStore): void {
+  const isRunSound =
+    unrecovered === undefined && assertions.every(({ verdict }) => verdict === 'pass');
   for (const [setUp, all] of Map.groupBy(samples, (sample) => sample.setUp)) {
     if (setUp === undefined) continue;
     if (!isRunSound || !all.every(isValid)) store.write(setUp, []);
@@ -90,8 +91,8 @@ function storeSamples({ samples, claims, unrecovered }: GateTrial, store: Baseli
   }
 }
 
-const isValid = ({ isProven, notRecovered, claims, findings }: Sample): boolean =>
+const isValid = ({ isProven, notRecovered, assertions, findings }: Sample): boolean =>
   isProven &&
   notRecovered === undefined &&
-  claims.every(({ verdict }) => verdict === 'pass') &&
+  assertions.every(({ verdict }) => verdict === 'pass') &&
   findings.every(({ span }) => span === undefined || Number.isFinite(span.atMost));

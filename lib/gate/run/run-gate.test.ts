@@ -97,13 +97,13 @@ describe('a harmless change', () => {
   });
 
   test('passes on a host with room for one cluster, with the arms running one after the other', async () => {
-    const told: string[] = [];
+    const reported: string[] = [];
     const { judgement, order, trials } = await gate(
       { scenarios: { a: [failover()] }, room: 'for one' },
       {},
-      { onInTurn: (scenario) => told.push(scenario) },
+      { onInTurn: (scenario) => reported.push(scenario) },
     );
-    expect(told).toEqual(['a']);
+    expect(reported).toEqual(['a']);
     expect([judgement.kind, trials.length]).toEqual(['pass', 2]);
     expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbbcccc');
   });
@@ -314,10 +314,15 @@ describe('too little evidence gives the verdict unknown', () => {
   });
 
   test('the samples of a run whose final read failed do not count', async () => {
-    const { claims } = figure('phantoms', undefined, 0, 0);
-    const unread = { claims: claims.map((one) => ({ ...one, verdict: 'unknown' as const })) };
+    const { assertions } = figure('phantoms', undefined, 0, 0);
+    const unread = {
+      assertions: assertions.map((one) => ({ ...one, verdict: 'unknown' as const })),
+    };
     const scenarios = { a: [failover()] };
-    const once = await gate({ scenarios, runs: ({ pair }) => (pair === 0 ? unread : { claims }) });
+    const once = await gate({
+      scenarios,
+      runs: ({ pair }) => (pair === 0 ? unread : { assertions }),
+    });
     expect([once.judgement.kind, once.samplesOf('candidate')]).toEqual(['pass', [7]]);
     expect((await gate({ scenarios, runs: () => unread })).judgement.kind).toBe('unknown');
   });
@@ -357,13 +362,13 @@ describe('too little evidence gives the verdict unknown', () => {
 describe('a host that is too slow for two clusters', () => {
   test('runs them one after the other, and runs that never began do not count', async () => {
     let runs = 0;
-    const told: string[] = [];
+    const reported: string[] = [];
     const { judgement, setAside, order } = await gate(
       { scenarios: { a: [failover()] }, runs: () => (++runs === 2 ? { steady: 'slow host' } : {}) },
       {},
-      { onInTurn: (scenario) => told.push(scenario) },
+      { onInTurn: (scenario) => reported.push(scenario) },
     );
-    expect([judgement.kind, setAside.length, told]).toEqual(['pass', 2, ['a']]);
+    expect([judgement.kind, setAside.length, reported]).toEqual(['pass', 2, ['a']]);
     expect(order.map(({ arm }) => arm[0]).join('')).toBe('bbbbbbcccc');
   });
 

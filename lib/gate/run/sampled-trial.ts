@@ -31,7 +31,7 @@ interface SampledRun {
 export function sampledTrialOf(report: Report, { key, samples, folder }: SampledRun): GateTrial {
   const run = gateTrialOf(ignoringUnprovenFaults(report), key, folder);
   const losses = run.findings.filter(({ measure }) => measure.name === 'lost-writes');
-  const attributed = losses.map((loss) => attribute(loss, run.claims, report.history));
+  const attributed = losses.map((loss) => attribute(loss, run.assertions, report.history));
   const whole = samples.map((sample, index): Sample => {
     const final = run.samples.find(({ fault }) => fault === index) ?? NOTHING;
     const added = [
@@ -40,13 +40,13 @@ export function sampledTrialOf(report: Report, { key, samples, folder }: Sampled
     ].map((shown) => aboutFault(shown, sample.fault));
     // A fault that is not proven can show a failure, but not its absence.
     const counts = (isFailure: boolean): boolean => sample.isProven || isFailure;
-    const claims = added
-      .flatMap((one) => one.claims)
+    const assertions = added
+      .flatMap((one) => one.assertions)
       .filter((one) => counts(one.verdict === 'fail'));
     const findings = added.flatMap((one) => one.findings).filter((one) => counts(isAboveZero(one)));
     return {
       ...sample,
-      claims: [...sample.claims, ...claims],
+      assertions: [...sample.assertions, ...assertions],
       findings: [...sample.findings, ...findings],
     };
   });
@@ -60,7 +60,7 @@ export function sampledTrialOf(report: Report, { key, samples, folder }: Sampled
   };
 }
 
-const NOTHING: Results = { claims: [], findings: [] };
+const NOTHING: Results = { assertions: [], findings: [] };
 
 const isAboveZero = ({ span }: TrialFinding): boolean => (span?.atLeast ?? 0) > 0;
 
@@ -69,15 +69,18 @@ const isAboveZero = ({ span }: TrialFinding): boolean => (span?.atLeast ?? 0) > 
  * proven, and the final read is valid either way.
  */
 function ignoringUnprovenFaults({ history, measurements }: Report): Report {
-  const doubts = inconclusiveReasonsOf({ ...history, header: { ...history.header, schedule: [] } });
+  const reasons = inconclusiveReasonsOf({
+    ...history,
+    header: { ...history.header, schedule: [] },
+  });
   const measures = measurements.map(({ measure }) => measure);
-  return { history, measurements, verdict: judge({ history, measures, doubts }) };
+  return { history, measurements, verdict: judge({ history, measures, doubts: reasons }) };
 }
 
 /** The part of a workload's lost writes that each sample caused; nothing if that can't be determined. */
 function attribute(
   loss: TrialFinding,
-  claims: readonly AssertionResult[],
+  assertions: readonly AssertionResult[],
   history: History,
 ): (index: number) => Results {
   const { subject, span, finding } = loss;
@@ -94,9 +97,9 @@ function attribute(
           span: { atLeast: value, atMost: value },
         },
       ],
-      claims: claims
-        .filter((claim) => isSame(claim, loss))
-        .map((claim) => ({ ...claim, because, verdict: value > 0 ? 'fail' : 'pass' })),
+      assertions: assertions
+        .filter((assertion) => isSame(assertion, loss))
+        .map((assertion) => ({ ...assertion, because, verdict: value > 0 ? 'fail' : 'pass' })),
     };
   };
 }

@@ -96,7 +96,7 @@ test('each loss is attributed to the sample that caused it, and counts once', as
   const lost = valuesOf(trial.samples, 'lost-writes');
   expect(lost.map((writes = -1) => Math.sign(writes))).toEqual([1, 0, 1, 0]);
   expect(report.verdict.because).toContain(`lost-writes is ${(lost[0] ?? 0) + (lost[2] ?? 0)},`);
-  expect(trial.claims.filter(({ verdict }) => verdict === 'fail')).toEqual([]);
+  expect(trial.assertions.filter(({ verdict }) => verdict === 'fail')).toEqual([]);
 });
 
 test('a cluster that does not recover takes no further sample', async () => {

@@ -14,15 +14,15 @@ import { slowHostEffectIn } from './slow-host.ts';
 const INJECTION = 5_000;
 const END = 30_000;
 
-const looks = (seen: Partial<EventOf<'harness'>>): readonly HistoryEvent[] =>
+const polls = (seen: Partial<EventOf<'harness'>>): readonly HistoryEvent[] =>
   Array.from({ length: END / 1_000 }, (_, second) => ({
     ...({ t: second * 1_000, type: 'harness', loopDelayMaxMs: 1, latenessMaxMs: 1 } as const),
     ...{ cpuStealPercent: 0, cpuPressurePercent: 10, ...seen },
   }));
 
-const calmHost = looks({});
-const slowHost = looks({ cpuPressurePercent: 97 });
-const lateHarness = looks({ loopDelayMaxMs: 400 });
+const calmHost = polls({});
+const slowHost = polls({ cpuPressurePercent: 97 });
+const lateHarness = polls({ loopDelayMaxMs: 400 });
 
 const proof = { claim: 'a lives', vantage: 'b', observed: 'it does' };
 
@@ -45,14 +45,15 @@ function heldUp({ host, awayMs, isProven = true }: Run): string | undefined {
 }
 
 test('a slow host blurs a time within its limit, and hides one that exceeds the limit or never ends', () => {
-  for (const awayMs of [1_000, 3_000, END]) {
-    expect(heldUp({ host: slowHost, awayMs })).toContain('this host was slow');
+  for (const downMs of [1_000, 3_000, END]) {
+    expect(heldUp({ host: slowHost, awayMs: downMs })).toContain('this host was slow');
   }
   expect(heldUp({ host: lateHarness, awayMs: 1_000 })).toContain('the harness itself was slow');
 });
 
 test('on a host that is not overloaded, no time is attributed to the host, however long it is', () => {
-  for (const awayMs of [1_000, 3_000]) expect(heldUp({ host: calmHost, awayMs })).toBeUndefined();
+  for (const downMs of [1_000, 3_000])
+    expect(heldUp({ host: calmHost, awayMs: downMs })).toBeUndefined();
 });
 
 test('a problem that a faster host would have too is not attributed to the host', () => {

@@ -21,11 +21,11 @@ export function slowHostEffectIn(
   if (end?.error !== undefined) {
     return end.error.code === 'TIMEOUT' ? busyHostIn(history)?.because : undefined;
   }
-  const doubts = inconclusiveReasonsWithCause(history);
+  const reasons = inconclusiveReasonsWithCause(history);
   const unknown = verdict.judgements.filter((one) => one.verdict === 'unknown');
   const isAboutHostAlone =
-    doubts.every(isOfHost) &&
-    (doubts.length > 0 ||
+    reasons.every(isOfHost) &&
+    (reasons.length > 0 ||
       unknown.every(
         ({ heldUpBy, measure, finding }) =>
           heldUpBy === 'host' || blurOf(measure, finding, history) !== undefined,
@@ -34,7 +34,7 @@ export function slowHostEffectIn(
   const blurs = measurements
     .filter(({ measure }) => times.includes(measure.name))
     .flatMap(({ measure, findings }) => findings.map((one) => blurOf(measure, one, history)));
-  return [...doubts, ...unknown][0]?.because ?? blurs.find((one) => one !== undefined);
+  return [...reasons, ...unknown][0]?.because ?? blurs.find((one) => one !== undefined);
 }
 
 /** A reason has a hint if the host was slow while the harness waited for the cluster. */

@@ -13,10 +13,13 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   const end = history.events.of('end').at(-1);
   const steadiness = history.events.of('steadiness').filter(({ index }) => index === undefined);
   const heldUp = slowHostEffectIn(report, comparedTimes);
-  const stayedAway = notRecoveredIn(report);
+  const unrecovered = notRecoveredIn(report);
   const onSlowHost = busyHostIn(history) !== undefined;
-  const { claims, findings } = resultsIn(report);
-  const shown = { findings, claims: claims.map((claim) => unlessDown(claim, stayedAway)) };
+  const { assertions, findings } = resultsIn(report);
+  const shown = {
+    findings,
+    assertions: assertions.map((assertion) => unlessDown(assertion, unrecovered)),
+  };
   const injected = new Set(history.events.of('injected').map(({ index }) => index));
   const { scenario, arm, pair } = key;
   return {
@@ -25,7 +28,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     because: verdict.because,
     steady: steadiness.every(({ steady }) => steady) ? 'yes' : onSlowHost ? 'slow host' : 'no',
     error: end?.outcome === 'complete' ? undefined : end?.error,
-    unrecovered: heldUp === undefined || verdict.kind === 'fail' ? stayedAway : undefined,
+    unrecovered: heldUp === undefined || verdict.kind === 'fail' ? unrecovered : undefined,
     ...filterResults(shown, ({ subject }) => subject.blow === undefined),
     samples: [...injected].map((fault) => ({
       ...{ scenario, arm, pair, fault, heldUp, run: pair, isFirst: true },
@@ -40,10 +43,13 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
  * A run in which the cluster did not recover can show that an assertion fails, but not that it
  * holds.
  */
-const unlessDown = (claim: AssertionResult, stayedAway: string | undefined): AssertionResult =>
-  claim.verdict === 'pass' && stayedAway !== undefined
-    ? { ...claim, verdict: 'unknown', because: `${claim.because}, but ${stayedAway}` }
-    : claim;
+const unlessDown = (
+  assertion: AssertionResult,
+  unrecovered: string | undefined,
+): AssertionResult =>
+  assertion.verdict === 'pass' && unrecovered !== undefined
+    ? { ...assertion, verdict: 'unknown', because: `${assertion.because}, but ${unrecovered}` }
+    : assertion;
 
 /**
  * The trial of a run that could not start. A failed preflight check means that the host lacks the
@@ -53,7 +59,7 @@ export const brokenTrial = ({ code, message }: HarnessError, key: TrialKey): Gat
   ...key,
   ...{ verdict: 'error', because: message, steady: 'yes', error: { code, message } },
   heldUp: code === 'PREFLIGHT' ? message : undefined,
-  ...{ claims: [], findings: [], samples: [] },
+  ...{ assertions: [], findings: [], samples: [] },
   replay: `npx blackstart run ${key.scenario} --seed ${key.seed}`,
 });
 

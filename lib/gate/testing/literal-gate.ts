@@ -29,7 +29,7 @@ const trial = (arm: GateTrial['arm'], pair: number): GateTrial => ({
   ...{ scenario: 'galera-kill', arm, pair, seed: 7 + pair, verdict: 'pass' },
   ...{ because: 'all 3 assertions hold', steady: 'yes', error: undefined },
   ...{
-    claims: [],
+    assertions: [],
     findings: [],
     samples: [],
     replay: `npx blackstart run galera-kill --seed ${7 + pair}`,

@@ -83,12 +83,12 @@ export const simulatedRuns =
     await clock.sleep(ENDING_MS);
     return {
       ...{ ...key, verdict: 'pass', because: '', steady: 'yes', error: undefined, replay: '' },
-      ...{ claims: [], findings: [], samples, ...changes },
+      ...{ assertions: [], findings: [], samples, ...changes },
     };
   };
 
 const together = (all: readonly Results[]): Results => ({
-  claims: all.flatMap(({ claims }) => claims),
+  assertions: all.flatMap(({ assertions }) => assertions),
   findings: all.flatMap(({ findings }) => findings),
 });
 
@@ -108,12 +108,12 @@ export function figure(
     : { name, unit: 'count', kind: 'safety' };
   const subject = { workload: 'set', ...(injection === undefined ? {} : { blow: injection }) };
   const resolution = isTime ? RESOLUTION_MS : 0;
-  const claimOf = (limit: number): AssertionResult => ({
+  const assertionWith = (limit: number): AssertionResult => ({
     ...{ measure, subject, atMost: limit, verdict: value > limit ? 'fail' : 'pass' },
     because: `${name} is ${value}, expected at most ${limit}`,
   });
   return {
-    claims: atMost === undefined ? [] : [claimOf(atMost)],
+    assertions: atMost === undefined ? [] : [assertionWith(atMost)],
     findings: [
       {
         ...{ measure, subject, caution: '' },

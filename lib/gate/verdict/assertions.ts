@@ -20,9 +20,10 @@ export const labelOf = ({ measure, subject }: About): string =>
 
 /** The same assertion in another run or sample. */
 export const assertionIn = (
-  { claims }: Outcome,
-  claim: AssertionResult,
-): AssertionResult | undefined => claims.find((one) => keyOf(one) === keyOf(claim));
+  { assertions }: Outcome,
+  assertion: AssertionResult,
+): AssertionResult | undefined => assertions.find((one) => keyOf(one) === keyOf(assertion));
 
 /** A key that identifies an assertion. */
-export const keyOf = (claim: AssertionResult): string => `${labelOf(claim)} ${claim.atMost}`;
+export const keyOf = (assertion: AssertionResult): string =>
+  `${labelOf(assertion)} ${assertion.atMost}`;

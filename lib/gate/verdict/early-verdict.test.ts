@@ -14,7 +14,7 @@ function fewRuns(trials: readonly GateTrial[]) {
 const trial = (changes: Partial<GateTrial>): GateTrial => ({
   ...{ scenario: 'a-fault', arm: 'baseline', pair: 0, seed: 1 },
   ...{ verdict: 'pass', because: 'all 1 expectations hold', steady: 'yes', error: undefined },
-  ...{ claims: [], findings: [], samples: [], replay: 'npx blackstart run a-fault --seed 1' },
+  ...{ assertions: [], findings: [], samples: [], replay: 'npx blackstart run a-fault --seed 1' },
   ...changes,
 });
 const refused = {
@@ -122,14 +122,14 @@ test('a candidate whose cluster failed to form once is run again, and does not p
 });
 
 describe('a time limit', () => {
-  const claim = (verdict: 'pass' | 'fail') => ({
+  const assertion = (verdict: 'pass' | 'fail') => ({
     measure: { name: 'rto.all', unit: 'ms', kind: 'timing' } as const,
     ...{ subject: { blow: 0, workload: 'set' }, atMost: 8_250, verdict },
     because: 'rto.all is 14.20 s, expected at most 8.25 s',
   });
   const trials = fourPairs(
-    { verdict: 'fail', claims: [claim('fail')] },
-    { claims: [claim('pass')] },
+    { verdict: 'fail', assertions: [assertion('fail')] },
+    { assertions: [assertion('pass')] },
   );
 
   test('that only the candidate exceeds, in three pairs, is inconclusive', () => {

@@ -5,7 +5,7 @@ import type { Outcome } from './outcome.ts';
 
 const subject = { blow: 0, workload: 'set' };
 const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: number): Outcome => ({
-  ...{ scenario: 'a-fault', arm, pair, claims: [] },
+  ...{ scenario: 'a-fault', arm, pair, assertions: [] },
   findings: [
     {
       measure: { name: 'rto.all', unit: 'ms', kind: 'timing' },

@@ -48,20 +48,23 @@ export function missingEvidenceIn(
     ofArm(runs, 'candidate').filter(({ pair }) => pair === run);
   const seen = proven.map((sample) => [sample, ...runOf(sample)]);
   const excused = [...violationsOfBaseline(group.outcomes), ...violationsOfBaseline(runs)];
-  const claims = new Map(
-    seen.flat().flatMap((one) => one.claims.map((claim) => [keyOf(claim), claim])),
+  const assertions = new Map(
+    seen.flat().flatMap((one) => one.assertions.map((assertion) => [keyOf(assertion), assertion])),
   );
-  return [...claims.values()].flatMap((claim) => {
-    const results = seen.map((both) => both.flatMap((one) => assertionIn(one, claim) ?? [])[0]);
-    const mayFail = excused.some((one) => keyOf(one.claim) === keyOf(claim));
+  return [...assertions.values()].flatMap((assertion) => {
+    const results = seen.map((both) => both.flatMap((one) => assertionIn(one, assertion) ?? [])[0]);
+    const mayFail = excused.some((one) => keyOf(one.assertion) === keyOf(assertion));
     const isShown = (result: AssertionResult | undefined): boolean =>
       result === undefined || result.verdict === 'pass' || (mayFail && result.verdict === 'fail');
     const held = results.filter(isShown).length;
     if (held >= MIN_SAMPLES) return [];
     const why = results.find((result) => !isShown(result))?.because;
-    const words = `${subjectPrefix(claim)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
+    const words = `${subjectPrefix(assertion)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
     return [
-      unshown(words, claim.subject.blow === undefined ? 'sample' : takesOf(claim.measure.name)),
+      unshown(
+        words,
+        assertion.subject.blow === undefined ? 'sample' : takesOf(assertion.measure.name),
+      ),
     ];
   });
 }
@@ -76,7 +79,7 @@ function whyRunsFallShort(
   if (unrecovered !== undefined) return `may be worse: ${unrecovered.words}`;
   const samples = runs.flatMap((run) => run.samples);
   if (faults.length > 0) {
-    const isEmpty = [...runs, ...samples].every(({ claims }) => claims.length === 0);
+    const isEmpty = [...runs, ...samples].every(({ assertions }) => assertions.length === 0);
     return isEmpty && samples.length > 0 ? NO_ASSERTION : undefined;
   }
   const passed = ofArm(runs, 'candidate').filter(({ verdict }) => verdict === 'pass').length;

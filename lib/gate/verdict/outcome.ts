@@ -11,7 +11,7 @@ export interface Outcome {
   readonly arm: Arm;
   /** From 0. */
   readonly pair: number;
-  readonly claims: readonly AssertionResult[];
+  readonly assertions: readonly AssertionResult[];
   readonly findings: readonly TrialFinding[];
 }
 
@@ -44,7 +44,7 @@ export interface AssertionResult {
   readonly because: string;
 }
 
-export type Results = Pick<Outcome, 'claims' | 'findings'>;
+export type Results = Pick<Outcome, 'assertions' | 'findings'>;
 
 /** The assertions of a report, and the findings that a gate compares. */
 export function resultsIn(report: Report): Results {
@@ -53,7 +53,7 @@ export function resultsIn(report: Report): Results {
     history.header.expect.some(({ measure }) => measure === name);
   const isJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
   return {
-    claims: verdict.judgements
+    assertions: verdict.judgements
       // Nodes that stay down are compared separately, in `stayedAway`.
       .filter(({ measure }) => !measure.implied || isAsserted(measure))
       .map(assertionResultOf),
@@ -78,18 +78,18 @@ type About = Pick<AssertionResult, 'measure' | 'subject'>;
 
 /** The assertions and findings that match. */
 export const filterResults = (
-  { claims, findings }: Results,
+  { assertions, findings }: Results,
   matches: (one: About) => boolean,
 ): Results => ({
-  claims: claims.filter(matches),
+  assertions: assertions.filter(matches),
   findings: findings.filter(matches),
 });
 
 /** The same results, attributed to this fault of the scenario. */
-export function aboutFault({ claims, findings }: Results, injection: number): Results {
+export function aboutFault({ assertions, findings }: Results, injection: number): Results {
   const moved = <T extends About>(one: T): T => ({
     ...one,
     subject: { ...one.subject, blow: injection },
   });
-  return { claims: claims.map(moved), findings: findings.map(moved) };
+  return { assertions: assertions.map(moved), findings: findings.map(moved) };
 }

@@ -141,12 +141,12 @@ const OUTLIERS = 1 / 5;
 
 /** If the baseline exceeds a time limit too, the times are compared, and a few more failures do not rule out a pass. */
 function assertions(outcomes: readonly (GateTrial | Sample)[]): readonly Problem[] {
-  const ofBaseline = violationsOfBaseline(outcomes).map(({ claim }) => keyOf(claim));
-  return failedUnder('candidate', outcomes).flatMap(({ claim, words }): readonly Problem[] => {
-    const { name: about, kind } = claim.measure;
-    const tally = tallyOf(outcomes, (outcome) => hasFailed(outcome, claim));
+  const ofBaseline = violationsOfBaseline(outcomes).map(({ assertion }) => keyOf(assertion));
+  return failedUnder('candidate', outcomes).flatMap(({ assertion, words }): readonly Problem[] => {
+    const { name: about, kind } = assertion.measure;
+    const tally = tallyOf(outcomes, (outcome) => hasFailed(outcome, assertion));
     const isRare = tally.candidate.events - tally.baseline.events <= OUTLIERS * tally.candidate.n;
-    const isCompared = kind !== 'safety' && (isRare || ofBaseline.includes(keyOf(claim)));
+    const isCompared = kind !== 'safety' && (isRare || ofBaseline.includes(keyOf(assertion)));
     if (isCompared && mayBeRandom(tally)) return [];
     return [{ about, takes: takesOf(about), tally, what: 'an assertion fails', detail: words }];
   });

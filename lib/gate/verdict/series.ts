@@ -9,11 +9,11 @@ import { failedUnder, violationsOfBaseline } from './violations.ts';
  */
 export function comparedSeries(group: Group): readonly Series[] {
   const ofCandidate = failedUnder('candidate', group.outcomes);
-  const failedByBoth = violationsOfBaseline(group.outcomes).filter(({ claim }) =>
-    ofCandidate.some((one) => isSame(one.claim, claim)),
+  const failedByBoth = violationsOfBaseline(group.outcomes).filter(({ assertion }) =>
+    ofCandidate.some((one) => isSame(one.assertion, assertion)),
   );
   return seriesOf(group).filter(
-    (one) => isTime(one) || failedByBoth.some(({ claim }) => isSame(claim, one)),
+    (one) => isTime(one) || failedByBoth.some(({ assertion }) => isSame(assertion, one)),
   );
 }
 
@@ -32,7 +32,7 @@ export const countedSeries = (group: Group): readonly Series[] =>
   );
 
 function seriesOf({ scenario, fault, outcomes }: Group): readonly Series[] {
-  const asserted = new Set(outcomes.flatMap(({ claims }) => claims).map(labelOf));
+  const asserted = new Set(outcomes.flatMap(({ assertions }) => assertions).map(labelOf));
   const values = outcomes.flatMap((outcome) =>
     outcome.findings.map((found) => ({
       ...{ ...found, arm: outcome.arm, pair: outcome.pair },

@@ -35,7 +35,7 @@ function reportWhere(isBack: boolean, cpuPressurePercent = 10) {
 }
 
 const back = reportWhere(true);
-const away = new Map([
+const down = new Map([
   ['x', reportWhere(false)],
   ['s', reportWhere(false, 97)],
 ]);
@@ -43,7 +43,7 @@ const away = new Map([
 /** One letter for each run. x: the node stays down. s: it stays down on a slow host. */
 const runsOf = (arm: 'baseline' | 'candidate', runs: string) =>
   [...runs].map((run, pair) =>
-    gateTrialOf(away.get(run) ?? back, { scenario: 'a', arm, pair, seed: pair }),
+    gateTrialOf(down.get(run) ?? back, { scenario: 'a', arm, pair, seed: pair }),
   );
 
 function gate(baseline: string, candidate: string) {

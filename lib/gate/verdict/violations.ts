@@ -5,7 +5,7 @@ import type { AssertionResult, Outcome } from './outcome.ts';
 
 /** An assertion that fails under one arm. */
 export interface Violation {
-  readonly claim: AssertionResult;
+  readonly assertion: AssertionResult;
   /** The message of its first failure. */
   readonly words: string;
   readonly count: number;
@@ -20,18 +20,20 @@ const TIMES = 2;
 /** The safety assertions that the baseline fails once, and the time limits that it exceeds twice. */
 export const violationsOfBaseline = (outcomes: readonly Outcome[]): readonly Violation[] =>
   failedUnder('baseline', outcomes).filter(
-    ({ claim, count }) => claim.measure.kind === 'safety' || count >= TIMES,
+    ({ assertion, count }) => assertion.measure.kind === 'safety' || count >= TIMES,
   );
 
 /** Every assertion that failed under an arm, among the outcomes of one group. */
 export function failedUnder(arm: Arm, outcomes: readonly Outcome[]): readonly Violation[] {
   const failures = ofArm(outcomes, arm).flatMap((outcome) =>
-    outcome.claims.filter(({ verdict }) => verdict === 'fail').map((claim) => ({ claim, outcome })),
+    outcome.assertions
+      .filter(({ verdict }) => verdict === 'fail')
+      .map((assertion) => ({ assertion, outcome })),
   );
-  return [...Map.groupBy(failures, ({ claim }) => keyOf(claim)).values()].flatMap((all) =>
-    all.slice(0, 1).map(({ claim, outcome }) => ({
-      ...{ claim, count: all.length },
-      words: wordsOf(outcome, claim),
+  return [...Map.groupBy(failures, ({ assertion }) => keyOf(assertion)).values()].flatMap((all) =>
+    all.slice(0, 1).map(({ assertion, outcome }) => ({
+      ...{ assertion, count: all.length },
+      words: wordsOf(outcome, assertion),
     })),
   );
 }
@@ -40,14 +42,14 @@ export function failedUnder(arm: Arm, outcomes: readonly Outcome[]): readonly Vi
  * Whether an assertion failed; undefined if the outcome could not show it. A passed run that has no
  * result for this subject counts as not failed.
  */
-export function hasFailed(outcome: Outcome, claim: AssertionResult): boolean | undefined {
-  const verdict = assertionIn(outcome, claim)?.verdict;
+export function hasFailed(outcome: Outcome, assertion: AssertionResult): boolean | undefined {
+  const verdict = assertionIn(outcome, assertion)?.verdict;
   if (verdict === undefined)
     return 'verdict' in outcome && outcome.verdict === 'pass' ? false : undefined;
   return verdict === 'unknown' ? undefined : verdict === 'fail';
 }
 
-function wordsOf({ findings }: Outcome, claim: AssertionResult): string {
-  const note = findings.find((one) => isSame(one, claim))?.finding.note;
-  return `${subjectPrefix(claim)}${claim.because}${note ? ` (${note})` : ''}`;
+function wordsOf({ findings }: Outcome, assertion: AssertionResult): string {
+  const note = findings.find((one) => isSame(one, assertion))?.finding.note;
+  return `${subjectPrefix(assertion)}${assertion.because}${note ? ` (${note})` : ''}`;
 }

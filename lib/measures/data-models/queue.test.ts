@@ -93,8 +93,8 @@ describe('lost messages', () => {
   });
 
   test('a delivery that may have been acknowledged is not a loss, but is noted', () => {
-    const doubtful = receive([0], { type: 'info' });
-    expect(measure(lostWrites, [send(0), doubtful], left([]))).toMatchObject({
+    const indeterminate = receive([0], { type: 'info' });
+    expect(measure(lostWrites, [send(0), indeterminate], left([]))).toMatchObject({
       status: 'known',
       value: 0,
       note: 'of 1 acknowledged; gone but possibly consumed: 1',

@@ -73,9 +73,9 @@ describe('misrouted', () => {
   });
 
   test('do not include a request with an unknown outcome', () => {
-    const doubtful = request('web-3', 200, { expected: ['web-1'], type: 'info' });
+    const indeterminate = request('web-3', 200, { expected: ['web-1'], type: 'info' });
     const sound = request('web-1', 200, { expected: ['web-1'] });
-    expect(measure(misrouted, [sound, doubtful])).toMatchObject([{ value: 0 }]);
+    expect(measure(misrouted, [sound, indeterminate])).toMatchObject([{ value: 0 }]);
   });
 
   test('are unknown if no response records the allowed backends', () => {

@@ -120,13 +120,13 @@ function slowestRecovery(
   history: History,
   { blow, system, begin, end }: Span,
 ): { readonly way: string | undefined; readonly ends: readonly End[] } {
-  const struck = machinesHitBy(history, blow);
+  const targets = machinesHitBy(history, blow);
   // A line logged after the next fault may be about that fault. A response may arrive before the
   // line that announces it.
   const until = Math.min(end + LOG_DELAY_MS, blow.nextFrom);
   const signs = history.events
     .recorded('log')
-    .filter(({ event }) => event.t >= begin && event.t <= until && !struck.includes(event.machine))
+    .filter(({ event }) => event.t >= begin && event.t <= until && !targets.includes(event.machine))
     .flatMap((line) => (line.event.signs ?? []).map((sign) => ({ ...sign, line })))
     .filter(({ holdsUp }) => holdsUp.includes(system));
   const ways = [...Map.groupBy(signs, ({ way }) => way)].map(([way, own]) => ({

@@ -18,7 +18,7 @@ export interface TickWatch extends AsyncDisposable {
    * Stops watching, and reports when in the period a fault took effect. That is later than its
    * request.
    */
-  placeOf(harm: Instant): Promise<Pick<EventOf<'injected'>, 'sinceTick' | 'proofs'>>;
+  placeOf(injected: Instant): Promise<Pick<EventOf<'injected'>, 'sinceTick' | 'proofs'>>;
 }
 
 /**
@@ -70,19 +70,19 @@ export async function awaitTick({
   const watches = opening.move();
   return {
     [Symbol.asyncDispose]: () => watches.disposeAsync(),
-    placeOf: async (harm) => {
+    placeOf: async (injected) => {
       await watches.disposeAsync();
       const last = all
-        .filter(({ at }) => at <= harm.at)
+        .filter(({ at }) => at <= injected.at)
         .toSorted((one, other) => one.at - other.at)
         .at(-1);
-      return positionInPeriod(harm, first && last, timer);
+      return positionInPeriod(injected, first && last, timer);
     },
   };
 }
 
 function positionInPeriod(
-  harm: Instant,
+  injected: Instant,
   last: Instant | undefined,
   { name, tick, periodMs }: PeriodicTimer,
 ): Awaited<ReturnType<TickWatch['placeOf']>> {
@@ -90,13 +90,13 @@ function positionInPeriod(
     claim: `the fault was injected at a known point in the period of ${name}`,
     vantage: 'harness',
   } as const;
-  if (last === undefined || harm.at - last.at > APART.atMost * periodMs) {
+  if (last === undefined || injected.at - last.at > APART.atMost * periodMs) {
     const observed = `${tick} was not seen every ${formatMs(periodMs)}`;
     return { proofs: [{ ...proof, observed, holds: false }] };
   }
-  const ms = Math.round(harm.at - last.at);
+  const ms = Math.round(injected.at - last.at);
   return {
-    sinceTick: { ms, resolutionMs: Math.ceil(harm.uncertaintyMs + last.uncertaintyMs) },
+    sinceTick: { ms, resolutionMs: Math.ceil(injected.uncertaintyMs + last.uncertaintyMs) },
     proofs: [{ ...proof, observed: `${formatMs(ms)} after ${tick}`, holds: true }],
   };
 }

@@ -157,16 +157,16 @@ async function injectStep(
     recorder.record({ t: timeline.now(), type: 'injected', ...place, uncertaintyMs: 0, proofs });
     return;
   }
-  const whom = (scope.service === undefined ? chosen : meant).join(', ');
-  progress(`${spec.kind} on ${whom}`);
+  const targets = (scope.service === undefined ? chosen : meant).join(', ');
+  progress(`${spec.kind} on ${targets}`);
   await cluster.journal.begin({ id, fault: spec, machines: chosen, services: meant });
-  const heal = undo.defer(`${spec.kind} on ${whom}`, async () => {
+  const heal = undo.defer(`${spec.kind} on ${targets}`, async () => {
     await fault.heal(context);
     await cluster.journal.finish(id);
   });
   const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault.needs));
   const injectedAt = clock.wallTime();
-  const harm = await fault.inject(context).catch(async (error: unknown) => {
+  const active = await fault.inject(context).catch(async (error: unknown) => {
     // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
     // fault must be healed now. If that fails, it is retried and reported at the end.
     if (options.cure !== undefined) {
@@ -178,24 +178,29 @@ async function injectStep(
     }
     throw error;
   });
-  const ofHarm = await proofsOrFailure(() => harm.prove());
-  const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(harm)) ?? {};
+  const ofFault = await proofsOrFailure(() => active.prove());
+  const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(active)) ?? {};
   const onMissedTick = ofTick.every(({ holds }) => holds) ? undefined : options.onMissedTick;
   onMissedTick?.();
   recorder.record({
-    t: timeline.at(harm.at),
+    t: timeline.at(active.at),
     type: 'injected',
     ...place,
-    uncertaintyMs: harm.uncertaintyMs,
-    ...(harm.orderedAt === undefined ? {} : { orderedAt: timeline.at(harm.orderedAt) }),
+    uncertaintyMs: active.uncertaintyMs,
+    ...(active.orderedAt === undefined ? {} : { orderedAt: timeline.at(active.orderedAt) }),
     ...moment,
-    proofs: [...idle.map(alreadyDownProof), ...missing, ...ofHarm, ...(onMissedTick ? [] : ofTick)],
+    proofs: [
+      ...idle.map(alreadyDownProof),
+      ...missing,
+      ...ofFault,
+      ...(onMissedTick ? [] : ofTick),
+    ],
   });
-  await untilHealDue(harm.at + spec.lastsMs - clock.now(), options);
+  await untilHealDue(active.at + spec.lastsMs - clock.now(), options);
   await heal();
   const healedAt = timeline.now();
-  progress(`${spec.kind} on ${whom} healed`);
-  const prove = () => proofsOrFailure(() => harm.proveHealed());
+  progress(`${spec.kind} on ${targets} healed`);
+  const prove = () => proofsOrFailure(() => active.proveHealed());
   const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, proofs });
   await allAfterSettled(
@@ -214,12 +219,12 @@ function untilTick(
   const timer = options.timers?.find(({ name }) => name === of);
   if (timer === undefined) throw new RangeError(`no timer is called ${of}`);
   options.progress(`waiting for ${timer.tick}`);
-  const said = options.observations().get(timer.system);
-  const isOwn = ({ name }: Machine) => said?.has(name);
+  const reported = options.observations().get(timer.system);
+  const isOwn = ({ name }: Machine) => reported?.has(name);
   const primaries = [...machines, ...others].filter(
-    ({ name }) => said?.get(name)?.role === 'primary',
+    ({ name }) => reported?.get(name)?.role === 'primary',
   );
-  const met = { struck: machines.filter(isOwn), others: others.filter(isOwn), primaries, service };
+  const met = { targets: machines.filter(isOwn), others: others.filter(isOwn), primaries, service };
   return awaitTick({ ...options, timer, met, afterMs });
 }
 

@@ -71,8 +71,8 @@ test('the planned time includes the seeded jitter', async () => {
   const schedule = [at(seconds(1), calm, one()), at(seconds(3), calm, one(), { jitterMs: 900 })];
   const { history } = await runInMemory({ schedule, seed: 5, expect: [] });
   const chaos = history.events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? Number.NaN;
-  const fell = history.events.of('blow').map(({ t }) => Math.round(t - chaos));
-  expect(fell).toEqual(
+  const injected = history.events.of('blow').map(({ t }) => Math.round(t - chaos));
+  expect(injected).toEqual(
     plan(schedule, 5).map(({ blow: { when }, jitterMs }) =>
       Math.round(('atMs' in when ? when.atMs : 0) + jitterMs),
     ),

@@ -25,7 +25,7 @@ export async function runSchedule(
     schedule.map(({ blow }) => blow),
     random,
   );
-  const struck: Promise<void>[] = [];
+  const injections: Promise<void>[] = [];
   let lost: Health | undefined;
   const isRecovered = async (index: number, withinMs: number): Promise<boolean> => {
     options.progress(`waiting for the cluster to recover before fault ${index + 1}`);
@@ -38,7 +38,7 @@ export async function runSchedule(
   for (const [index, checked] of schedule.entries()) {
     const { when } = checked.blow;
     const jitterMs = jitters[index] ?? 0;
-    const earlier = [...struck];
+    const earlier = [...injections];
     const due = async (): Promise<boolean> => {
       if ('recoveredWithinMs' in when) {
         await Promise.all(earlier);
@@ -57,13 +57,13 @@ export async function runSchedule(
           })
         : undefined,
     );
-    struck.push(
+    injections.push(
       striking.catch((error: unknown) => {
         failing.abort(error);
         throw error;
       }),
     );
   }
-  const results = await Promise.allSettled(struck);
+  const results = await Promise.allSettled(injections);
   if (results.some(({ status }) => status === 'rejected')) throw failing.signal.reason;
 }

@@ -89,8 +89,10 @@ function faultRow({ blow, step, fault, was, is }: ComparedFault): string[] {
   return [fault, number, describeInjection(was), describeInjection(is), ''];
 }
 
-const describeInjection = (fell: InjectedAt | undefined): string =>
-  fell === undefined ? 'not injected' : `at ${formatMs(fell.atMs)}: ${fell.machines.join(', ')}`;
+const describeInjection = (injected: InjectedAt | undefined): string =>
+  injected === undefined
+    ? 'not injected'
+    : `at ${formatMs(injected.atMs)}: ${injected.machines.join(', ')}`;
 
 function findingRow({ measure, subject, atMost, was, is }: ComparedFinding): string[] {
   return [

@@ -13,12 +13,12 @@ import { trialsReport } from './trials.ts';
 const assertions = [{ measure: 'rto.all', atMost: 1_000 }];
 
 /** A run with this much downtime after the fault. */
-function trial(awayMs: number, endsAt = 20_000) {
-  const away = goodProbes(1_000, 1_000 + awayMs).map((probe) => ({
+function trial(downMs: number, endsAt = 20_000) {
+  const down = goodProbes(1_000, 1_000 + downMs).map((probe) => ({
     ...probe,
     type: 'fail' as const,
   }));
-  const probes = [...goodProbes(0, 1_000), ...away, ...goodProbes(1_000 + awayMs, endsAt)];
+  const probes = [...goodProbes(0, 1_000), ...down, ...goodProbes(1_000 + downMs, endsAt)];
   const steady = { t: 0, type: 'steadiness', steady: true, detail: '' } as const;
   const injection = {
     t: 900,

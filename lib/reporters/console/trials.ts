@@ -72,9 +72,9 @@ function rowOf({ measure, subject }: Found, all: readonly Found[]): string[] {
   const summary = summarizeTrials(all.map(({ finding }) => trialOf(finding)));
   const decided = all.filter(({ verdict }) => verdict === 'pass' || verdict === 'fail');
   const violated = decided.filter(({ verdict }) => verdict === 'fail').length;
-  const bound =
+  const rate =
     decided.length === 0 ? 'unknown' : formatRateInterval(clopperPearson(violated, decided.length));
-  return [measure.name, subject, formatTrialSummary(summary, measure), bound];
+  return [measure.name, subject, formatTrialSummary(summary, measure), rate];
 }
 
 /**

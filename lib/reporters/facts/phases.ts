@@ -98,7 +98,7 @@ const sumOf = (
  */
 export const ownerWords = ({ knob, settings }: RecordedPredictionPart): string =>
   [...Map.groupBy(settings, ({ name, value, file }) => `${name} = ${value} (${file}`)]
-    .map(([said, same]) => `${said}:${same.map(({ line }) => line).join(', ')})`)
+    .map(([reported, same]) => `${reported}:${same.map(({ line }) => line).join(', ')})`)
     .join(', ') || knob;
 
 /**

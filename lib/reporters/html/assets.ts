@@ -31,7 +31,7 @@ const styleFiles = [
   'phases',
   'timeline',
   'legend',
-  'blows',
+  'faults',
   'facts',
   'phone',
   'print',

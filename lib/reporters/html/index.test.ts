@@ -5,7 +5,7 @@ import { htmlReport } from './index.ts';
 import { timelineData } from './timeline/data.ts';
 
 const hostile = `</script><script>alert("1")</script>`;
-const said = (t: number, line: string): HistoryEvent => {
+const output = (t: number, line: string): HistoryEvent => {
   return { t, type: 'log', machine: 'toy-1', service: 'toyd', line };
 };
 
@@ -18,7 +18,7 @@ test('the page loads nothing, and its policy forbids it', () => {
 test('nothing in a history can add a script to the page', () => {
   const report = literalReport({
     header: { title: hostile, replay: hostile, run: hostile, versions: { [hostile]: hostile } },
-    events: [...oneKill, said(1_100, hostile)],
+    events: [...oneKill, output(1_100, hostile)],
     damage: hostile,
   });
   expect(htmlReport(report).match(/<script\b/g)).toHaveLength(2);
@@ -49,7 +49,10 @@ test('an empty history gives a page without a timeline', () => {
 });
 
 test('log lines run from 1 s before the fault to 1 s after the last client recovered', () => {
-  const events = [...oneKill, ...[-1, 0, 3_000, 3_001, 9_000].map((t) => said(t, `said at ${t}`))];
+  const events = [
+    ...oneKill,
+    ...[-1, 0, 3_000, 3_001, 9_000].map((t) => output(t, `said at ${t}`)),
+  ];
   const report = literalReport({ events, findings: { 'rto.all': [known(1_000)] } });
   expect(htmlReport(report).match(/said at -?\d+/g)).toEqual(['said at 0', 'said at 3000']);
 });

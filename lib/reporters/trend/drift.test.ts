@@ -119,8 +119,8 @@ describe('small or uncertain shifts are not marked', () => {
   });
 
   test('equal values are not tested, and do not reduce the power of other tests', () => {
-    const nobodyAway = times(5_000, () => times(30, () => known(0)));
-    const { found, tests } = driftsOf([step(5_000, 7_500, 1), ...nobodyAway]);
+    const noDowntime = times(5_000, () => times(30, () => known(0)));
+    const { found, tests } = driftsOf([step(5_000, 7_500, 1), ...noDowntime]);
     expect(tests).toBe(rules.recentValues.length);
     expect(found[0]?.direction).toBe('slower');
   });

@@ -45,11 +45,11 @@ describe('the stated probability', () => {
   test.each([0.02, 0.1, 0.3, 0.5, 0.9])(
     'matches how often cells with failure rate %s are marked',
     (q) => {
-      const said = flakyProbability(q, rules.flakyRuns);
+      const output = flakyProbability(q, rules.flakyRuns);
       const marked = times(SEEDS, (seed) => flakinessOf(failing(q, rules.flakyRuns, seed)).isFlaky);
       const found = marked.filter(Boolean).length / SEEDS;
-      expect(Math.abs(found - said)).toBeLessThan(
-        4 * Math.sqrt((said * (1 - said)) / SEEDS) + 1e-9,
+      expect(Math.abs(found - output)).toBeLessThan(
+        4 * Math.sqrt((output * (1 - output)) / SEEDS) + 1e-9,
       );
     },
   );

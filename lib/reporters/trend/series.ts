@@ -85,9 +85,9 @@ function pointsOf(run: StoredRun, isComparable: boolean): readonly Found[] {
       .at(0);
     const finding = held?.finding ?? raw;
     const verdict = held?.verdict;
-    const doubt = inconclusiveReason(run, finding, verdict);
+    const reason = inconclusiveReason(run, finding, verdict);
     const limit = held?.atMost;
-    return [{ key, measure, subject, run, finding, doubt, limit, verdict, isComparable }];
+    return [{ key, measure, subject, run, finding, doubt: reason, limit, verdict, isComparable }];
   });
 }
 
@@ -103,8 +103,8 @@ function inconclusiveReason(
   if (finding.status === 'unknown') return undefined;
   if (verdict === 'error' || verdict === 'skipped')
     return `the run's verdict was ${verdict}: ${because}`;
-  const [doubt] = doubts;
-  if (doubt !== undefined) return doubt;
+  const [reason] = doubts;
+  if (reason !== undefined) return reason;
   const isUndecided = finding.status === 'known' && held === 'unknown';
   return isUndecided
     ? 'it could not be determined whether the value is within its limit'

@@ -12,10 +12,10 @@ const PLAN = 'plan';
  */
 export function setupOf({ results }: StoredRun): Setup {
   const { expectations, replay, versions } = results;
-  const bounds = expectations.map(({ measure, atMost }) => `${measure} ${atMost}`);
+  const limits = expectations.map(({ measure, atMost }) => `${measure} ${atMost}`);
   return new Map([
     [PLAN, planOf(results)],
-    ['assertions', distinct(bounds)],
+    ['assertions', distinct(limits)],
     ['options', replay.replace(/ --seed \d+/, '')],
     ...Object.entries(versions),
   ]);

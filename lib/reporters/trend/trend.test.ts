@@ -101,8 +101,12 @@ describe('drift', () => {
   });
 
   test('ignores inconclusive runs', () => {
-    const doubtful = slow.map((run) => ({ ...run, verdict: 'unknown' as const, doubts: ['slow'] }));
-    const row = onlyRow(...steady, ...doubtful);
+    const inconclusive = slow.map((run) => ({
+      ...run,
+      verdict: 'unknown' as const,
+      doubts: ['slow'],
+    }));
+    const row = onlyRow(...steady, ...inconclusive);
     expect(row?.cells[0]?.drifting).toEqual([]);
     expect(row?.series[0]?.summary).toMatchObject({ n: 14, unknown: 6, reasons: ['slow'] });
   });

@@ -29,12 +29,12 @@ export async function healAttached(
   docker: DockerClient,
   folder: string,
 ): Promise<readonly HealedProject[]> {
-  const cured: HealedProject[] = [];
+  const healed: HealedProject[] = [];
   for (const journal of deadJournals(folder)) {
     if (journal.attached !== undefined)
-      cured.push(await healProject(docker, journal, journal.attached));
+      healed.push(await healProject(docker, journal, journal.attached));
   }
-  return cured;
+  return healed;
 }
 
 async function healProject(
@@ -42,11 +42,11 @@ async function healProject(
   { path, inForce }: DeadJournal,
   attached: AttachedProject,
 ): Promise<HealedProject> {
-  const cured = inForce.map(({ fault, services }) => `${fault.kind} on ${services.join(', ')}`);
+  const healed = inForce.map(({ fault, services }) => `${fault.kind} on ${services.join(', ')}`);
   const failed: string[] = [];
   const trying = (what: string, act: () => Promise<readonly string[]>) =>
     act().then(
-      (done) => cured.push(...done.map((words) => `${what}: ${words}`)),
+      (done) => healed.push(...done.map((words) => `${what}: ${words}`)),
       (error: unknown) => failed.push(`${what}: ${messageOf(error)}`),
     );
   // Always clean the network, because helper containers may have left rules even without an active
@@ -67,7 +67,7 @@ async function healProject(
     if (hasServiceFault(name, inForce)) await trying(name, () => restore(docker, service));
   }
   if (failed.length === 0) rmSync(path, { force: true });
-  return { project: attached.project, cured, failed };
+  return { project: attached.project, cured: healed, failed };
 }
 
 /** Whether a service fault was active on it. Network rules do not affect its processes. */

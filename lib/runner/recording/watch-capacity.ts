@@ -17,18 +17,18 @@ const SAMPLES = 3;
  */
 export function watchCapacity(topology: Topology, onCapacity: () => void): Recorder {
   const uses: CpuUse[] = [];
-  let state: 'forming' | 'standing' | 'told' = 'forming';
+  let state: 'forming' | 'running' | 'reported' = 'forming';
   return {
     record: (event) => {
       if (event.type === 'phase') {
-        if (event.phase === 'steady') state = 'standing';
+        if (event.phase === 'steady') state = 'running';
         // Samples after the load has stopped do not show its CPU use.
-        if (event.phase === 'final') state = 'told';
+        if (event.phase === 'final') state = 'reported';
       }
-      if (state !== 'standing' || event.type !== 'harness') return;
+      if (state !== 'running' || event.type !== 'harness') return;
       uses.push(...used(event));
       if (!hasCpuCapacity(uses) || !hasMemory(topology)) return;
-      state = 'told';
+      state = 'reported';
       onCapacity();
     },
   };

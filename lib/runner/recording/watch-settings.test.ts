@@ -42,8 +42,8 @@ test('a failed query is recorded with its reason, and is not an error', async ()
   const ask = async () => {
     throw new Error("ERR unknown command 'CONFIG'");
   };
-  const untold = "ERR unknown command 'CONFIG'";
-  expect(await found({ ask })).toEqual([{ system: MINE, untold, others: [] }]);
+  const refusal = "ERR unknown command 'CONFIG'";
+  expect(await found({ ask })).toEqual([{ system: MINE, untold: refusal, others: [] }]);
 });
 
 test('a system of an unknown product is left out', async () => {

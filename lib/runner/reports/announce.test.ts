@@ -52,10 +52,10 @@ test('nothing is written if the variables are not set', () => {
 });
 
 test('a file that cannot be written is reported, and has no other effect', () => {
-  const said: string[] = [];
+  const output: string[] = [];
   const list = join(home, 'other-list');
   const env = { GITHUB_STEP_SUMMARY: join(home, 'nowhere', 'x'), BLACKSTART_RUN_LIST: list };
-  announceRun({ folder, files }, { env, progress: (words) => said.push(words) });
-  expect(said).toEqual([expect.stringMatching(/^GITHUB_STEP_SUMMARY: expected .*ENOENT/)]);
+  announceRun({ folder, files }, { env, progress: (words) => output.push(words) });
+  expect(output).toEqual([expect.stringMatching(/^GITHUB_STEP_SUMMARY: expected .*ENOENT/)]);
   expect(readFileSync(list, 'utf8')).toBe(`${folder}\n`);
 });

@@ -6,10 +6,10 @@ import { literalRun } from '../../reporters/trend/testing/literal-run.ts';
 import { addToTrend } from './write-trend.ts';
 
 let reports = '';
-const said: string[] = [];
+const output: string[] = [];
 beforeEach(() => {
   reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
-  said.length = 0;
+  output.length = 0;
 });
 afterEach(() => rmSync(reports, { recursive: true }));
 
@@ -22,16 +22,16 @@ function end(atHours: number): string {
 }
 
 test('each run is on the page as soon as it has ended', () => {
-  for (const atHours of [0, 1]) addToTrend(end(atHours), (words) => said.push(words));
+  for (const atHours of [0, 1]) addToTrend(end(atHours), (words) => output.push(words));
   expect(readFileSync(join(reports, 'index.html'), 'utf8')).toContain('2 runs of 1 scenario');
   expect(readdirSync(reports)).toHaveLength(4);
-  expect(said).toEqual([]);
+  expect(output).toEqual([]);
 });
 
 test('a page that cannot be written is reported, and does not fail the run', () => {
   mkdirSync(join(reports, 'index.html'));
-  addToTrend(end(0), (words) => said.push(words));
-  expect(said).toEqual([expect.stringMatching(/^index\.html: not updated, .+; next: /)]);
+  addToTrend(end(0), (words) => output.push(words));
+  expect(output).toEqual([expect.stringMatching(/^index\.html: not updated, .+; next: /)]);
   expect(readFileSync(join(reports, 'runs.jsonl'), 'utf8')).toContain('toy-kill');
   expect(readdirSync(reports)).toHaveLength(3);
 });

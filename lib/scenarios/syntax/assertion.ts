@@ -42,16 +42,16 @@ export const namedAssertions: ReadonlyMap<string, Assertion> = new Map(
 export function suiteWordFor(
   measure: string,
   atMost: number,
-): { readonly word: string; readonly told?: number } | undefined {
-  const makes = (value: unknown, told: number) =>
-    typeof value === 'function' && isDeepStrictEqual(value(told), { measure, atMost });
+): { readonly word: string; readonly given?: number } | undefined {
+  const makes = (value: unknown, given: number) =>
+    typeof value === 'function' && isDeepStrictEqual(value(given), { measure, atMost });
   for (const { word, value } of suiteAssertions) {
     if (isDeepStrictEqual(value, { measure, atMost })) return { word };
   }
   // A minimum availability is the complement of a maximum share of failures.
-  for (const told of [atMost, 100 - atMost]) {
-    const maker = suiteAssertions.find(({ value }) => makes(value, told));
-    if (maker !== undefined) return { word: maker.word, told };
+  for (const given of [atMost, 100 - atMost]) {
+    const maker = suiteAssertions.find(({ value }) => makes(value, given));
+    if (maker !== undefined) return { word: maker.word, given };
   }
   return undefined;
 }

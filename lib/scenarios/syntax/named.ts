@@ -32,14 +32,14 @@ export function namedSchema(
 export function chosen<Made extends object>(
   named: Named,
   recipes: readonly Recipe<Made>[],
-): { readonly recipe: Recipe<Made>; readonly told: object } {
-  const [[word, told] = ['', {}]] =
+): { readonly recipe: Recipe<Made>; readonly given: object } {
+  const [[word, given] = ['', {}]] =
     typeof named === 'string' ? [[named, {}]] : Object.entries(named);
   const recipe = recipes.find((one) => one.word === word);
   if (recipe === undefined) throw new RangeError(`there is no recipe named '${word}'`);
-  return { recipe, told: typeof told === 'object' && told !== null ? told : {} };
+  return { recipe, given: typeof given === 'object' && given !== null ? given : {} };
 }
 
 /** The shortest form for a file: only the name if there are no options. */
-export const nameOf = (word: string, told: object): Named =>
-  Object.keys(told).length === 0 ? word : { [word]: told };
+export const nameOf = (word: string, given: object): Named =>
+  Object.keys(given).length === 0 ? word : { [word]: given };

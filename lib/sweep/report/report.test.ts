@@ -61,11 +61,13 @@ test('the one run that lost nothing is reported with its offset', () => {
 
 test('an inconclusive run, or one without an offset, has no point, and runs that were not executed do not pass', () => {
   const sound = run(100, 0);
-  const doubtful = {
+  const inconclusive = {
     ...sound,
     findings: sound.findings.map((one) => ({ ...one, span: undefined })),
   };
-  const text = sweepConsole(sweepReport(plan, [sound, doubtful, { ...sound, moment: undefined }]));
+  const text = sweepConsole(
+    sweepReport(plan, [sound, inconclusive, { ...sound, moment: undefined }]),
+  );
   expect(text).toContain('None in 1 run. Unknown in 2 more.');
   expect(text).toContain('unknown: of 12 runs, 3 pass, 9 not run');
 });

@@ -41,18 +41,18 @@ type ContainerFacts = Readonly<Record<string, Fact>>;
 /** The container's state. If Docker does not respond, that is recorded as an observation too. */
 const stateOf = (service: Machine['services'][number]): Promise<ContainerFacts> =>
   service.state().then(
-    ({ told = {} }) => told,
+    ({ facts = {} }) => facts,
     () => ({ container: 'unknown' }),
   );
 
 /** Prefixes the facts with the service name if a machine has several services. */
 function named(
-  told: ContainerFacts,
+  facts: ContainerFacts,
   services: Machine['services'],
   index: number,
 ): readonly (readonly [string, Fact])[] {
   const prefix = services.length === 1 ? '' : `${services[index]?.name} `;
-  return Object.entries(told).map(([name, fact]) => [`${prefix}${name}`, fact] as const);
+  return Object.entries(facts).map(([name, fact]) => [`${prefix}${name}`, fact] as const);
 }
 
 /** Whether all containers are still running. This is not real redundancy. */

@@ -9,8 +9,8 @@ test.each<[string, Copies, readonly string[]]>([
   ['two, whose min_size Ceph sets to 1', { size: 2, minSize: 2 }, ['size 2', 'min_size 2']],
   ['one', { size: 1, minSize: 1 }, ['mon_allow_pool_size_one true', 'size 1', 'min_size 1']],
 ])('copies of a pool, %s', (_, wanted, changes) => {
-  const said = changesOf(three, wanted).map(
+  const output = changesOf(three, wanted).map(
     (one) => `${one['var'] ?? one['name']} ${one['val'] ?? one['value']}`,
   );
-  expect(said).toEqual(changes);
+  expect(output).toEqual(changes);
 });

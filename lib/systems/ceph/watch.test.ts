@@ -82,8 +82,8 @@ test.each<[string, Observation]>([
   ['an OSD that is out', health({ 'active+clean': 16 }, 3, 2)],
   ['the OSD status is unknown', unreachable],
   ['no placement group is reported yet', nothingYet],
-])('not full: %s', (_, told) => {
-  expect(cephRedundancy(cluster(...whole, told)).full).toBe(false);
+])('not full: %s', (_, given) => {
+  expect(cephRedundancy(cluster(...whole, given)).full).toBe(false);
 });
 
 test('not full: a monitor is outside the quorum although its machine responds', () => {

@@ -28,10 +28,10 @@ export async function requestGateway<T>(
   question: GatewayRequest,
   answer: z.ZodType<T>,
 ): Promise<T> {
-  const said = await conversation.ask(question);
-  const refusal = errorSchema.safeParse(said);
+  const reported = await conversation.ask(question);
+  const refusal = errorSchema.safeParse(reported);
   if (refusal.success) throw new GatewayError(refusal.data.error, refusal.data.message);
-  return answer.parse(said);
+  return answer.parse(reported);
 }
 
 export interface RequestOnceOptions {

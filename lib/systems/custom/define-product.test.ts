@@ -157,9 +157,9 @@ test('a bug in the definition aborts cluster startup, but not the polling of a r
   };
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
   await using forming = watchNode(poll, duringStartup)(node, [node]);
-  await using standing = watchNode(poll)(node, [node]);
+  await using running = watchNode(poll)(node, [node]);
   await expect(forming.observe()).rejects.toThrow(UsageError);
-  expect(await standing.observe()).toMatchObject({ state: { look: 'its poll returned nothing' } });
+  expect(await running.observe()).toMatchObject({ state: { look: 'its poll returned nothing' } });
 
   const redundancy = () => {
     throw new Error('it has no leader');

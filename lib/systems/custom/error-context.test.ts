@@ -20,7 +20,7 @@ writeFileSync(
 export const failLater = async () => fail();
 export const misspell = async () => nobodyDefinedThis;
 export const misread = async () => undefined.leader;
-export const define = (by, told) => by(told);
+export const define = (by, given) => by(given);
 `,
 );
 const { fail, failLater, misspell, misread, define } = await import(pathToFileURL(file).href);

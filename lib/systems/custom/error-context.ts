@@ -93,10 +93,10 @@ const wrapRemote =
 const checkingMembers =
   (part: DefinitionFunction, poll: Definition['poll']): Definition['poll'] =>
   async (node, all, signal) => {
-    const said = await poll(node, all, signal);
+    const reported = await poll(node, all, signal);
     const names = all.map(({ name }) => name);
-    const stranger = said.members?.find((one) => !names.includes(one));
-    if (stranger === undefined) return said;
+    const stranger = reported.members?.find((one) => !names.includes(one));
+    if (stranger === undefined) return reported;
     throw invalidResultError(part, [
       `'${stranger}' among members (expected names of machines: ${names.join(', ')})`,
     ]);

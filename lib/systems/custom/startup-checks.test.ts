@@ -14,8 +14,8 @@ const readsWrongly = async () => {
 /** Polls every 100 ms for this long, and continues after errors. */
 async function pollFor(ms: number, poll: Definition['poll']) {
   const clock = virtualClock();
-  const told: string[] = [];
-  const progress = (line: string) => told.push(line);
+  const reported: string[] = [];
+  const progress = (line: string) => reported.push(line);
   const forming = withStartupChecks({ name: 'mine', poll }, whole, { clock, progress });
   let thrown: unknown;
   await clock.run(async () => {
@@ -27,16 +27,16 @@ async function pollFor(ms: number, poll: Definition['poll']) {
       await clock.sleep(100);
     }
   });
-  return { told, thrown, after: clock.now(), full: forming.redundancy(new Map()).full };
+  return { reported, thrown, after: clock.now(), full: forming.redundancy(new Map()).full };
 }
 
 test('a TypeError in `poll` is reported at once, and aborts startup if it persists', async () => {
   const soon = await pollFor(200, readsWrongly as Definition['poll']);
   const words = /^mine: its poll failed.*: Cannot read properties of undefined \(reading 'id'\)$/;
-  expect(soon).toMatchObject({ told: [expect.stringMatching(words)], full: false });
+  expect(soon).toMatchObject({ reported: [expect.stringMatching(words)], full: false });
   expect(soon.thrown).not.toBeInstanceOf(HarnessError);
-  const { told, thrown, after } = await pollFor(60_000, readsWrongly as Definition['poll']);
-  expect(told).toHaveLength(1);
+  const { reported, thrown, after } = await pollFor(60_000, readsWrongly as Definition['poll']);
+  expect(reported).toHaveLength(1);
   expect(thrown).toMatchObject({ code: 'USAGE', message: expect.stringMatching(words) });
   expect(after).toBeLessThan(11_000);
 });
@@ -45,8 +45,8 @@ test('startup waits for a node that does not respond yet', async () => {
   const poll = async () => {
     throw new TypeError('fetch failed', { cause: new Error('connect ECONNREFUSED') });
   };
-  const { told, thrown, full } = await pollFor(30_000, poll);
-  expect(told).toEqual([]);
+  const { reported, thrown, full } = await pollFor(30_000, poll);
+  expect(reported).toEqual([]);
   expect(thrown).toMatchObject({ message: 'fetch failed' });
   expect(full).toBe(true);
 });

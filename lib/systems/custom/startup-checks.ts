@@ -30,9 +30,9 @@ export function withStartupChecks(
   return {
     poll: async (node, all, signal) => {
       try {
-        const said = await poll(node, all, signal);
+        const reported = await poll(node, all, signal);
         misread.delete(node.name);
-        return said;
+        return reported;
       } catch (thrown) {
         if (!isMisreading(thrown)) {
           misread.delete(node.name);

@@ -191,8 +191,8 @@ test('keepalived starts with a value that it only warns about, as in its package
   );
   const own = await provision(stack, 'complains', [folder]);
   await form(own, options);
-  const said = await own[0]?.services.find(({ name }) => name === KEEPALIVED)?.lastLines();
-  expect(said?.join()).toContain("vrrp_garp_interval '0' is invalid");
+  const output = await own[0]?.services.find(({ name }) => name === KEEPALIVED)?.lastLines();
+  expect(output?.join()).toContain("vrrp_garp_interval '0' is invalid");
 });
 
 test('the resident check releases the virtual IP only while HAProxy is frozen or dead', async () => {

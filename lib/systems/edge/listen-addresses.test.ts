@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { haproxyListenAddresses, nginxListenAddresses } from './listen-addresses.ts';
 
-const shown = (doors: ReturnType<typeof haproxyListenAddresses>) =>
-  doors.map(({ of, at, isForAdmin }) => [
+const shown = (listeners: ReturnType<typeof haproxyListenAddresses>) =>
+  listeners.map(({ of, at, isForAdmin }) => [
     of,
     at.map(({ address, isLocal }) => `${address}${isLocal ? ' (local)' : ''}`).join(' '),
     ...(isForAdmin ? ['admin'] : []),
@@ -32,19 +32,19 @@ listen stats
 });
 
 describe('nginx has a listener for each server name', () => {
-  const doorsOf = (http: string) =>
+  const listenersOf = (http: string) =>
     shown(nginxListenAddresses(new Map([['nginx.conf', `http { ${http} }`]])));
 
   test('with all its addresses', () => {
     const web = 'server { server_name a; listen 127.0.0.1:80; }';
-    expect(doorsOf(`${web} server { server_name a; listen 443 ssl; }`)).toEqual([
+    expect(listenersOf(`${web} server { server_name a; listen 443 ssl; }`)).toEqual([
       ['a', '127.0.0.1:80 (local) :443'],
     ]);
   });
 
   test('on every address if there is no listen, and a status page is an admin page', () => {
     const status = 'server { listen localhost:81; location /s { stub_status; } }';
-    expect(doorsOf(`server { server_name a; } ${status}`)).toEqual([
+    expect(listenersOf(`server { server_name a; } ${status}`)).toEqual([
       ['a', ''],
       [undefined, 'localhost:81 (local)', 'admin'],
     ]);

@@ -47,7 +47,7 @@ const checks = (periodMs: number): PeriodicTimer => ({
   ...{ name: 'inter', tick: 'a check of the backend', periodMs },
   isRelevantTo: ({ loss }) =>
     loss?.service === NGINX || (loss?.how === 'silent' && loss.service === undefined),
-  sources: ({ struck: [backend], others, primaries, service }) => {
+  sources: ({ targets: [backend], others, primaries, service }) => {
     const proxy = primaries.find((one) => service !== undefined || one !== backend) ?? others[0];
     const way = `src host ${proxy?.address} and dst host ${backend?.address} and dst port 8080`;
     return proxy && backend?.packets
@@ -61,8 +61,8 @@ const scriptRuns = (periodMs: number): PeriodicTimer => ({
   isRelevantTo: ({ loss }) => loss?.service === HAPROXY,
 });
 
-const requestsOfScript: NonNullable<PeriodicTimer['sources']> = ({ struck }) =>
-  struck.flatMap(
+const requestsOfScript: NonNullable<PeriodicTimer['sources']> = ({ targets }) =>
+  targets.flatMap(
     (one) =>
       one.packets?.('dst host 127.0.0.1 and dst port 8404 and tcp[tcpflags] & tcp-push != 0') ?? [],
   );

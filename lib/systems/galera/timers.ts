@@ -15,15 +15,15 @@ export function galeraTimers(layers: Layers): readonly PeriodicTimer[] {
   const settings = readGaleraServer(configTexts(layers)).settings.filter(
     ({ section }) => section === '',
   );
-  const said = (name: string) => Number(lastOf(settings, name)?.value ?? 1);
-  const commit = said('innodb_flush_log_at_trx_commit');
+  const reported = (name: string) => Number(lastOf(settings, name)?.value ?? 1);
+  const commit = reported('innodb_flush_log_at_trx_commit');
   const flushes: PeriodicTimer = {
     ...{ name: 'innodb_flush_log_at_timeout', tick: 'a log flush' },
-    periodMs: Math.max(1, said('innodb_flush_log_at_timeout')) * 1_000,
+    periodMs: Math.max(1, reported('innodb_flush_log_at_timeout')) * 1_000,
     isRelevantTo: ({ fault, isOfMany }) =>
       isOfMany && (fault === 'power-cycle' || (fault === 'kill' && commit === 0)),
     // The node that flushed last sends its rows to the others.
-    sources: ({ struck }) => struck.map(logFlushes),
+    sources: ({ targets }) => targets.map(logFlushes),
   };
   const checks: PeriodicTimer = {
     ...{

@@ -106,11 +106,11 @@ async function untilSeen(
   watcher: Watcher,
   expected: (seen: Observation) => boolean,
 ): Promise<void> {
-  const look = async () => {
+  const poll = async () => {
     const seen = await watcher.observe();
     return expected(seen) ? { done: true as const } : { state: JSON.stringify(seen) };
   };
-  await eventually(what, look, { clock: monotonicClock, withinMs: WITHIN_MS, everyMs: 100 });
+  await eventually(what, poll, { clock: monotonicClock, withinMs: WITHIN_MS, everyMs: 100 });
 }
 
 /** Sends one raw request to one Keystone, without retries or failover. */
@@ -293,13 +293,13 @@ test('a malformed or forbidden request has no effect', async () => {
     error: { code: 'HTTP_400' },
   });
   const { address, name } = numbered(1);
-  const nobodys = await issueToken(
+  const unknownUsers = await issueToken(
     { address, name, port: API_PORT },
     { scope: 'none', withinMs: WITHIN_MS },
   );
   const forbidden = await ask(
     numbered(1),
-    create(nobodys, { name: 'project-90002', domain_id: 'default' }),
+    create(unknownUsers, { name: 'project-90002', domain_id: 'default' }),
   );
   expect(classifyResponse(forbidden)).toMatchObject({ type: 'fail', error: { code: 'HTTP_403' } });
   expect(await held(numbered(1))).toEqual(before);

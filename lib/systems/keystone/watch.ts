@@ -71,14 +71,14 @@ function observationOf(name: string, status: number | undefined, database: strin
  * times out.
  */
 function singleFlight(ask: () => Promise<number>): () => Promise<number | undefined> {
-  let standing: Promise<number | undefined> | undefined;
+  let pending: Promise<number | undefined> | undefined;
   return async () => {
-    standing ??= ask()
+    pending ??= ask()
       .catch(() => undefined)
       .finally(() => {
-        standing = undefined;
+        pending = undefined;
       });
-    const answer = await within(monotonicClock, ANSWER_WITHIN_MS, standing);
+    const answer = await within(monotonicClock, ANSWER_WITHIN_MS, pending);
     return answer === 'late' ? undefined : answer.value;
   };
 }

@@ -100,11 +100,11 @@ const system = (name: string, dataModels: System['vocabularies']): System => ({
     for (const machine of machines) {
       const service = serviceOf(machine, name);
       if (!(await service.state()).running) await service.start();
-      const look = async () => {
+      const poll = async () => {
         const reach = await service.reach();
         return reach === 'accepts' ? { done: true as const } : { state: `port ${PORT} ${reach}` };
       };
-      await eventually(`${machine.name} accepts`, look, {
+      await eventually(`${machine.name} accepts`, poll, {
         clock,
         signal,
         withinMs: STARTS_WITHIN_MS,

@@ -5,9 +5,9 @@ const hashClient = { retryAttempts: 2, retryTimeoutMs: 1_000, socketTimeoutMs: 1
 const pool = { retryAttempts: 0, retryTimeoutMs: 0, socketTimeoutMs: 1_000 };
 
 test('a client that retries twice fails four times, and waits twice', () => {
-  const pace = { host: 'silent', askedEveryMs: 0 } as const;
-  expect(predictMemcachedLoss(hashClient, pace)).toMatchObject({ minMs: 6_000, maxMs: 6_000 });
-  const soon = { ...pace, host: 'refuses' } as const;
+  const rate = { host: 'silent', askedEveryMs: 0 } as const;
+  expect(predictMemcachedLoss(hashClient, rate)).toMatchObject({ minMs: 6_000, maxMs: 6_000 });
+  const soon = { ...rate, host: 'refuses' } as const;
   expect(predictMemcachedLoss(hashClient, soon)).toMatchObject({ minMs: 2_000, maxMs: 2_000 });
 });
 

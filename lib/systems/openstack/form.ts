@@ -28,14 +28,14 @@ export async function formDaemon(
   const services = servicesOf(machines, name, [name]);
   await allAfterSettled(services.map(startUnlessRunning));
   options.progress(`waiting for ${name}`);
-  const look = async (): Promise<PollResult<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     const reached = await Promise.all(services.map((service) => service.reach()));
     const closed = services.filter((_, index) => reached[index] !== 'accepts');
     return closed.length === 0
       ? { done: true }
       : { state: `not on ${closed.map(({ machine }) => machine).join(', ')}` };
   };
-  await whileRunning(`${name} accepts`, look, { ...waitOptions(options), services });
+  await whileRunning(`${name} accepts`, poll, { ...waitOptions(options), services });
 }
 
 /**
@@ -51,10 +51,10 @@ export async function untilServedAt(
   const services = servicesOf(machines, daemon.name, [daemon.name]);
   const own = machines.map(({ address }) => address);
   for (const address of new Set([...own, ...machines.map(addressOfAll)])) {
-    const look = async (): Promise<PollResult<true>> =>
+    const poll = async (): Promise<PollResult<true>> =>
       (await listsVersions(address, daemon)) ? { done: true } : { state: 'no list of versions' };
     const what = `${daemon.name} responds at ${address}`;
-    await whileRunning(what, look, { ...waitOptions(options), services });
+    await whileRunning(what, poll, { ...waitOptions(options), services });
   }
 }
 

@@ -34,8 +34,8 @@ location meant ip -inf: a
 `;
 
 /** The settings that a remedy removes and adds. */
-function cured(setting: string, texts: ReadonlyMap<string, string>) {
-  const said = (files = texts) => {
+function healed(setting: string, texts: ReadonlyMap<string, string>) {
+  const output = (files = texts) => {
     const { settings, notUnderstood } = readCib(files);
     expect(notUnderstood).toEqual([]);
     return new Set(
@@ -44,8 +44,8 @@ function cured(setting: string, texts: ReadonlyMap<string, string>) {
       ),
     );
   };
-  const cure = pacemakerBlockers.find((one) => one.setting === setting)?.cure(texts, pacemaker());
-  const [before, after] = [said(), said(cure?.texts)];
+  const remedy = pacemakerBlockers.find((one) => one.setting === setting)?.cure(texts, pacemaker());
+  const [before, after] = [output(), output(remedy?.texts)];
   return [
     [...before].filter((one) => !after.has(one)),
     [...after].filter((one) => !before.has(one)),
@@ -57,12 +57,12 @@ test.each([
   ['cib.crm', CRM],
 ])('in a %s, each remedy changes only the setting that it names', (file, text) => {
   const texts = new Map([[file, text]]);
-  expect(cured('location', texts)).toEqual([['location cli-ban-web-on-b'], []]);
-  expect(cured('pcmk_host_list', texts)).toEqual([
+  expect(healed('location', texts)).toEqual([['location cli-ban-web-on-b'], []]);
+  expect(healed('pcmk_host_list', texts)).toEqual([
     ['primitive pdu params pcmk_host_list=b'],
     ['primitive pdu params pcmk_host_list=a b'],
   ]);
-  expect(cured('op monitor', texts)).toEqual([
+  expect(healed('op monitor', texts)).toEqual([
     [],
     ['primitive ip op monitor interval=10', 'primitive web op monitor interval=10'],
   ]);

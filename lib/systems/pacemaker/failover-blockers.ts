@@ -106,10 +106,10 @@ function enableTwoNode(texts: ConfigTexts, topology: Topology): BlockerFix | und
   const { survivesOne, fenceDelay } = timersIn(texts, nodesOf(topology));
   if (survivesOne || fenceDelay === undefined) return undefined;
   const quorum = readCorosync(texts).settings.filter(({ section }) => section === 'quorum');
-  const said = quorum.filter(({ name }) => name === 'two_node');
+  const reported = quorum.filter(({ name }) => name === 'two_node');
   const changed =
-    said.length > 0
-      ? withLines(texts, said, (line) => line.replace(/\d+/, '1'))
+    reported.length > 0
+      ? withLines(texts, reported, (line) => line.replace(/\d+/, '1'))
       : withLineBelow(texts, quorum.at(-1), 'two_node: 1');
   return { from: '0', to: '1', texts: changed };
 }

@@ -6,7 +6,7 @@ import type { ClusterStatus } from './node-status.ts';
 const whole = { running: ['a', 'b', 'c'], partitioned: [] };
 
 /** Polls every 100 ms for three seconds. */
-async function watch(answer: (time: number) => Promise<ClusterStatus>, doubtAt?: number) {
+async function watch(answer: (time: number) => Promise<ClusterStatus>, inconclusiveAt?: number) {
   let time = 0;
   const askedAt: number[] = [];
   const ask = () => {
@@ -16,7 +16,7 @@ async function watch(answer: (time: number) => Promise<ClusterStatus>, doubtAt?:
   const view = viewCluster(ask, { clock: { now: () => time }, nodes: 3 });
   const seen = new Map();
   for (; time < 3_000; time += 100) {
-    if (time === doubtAt) view.doubt();
+    if (time === inconclusiveAt) view.doubt();
     seen.set(time, view.take());
     await nextTurn();
   }

@@ -16,9 +16,9 @@ export const rabbitmqCosts: Costs = {
   carrier: 'rabbitmq',
   of: (loss, { topology: { settings }, layers }) => {
     // In a combined topology, each setting is prefixed with the name of its topology.
-    const said = settings['queue'] ?? settings['rabbitmq queue'];
+    const reported = settings['queue'] ?? settings['rabbitmq queue'];
     // A queue that is declared without a type gets the default_queue_type of the files.
-    const queue = said === 'plain' ? defaultQueueType(layers()) : said;
+    const queue = reported === 'plain' ? defaultQueueType(layers()) : reported;
     if (loss.role === 'replica' || queue === 'classic') return undefined;
     const silence = queue === 'quorum' ? predictRabbitmqQuorumSilence : predictRabbitmqSilence;
     const prediction = loss.how === 'silent' ? silence(layers()) : predictRabbitmqKill();

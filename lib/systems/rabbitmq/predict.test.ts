@@ -19,11 +19,11 @@ const predict = (
   predicting: (folder: string) => Prediction = predictRabbitmqSilence,
 ): Prediction => inFolder(files, predicting);
 
-function inFolder<T>(files: Files, look: (folder: string) => T): T {
+function inFolder<T>(files: Files, read: (folder: string) => T): T {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   try {
-    return look(folder);
+    return read(folder);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -166,8 +166,8 @@ const POLL_INTERVAL = 'raft.adaptive_failure_detector.poll_interval';
  */
 export function defaultQueueType(layers: Layers): string {
   const { settings } = readRabbitmqFiles(configTexts(layers));
-  const said = lastOf(settings, 'default_queue_type')?.value ?? 'classic';
-  return said.replace(/^rabbit_(\w+)_queue$/, '$1');
+  const reported = lastOf(settings, 'default_queue_type')?.value ?? 'classic';
+  return reported.replace(/^rabbit_(\w+)_queue$/, '$1');
 }
 
 export const tickTimeSeconds = (layers: Layers): number =>

@@ -141,9 +141,9 @@ async function addTo(machine: Machine): Promise<Outcome> {
 }
 
 /** Checks that the last element was rejected and is not stored. */
-async function expectRefused(outcome: Outcome, code: string, holder = server(1)): Promise<void> {
+async function expectRefused(outcome: Outcome, code: string, owner = server(1)): Promise<void> {
   expect(outcome).toMatchObject({ type: 'fail', error: { code } });
-  const elements = await send(holder, 'LRANGE', 'elements', '0', '-1');
+  const elements = await send(owner, 'LRANGE', 'elements', '0', '-1');
   expect(elements).not.toContain(`${element}`);
 }
 
@@ -249,7 +249,7 @@ const untilNotOk = (client: Client): Promise<Outcome> =>
 
 test('a server that refuses to exit while it writes its first AOF stops afterwards', async () => {
   const service = serviceOf(server(2), REDIS);
-  const said = async () => (await service.lastLines()).filter((line) => /can't exit/.test(line));
+  const output = async () => (await service.lastLines()).filter((line) => /can't exit/.test(line));
   await send(server(2), 'REPLICAOF', 'NO', 'ONE');
   await send(server(2), 'MSET', 'one', '1', 'two', '2', 'three', '3');
   await send(server(2), 'CONFIG', 'SET', 'appendonly', 'no');
@@ -264,7 +264,7 @@ test('a server that refuses to exit while it writes its first AOF stops afterwar
     waiting,
   );
   await service.stop({ withinMs: 60_000 });
-  expect(await said()).not.toEqual([]);
+  expect(await output()).not.toEqual([]);
   expect(await service.state()).toMatchObject({ running: false, exitCode: 0 });
   await service.start();
 });

@@ -5,11 +5,11 @@ import { expect, test } from 'vitest';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { predictRedisLoss, predictRedisLossWindow } from './predict.ts';
 
-function inFolder<T>(files: Readonly<Record<string, string>>, look: (config: string) => T): T {
+function inFolder<T>(files: Readonly<Record<string, string>>, read: (config: string) => T): T {
   const folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
   try {
-    return look(folder);
+    return read(folder);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -44,8 +44,8 @@ async function injectBaseline(
   plain: PlainContainers,
   containers: readonly string[],
 ): Promise<BaselineResult> {
-  await using cure = new AsyncDisposableStack();
-  cure.defer(async () => {
+  await using cleanUp = new AsyncDisposableStack();
+  cleanUp.defer(async () => {
     await Promise.all(containers.map((container) => way.heal(plain, container)));
   });
   if (way.tells === 'itself') {
@@ -53,7 +53,7 @@ async function injectBaseline(
     const effects = await Promise.all(containers.map((container) => way.harm(plain, container)));
     return { orderedAt, effects };
   }
-  const watch = async (container: string) => cure.use(await watchBeats(plain.docker, container));
+  const watch = async (container: string) => cleanUp.use(await watchBeats(plain.docker, container));
   const beats = await Promise.all(containers.map(watch));
   const orderedAt = monotonicClock.wallTime();
   await Promise.all(containers.map((container) => way.harm(plain, container)));

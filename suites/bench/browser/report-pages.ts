@@ -68,12 +68,12 @@ export async function twoServicesPage(options?: MemoryRunOptions): Promise<strin
 
 async function twoServices(options?: MemoryRunOptions): Promise<Report> {
   const { header, events } = (await runInMemory(options)).history;
-  const told = [...events].flatMap((event): HistoryEvent[] =>
+  const copied = [...events].flatMap((event): HistoryEvent[] =>
     'workload' in event ? [event, { ...event, workload: 'web' }] : [event],
   );
   const workloads = header.workloads.flatMap((workload) => [
     workload,
     { ...workload, name: 'web' },
   ]);
-  return reportOf(historyOf({ ...header, workloads }, told), measures);
+  return reportOf(historyOf({ ...header, workloads }, copied), measures);
 }

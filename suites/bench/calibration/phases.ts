@@ -31,12 +31,12 @@ const LEFT = [0.6, 0.35, 0.2];
 
 /** Adds three log lines to the script's last outage, which lasts `lengthMs`. */
 export function withPhases(script: Script, lengthMs: number): Script {
-  const [away, back] = script.slice(-2);
-  if (away === undefined || back === undefined || lengthMs < SPLIT_FROM_MS) return script;
+  const [down, back] = script.slice(-2);
+  if (down === undefined || back === undefined || lengthMs < SPLIT_FROM_MS) return script;
   return script.toSpliced(
     -1,
     0,
-    ...LEFT.map((share) => ({ ...away, atMs: back.atMs - share * lengthMs })),
+    ...LEFT.map((share) => ({ ...down, atMs: back.atMs - share * lengthMs })),
   );
 }
 

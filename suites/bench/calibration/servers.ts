@@ -58,11 +58,11 @@ export async function startMetronomes(
     cluster.machines.map(async (machine) => {
       const service = serviceOf(machine, METRONOME);
       await service.start();
-      const look = async () => {
+      const poll = async () => {
         const reach = await service.reach();
         return reach === 'accepts' ? { done: true as const } : { state: reach };
       };
-      await eventually(`${machine.name} accepts`, look, {
+      await eventually(`${machine.name} accepts`, poll, {
         clock: monotonicClock,
         withinMs: STARTS_WITHIN_MS,
       });

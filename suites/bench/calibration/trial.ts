@@ -132,12 +132,12 @@ function keep(events: EventLog, event: HistoryEvent): void {
 }
 
 async function goodFor(ms: number, operator: LoadGenerator): Promise<void> {
-  const look = async () => {
+  const poll = async () => {
     const goodForMs = operator.goodForMs();
     if (goodForMs >= ms) return { done: true as const };
     return { state: `good for ${Math.round(goodForMs)} ms` };
   };
-  await eventually(`every probe good for ${ms} ms`, look, {
+  await eventually(`every probe good for ${ms} ms`, poll, {
     clock: monotonicClock,
     withinMs: RETURNS_WITHIN_MS,
     everyMs: 20,

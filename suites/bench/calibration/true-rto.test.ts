@@ -16,7 +16,7 @@ const terms: RecoveryParameters = { intervalMs: 10, deadlineMs: 100, stabilityMs
 /** The response time of a healthy server. */
 const RTT_MS = 0.3;
 
-const away = (from: number, until: number): Script => [
+const down = (from: number, until: number): Script => [
   { atMs: from, mode: 'refuse' },
   { atMs: until, mode: 'serve' },
 ];
@@ -26,7 +26,7 @@ test('a script without an outage has an RTO of 0', () => {
 });
 
 test('the RTO of a single outage is its end', () => {
-  expect(expectedRto(away(0, 700), terms)).toBe(700);
+  expect(expectedRto(down(0, 700), terms)).toBe(700);
 });
 
 test('accepting connections without responding is part of the outage', () => {
@@ -39,11 +39,11 @@ test('accepting connections without responding is part of the outage', () => {
 });
 
 test('outages within the stability window count as one', () => {
-  expect(expectedRto([...away(0, 200), ...away(400, 600), ...away(700, 3_000)], terms)).toBe(3_000);
+  expect(expectedRto([...down(0, 200), ...down(400, 600), ...down(700, 3_000)], terms)).toBe(3_000);
 });
 
 test('an outage after the stability window is a separate outage', () => {
-  expect(expectedRto([...away(0, 200), ...away(1_210, 1_500)], terms)).toBe(200);
+  expect(expectedRto([...down(0, 200), ...down(1_210, 1_500)], terms)).toBe(200);
 });
 
 test('an outage that never ends has no recovery', () => {
@@ -51,11 +51,11 @@ test('an outage that never ends has no recovery', () => {
 });
 
 test('an outage too short to fail a probe is rejected', () => {
-  expect(() => expectedRto(away(0, 110), terms)).toThrow(RangeError);
+  expect(() => expectedRto(down(0, 110), terms)).toThrow(RangeError);
 });
 
 test('a gap almost as long as the stability window is rejected', () => {
-  expect(() => expectedRto([...away(0, 200), ...away(1_150, 1_500)], terms)).toThrow(RangeError);
+  expect(() => expectedRto([...down(0, 200), ...down(1_150, 1_500)], terms)).toThrow(RangeError);
 });
 
 /** One probe per interval against a scripted server, starting a second before the script. */

@@ -19,16 +19,16 @@ export async function cpuShares(
   const containers = await docker.listContainers({
     filters: { label: [`${labels.run}=${run}`] },
   });
-  const look = async () => ({
+  const poll = async () => ({
     at: monotonicClock.now(),
     usedMs: await Promise.all([
       ownMs(),
       ...containers.map(({ Id }) => usedMs(docker.getContainer(Id))),
     ]),
   });
-  const before = await look();
+  const before = await poll();
   await monotonicClock.sleep(forMs);
-  const after = await look();
+  const after = await poll();
   const names = [HARNESS, ...containers.map(({ Labels }) => Labels[labels.service] ?? MACHINES)];
   const shares = new Map<string, number>();
   for (const [index, name] of names.entries()) {

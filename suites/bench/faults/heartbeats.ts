@@ -34,9 +34,9 @@ export async function watchBeats(docker: Ready['docker'], container: string): Pr
       last = wallTimeOf(line);
     });
   }
-  const look = async () =>
+  const poll = async () =>
     Number.isFinite(last) ? { done: true as const } : { state: 'no beat yet' };
-  await eventually(`${container} beats`, look, {
+  await eventually(`${container} beats`, poll, {
     clock: monotonicClock,
     withinMs: BEGINS_WITHIN_MS,
     everyMs: 5,

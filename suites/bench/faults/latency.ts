@@ -54,21 +54,21 @@ interface Round {
 async function once(fault: ConfiguredFault, cluster: Cluster): Promise<Round | string> {
   const orders = watchCommands(cluster.machines, monotonicClock);
   const context = contextOf(orders.machines, cluster);
-  await using cure = new AsyncDisposableStack();
-  cure.defer(() => fault.heal(context));
+  await using cleanUp = new AsyncDisposableStack();
+  cleanUp.defer(() => fault.heal(context));
   const calledAt = monotonicClock.now();
-  const harm = await fault.inject(context).catch(messageOf);
-  if (typeof harm === 'string') return harm;
+  const active = await fault.inject(context).catch(messageOf);
+  if (typeof active === 'string') return active;
   const orderedAt = orders.orderedAt();
   if (orderedAt === undefined) throw new RangeError(`${fault.kind} sent no command to any machine`);
-  const proofs = [...(await harm.prove())];
-  await cure.disposeAsync();
-  proofs.push(...(await harm.proveHealed()));
+  const proofs = [...(await active.prove())];
+  await cleanUp.disposeAsync();
+  proofs.push(...(await active.proveHealed()));
   for (const service of context.services) await awaitStartup(service, context);
   return {
-    fromOrderMs: harm.at - orderedAt,
-    uncertaintyMs: harm.uncertaintyMs,
-    fromCallMs: harm.at - calledAt,
+    fromOrderMs: active.at - orderedAt,
+    uncertaintyMs: active.uncertaintyMs,
+    fromCallMs: active.at - calledAt,
     unproven: proofs.filter(({ holds }) => !holds),
   };
 }

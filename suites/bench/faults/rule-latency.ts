@@ -10,8 +10,8 @@ export async function ruleLatency(machine: Machine, repeats: number): Promise<Ti
   const { network } = machine;
   const times = await repeated(repeats, async () => {
     const name = helperRun('bench').run;
-    await using cure = new AsyncDisposableStack();
-    cure.defer(() => network.lift(name).then(() => undefined));
+    await using cleanUp = new AsyncDisposableStack();
+    cleanUp.defer(() => network.lift(name).then(() => undefined));
     const orderedAt = monotonicClock.now();
     const { at, uncertaintyMs } = await network.impose(name, { kind: 'silence' });
     return at + uncertaintyMs - orderedAt;

@@ -10,8 +10,8 @@ import { repeated, type Timing, timingOf } from '../timing.ts';
 export async function ruleSkew(machines: readonly Machine[], repeats: number): Promise<Timing> {
   const spreads = await repeated(repeats, async () => {
     const name = helperRun('bench').run;
-    await using cure = new AsyncDisposableStack();
-    cure.defer(() => each(machines, ({ network }) => network.lift(name)));
+    await using cleanUp = new AsyncDisposableStack();
+    cleanUp.defer(() => each(machines, ({ network }) => network.lift(name)));
     return await spreadOf(machines, ({ network }, when) =>
       network.impose(name, { kind: 'silence' }, when),
     );
@@ -22,8 +22,8 @@ export async function ruleSkew(machines: readonly Machine[], repeats: number): P
 /** The skew between machines going silent when all of them lose power at once. */
 export async function powerSkew(machines: readonly Machine[], repeats: number): Promise<Timing> {
   const spreads = await repeated(repeats, async () => {
-    await using cure = new AsyncDisposableStack();
-    cure.defer(() => each(machines, (machine) => machine.powerOn()));
+    await using cleanUp = new AsyncDisposableStack();
+    cleanUp.defer(() => each(machines, (machine) => machine.powerOn()));
     return await spreadOf(machines, (machine, when) => machine.powerOff(when));
   });
   return timingOf(spreads);

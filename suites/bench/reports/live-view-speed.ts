@@ -94,8 +94,8 @@ function* observations(t: number): Generator<HistoryEvent> {
   for (const system of systems) {
     for (const machine of machines) {
       const reachable = machine !== 'controller-1';
-      const said = { reachable, role: 'replica', members: [machine], state: {} };
-      yield { t, type: 'observation', system, machine, ...said };
+      const reported = { reachable, role: 'replica', members: [machine], state: {} };
+      yield { t, type: 'observation', system, machine, ...reported };
     }
     const detail = `2 of 3 ${system} nodes are in sync, 1 of 3 voters absent`;
     yield { t, type: 'redundancy', system, full: false, detail };

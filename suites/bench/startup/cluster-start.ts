@@ -33,14 +33,14 @@ export async function clustersReady({
   const starts: Start[] = [];
   for (const { topology, plainStart } of products) {
     if (plainStart === undefined) continue;
-    const { topology: plainly, atOnce, ...told } = plainStart;
+    const { topology: plainly, atOnce, ...rest } = plainStart;
     const { make } = topology.recipe;
-    note(told.what);
+    note(rest.what);
     const ours = await timed(rounds.ours, () => ready(platform, make({})));
-    note(`${told.what}, baseline`);
+    note(`${rest.what}, baseline`);
     const plain = atOnce === true ? formedAtOnce(plainly()) : plainly();
     starts.push({
-      ...told,
+      ...rest,
       ours,
       plain: await timed(rounds.plain, () => ready(platform, plain)),
     });

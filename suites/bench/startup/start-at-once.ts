@@ -29,14 +29,14 @@ async function startAtOnce(
     name: machine.name,
     watcher: cleanUp.use(system.watch(machine, machines)),
   }));
-  const look = async (): Promise<PollResult<true>> => {
+  const poll = async (): Promise<PollResult<true>> => {
     const observations = await Promise.all(
       watchers.map(async ({ name, watcher }) => [name, await watcher.observe()] as const),
     );
     const { full, detail } = system.redundancy(new Map(observations));
     return full ? { done: true } : { state: detail };
   };
-  await eventually(`${system.name} has full redundancy`, look, {
+  await eventually(`${system.name} has full redundancy`, poll, {
     clock,
     signal,
     everyMs: 20,

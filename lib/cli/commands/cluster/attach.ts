@@ -32,10 +32,10 @@ export function attachCommand(): Command {
       const { docker } = await connect();
       // Heal faults that a dead process left active, so that they are not taken as the original
       // state.
-      const cured = await healAttached(docker, journalFolder(process.env));
+      const healed = await healAttached(docker, journalFolder(process.env));
       const { asked, project } = await planAttach(docker, { project: wanted, name, seed, reports });
       if (json !== true) {
-        console.log([...healedProjectLines(cured), ...attachedLines(project)].join('\n'));
+        console.log([...healedProjectLines(healed), ...attachedLines(project)].join('\n'));
       }
       if (dryRun === true) {
         if (json === true) console.log(JSON.stringify(attachedAsJson(project), null, 2));

@@ -109,7 +109,7 @@ describe('a run with a service in the target', () => {
 });
 
 test('`blackstart fault` prints the note below the fault', () => {
-  const struck = {
+  const injected = {
     number: 1,
     fault: 'unplug',
     whom: 'a',
@@ -117,5 +117,5 @@ test('`blackstart fault` prints the note below the fault', () => {
     note: 'All of a.',
     proofs: [],
   };
-  expect(faultLines(struck)).toEqual(['1: unplug on a', '  note: All of a.']);
+  expect(faultLines(injected)).toEqual(['1: unplug on a', '  note: All of a.']);
 });

@@ -39,14 +39,14 @@ export function faultCommand(exit: (code: number) => void): Command {
       const cluster = runningCluster(flags.name, process.env);
       const names = (cluster.claim.project?.machines ?? []).map(({ name }) => name);
       const { fault, target } = parseFaultArguments([kind, ...words], flags, names);
-      const struck = await sendRequest(cluster, {
+      const injected = await sendRequest(cluster, {
         order: 'fault',
         fault: fault as Json,
         target: target as Json,
       });
-      if (flags.json === true) console.log(JSON.stringify(struck, null, 2));
-      else console.log(faultLines(struck).join('\n'));
-      exit(isProven(struck) ? 0 : UNKNOWN);
+      if (flags.json === true) console.log(JSON.stringify(injected, null, 2));
+      else console.log(faultLines(injected).join('\n'));
+      exit(isProven(injected) ? 0 : UNKNOWN);
     });
 }
 

@@ -157,19 +157,19 @@ type Format = keyof FilesVerdict;
 
 /** Prints a verdict that needs no runs. Writes its reports too, except in a dry run. */
 function endWithoutRuns(
-  { told, syntax }: WithoutRuns,
+  { result, syntax }: WithoutRuns,
   { format, reports, dryRun }: CandidateFlags,
 ): number {
-  const said = filesVerdict(told, syntax);
-  console.log(said[format]);
+  const reported = filesVerdict(result, syntax);
+  console.log(reported[format]);
   if (dryRun !== true) {
     const folder = resolve(reports, `gate-${newRunId(new Date())}`);
-    const files = writeFilesVerdict(said, folder);
+    const files = writeFilesVerdict(reported, folder);
     const env = { [STEP_SUMMARY]: process.env[STEP_SUMMARY] };
     announceRun({ folder, files }, { env, progress: console.error });
     if (format === 'console') console.log(`  report: ${relative(process.cwd(), files.html)}`);
   }
-  return gateExitCodes[told.verdict];
+  return gateExitCodes[result.verdict];
 }
 
 const formats: Readonly<Record<Format, (report: GateReport) => string>> = {
@@ -210,7 +210,7 @@ Exit codes with --dry-run:
 
 /** A verdict based on the files alone. */
 interface WithoutRuns {
-  readonly told: VerdictWithoutRuns;
+  readonly result: VerdictWithoutRuns;
   readonly syntax: readonly SyntaxCheck[];
 }
 
@@ -230,16 +230,16 @@ async function prepareAndCheck(
     // The product may reject the value that made the prediction fail. No image is built for this
     // check.
     const syntax = await checkSyntax(candidate, today, sandboxIfReady(process.env));
-    const told = refusedSyntax(syntax, []);
-    if (told === undefined) throw prepared;
-    return { told, syntax };
+    const refusal = refusedSyntax(syntax, []);
+    if (refusal === undefined) throw prepared;
+    return { result: refusal, syntax };
   }
   const syntax = await checkSyntax(candidate, today, sandbox);
   if (prepared instanceof VerdictWithoutRuns) {
-    return { told: refusedSyntax(syntax, prepared.differences) ?? prepared, syntax };
+    return { result: refusedSyntax(syntax, prepared.differences) ?? prepared, syntax };
   }
-  const told = refusedSyntax(syntax, prepared.outlook.differences);
-  if (told !== undefined) return { told, syntax };
+  const refusal = refusedSyntax(syntax, prepared.outlook.differences);
+  if (refusal !== undefined) return { result: refusal, syntax };
   return { ...prepared, outlook: { ...prepared.outlook, syntax } };
 }
 
@@ -284,7 +284,7 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-gate-'));
   try {
     const prepared = await prepareAndCheck({ ...flags, reports }, sandboxIfReady(process.env));
-    if ('told' in prepared) return endWithoutRuns(prepared, flags);
+    if ('result' in prepared) return endWithoutRuns(prepared, flags);
     const { outlook } = prepared;
     const inWords = flags.format !== 'json';
     const colour = useColour(process.stdout);
@@ -316,13 +316,14 @@ async function gate(flags: CandidateFlags): Promise<number> {
   const prepared = await withProgress(({ progress, confirm, signal }) =>
     prepareAndCheck(flags, sandboxWithSetUp({ env: process.env, progress, confirm, signal })),
   );
-  if ('told' in prepared) return endWithoutRuns(prepared, flags);
+  if ('result' in prepared) return endWithoutRuns(prepared, flags);
   const { outlook, baseline } = prepared;
-  const said = previewReport(outlook, { colour: useColour(process.stdout) });
-  if (format === 'console') console.log(said);
-  else console.error(said);
-  const told = baseline.kind === 'folder' ? untestableRegression(outlook) : undefined;
-  if (told !== undefined) return endWithoutRuns({ told, syntax: outlook.syntax ?? [] }, flags);
+  const reported = previewReport(outlook, { colour: useColour(process.stdout) });
+  if (format === 'console') console.log(reported);
+  else console.error(reported);
+  const refusal = baseline.kind === 'folder' ? untestableRegression(outlook) : undefined;
+  if (refusal !== undefined)
+    return endWithoutRuns({ result: refusal, syntax: outlook.syntax ?? [] }, flags);
   const { report, files } = await withProgress((options) =>
     compareConfigurations(prepared, { ...options, suites }),
   );

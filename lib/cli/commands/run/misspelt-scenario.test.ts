@@ -18,9 +18,9 @@ test.each([
   ['scenario', ['export']],
   ['gate', ['--candidate', fixtureFolder('galera'), '--scenario']],
 ])('%s suggests the closest scenario name', async (command, args) => {
-  const said = await refusal([command, ...args, 'galera-kil']);
-  expect(said).toContain("found 'galera-kil'");
-  expect(said).toContain("did you mean 'galera-kill'?");
+  const output = await refusal([command, ...args, 'galera-kil']);
+  expect(output).toContain("found 'galera-kil'");
+  expect(output).toContain("did you mean 'galera-kill'?");
 });
 
 test.each([

@@ -101,16 +101,16 @@ function time({ atMs, recoveredWithinMs = 0 }: FaultPlan['blow'], jitterMs: numb
     : `at ${formatMs(atMs + jitterMs)} (${formatMs(atMs)} + ${formatMs(jitterMs)} jitter)`;
 }
 
-function describeTargets(whom: FaultPlan['whom']): string {
-  switch (whom.by) {
+function describeTargets(targets: FaultPlan['whom']): string {
+  switch (targets.by) {
     case 'name':
-      return whom.machines.join(', ');
+      return targets.machines.join(', ');
     case 'seed':
-      return `${whom.machines.join(', ')}, chosen by the seed`;
+      return `${targets.machines.join(', ')}, chosen by the seed`;
     case 'role':
-      return `whichever of ${whom.among.join(', ')} has the role at that time`;
+      return `whichever of ${targets.among.join(', ')} has the role at that time`;
     case 'seed-and-order':
-      return `chosen from ${whom.among.join(', ')} by the seed and the order of the faults`;
+      return `chosen from ${targets.among.join(', ')} by the seed and the order of the faults`;
   }
 }
 

@@ -22,12 +22,12 @@ function layerOf(files: Readonly<Record<string, string>>): Layer {
 }
 
 test('only products whose files differ are checked, with the files as they were written', () => {
-  const site = (address: string): Layer =>
+  const deployment = (address: string): Layer =>
     layerOf({
       'redis/redis.conf': `bind ${address}\n`,
       'mysql/conf.d/a.cnf': '[mysqld]\nport=1\n',
     });
-  const pairs = pairsToCheck(site('192.0.2.2'), site('192.0.2.1'));
+  const pairs = pairsToCheck(deployment('192.0.2.2'), deployment('192.0.2.1'));
   expect(pairs.map(({ after }) => [...after.texts])).toEqual([
     [['/etc/redis/redis.conf', 'bind 192.0.2.2\n']],
   ]);

@@ -145,10 +145,11 @@ function linesNamedBy(errors: readonly string[], { texts }: FilesToCheck): reado
   return errors.flatMap((error) => {
     const [, named = '', number] = /(\/[\w./@+-]+):(\d+)/.exec(error) ?? [];
     return [...texts].flatMap(([path, text]) =>
-      text.split('\n').flatMap((said, index) => {
+      text.split('\n').flatMap((reported, index) => {
         const isNamed =
-          (path === named && index + 1 === Number(number)) || error.includes(`'${said.trim()}'`);
-        return isNamed && said.trim() !== '' ? [{ path, line: index + 1 }] : [];
+          (path === named && index + 1 === Number(number)) ||
+          error.includes(`'${reported.trim()}'`);
+        return isNamed && reported.trim() !== '' ? [{ path, line: index + 1 }] : [];
       }),
     );
   });
@@ -158,7 +159,9 @@ function linesNamedBy(errors: readonly string[], { texts }: FilesToCheck): reado
 function withoutLines(files: FilesToCheck, lines: readonly Line[]): FilesToCheck {
   const texts = [...files.texts].map(([path, text]): [string, string] => {
     const numbers = new Set(lines.flatMap((one) => (one.path === path ? one.line : [])));
-    const kept = text.split('\n').map((said, index) => (numbers.has(index + 1) ? '' : said));
+    const kept = text
+      .split('\n')
+      .map((reported, index) => (numbers.has(index + 1) ? '' : reported));
     return [path, kept.join('\n')];
   });
   return { ...files, texts: new Map(texts) };

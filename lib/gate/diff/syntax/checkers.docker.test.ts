@@ -30,11 +30,11 @@ function layerOf(files: Files): Layer {
   return readLayer('--candidate', folder);
 }
 
-const said = async (after: Layer, before?: Layer): Promise<string> =>
+const output = async (after: Layer, before?: Layer): Promise<string> =>
   syntaxLines(await checkSyntax(after, before, sandboxIfReady(process.env))).join('\n');
 
 const check = (after: Files, before?: Files): Promise<string> =>
-  said(layerOf(after), before && layerOf(before));
+  output(layerOf(after), before && layerOf(before));
 
 const VALID = /^(syntax valid \(.*\)\n?)+$/;
 const REFUSED = /^syntax refused /;
@@ -45,11 +45,13 @@ describe.concurrent('whole files', () => {
     ...['site', 'edge', 'control-plane', 'galera', 'redis', 'rabbitmq', 'memcached', 'ceph'],
     ...['keystone', 'pacemaker', 'field/keepalived-vrrp-strict', 'field/rabbitmq-erlang-terms'],
   ])('fixtures/%s is valid', async (name) => {
-    expect(await said(readLayer('--candidate', fixtureFolder(name)))).toMatch(VALID);
+    expect(await output(readLayer('--candidate', fixtureFolder(name)))).toMatch(VALID);
   });
 
   test('an option that MariaDB has removed is reported, but not refused', async () => {
-    const words = await said(readLayer('--candidate', fixtureFolder('field/galera-bitnami-mycnf')));
+    const words = await output(
+      readLayer('--candidate', fixtureFolder('field/galera-bitnami-mycnf')),
+    );
     expect(words).toMatch(LACKS);
     expect(words).toContain("unknown variable 'wsrep_replicate_myisam=ON'");
   });

@@ -14,12 +14,12 @@ import { small, widthOf, write } from './write.js';
 const APART_PX = 6;
 
 /** @param {Pen} pen @param {readonly Row[]} rows */
-export function drawBlowLines({ context, palette, frame, data }, rows) {
-  const top = rows.find(({ kind }) => kind === 'blows')?.y ?? 0;
+export function drawFaultLines({ context, palette, frame, data }, rows) {
+  const top = rows.find(({ kind }) => kind === 'faults')?.y ?? 0;
   const bottom = (rows.at(-1)?.y ?? 0) + 4;
   context.strokeStyle = palette.ink;
   context.lineWidth = 1;
-  for (const { from, to } of data.blows) {
+  for (const { from, to } of data.faults) {
     drawLine(from, []);
     const isApart = xOf(frame, to ?? 0) - xOf(frame, from ?? 0) > APART_PX;
     if (isApart) drawLine(to, [3, 3]);
@@ -39,10 +39,10 @@ export function drawBlowLines({ context, palette, frame, data }, rows) {
 }
 
 /** Shades a workload's charts from the fault to the recovery. @param {Pen} pen @param {Row} row */
-export function drawAwayShade({ context, palette, frame, data }, row) {
+export function drawDowntimeShade({ context, palette, frame, data }, row) {
   if (row.kind !== 'rate' && row.kind !== 'latency') return;
-  context.fillStyle = palette.away;
-  for (const { from, to } of row.workload.away) {
+  context.fillStyle = palette.downtime;
+  for (const { from, to } of row.workload.downtime) {
     const left = Math.max(frame.left, xOf(frame, from));
     const right = Math.min(frame.left + frame.width, xOf(frame, to ?? data.endMs));
     if (right > left) {

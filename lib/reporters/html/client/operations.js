@@ -4,7 +4,7 @@ import { durationText } from './scale.js';
  * Finds the operation at a position, and describes it.
  *
  * @typedef {import('./rows.js').Workload} Workload
- * @typedef {{ due: number, id: number, lane: number, f: string, outcome: string,
+ * @typedef {{ due: number, id: number, client: number, f: string, outcome: string,
  *   tookMs: number | undefined, machine: string | undefined, error: string | undefined,
  *   value: string }} Operation
  */
@@ -18,11 +18,11 @@ const REACH_PX = 24;
 export function operationAt({ operations: { rows, words } }, index) {
   const row = rows[index];
   if (row === undefined) return undefined;
-  const [due, id, lane, f, outcome, tookMs, machine, error, value] = row;
+  const [due, id, client, f, outcome, tookMs, machine, error, value] = row;
   return {
     due,
     id,
-    lane,
+    client,
     f: words[f] ?? '',
     outcome: outcomeNames[outcome] ?? '',
     tookMs: tookMs < 0 ? undefined : tookMs,
@@ -71,12 +71,12 @@ export function nextBad(workloads, ms, direction) {
 }
 
 /** @param {Operation} operation @returns {import('./readout.js').Line[]} */
-export function operationLines({ due, id, lane, f, outcome, tookMs, machine, error, value }) {
+export function operationLines({ due, id, client, f, outcome, tookMs, machine, error, value }) {
   const after = tookMs === undefined ? '' : ` after ${durationText(tookMs)}`;
   return [
     { name: 'operation', text: `#${id} ${f} ${value}`.trim() },
     { name: '', text: `${outcome}${after}${machine === undefined ? '' : `, by ${machine}`}` },
-    { name: '', text: `due at ${(due / 1e3).toFixed(3)} s, client ${lane + 1}` },
+    { name: '', text: `due at ${(due / 1e3).toFixed(3)} s, client ${client + 1}` },
     ...(error === undefined ? [] : [{ name: '', text: error }]),
   ];
 }

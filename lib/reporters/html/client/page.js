@@ -18,7 +18,7 @@ function onClick(selector, act) {
 }
 
 if (host !== null && timelineData !== undefined && timelineData.endMs > 0) {
-  const { blows, view, endMs } = timelineData;
+  const { faults, view, endMs } = timelineData;
   const timeline = startTimeline(host, timelineData, (place) => {
     writePlace(place);
     for (const button of document.querySelectorAll('button[data-service]')) {
@@ -35,23 +35,23 @@ if (host !== null && timelineData !== undefined && timelineData.endMs > 0) {
     document.getElementById('timeline')?.scrollIntoView();
     host.focus({ preventScroll: true });
   });
-  const showBlow = (/** @type {number} */ at) => {
-    const { index, step, from = 0, to = from } = blows[at] ?? {};
-    const aways = [...timelineData.workloads, ...timelineData.redundancy].flatMap(
-      ({ away }) => away,
+  const showFault = (/** @type {number} */ at) => {
+    const { index, step, from = 0, to = from } = faults[at] ?? {};
+    const downtimes = [...timelineData.workloads, ...timelineData.redundancy].flatMap(
+      ({ downtime }) => downtime,
     );
-    const backs = aways
-      .filter((away) => away.blow === index && away.step === step)
+    const backs = downtimes
+      .filter((downtime) => downtime.fault === index && downtime.step === step)
       .map(({ to: back = endMs }) => back);
     const last = Math.max(to, ...backs);
     const margin = Math.max(500, (last - from) * 0.1);
     zoom(from - margin, last + margin);
   };
-  onClick('[data-blow]', (button) => showBlow(Number(button.getAttribute('data-blow'))));
-  const choice = document.getElementById('blow');
+  onClick('[data-fault]', (button) => showFault(Number(button.getAttribute('data-fault'))));
+  const choice = document.getElementById('fault');
   if (choice instanceof HTMLSelectElement) {
     choice.addEventListener('change', () => {
-      if (choice.value !== '') showBlow(Number(choice.value));
+      if (choice.value !== '') showFault(Number(choice.value));
     });
   }
   if (location.hash !== '') goTo(readPlace(location.hash));

@@ -2,8 +2,8 @@
  * The style sheet's colours, and patterns that make the same distinctions without colour.
  *
  * @typedef {Record<'paper' | 'ink' | 'soft' | 'line' | 'grid' | 'ok' | 'served' | 'fail' | 'info' | 'primary' |
- *   'replica' | 'neither' | 'unreachable' | 'full' | 'reduced' | 'away' | 'p99' | 'max' | 'dark' |
- *   'up' | 'blow' | 'cure', string>} Palette
+ *   'replica' | 'neither' | 'unreachable' | 'full' | 'reduced' | 'downtime' | 'p99' | 'max' | 'dark' |
+ *   'up' | 'fault' | 'healing', string>} Palette
  * @typedef {'stripes' | 'back-stripes' | 'dots'} Texture
  */
 
@@ -27,14 +27,14 @@ export function readPalette() {
     'unreachable',
     'full',
     'reduced',
-    'away',
+    'downtime',
     'p99',
     'max',
     'dark',
     'served',
     'up',
-    'blow',
-    'cure',
+    'fault',
+    'healing',
   ];
   const colours = [...names, ...more].map((name) => [name, style.getPropertyValue(`--${name}`)]);
   return Object.fromEntries(colours);
@@ -45,7 +45,7 @@ const textures = {
   fail: 'stripes',
   info: 'dots',
   neither: 'dots',
-  cure: 'dots',
+  healing: 'dots',
   unreachable: 'back-stripes',
   reduced: 'stripes',
 };

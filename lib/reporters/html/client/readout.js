@@ -12,7 +12,7 @@ import { durationText } from './scale.js';
  */
 
 /** A control plane has more rows than fit into a tooltip. */
-const LANES = 12;
+const TRACKS = 12;
 
 /** @param {TimelineData} data @param {number} ms @param {Focus} focus @returns {Line[]} */
 export function linesAt(data, ms, { workload, system, operation }) {
@@ -22,22 +22,22 @@ export function linesAt(data, ms, { workload, system, operation }) {
   const counted = data.workloads.flatMap((one) => workloadLines(one, bucket, one === workload));
   return [
     { name: `${(ms / 1e3).toFixed(3)} s`, text: time },
-    ...sinceBlow(data, ms),
+    ...sinceFault(data, ms),
     ...(operation === undefined ? [] : operationLines(operation)),
     ...(system === undefined ? counted : []),
-    ...lanesAt(data, ms, system ?? workload?.system).slice(0, LANES),
+    ...tracksAt(data, ms, system ?? workload?.system).slice(0, TRACKS),
   ];
 }
 
 /** @param {TimelineData} data @param {number} ms @param {string | undefined} system */
-function lanesAt({ machines, redundancy, power }, ms, system) {
+function tracksAt({ machines, redundancy, power }, ms, system) {
   const at = (/** @type {{ from: number, to: number }} */ { from, to }) => from <= ms && ms < to;
-  const isOf = (/** @type {{ system: string }} */ lane) => lane.system === system;
+  const isOf = (/** @type {{ system: string }} */ track) => track.system === system;
   const states = redundancy.length > 1 ? [...machines, ...redundancy].filter(isOf) : [];
-  const lanes = redundancy.length > 1 ? states : [...machines, ...redundancy];
-  const seen = lanes.flatMap((lane) => {
-    const span = lane.spans.find(at);
-    const name = 'machine' in lane ? lane.machine : 'redundancy';
+  const tracks = redundancy.length > 1 ? states : [...machines, ...redundancy];
+  const seen = tracks.flatMap((track) => {
+    const span = track.spans.find(at);
+    const name = 'machine' in track ? track.machine : 'redundancy';
     return span === undefined ? [] : [{ name, text: span.label, look: span.look }];
   });
   const struck = power.flatMap(({ machine, spans }) => {
@@ -48,18 +48,18 @@ function lanesAt({ machines, redundancy, power }, ms, system) {
 }
 
 /** @param {TimelineData} data @param {number} ms */
-function sinceBlow({ blows }, ms) {
-  const last = blows.findLast(({ from }) => from !== undefined && from <= ms);
+function sinceFault({ faults }, ms) {
+  const last = faults.findLast(({ from }) => from !== undefined && from <= ms);
   if (last?.from === undefined) return [];
   return [{ name: `fault ${last.number}`, text: `+${((ms - last.from) / 1e3).toFixed(3)} s` }];
 }
 
 /** @param {Workload} workload @param {number} i @param {boolean} isFocus @returns {Line[]} */
-function workloadLines({ name, lanes, ok, info, fail, p50, p99, max, bad }, i, isFocus) {
+function workloadLines({ name, clients, ok, info, fail, p50, p99, max, bad }, i, isFocus) {
   const counts = `${ok[i] ?? 0} ok, ${info[i] ?? 0} unknown, ${fail[i] ?? 0} failed`;
   const isIdle = !ok[i] && !info[i] && !fail[i];
   if (isIdle || !isFocus) return [{ name, text: isIdle ? 'no operation due' : counts }];
-  const away = bad.filter(([, from, to]) => from <= i && i < to).length;
+  const down = bad.filter(([, from, to]) => from <= i && i < to).length;
   const duration = (/** @type {number | null | undefined} */ ms) =>
     ms == null ? '–' : durationText(ms);
   return [
@@ -70,7 +70,7 @@ function workloadLines({ name, lanes, ok, info, fail, p50, p99, max, bad }, i, i
     },
     {
       name: 'clients',
-      text: away === 0 ? `all ${lanes} served` : `${away} of ${lanes} not served in time`,
+      text: down === 0 ? `all ${clients} served` : `${down} of ${clients} not served in time`,
     },
   ];
 }

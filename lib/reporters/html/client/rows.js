@@ -8,26 +8,26 @@
  * @typedef {TimelineData['power'][number]} PowerRow
  *
  * @typedef {{ y: number, height: number, workload?: Workload, system?: string } & (
- *   | { kind: 'phases' | 'blows' | 'axis' }
+ *   | { kind: 'phases' | 'faults' | 'axis' }
  *   | { kind: 'caption', text: string, remark: string }
- *   | { kind: 'away', away: Workload['away'], words: string }
+ *   | { kind: 'downtime', downtime: Workload['downtime'], words: string }
  *   | { kind: 'rate' | 'latency' | 'clients', workload: Workload }
- *   | { kind: 'power', lane: PowerRow }
- *   | { kind: 'machine', lane: MachineRow }
- *   | { kind: 'redundancy', lane: RedundancyRow }
+ *   | { kind: 'power', track: PowerRow }
+ *   | { kind: 'machine', track: MachineRow }
+ *   | { kind: 'redundancy', track: RedundancyRow }
  * )} Row
  */
 
 /** Rows are tall if one service is shown, and low if there are many. */
-const TALL = { rate: 132, latency: 132, lane: 20 };
-const LOW = { rate: 62, latency: 62, lane: 17 };
+const TALL = { rate: 132, latency: 132, track: 20 };
+const LOW = { rate: 62, latency: 62, track: 17 };
 
 /**
  * @param {TimelineData} data
  * @param {string | undefined} service  the only workload that is wanted, with its system
  * @returns {Row[]}
  */
-export function rowsOf({ workloads, machines, redundancy, power, bucketMs, blows }, service) {
+export function rowsOf({ workloads, machines, redundancy, power, bucketMs, faults }, service) {
   const shown = workloads.filter(({ name }) => service === undefined || name === service);
   const all = [...new Set([...machines, ...redundancy].map(({ system }) => system))];
   const wanted = shown.map(({ system }) => system);
@@ -35,10 +35,10 @@ export function rowsOf({ workloads, machines, redundancy, power, bucketMs, blows
   const size = shown.length > 1 ? LOW : TALL;
   return stack([
     { kind: 'phases', height: 20 },
-    ...(blows.some(({ from }) => from !== undefined) ? [{ kind: 'blows', height: 24 }] : []),
+    ...(faults.some(({ from }) => from !== undefined) ? [{ kind: 'faults', height: 24 }] : []),
     ...shown.flatMap((workload) => [
       caption(`${workload.name}: operations`, `due per ${bucketMs} ms`, { workload }),
-      ...away(workload.away, 'until every client was served', { workload }),
+      ...downtime(workload.downtime, 'until every client was served', { workload }),
       { kind: 'rate', height: size.rate, workload },
       caption(`${workload.name}: latency`, 'of successful operations', { workload }),
       { kind: 'latency', height: size.latency, workload },
@@ -46,17 +46,17 @@ export function rowsOf({ workloads, machines, redundancy, power, bucketMs, blows
     ]),
     ...(shown.length > 1 ? [{ kind: 'axis', height: 30 }] : []),
     caption('machines', 'power and faults'),
-    ...power.map((lane) => ({ kind: 'power', height: size.lane, lane })),
+    ...power.map((track) => ({ kind: 'power', height: size.track, track })),
     ...systems.flatMap((system) => [
       caption(`${system}: machines`, 'the state that each one reports', { system }),
       ...machines
-        .filter((lane) => lane.system === system)
-        .map((lane) => ({ kind: 'machine', height: size.lane, lane, system })),
+        .filter((track) => track.system === system)
+        .map((track) => ({ kind: 'machine', height: size.track, track, system })),
       ...redundancy
-        .filter((lane) => lane.system === system)
-        .flatMap((lane) => [
-          ...away(lane.away, 'until redundancy was full again', { system }),
-          { kind: 'redundancy', height: size.lane, lane, system },
+        .filter((track) => track.system === system)
+        .flatMap((track) => [
+          ...downtime(track.downtime, 'until redundancy was full again', { system }),
+          { kind: 'redundancy', height: size.track, track, system },
         ]),
     ]),
     { kind: 'axis', height: 30 },
@@ -66,16 +66,16 @@ export function rowsOf({ workloads, machines, redundancy, power, bucketMs, blows
 /** @param {string} text @param {string} remark @param {object} of  whose row it is */
 const caption = (text, remark, of = {}) => ({ kind: 'caption', height: 24, text, remark, ...of });
 
-/** @param {Workload['away']} away @param {string} words @param {object} of */
-const away = (away, words, of) =>
-  away.length > 0 ? [{ kind: 'away', height: 18, away, words, ...of }] : [];
+/** @param {Workload['downtime']} downtime @param {string} words @param {object} of */
+const downtime = (downtime, words, of) =>
+  downtime.length > 0 ? [{ kind: 'downtime', height: 18, downtime, words, ...of }] : [];
 
 /** @param {Workload} workload */
 const clients = (workload) => [
-  caption(`${workload.name}: ${workload.lanes} clients`, 'marked while not served in time', {
+  caption(`${workload.name}: ${workload.clients} clients`, 'marked while not served in time', {
     workload,
   }),
-  { kind: 'clients', height: Math.min(60, workload.lanes * 6), workload },
+  { kind: 'clients', height: Math.min(60, workload.clients * 6), workload },
 ];
 
 /** Gives each row its place below the one before. @param {any[]} rows @returns {Row[]} */

@@ -13,16 +13,16 @@ import { boxOf, small, strong, widthOf, write } from './write.js';
 /** @param {Pen} pen @param {Row} row */
 export function drawRow(pen, row) {
   if (row.kind === 'phases') drawPhases(pen, row);
-  if (row.kind === 'blows') drawBlows(pen, row);
+  if (row.kind === 'faults') drawFaults(pen, row);
   if (row.kind === 'caption') drawCaption(pen, row);
-  if (row.kind === 'away')
-    row.away.forEach((_, i) => {
-      drawAway(pen, row, i);
+  if (row.kind === 'downtime')
+    row.downtime.forEach((_, i) => {
+      drawDowntime(pen, row, i);
     });
   if (row.kind === 'clients') drawClients(pen, row, row.workload);
-  if (row.kind === 'power') drawPower(pen, row, row.lane);
-  if (row.kind === 'machine') drawMachine(pen, row, row.lane);
-  if (row.kind === 'redundancy') drawLane(pen, row, 'redundancy', row.lane.spans);
+  if (row.kind === 'power') drawPower(pen, row, row.track);
+  if (row.kind === 'machine') drawMachine(pen, row, row.track);
+  if (row.kind === 'redundancy') drawTrack(pen, row, 'redundancy', row.track.spans);
   if (row.kind === 'axis') drawAxis(pen, row);
 }
 
@@ -37,8 +37,8 @@ function drawPhases(pen, { y, height }) {
 }
 
 /** @param {Pen} pen @param {Row} row */
-function drawBlows(pen, { y, height }) {
-  const fallen = pen.data.blows.filter(({ from }) => from !== undefined);
+function drawFaults(pen, { y, height }) {
+  const fallen = pen.data.faults.filter(({ from }) => from !== undefined);
   fallen.forEach(({ from = 0, to, label }, i) => {
     const box = boxOf(pen.frame, from, to ?? pen.data.endMs);
     if (box.width === 0) return;
@@ -74,11 +74,11 @@ function drawCaption(pen, { y, height, text, remark }) {
 /**
  * A bracket from a fault to the recovery. It is open if the recording ended first.
  *
- * @param {Pen} pen @param {Extract<Row, { kind: 'away' }>} row @param {number} i
+ * @param {Pen} pen @param {Extract<Row, { kind: 'downtime' }>} row @param {number} i
  */
-function drawAway(pen, { y, height, away, words }, i) {
+function drawDowntime(pen, { y, height, downtime, words }, i) {
   const { context, palette, frame, data } = pen;
-  const { from = 0, to, length = '' } = away[i] ?? {};
+  const { from = 0, to, length = '' } = downtime[i] ?? {};
   const box = boxOf(frame, from, to ?? data.endMs);
   if (box.width === 0) return;
   const line = y + height - 5;
@@ -88,7 +88,7 @@ function drawAway(pen, { y, height, away, words }, i) {
   if (to !== undefined && to <= frame.view.max) {
     context.fillRect(box.x + box.width - 2, line - 4, 2, 10);
   }
-  const next = xOf(frame, away[i + 1]?.from ?? Infinity);
+  const next = xOf(frame, downtime[i + 1]?.from ?? Infinity);
   const room = Math.min(frame.left + frame.width, next) - box.x - 8;
   const full = to === undefined ? `${length}, no recovery observed` : `${length} ${words}`;
   const text = widthOf(pen, full, strong) < room ? full : length;
@@ -96,30 +96,30 @@ function drawAway(pen, { y, height, away, words }, i) {
 }
 
 /** @param {Pen} pen @param {Row} row @param {import('./charts.js').Workload} workload */
-function drawClients({ context, palette, frame, data }, { y, height }, { bad, lanes }) {
-  const each = height / lanes;
+function drawClients({ context, palette, frame, data }, { y, height }, { bad, clients }) {
+  const each = height / clients;
   context.fillStyle = palette.grid;
-  for (let lane = 0; lane < lanes; lane += 1) {
-    context.fillRect(frame.left, y + lane * each, frame.width, Math.max(1, each - 1));
+  for (let client = 0; client < clients; client += 1) {
+    context.fillRect(frame.left, y + client * each, frame.width, Math.max(1, each - 1));
   }
   context.fillStyle = palette.fail;
-  for (const [lane, from, to] of bad) {
+  for (const [client, from, to] of bad) {
     const box = boxOf(frame, from * data.bucketMs, to * data.bucketMs);
-    if (box.width > 0) context.fillRect(box.x, y + lane * each, box.width, Math.max(1, each - 1));
+    if (box.width > 0) context.fillRect(box.x, y + client * each, box.width, Math.max(1, each - 1));
   }
 }
 
-/** A machine has power except during a fault that cuts it. @param {Pen} pen @param {Row} row @param {import('./rows.js').PowerRow} lane */
+/** A machine has power except during a fault that cuts it. @param {Pen} pen @param {Row} row @param {import('./rows.js').PowerRow} track */
 function drawPower(pen, row, { machine, spans }) {
   drawSpan(pen, row, { from: 0, to: pen.data.endMs, look: 'up', label: '' });
-  drawLane(pen, row, machine, spans);
+  drawTrack(pen, row, machine, spans);
 }
 
-/** @param {Pen} pen @param {Row} row @param {import('./rows.js').MachineRow} lane */
+/** @param {Pen} pen @param {Row} row @param {import('./rows.js').MachineRow} track */
 function drawMachine(pen, row, { machine, spans }) {
   const { context, palette, frame, data } = pen;
-  drawLane(pen, row, machine, spans);
-  for (const { from, to, machines } of data.blows) {
+  drawTrack(pen, row, machine, spans);
+  for (const { from, to, machines } of data.faults) {
     if (from === undefined || !machines.includes(machine)) continue;
     const box = boxOf(frame, from, to ?? data.endMs);
     context.strokeStyle = palette.ink;
@@ -129,7 +129,7 @@ function drawMachine(pen, row, { machine, spans }) {
 }
 
 /** @param {Pen} pen @param {Row} row @param {string} name @param {readonly import('../timeline/spans.ts').Span[]} spans */
-function drawLane(pen, row, name, spans) {
+function drawTrack(pen, row, name, spans) {
   write(pen, name, { x: 0, y: row.y + row.height / 2, room: pen.frame.left - 6 });
   for (const span of spans) drawSpan(pen, row, span);
 }
@@ -146,7 +146,7 @@ function drawSpan(pen, { y, height }, { from, to, look, label }) {
   if (room < 24 || label === '') return;
   context.fillStyle = palette[look];
   context.fillRect(box.x + 2, y + 2, room + 7, height - 5);
-  const isLoud = look === 'unreachable' || look === 'reduced' || look === 'blow';
+  const isLoud = look === 'unreachable' || look === 'reduced' || look === 'fault';
   const colour = isLoud ? palette.paper : palette.ink;
   write(pen, label, { x: box.x + 5, y: y + height / 2 - 0.5, room: box.width - 10, colour });
 }

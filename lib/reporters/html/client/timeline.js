@@ -2,7 +2,7 @@ import { latencyChart, rateChart } from './charts.js';
 import { element, makeCursor } from './cursor.js';
 import { focusAt, rowAt } from './focus.js';
 import { followKeys } from './keys.js';
-import { drawAwayShade, drawBlowLines, drawDeadline } from './marks.js';
+import { drawDeadline, drawDowntimeShade, drawFaultLines } from './marks.js';
 import { nearestOperation, nextBad } from './operations.js';
 import { readPalette } from './palette.js';
 import { followPointer } from './pointer.js';
@@ -74,10 +74,10 @@ export function startTimeline(host, data, moved) {
     context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     context.clearRect(0, 0, sheet.width, sheet.height);
     const pen = { context, palette, frame, data };
-    const isWords = (/** @type {Row} */ { kind }) => kind === 'caption' || kind === 'away';
+    const isWords = (/** @type {Row} */ { kind }) => kind === 'caption' || kind === 'downtime';
     for (const row of rows.filter((each) => !isWords(each))) drawRow(pen, row);
-    for (const row of rows) drawAwayShade(pen, row);
-    drawBlowLines(pen, rows);
+    for (const row of rows) drawDowntimeShade(pen, row);
+    drawFaultLines(pen, rows);
     for (const chart of charts) drawDeadline(pen, chart);
     for (const row of rows.filter(isWords)) drawRow(pen, row);
   }

@@ -39,8 +39,8 @@ ${measureCells(measure, finding, above?.measure)}
 
 /** A measure is explained once, in the first of its rows. */
 function measureCells(measure: Measure, finding: Finding, above: Measure | undefined): Html {
-  const isSaid = measure.name === above?.name;
-  return html`<td><b class="name">${measure.name}</b>${isSaid ? undefined : html`<span class="meaning">${measure.meaning}</span>`}</td>
+  const isStated = measure.name === above?.name;
+  return html`<td><b class="name">${measure.name}</b>${isStated ? undefined : html`<span class="meaning">${measure.meaning}</span>`}</td>
 <td data-head="subject" class="subject">${formatSubject(finding.subject) || 'the run'}</td>
 <td data-head="value" class="number">${found(measure, finding)}</td>`;
 }

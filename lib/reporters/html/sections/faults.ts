@@ -12,10 +12,10 @@ import { formatLogs, selectLogs } from './logs.ts';
 /** Every fault with its target, its proofs, and the service logs around it. */
 export function faultSection(report: Report): Html {
   const injections = faultsOf(report.history);
-  return html`<section id="blows"><h2>${injections.length === 1 ? 'Fault' : 'Faults'}</h2>
+  return html`<section id="faults"><h2>${injections.length === 1 ? 'Fault' : 'Faults'}</h2>
 ${injections.length === 0 ? html`<p class="empty">No fault was scheduled.</p>` : undefined}
 ${injections.map(
-  (injection) => html`<article class="blow">
+  (injection) => html`<article class="fault">
 <h3><span class="number">${injection.number}</span> ${heading(injection)}</h3>
 <p class="soft">${facts(injection)}</p>${injection.note === undefined ? undefined : html`<p><strong>Note:</strong> ${injection.note}</p>`}
 ${proofTable(injection)}
@@ -28,7 +28,7 @@ function fenceArticle(fence: FenceFacts): Html {
   const { by, machine, orderedAt, from, to } = fence;
   const end =
     to === undefined ? 'not switched on again' : `switched on ${formatMs(to - from)} later`;
-  return html`<article class="blow">
+  return html`<article class="fault">
 <h3>${by} fenced ${machine}</h3>
 <p class="soft">ordered by the cluster at ${formatTime(orderedAt)} · switched off at ${formatTime(from)} · ${end}</p>
 ${proofTable(fence)}

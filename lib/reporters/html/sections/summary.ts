@@ -38,7 +38,7 @@ function incompleteness({ history: { damage, events } }: Report): Html | undefin
 
 function reasons({ verdict }: Report): Html | undefined {
   if (verdict.kind === 'pass') return html`<p class="because">${capital(verdict.because)}.</p>`;
-  const others = verdict.doubts.filter((doubt) => doubt !== verdict.because);
+  const others = verdict.doubts.filter((reason) => reason !== verdict.because);
   return html`<p class="because"><b>${titles[verdict.kind]}</b> ${verdict.because}</p>
 ${verdict.hint === undefined ? undefined : html`<p class="because"><b>What to do:</b> ${verdict.hint}</p>`}
 ${listed('Inconclusive:', others)}`;
@@ -54,7 +54,7 @@ function downNodes({ history }: Report): Html | undefined {
 function listed(title: string, all: readonly string[]): Html | undefined {
   if (all.length === 0) return undefined;
   const list = (some: readonly string[]) =>
-    html`<ul class="doubts">${some.map((doubt) => html`<li>${doubt}</li>`)}</ul>`;
+    html`<ul class="doubts">${some.map((reason) => html`<li>${reason}</li>`)}</ul>`;
   const rest = all.slice(IN_SIGHT);
   return html`<p class="because"><b>${title}</b></p>${list(all.slice(0, IN_SIGHT))}${rest.length > 0 ? html`<details><summary>${rest.length} more</summary>${list(rest)}</details>` : undefined}`;
 }

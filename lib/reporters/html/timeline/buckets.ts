@@ -15,7 +15,7 @@ export interface Buckets {
    * For each client, the buckets with an operation that was not served in time: `[client, from,
    * to]`, `to` exclusive.
    */
-  readonly bad: readonly (readonly [lane: number, from: number, to: number])[];
+  readonly bad: readonly (readonly [client: number, from: number, to: number])[];
 }
 
 /** The number of bucket values that a page may hold: about 1 MB. */

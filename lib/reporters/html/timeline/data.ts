@@ -12,9 +12,9 @@ import { type Span, spansOf } from './spans.ts';
 export interface TimelineWorkload extends Buckets {
   readonly name: string;
   readonly system: string;
-  readonly lanes: number;
+  readonly clients: number;
   readonly deadlineMs: number;
-  readonly away: readonly Recovery[];
+  readonly downtime: readonly Recovery[];
   readonly operations: Operations;
 }
 
@@ -26,7 +26,7 @@ export interface TimelineData {
   /** The default view: from the steady phase to the end of settling. */
   readonly view: readonly [from: number, to: number];
   readonly phases: readonly { readonly name: string; readonly from: number; readonly to: number }[];
-  readonly blows: readonly Pick<
+  readonly faults: readonly Pick<
     FaultFacts,
     'index' | 'step' | 'number' | 'label' | 'machines' | 'from' | 'to'
   >[];
@@ -36,7 +36,7 @@ export interface TimelineData {
   readonly redundancy: readonly {
     readonly system: string;
     readonly spans: readonly Span[];
-    readonly away: readonly Recovery[];
+    readonly downtime: readonly Recovery[];
   }[];
 }
 
@@ -60,7 +60,7 @@ export function timelineData(report: Report): TimelineData {
     bucketMs,
     view: viewOf(phases, endMs),
     phases,
-    blows: faultsOf(history).map(({ index, step, number, label, machines, from, to }) => ({
+    faults: faultsOf(history).map(({ index, step, number, label, machines, from, to }) => ({
       index,
       step,
       number,
@@ -74,9 +74,9 @@ export function timelineData(report: Report): TimelineData {
       return {
         name,
         system,
-        lanes,
+        clients: lanes,
         deadlineMs,
-        away: recoveriesOf(report, 'rto.all', { workload: name }),
+        downtime: recoveriesOf(report, 'rto.all', { workload: name }),
         operations: operationsOf(own, budget),
         ...bucketsOf(own, endMs, bucketMs),
       };
@@ -85,7 +85,7 @@ export function timelineData(report: Report): TimelineData {
     machines: machineRows(history, shortestMs),
     redundancy: redundancyRows(history, shortestMs).map((row) => ({
       ...row,
-      away: recoveriesOf(report, 'rto.redundancy', { system: row.system }),
+      downtime: recoveriesOf(report, 'rto.redundancy', { system: row.system }),
     })),
   };
 }

@@ -56,13 +56,13 @@ function look({ reachable, role }: Observation, { hasRoles }: Words): Span['look
 /** `primary, Synced`: the role, then the product's own state names, each once. */
 function label({ reachable, role, state }: Observation, words: Words): string {
   if (!reachable) return 'unreachable';
-  const said = Object.entries(state).flatMap(([name, fact]) =>
+  const reported = Object.entries(state).flatMap(([name, fact]) =>
     words.states.has(name) && typeof fact === 'string' && fact !== ''
       ? [stateText(name, fact, words)]
       : [],
   );
   const shownRole = words.hasRoles ? (role === 'none' ? 'no role' : role) : 'reachable';
-  const others = said.filter((word) => word.toLowerCase() !== shownRole.toLowerCase());
+  const others = reported.filter((word) => word.toLowerCase() !== shownRole.toLowerCase());
   return [shownRole, ...new Set(others)].join(', ');
 }
 

@@ -7,7 +7,7 @@ import type { Probe } from '../../../measures/history/probes.ts';
 export type OperationRow = readonly [
   due: number,
   id: number,
-  lane: number,
+  client: number,
   f: number,
   outcome: number,
   /** Time from the due time to the response in ms; -1 if there was none. */

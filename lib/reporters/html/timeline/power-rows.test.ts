@@ -12,15 +12,15 @@ test('a machine without power is drawn differently from one whose services were 
     {
       machine: 'toy-1',
       spans: [
-        { from: 1_000, to: 5_000, look: 'blow', label: 'no power' },
-        { from: 5_000, to: 6_000, look: 'cure', label: 'starts' },
+        { from: 1_000, to: 5_000, look: 'fault', label: 'no power' },
+        { from: 5_000, to: 6_000, look: 'healing', label: 'starts' },
       ],
     },
     { machine: 'toy-2', spans: [] },
     { machine: 'toy-3', spans: [] },
   ]);
   expect(powerRows(killed)[0]?.spans).toEqual([
-    { from: 1_000, to: 6_000, look: 'blow', label: 'kill' },
+    { from: 1_000, to: 6_000, look: 'fault', label: 'kill' },
   ]);
 });
 
@@ -29,6 +29,6 @@ test('a fault that was never observed as healed lasts to the end of the recordin
     events: [...oneKill.slice(0, 2), { t: 3_000, type: 'end', outcome: 'interrupted' }],
   });
   expect(powerRows(history)[0]?.spans).toEqual([
-    { from: 1_000, to: 3_000, look: 'blow', label: 'kill' },
+    { from: 1_000, to: 3_000, look: 'fault', label: 'kill' },
   ]);
 });

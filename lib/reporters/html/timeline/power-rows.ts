@@ -28,7 +28,7 @@ export function powerRows(history: History): readonly PowerRow[] {
           ({ by, from, to = history.events.endMs }): Span => ({
             from,
             to,
-            look: 'blow',
+            look: 'fault',
             label: `fenced by ${by}`,
           }),
         ),
@@ -42,10 +42,10 @@ function spansOf({ fault, from, to, lastsMs }: FaultFacts, endMs: number): reado
   const label = POWER[fault] ?? faultWords(fault).noun;
   const until = to ?? endMs;
   const healsFrom = Math.min(from + lastsMs, until);
-  const active = { from, to: healsFrom, look: 'blow', label } as const;
+  const active = { from, to: healsFrom, look: 'fault', label } as const;
   if (until - healsFrom < 1) return [active];
   return [
     active,
-    { from: healsFrom, to: until, look: 'cure', label: fault in POWER ? 'starts' : 'heals' },
+    { from: healsFrom, to: until, look: 'healing', label: fault in POWER ? 'starts' : 'heals' },
   ];
 }

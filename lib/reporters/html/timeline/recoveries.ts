@@ -4,7 +4,7 @@ import { findingsOf } from '../../facts/findings.ts';
 
 /** A recovery time as a stretch of the time axis. */
 export interface Recovery {
-  readonly blow: number;
+  readonly fault: number;
   readonly step: number | undefined;
   readonly from: number;
   /** Undefined if the recording ended first. */
@@ -22,21 +22,21 @@ export function recoveriesOf(
   name: string,
   of: { readonly workload: string } | { readonly system: string },
 ): readonly Recovery[] {
-  const fallen = report.history.events.of('injected');
+  const injections = report.history.events.of('injected');
   return findingsOf(report, name).flatMap((finding): Recovery[] => {
-    const { blow, step } = finding.subject;
-    const injected = fallen.find((event) => event.index === blow && event.step === step);
+    const { blow: fault, step } = finding.subject;
+    const injected = injections.find((event) => event.index === fault && event.step === step);
     const isOwn =
       'workload' in of
         ? finding.subject.workload === of.workload
         : finding.subject.system === of.system;
-    if (!isOwn || blow === undefined || injected === undefined) return [];
+    if (!isOwn || fault === undefined || injected === undefined) return [];
     if (finding.status === 'unknown' || (finding.status === 'known' && finding.value === 0)) {
       return [];
     }
     const from = injected.t;
     return finding.status === 'known'
-      ? [{ blow, step, from, to: from + finding.value, length: formatMs(finding.value) }]
-      : [{ blow, step, from, to: undefined, length: `> ${formatMs(finding.atLeast)}` }];
+      ? [{ fault, step, from, to: from + finding.value, length: formatMs(finding.value) }]
+      : [{ fault, step, from, to: undefined, length: `> ${formatMs(finding.atLeast)}` }];
   });
 }

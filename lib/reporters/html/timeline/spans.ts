@@ -7,8 +7,8 @@ type Look =
   | 'unreachable'
   | 'full'
   | 'reduced'
-  | 'blow'
-  | 'cure';
+  | 'fault'
+  | 'healing';
 
 /** A stretch of time with one state; `look` decides how it is drawn. */
 export interface Span {

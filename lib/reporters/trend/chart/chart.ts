@@ -24,15 +24,15 @@ export function chartOf(series: SeriesWithDrift, { runs, changes }: ChartRuns): 
   const places = new Map(runs.map((run, index) => [run, index]));
   const points = series.points.filter(({ run }) => places.has(run));
   const bands = bandsOf(series, places);
-  const bound = points.at(-1)?.limit;
-  const scale = scaleOf(runs.length, timesOf(points, bands, bound));
+  const limit = points.at(-1)?.limit;
+  const scale = scaleOf(runs.length, timesOf(points, bands, limit));
   const { width, height, left } = size;
   const top = scale.mostMs / 1.05;
   return html`<svg class="chart" viewBox="0 0 ${width} ${height}" role="img" aria-label="${series.measure} of ${series.subject} over ${runs.length} runs">
 <line class="axis" x1="${left}" x2="${width}" y1="${scale.y(0)}" y2="${scale.y(0)}"/><text class="tick" x="${left - 5}" y="${scale.y(0) + 4}">0</text><text class="tick" x="${left - 5}" y="${scale.y(top) + 4}">${formatMs(top)}</text>
 ${changeLines(changes, scale)}
 ${bands.map((band) => bandOf(band, scale))}
-${bound === undefined || bound === 0 ? undefined : limitLine(bound, scale)}
+${limit === undefined || limit === 0 ? undefined : limitLine(limit, scale)}
 ${errorBars(points, places, scale)}${points.map((point) => pointOf(point, places.get(point.run) ?? 0, scale))}
 </svg>`;
 }
@@ -75,7 +75,7 @@ function bandsOf(
 function timesOf(
   points: readonly Point[],
   bands: readonly Band[],
-  bound: number | undefined,
+  limit: number | undefined,
 ): readonly number[] {
   const found = points.map(({ finding }) => heightOf(finding) ?? 0);
   const intervals = bands.flatMap(({ summary: { interval } }) =>
@@ -83,7 +83,7 @@ function timesOf(
   );
   const times = [...found, ...intervals];
   const most = Math.max(0, ...times);
-  return bound !== undefined && bound <= 2.5 * most ? [...times, bound] : times;
+  return limit !== undefined && limit <= 2.5 * most ? [...times, limit] : times;
 }
 
 function changeLines(changes: readonly number[], { x }: Scale): Html | undefined {
@@ -106,9 +106,9 @@ function bandOf({ from, to, summary: { median, interval } }: Band, { x, y, mostM
   return html`${area}${line}`;
 }
 
-function limitLine(bound: number, { y, mostMs }: Scale): Html {
-  const isBeyond = bound > mostMs;
-  const at = isBeyond ? 3 : y(bound);
-  const words = `limit ${formatMs(bound)}${isBeyond ? ', above the chart' : ''}`;
+function limitLine(limit: number, { y, mostMs }: Scale): Html {
+  const isBeyond = limit > mostMs;
+  const at = isBeyond ? 3 : y(limit);
+  const words = `limit ${formatMs(limit)}${isBeyond ? ', above the chart' : ''}`;
   return html`<line class="bound${isBeyond ? ' beyond' : ''}" x1="${size.left}" x2="${size.width}" y1="${at}" y2="${at}"><title>${words}</title></line>`;
 }

@@ -8,9 +8,9 @@ import type { Scale } from './scale.ts';
 export function pointOf(point: Point, index: number, { x, y }: Scale): Html {
   const { finding, doubt, verdict, isComparable, run } = point;
   const shape = shapeOf(point);
-  const isSaid = verdict === shape ? undefined : verdict;
+  const isStated = verdict === shape ? undefined : verdict;
   const found = formatFinding({ unit: 'ms' }, finding);
-  const words = [found, isSaid, doubt].filter(Boolean).join('; ');
+  const words = [found, isStated, doubt].filter(Boolean).join('; ');
   const faded = isComparable ? undefined : html` class="other"`;
   return html`<use href="#p-${shape}"${faded} x="${x(index)}" y="${y(heightOf(finding) ?? 0)}" data-at="${index}"><title>${run.results.startedAt.slice(5, 16).replace('T', ' ')}: ${words}</title></use>`;
 }

@@ -114,7 +114,7 @@ test('if a connection times out, the result is indeterminate', async () => {
 });
 
 test('an unknown service has no role and no redundancy', async () => {
-  const service = { name: 'web', state: async () => ({ told: { container: 'running' } }) };
+  const service = { name: 'web', state: async () => ({ facts: { container: 'running' } }) };
   const machine = { name: 'web', services: [service] } as unknown as Machine;
   const { watch, redundancy } = attachedSystem(project);
   await using watcher = watch(machine, [machine]);

@@ -78,8 +78,8 @@ const PER_CHANNEL = /^(mon_cluster_log|clog_to)_/;
  * Normalizes a value as Ceph reads it: `TRUE` is 1, `4Ki` is 4096 for a size, and `.90` is 0.9 for
  * a float option.
  */
-export function normalizeValue(name: string, said: string): string {
-  const value = PER_CHANNEL.test(name) ? said.replace(/^default=(\S*)$/, '$1') : said;
+export function normalizeValue(name: string, reported: string): string {
+  const value = PER_CHANNEL.test(name) ? reported.replace(/^default=(\S*)$/, '$1') : reported;
   if (name === 'rbd_default_features') return featuresAsNumber(value);
   if (/^true$/i.test(value)) return '1';
   if (/^false$/i.test(value)) return '0';

@@ -136,7 +136,7 @@ test('a misspelt name is unknown, and module settings are not checked', () => {
 });
 
 test('a value for all cluster log channels is the same with and without default=', () => {
-  const said = (value: string) =>
+  const output = (value: string) =>
     read(`[global]\nmon cluster log to syslog = ${value}`).settings.map((one) => one.value);
-  expect(said('false')).toEqual(said('default=false'));
+  expect(output('false')).toEqual(output('default=false'));
 });

@@ -15,8 +15,9 @@ export function withOneCheckRequest(settings: readonly ParsedSetting[]): readonl
   if (option?.value !== '' || send === undefined || more.length > 0 || !SEND.test(send.value)) {
     return settings;
   }
-  const said = (word: string): string | undefined => send.value.match(` ${word} (\\S+)`)?.[1];
-  const value = `${said('meth') ?? 'OPTIONS'} ${said('uri') ?? '/'} ${said('ver') ?? ''}`.trim();
+  const reported = (word: string): string | undefined => send.value.match(` ${word} (\\S+)`)?.[1];
+  const value =
+    `${reported('meth') ?? 'OPTIONS'} ${reported('uri') ?? '/'} ${reported('ver') ?? ''}`.trim();
   return settings
     .filter((one) => one !== send)
     .map((one) => (one === option ? { ...one, value } : one));

@@ -66,10 +66,10 @@ type Variables = ReadonlyMap<string, string>;
  */
 function isTrue(condition: string, variables: Variables): boolean | undefined {
   if (condition === '') return false;
-  const said = condition
+  const reported = condition
     .replaceAll(/\$\{?(\w+)\}?/g, (_, name) => variables.get(name) ?? '')
     .replaceAll(/["']/g, '');
-  let left = said.replaceAll(/(\w+)\(([^()]*)\)/g, (_, name, words) =>
+  let left = reported.replaceAll(/(\w+)\(([^()]*)\)/g, (_, name, words) =>
     digitOf(
       PREDICATES[name]?.(
         words.split(',').map((one: string) => one.trim()),

@@ -26,12 +26,12 @@ export function readHaproxyInEffect(texts: ConfigTexts): ParsedConfig {
   const isHad = (one: ParsedSetting) => SERVER_LINE.test(one.name);
   const taken = reading.settings.filter((one) => !refused.has(one) || isHad(one));
   const settingsOf = proxySettings({ ...reading, settings: taken });
-  const said = proxySettings({ ...reading, settings: taken, inherits: new Map() });
+  const reported = proxySettings({ ...reading, settings: taken, inherits: new Map() });
   return {
     settings: [
       ...taken.filter(({ section }) => !/^(defaults|frontend|listen|backend)\b/.test(section)),
       ...servicesIn(reading, settingsOf).flatMap((one) =>
-        settingsIn(one, one.isStatus ? said : settingsOf),
+        settingsIn(one, one.isStatus ? reported : settingsOf),
       ),
       ...refused,
     ],

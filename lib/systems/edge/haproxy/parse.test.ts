@@ -34,7 +34,7 @@ test('an unclosed quote and a line before any section are reported with their lo
 
 test('a time has the same value in every unit', () => {
   const values = (text: string) => read(text).settings.map(({ value }) => value);
-  const said = (second: string, tenth: string) =>
+  const output = (second: string, tenth: string) =>
     `defaults
   timeout connect ${second}
   stats refresh 30
@@ -42,8 +42,8 @@ backend web
   tcp-request inspect-delay ${second}
   stick-table type ip size 1000 expire ${second}
   default-server inter ${second} fastinter ${tenth} downinter ${second} slowstart ${second} rise 1000`;
-  expect(values(said('1000', '100'))).toEqual(values(said('1s', '100000us')));
-  expect(values(said('60000ms', '0'))).toEqual([
+  expect(values(output('1000', '100'))).toEqual(values(output('1s', '100000us')));
+  expect(values(output('60000ms', '0'))).toEqual([
     ...['1m', '30s', 'inspect-delay 1m', 'type ip size 1000 expire 1m', '1m', '0', '1m', '1m'],
     '1000',
   ]);

@@ -80,7 +80,7 @@ frontend stats
 });
 
 test('TLS, names and error pages are removed, and timers, balance and cookies are kept', () => {
-  const site = `defaults
+  const deployment = `defaults
     mode http
 frontend http-in
     bind *:80
@@ -94,7 +94,7 @@ backend servers
     server web1 192.0.2.1:8443 cookie a
     server web2 192.0.2.2:8443 cookie b backup
 `;
-  const { text } = translateHaproxy(site, ownOf('edge'));
+  const { text } = translateHaproxy(deployment, ownOf('edge'));
   expect(withoutBlanks(text)).toContain(`frontend http-in
     bind *:80
     http-after-response set-header X-Edge "\${EDGE_NAME}"
@@ -123,8 +123,8 @@ test('a translated file needs no further translation', () => {
 });
 
 test('a script from the user’s machines is reported as missing', () => {
-  const site = 'global\n  lua-load /etc/haproxy/auth.lua\nlisten a\n  bind 10.0.0.1:80\n';
-  expect(translateHaproxy(site, ownOf('edge')).missing).toEqual([
+  const deployment = 'global\n  lua-load /etc/haproxy/auth.lua\nlisten a\n  bind 10.0.0.1:80\n';
+  expect(translateHaproxy(deployment, ownOf('edge')).missing).toEqual([
     { line: 2, what: 'lua-load /etc/haproxy/auth.lua' },
   ]);
 });
@@ -139,9 +139,9 @@ test('each of thousands of proxies is reported', () => {
 });
 
 test('the clients of a run are served, whatever the ACLs allow', () => {
-  const site = (rules: string) =>
+  const deployment = (rules: string) =>
     `listen a\n  mode http\n  bind 10.0.0.1:80\n  acl x src 10.0.0.0/8\n  ${rules}\n  server a 10.0.0.2:80\n`;
-  const made = (rules: string) => translateHaproxy(site(rules), ownOf('edge')).text;
+  const made = (rules: string) => translateHaproxy(deployment(rules), ownOf('edge')).text;
   expect(made('http-request deny if x')).toContain('acl x always_false');
   expect(made('http-request deny unless x')).toContain('acl x always_true');
   expect(made('tcp-request content accept if x')).toContain('acl x always_true');
@@ -155,8 +155,8 @@ test('HAProxy’s user and paths are left out', () => {
     ...['ssl-default-bind-options no-sslv3', 'tune.ssl.default-dh-param 2048'],
     'log /dev/log local0',
   ];
-  const site = rest.replace('global\n', `global\n  ${ofMachine.join('\n  ')}\n`);
-  const { text, changed } = translateHaproxy(site, ownOf('edge'));
+  const deployment = rest.replace('global\n', `global\n  ${ofMachine.join('\n  ')}\n`);
+  const { text, changed } = translateHaproxy(deployment, ownOf('edge'));
   expect(withoutBlanks(text)).toBe(withoutBlanks(translateHaproxy(rest, ownOf('edge')).text));
   expect(changed).toContainEqual({ line: 2, key: 'chroot', value: '/srv/haproxy' });
 });

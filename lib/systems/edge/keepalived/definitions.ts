@@ -22,12 +22,12 @@ const MAX_SUBSTITUTIONS = 1_000;
 export function definitionExpander(): (text: string) => readonly PlainLine[] {
   const known = new Map<string, string>();
   return (text) =>
-    linesOf(text).flatMap(({ text: said, line }) => {
-      const [, name, value = ''] = DEFINITION.exec(withoutComment(said)) ?? [];
+    linesOf(text).flatMap(({ text: reported, line }) => {
+      const [, name, value = ''] = DEFINITION.exec(withoutComment(reported)) ?? [];
       // Line numbers are unchanged.
-      if (name === undefined) return linesAt(line, said, known);
+      if (name === undefined) return linesAt(line, reported, known);
       known.set(name, value);
-      return said.split('\n').map((_, index) => ({ text: '', line: line + index }));
+      return reported.split('\n').map((_, index) => ({ text: '', line: line + index }));
     });
 }
 
@@ -37,16 +37,16 @@ const MAX_SEQUENCE_DEPTH = 2;
 /** Expands a line. A multi-line definition or a ~SEQ gives several lines. */
 function linesAt(
   line: number,
-  said: string,
+  reported: string,
   known: ReadonlyMap<string, string>,
   rows = 0,
 ): readonly PlainLine[] {
-  const sequence = rows < MAX_SEQUENCE_DEPTH ? sequenceIn(withoutComment(said)) : undefined;
+  const sequence = rows < MAX_SEQUENCE_DEPTH ? sequenceIn(withoutComment(reported)) : undefined;
   if (sequence === undefined) {
-    return expanded(said, known)
+    return expanded(reported, known)
       .split('\n')
       .flatMap((text) =>
-        rows < MAX_SEQUENCE_DEPTH && text !== said && sequenceIn(text) !== undefined
+        rows < MAX_SEQUENCE_DEPTH && text !== reported && sequenceIn(text) !== undefined
           ? linesAt(line, text, known, rows + 1)
           : [{ text, line }],
       );
@@ -67,9 +67,9 @@ function linesOf(text: string): readonly PlainLine[] {
     const more = /^(.*?)\s*\\$/.exec(line)?.[1];
     const joins = isOpen ? last : undefined;
     isOpen = more !== undefined && (isOpen || DEFINITION.test(line));
-    const said = isOpen ? (more ?? '') : line;
-    if (joins !== undefined) joins.text += `\n${said}`;
-    else joined.push({ text: said, line: index + 1 });
+    const reported = isOpen ? (more ?? '') : line;
+    if (joins !== undefined) joins.text += `\n${reported}`;
+    else joined.push({ text: reported, line: index + 1 });
   }
   return joined;
 }

@@ -15,8 +15,8 @@ const INSTANCE_DEFAULTS = /^vrrp_(version|down_timer_adverts|garp_(?!interval)\w
  * value wins.
  */
 export function readKeepalivedInEffect(texts: ConfigTexts): ParsedConfig {
-  const { settings: said, notUnderstood } = readKeepalived(texts);
-  const settings = misspeltAsOne(said);
+  const { settings: reported, notUnderstood } = readKeepalived(texts);
+  const settings = misspeltAsOne(reported);
   const blocks = new Set(settings.map(({ section }) => section.split(' / ')[0] ?? ''));
   const instances = [...blocks].filter((one) => one.startsWith('vrrp_instance '));
   const inEffect = settings.flatMap((setting, index): readonly ParsedSetting[] => {

@@ -6,7 +6,7 @@ import { vrrpTimers } from './vrrp-timers.ts';
 const read = (files: Readonly<Record<string, string>>) =>
   readKeepalived(new Map(Object.entries(files)));
 
-const said = (text: string) =>
+const output = (text: string) =>
   read({ 'keepalived.conf': text }).settings.map(
     ({ section, name, value }) => `${section}: ${name} ${value}`,
   );
@@ -26,7 +26,7 @@ vrrp_script check
   interval 2 !weight -10
 }
 vrrp_instance VI_1 { track_script { check weight 5 } }`;
-  expect(said(text)).toEqual([
+  expect(output(text)).toEqual([
     "vrrp_script check: script /bin/sh -c 'exit 0' # no comment",
     'vrrp_script check: interval 2',
     'vrrp_instance VI_1 / track_script: check weight 5',
@@ -48,7 +48,7 @@ test('definitions and includes are expanded, but the harness’s variables are n
 });
 
 test('~SEQ gives a line for each number', () => {
-  const row = (text: string) => said(`a {\n${text}\n}`).map((one) => one.slice(3).trim());
+  const row = (text: string) => output(`a {\n${text}\n}`).map((one) => one.slice(3).trim());
   const address = `10.0.0.\${N}/24`;
   expect(row(`~SEQ(N, 1, 3) ${address}`)).toEqual(['10.0.0.1/24', '10.0.0.2/24', '10.0.0.3/24']);
   expect(row(`~SEQ(N, 9, -4, 1) ${address}`)).toEqual([
@@ -97,10 +97,9 @@ vrrp_instance v {
 });
 
 test('seconds have the same value with and without a fraction', () => {
-  expect(said('vrrp_instance v {\n advert_int 1.0\n}\nglobal_defs {\n router_id 1.0\n}')).toEqual([
-    'vrrp_instance v: advert_int 1',
-    'global_defs: router_id 1.0',
-  ]);
+  expect(output('vrrp_instance v {\n advert_int 1.0\n}\nglobal_defs {\n router_id 1.0\n}')).toEqual(
+    ['vrrp_instance v: advert_int 1', 'global_defs: router_id 1.0'],
+  );
 });
 
 describe('a script', () => {
@@ -157,7 +156,7 @@ test('equivalent spellings give the same settings', () => {
             },
           ]) => `${a}${name} ${b}"${value}"${after}`,
         );
-        expect(said(`vrrp_instance v${open}${inner.join('\n')}\n}`)).toEqual(
+        expect(output(`vrrp_instance v${open}${inner.join('\n')}\n}`)).toEqual(
           lines.map(([[name, value]]) => `vrrp_instance v: ${name} ${value}`),
         );
       },

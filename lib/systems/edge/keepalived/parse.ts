@@ -55,10 +55,10 @@ function settingsIn(
     if (before === undefined) return;
     const { file, line, words } = before;
     const [written = '', ...value] = words;
-    const said = value
+    const reported = value
       .map((word) => (SECONDS.test(written) ? normalizeDecimal(word) : word))
       .join(' ');
-    const setting = { written, name: written, value: said, adds: true } as const;
+    const setting = { written, name: written, value: reported, adds: true } as const;
     settings.push({ file, line, section: path.join(' / '), ...setting });
     before = undefined;
   };

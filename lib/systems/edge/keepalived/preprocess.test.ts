@@ -6,7 +6,7 @@ import { translateKeepalived } from './translate.ts';
 
 const own = configTexts([fixtureFolder('edge')]);
 const translated = (text: string) => translateKeepalived(text, own);
-const said = (text: string) =>
+const output = (text: string) =>
   readKeepalived(new Map([['keepalived.conf', text]])).settings.map(({ section, name, value }) =>
     `${section}: ${name} ${value}`.trim(),
   );
@@ -25,8 +25,8 @@ test.each([
   ['$IF=$CARD\n$CARD=eth1', '$IF'],
 ])('a definition is expanded: %s', (definition, named) => {
   const text = `${definition}\n${plain.replaceAll('eth1', named)}`;
-  expect(said(text)).toEqual(said(plain));
-  expect(said(translated(text).text)).toEqual(said(translated(plain).text));
+  expect(output(text)).toEqual(output(plain));
+  expect(output(translated(text).text)).toEqual(output(translated(plain).text));
 });
 
 test('a definition can be a whole block that refers to later definitions', () => {
@@ -39,9 +39,9 @@ vrrp_instance $NAME { \\
 }
 $NAME=a
 $INSTANCE`;
-  expect(said(text)).toEqual(said(plain));
+  expect(output(text)).toEqual(output(plain));
   const { text: made, changed } = translated(text);
-  expect(said(made)).toEqual(said(translated(plain).text));
+  expect(output(made)).toEqual(output(translated(plain).text));
   // The line of the reference, as keepalived also counts it.
   expect(changed).toContainEqual({
     ...{ line: 9, key: 'interface', value: 'interface eth1', becomes: 'interface eth0' },
@@ -49,7 +49,7 @@ $INSTANCE`;
 });
 
 test('a definition that refers to itself is not expanded', () => {
-  expect(said('$A=x $A\nvrrp_instance a {\n  state $A\n}')).toEqual([
+  expect(output('$A=x $A\nvrrp_instance a {\n  state $A\n}')).toEqual([
     'vrrp_instance a: state x $A',
   ]);
 });

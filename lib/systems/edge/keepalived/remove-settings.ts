@@ -4,7 +4,7 @@ import type { ParsedSetting } from '../../../core/product/parsed-setting.ts';
 export function withoutSettings(lines: string[], settings: readonly ParsedSetting[]): void {
   for (const { line, name } of settings) {
     const written = name.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&');
-    const said = new RegExp(`(?<![\\w"])"?${written}"?(?=[\\s}]|$)[^#!}\\n]*`);
-    lines[line - 1] = (lines[line - 1] ?? '').replace(said, '');
+    const reported = new RegExp(`(?<![\\w"])"?${written}"?(?=[\\s}]|$)[^#!}\\n]*`);
+    lines[line - 1] = (lines[line - 1] ?? '').replace(reported, '');
   }
 }

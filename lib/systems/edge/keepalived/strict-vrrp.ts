@@ -38,10 +38,14 @@ function instancesIn(settings: Settings): readonly Instance[] {
     const all = settings.filter((setting) => nameOf(setting) === name);
     const own = all.filter(({ section }) => section === name);
     const of = (what: string) => own.findLast((one) => one.name === what);
-    const said = of('strict_mode') ?? forAll;
+    const reported = of('strict_mode') ?? forAll;
     const version = of('version')?.value ?? versionForAll;
     return {
-      ...{ name, own: all, strictBy: said !== undefined && isOn(said) ? said : undefined },
+      ...{
+        name,
+        own: all,
+        strictBy: reported !== undefined && isOn(reported) ? reported : undefined,
+      },
       isUnicast: all.some(({ section }) => section === `${name} / unicast_peer`),
       accepts: (of('accept') !== undefined && version === '3') || of('priority')?.value === '255',
     };

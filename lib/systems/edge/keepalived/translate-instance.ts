@@ -66,7 +66,7 @@ export function changesIn(
       first.add(block);
       return changeOf(setting, block, wordsOf(setting), becomes);
     }
-    const said = wordsOf(setting);
+    const reported = wordsOf(setting);
     const single: Readonly<Record<string, string>> = {
       interface: 'interface eth0',
       unicast_src_ip: 'unicast_src_ip $ADDRESS',
@@ -80,13 +80,14 @@ export function changesIn(
       notify_stop: '',
     };
     // All machines of a run use the same password.
-    if (setting.name === 'auth_pass') return changeOf(setting, 'auth_pass', said, 'auth_pass run');
+    if (setting.name === 'auth_pass')
+      return changeOf(setting, 'auth_pass', reported, 'auth_pass run');
     const isAgain = block === '' && setting.name === 'notify' && first.has(setting.name);
     if (block === '') first.add(setting.name);
     // keepalived uses the first, and reports a second one as an error.
-    if (isAgain) return changeOf(setting, setting.name, said, '');
+    if (isAgain) return changeOf(setting, setting.name, reported, '');
     const becomes = block === '' ? single[setting.name] : undefined;
-    return becomes === undefined ? [] : changeOf(setting, setting.name, said, becomes);
+    return becomes === undefined ? [] : changeOf(setting, setting.name, reported, becomes);
   });
 }
 

@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readNginx } from './parse.ts';
 
-const said = (files: Readonly<Record<string, string>>) =>
+const output = (files: Readonly<Record<string, string>>) =>
   readNginx(new Map(Object.entries(files))).settings.map(
     ({ section, name, value }) => `${section}: ${name} ${value}`,
   );
 
 test('directives end with ;, blocks have braces, and files include others', () => {
   expect(
-    said({
+    output({
       'nginx.conf': 'pid /run/a;http{include /etc/nginx/conf.d/*.conf;\n keepalive_timeout\n30s;}',
       'conf.d/a.conf': `server { # why;\n listen 80; return 200 "a;\\"b"; set $x \${y}z; }`,
     }),
@@ -26,7 +26,7 @@ test('an include of an empty folder matches nothing, whatever is next to nginx.c
   const text =
     'http { include /etc/nginx/conf.d/*.conf; include /etc/nginx/sites-enabled/*; a 1; }';
   const beside = { 'haproxy.cfg': 'global\n', 'keepalived.conf': 'vrrp_instance v {\n}' };
-  expect(said({ 'nginx.conf': text, ...beside })).toEqual(['http: a 1']);
+  expect(output({ 'nginx.conf': text, ...beside })).toEqual(['http: a 1']);
 });
 
 test('a syntax error is reported with its location', () => {
@@ -60,8 +60,8 @@ test('a time or a size has the same value in every unit', () => {
     ': client_max_body_size 1m',
     ': server a fail_timeout=90m weight=90',
   ];
-  expect(said({ 'nginx.conf': all('5400', '1048576') })).toEqual(expected);
-  expect(said({ 'nginx.conf': all('1h30m', '1024K') })).toEqual(expected);
+  expect(output({ 'nginx.conf': all('5400', '1048576') })).toEqual(expected);
+  expect(output({ 'nginx.conf': all('1h30m', '1024K') })).toEqual(expected);
 });
 
 test('equivalent spellings give the same settings', () => {
@@ -76,7 +76,7 @@ test('equivalent spellings give the same settings', () => {
         const escaped = value.replaceAll('\\', '\\\\').replaceAll(quote, `\\${quote}`);
         return `${blank}${name}${blank}${quote}${escaped}${quote};`;
       });
-      expect(said({ 'nginx.conf': `http {${text.join('')}}` })).toEqual(
+      expect(output({ 'nginx.conf': `http {${text.join('')}}` })).toEqual(
         lines.map(([[name, value]]) => `http: ${name} ${value}`),
       );
     }),

@@ -91,24 +91,24 @@ function settingsIn(
       return [];
     }
     const [first = token, ...rest] = words;
-    const said = words.map(({ text }) => text).join(' ');
+    const reported = words.map(({ text }) => text).join(' ');
     const { file, line } = first;
     if (lacksSemicolon(words, token) && !DATA.test(path.join(' / ')))
       notUnderstood.push({ file, line, why: NO_END });
     words = [];
     if (token.text === '{') {
-      path.push(said);
+      path.push(reported);
       open.push(first);
     }
     if (token.text === '}') open.pop();
-    if (token.text === '}' && (said !== '' || path.pop() === undefined)) {
+    if (token.text === '}' && (reported !== '' || path.pop() === undefined)) {
       notUnderstood.push({
         file,
         line,
-        why: said === '' ? 'a } without a {' : NO_END,
+        why: reported === '' ? 'a } without a {' : NO_END,
       });
     }
-    if (token.text !== ';' || said === '') return [];
+    if (token.text !== ';' || reported === '') return [];
     const value = argumentsOf(first, rest);
     const section = path.join(' / ');
     return [{ file, line, section, written: first.text, name: first.text, value, adds: true }];

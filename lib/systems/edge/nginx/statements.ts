@@ -23,15 +23,15 @@ export function statementsIn(text: string): readonly Statement[] | undefined {
     }
     if (token.text === '{') open.push({ words, found: [] });
     const closed = token.text === '}' && words.length === 0 ? open.pop() : undefined;
-    const said = closed?.words ?? words;
+    const reported = closed?.words ?? words;
     words = [];
     if (token.text === '{') continue;
-    const [first] = said;
+    const [first] = reported;
     const around = open.at(-1);
     if (first === undefined || around === undefined) return undefined;
     around.found.push({
       ...{ name: first.text, line: first.line, from: first.from, to: token.to },
-      value: argumentsOf(first, said.slice(1)),
+      value: argumentsOf(first, reported.slice(1)),
       ...(closed === undefined ? {} : { inner: closed.found }),
     });
   }

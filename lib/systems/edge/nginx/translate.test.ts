@@ -7,16 +7,16 @@ import { translateNginx } from './translate.ts';
 
 const ownText = readFileSync(join(fixtureFolder('edge'), 'nginx.conf'), 'utf8');
 const own = new Map([['nginx.conf', ownText]]);
-const said = (text: string) =>
+const output = (text: string) =>
   readNginx(new Map([['nginx.conf', text]])).settings.map(
     ({ section, name, value }) => `${section}: ${name} ${value}`,
   );
 const answers = [
-  ...said(ownText).filter((line) => line.startsWith('http / server')),
+  ...output(ownText).filter((line) => line.startsWith('http / server')),
   'http / server: access_log off',
 ];
 
-const site = (address: string, fails: number) => `user nginx;
+const deployment = (address: string, fails: number) => `user nginx;
 events { worker_connections 768; }
 http {
   access_log /var/log/nginx/access.log;
@@ -36,8 +36,8 @@ http {
 `;
 
 test('the user’s server becomes the backend of a run, and keeps the user’s settings', () => {
-  const { text, changed } = translateNginx(site('10.0.0.1', 1), own);
-  expect(said(text)).toEqual([
+  const { text, changed } = translateNginx(deployment('10.0.0.1', 1), own);
+  expect(output(text)).toEqual([
     'events: worker_connections 768',
     'http / server: keepalive_timeout 65s',
     ...answers,
@@ -49,7 +49,7 @@ test('the user’s server becomes the backend of a run, and keeps the user’s s
 });
 
 test('a file without a server gets the run’s server', () => {
-  expect(said(translateNginx('events {}\nhttp {\n  gzip on;\n}\n', own).text)).toEqual([
+  expect(output(translateNginx('events {}\nhttp {\n  gzip on;\n}\n', own).text)).toEqual([
     'http: gzip on',
     ...answers,
   ]);
@@ -62,7 +62,7 @@ test.each([
 ])('an unparsable file loses its listen lines and stays unparsable: %j', (text) => {
   const wrongIn = (one: string) => readNginx(new Map([['nginx.conf', one]])).notUnderstood;
   const { text: made } = translateNginx(text, own);
-  expect(said(made)).toEqual([]);
+  expect(output(made)).toEqual([]);
   expect(wrongIn(made)).not.toEqual([]);
 });
 

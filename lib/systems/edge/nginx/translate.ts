@@ -28,12 +28,12 @@ const PACKAGED_FILES =
 export function translateNginx(text: string, own: ConfigTexts): TranslatedFile {
   const ownText = own.get(FILE) ?? '';
   const ours = serversIn(statementsIn(ownText))[0];
-  const said = statementsIn(text);
-  if (said === undefined || !isReadable(text)) {
+  const reported = statementsIn(text);
+  if (reported === undefined || !isReadable(text)) {
     return { text: withoutListenAndPid(text), changed: [], missing: [] };
   }
   if (ours === undefined || /\badd_header\s+X-Backend\b/.test(text)) {
-    const users = said.filter(({ name }) => name === 'user');
+    const users = reported.filter(({ name }) => name === 'user');
     return {
       text: replaced(
         text,
@@ -43,7 +43,7 @@ export function translateNginx(text: string, own: ConfigTexts): TranslatedFile {
       missing: [],
     };
   }
-  const given = nginxInEffect(said);
+  const given = nginxInEffect(reported);
   const servers = serversIn(given);
   const server = servers.find((one) => !redirects(one) && !isStatus(one)) ?? servers[0];
   const hostSpecific = given.flatMap((one) => editsOf(one, server));

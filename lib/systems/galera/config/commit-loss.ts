@@ -11,16 +11,16 @@ const WITHOUT_MAJORITY = ['pc.ignore_quorum', 'pc.ignore_sb'];
  * @param settings the server's settings and the provider options
  */
 export function commitLosses(settings: readonly ParsedSetting[]): DurabilitySetting {
-  const said = (name: string, unset: string) => lastOf(settings, name)?.value ?? unset;
-  const commit = effectiveFlushMode(said('innodb_flush_log_at_trx_commit', '1'));
+  const reported = (name: string, unset: string) => lastOf(settings, name)?.value ?? unset;
+  const commit = effectiveFlushMode(reported('innodb_flush_log_at_trx_commit', '1'));
   // 3 is the numeric form of NOSYNC. With it, commits do not flush the log (trx0trx.cc) and
   // checkpoints do not flush the tables (buf0flu.cc).
-  const isNeverFlushed = /^(NOSYNC|3)$/.test(said('innodb_flush_method', 'O_DIRECT'));
+  const isNeverFlushed = /^(NOSYNC|3)$/.test(reported('innodb_flush_method', 'O_DIRECT'));
   const isFlushedLater = isNeverFlushed || !/^[13]$/.test(commit);
   // The thread that flushes the log runs once a second.
-  const everySeconds = Math.max(1, Number(said('innodb_flush_log_at_timeout', '1')));
-  const mayTearPages = said('innodb_doublewrite', '1') === '0';
-  const withoutMajority = WITHOUT_MAJORITY.filter((name) => said(name, 'no') === 'yes');
+  const everySeconds = Math.max(1, Number(reported('innodb_flush_log_at_timeout', '1')));
+  const mayTearPages = reported('innodb_doublewrite', '1') === '0';
+  const withoutMajority = WITHOUT_MAJORITY.filter((name) => reported(name, 'no') === 'yes');
   const beside = [
     isFlushedLater && everySeconds > 1 && `innodb_flush_log_at_timeout ${everySeconds}`,
     isNeverFlushed && 'innodb_flush_method nosync',

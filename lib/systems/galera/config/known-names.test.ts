@@ -4,7 +4,7 @@ import { configTexts } from '../../../config-files/read.ts';
 import { galeraNames } from './known-names.ts';
 import { readGaleraServer } from './server-settings.ts';
 
-const told = new Set(
+const given = new Set(
   readGaleraServer(configTexts(join(import.meta.dirname, '..', 'defaults'))).settings.map(
     ({ name }) => name,
   ),
@@ -12,7 +12,7 @@ const told = new Set(
 
 const unknownIn = (text: string) =>
   readGaleraServer(new Map([['my.cnf', text]]))
-    .settings.filter((setting) => !galeraNames.has(setting, told))
+    .settings.filter((setting) => !galeraNames.has(setting, given))
     .map(({ written }) => written);
 
 test.each([

@@ -15,10 +15,10 @@ export const galeraListeners = (
 ): readonly ConfiguredListener[] =>
   LISTENERS.map(({ name, port, ...of }) => {
     const setting = lastOf(settings, name);
-    const said = setting === undefined ? [] : setting.value.split(',');
+    const reported = setting === undefined ? [] : setting.value.split(',');
     return {
       ...of,
-      at: said.flatMap((one) =>
+      at: reported.flatMap((one) =>
         setting === undefined
           ? []
           : [addressOf(setting, one.trim().replace(/^(tcp|ssl):\/\//, ''), port)],

@@ -43,12 +43,12 @@ test('provider options are the same in every spelling', () => {
 });
 
 /** Searches the output of my_print_defaults as the node's start script does. */
-function foundAtFirstStart(...said: readonly string[]): string {
+function foundAtFirstStart(...output: readonly string[]): string {
   const script = readFileSync(join(packageFolder, 'images/galera/galera-node'), 'utf8');
   const [reading = ''] = /^said_of\(\).*$/m.exec(script) ?? [];
   const [, pattern = ''] = /^ *provider=\$\(said_of '(.*)'\)$/m.exec(script) ?? [];
   const run = `my_print_defaults() { echo "$SAID"; }\n${reading}\nsaid_of '${pattern}'`;
-  const env = { ...process.env, SAID: said.join('\n') };
+  const env = { ...process.env, SAID: output.join('\n') };
   return execFileSync('bash', ['-c', run], { encoding: 'utf8', env }).trimEnd();
 }
 

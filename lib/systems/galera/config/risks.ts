@@ -3,11 +3,11 @@ import { lastOf } from '../../../core/product/parsed-setting.ts';
 
 /** Risks that a run cannot show, because it has its own SST login and starts with new data. */
 export const galeraRisks: Risks = (settings) => {
-  const said = (name: string): string => lastOf(settings, name)?.value ?? '';
+  const reported = (name: string): string => lastOf(settings, name)?.value ?? '';
   return {
     'mariabackup without a login':
-      said('wsrep_sst_method') === 'mariabackup' && said('wsrep_sst_auth') === '',
+      reported('wsrep_sst_method') === 'mariabackup' && reported('wsrep_sst_auth') === '',
     'existing tables were created with a different lower_case_table_names':
-      said('lower_case_table_names') || '0',
+      reported('lower_case_table_names') || '0',
   };
 };

@@ -155,8 +155,8 @@ const isRefused = ({ status, headers }: HttpResponse): boolean =>
   status === 401 && isFromKeystone(headers);
 
 function backendOf({ headers }: HttpResponse, { own, name }: Destination): string | undefined {
-  const said = headers['x-backend'];
-  if (typeof said === 'string') return said;
+  const reported = headers['x-backend'];
+  if (typeof reported === 'string') return reported;
   return own ? name : undefined;
 }
 

@@ -5,7 +5,7 @@ import { readOsloFiles } from './parse-oslo.ts';
 const read = (files: Readonly<Record<string, string>>) =>
   readOsloFiles(new Map(Object.entries(files)));
 
-const said = (text: string) =>
+const output = (text: string) =>
   read({ 'keystone.conf': text }).settings.map(({ section, name, value }) => [
     section,
     name,
@@ -14,7 +14,7 @@ const said = (text: string) =>
 
 test('a # within a line is part of the value, and an indented line continues it', () => {
   expect(
-    said('[DataBase]\nconnection-parameters: "a=1&b=#2"\n; no\nlist = one,\n  two # three\n\n#x'),
+    output('[DataBase]\nconnection-parameters: "a=1&b=#2"\n; no\nlist = one,\n  two # three\n\n#x'),
   ).toEqual([
     ['database', 'connection_parameters', 'a=1&b=#2'],
     ['database', 'list', 'one,\ntwo # three'],
@@ -23,7 +23,7 @@ test('a # within a line is part of the value, and an indented line continues it'
 
 test('a value is normalised by the type of its option', () => {
   const of = (name: string, values: readonly string[]) =>
-    said(['[cache]', ...values.map((value) => `${name} = ${value}`)].join('\n')).map(
+    output(['[cache]', ...values.map((value) => `${name} = ${value}`)].join('\n')).map(
       (one) => one[2],
     );
   expect(of('enabled', ['True', '1', 'on', 'yes'])).toEqual(['true', 'true', 'true', 'true']);
@@ -93,7 +93,7 @@ test('equivalent spellings of a configuration give the same settings', () => {
           return `${written}${a}${sign}${b}${quote}${value}${quote}${c}${after}`;
         },
       );
-      expect(said(['[Cache]', ...text].join('\n'))).toEqual(
+      expect(output(['[Cache]', ...text].join('\n'))).toEqual(
         lines.map(([[name, value]]) => ['cache', name, value]),
       );
     }),

@@ -9,14 +9,14 @@ import { readOsloFiles } from './parse-oslo.ts';
 export function keepParameters(text: string): TranslatedFile {
   const { settings } = readOsloFiles(new Map([['keystone.conf', text]]));
   const ofDatabase = settings.filter(({ section }) => section === 'database');
-  const said = ofDatabase.find(({ name }) => name === 'connection_parameters')?.value;
+  const reported = ofDatabase.find(({ name }) => name === 'connection_parameters')?.value;
   const lines = text.split('\n');
   const changed = ofDatabase.flatMap(({ line, name, value }) => {
     const parameters = /^[^?]*$|@[^@?]*\?(.+)$/.exec(value)?.[1]?.split('&') ?? [];
     if (name !== 'connection' || parameters.length === 0) return [];
     // The certificates exist only on the machines of the real deployment.
     const others = parameters.filter((one) => !one.startsWith('ssl'));
-    const becomes = `connection_parameters = ${[...others, ...(said === undefined ? [] : [said])].join('&')}`;
+    const becomes = `connection_parameters = ${[...others, ...(reported === undefined ? [] : [reported])].join('&')}`;
     const before = ofDatabase.find((one) => one.name === 'connection_parameters');
     if (before !== undefined) lines[before.line - 1] = '';
     lines[line - 1] = becomes;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { readMemcachedFiles } from './parse.ts';
 
-const said = (text: string) =>
+const output = (text: string) =>
   readMemcachedFiles(new Map([['memcached.conf', text]])).settings.map(({ name, value }) => [
     name,
     value,
@@ -17,14 +17,14 @@ describe('the spellings of one option', () => {
     ['in Red Hat’s format', 'CACHESIZE="64"'],
     ['among Red Hat’s others', `OPTIONS="-m '64'"`],
   ])('%s', (_, line) => {
-    expect(said(line)).toEqual([['-m', '64']]);
+    expect(output(line)).toEqual([['-m', '64']]);
   });
 });
 
 test('in Debian’s file, -P is the PID file and -p is the port', () => {
   const text =
     '# memcached default config file\n-d\nlogfile /var/log/memcached.log\n# -vv\n-v\n-m 64\n-p 11211\n-u memcache\n-l 127.0.0.1\n-P /var/run/memcached/memcached.pid\n-I 6m';
-  expect(said(text)).toEqual([
+  expect(output(text)).toEqual([
     ['-d', 'd'],
     ['logfile', '/var/log/memcached.log'],
     ['-v', 'v'],
@@ -39,7 +39,7 @@ test('in Debian’s file, -P is the PID file and -p is the port', () => {
 
 test('Red Hat’s OPTIONS is applied last, and words in it that are not options are ignored', () => {
   const text = 'OPTIONS="-m 512 -X >> /var/log/memcached.log 2>&1"\nCACHESIZE="64"\nMAXCONN="16"';
-  expect(said(text)).toEqual([
+  expect(output(text)).toEqual([
     ['-m', '512'],
     ['-X', 'X'],
     ['-c', '16'],
@@ -47,7 +47,9 @@ test('Red Hat’s OPTIONS is applied last, and words in it that are not options 
 });
 
 test('suboptions are the same in one -o and in several', () => {
-  expect(said('-o modern,no_lru_crawler')).toEqual(said('-o modern\n--extended=no_lru_crawler'));
+  expect(output('-o modern,no_lru_crawler')).toEqual(
+    output('-o modern\n--extended=no_lru_crawler'),
+  );
 });
 
 test('every -o counts, but only the last -m', () => {
@@ -79,7 +81,9 @@ test('equivalent spellings of a configuration give the same settings', () => {
         ][way];
         return `${written}${after}`;
       });
-      expect(said(text.join('\n'))).toEqual(lines.map(([[letter], value]) => [letter, `${value}`]));
+      expect(output(text.join('\n'))).toEqual(
+        lines.map(([[letter], value]) => [letter, `${value}`]),
+      );
     }),
     { seed: 21, numRuns: 300 },
   );

@@ -23,11 +23,11 @@ export async function firstOrder(name: string, kind: ResourceKind, user: User): 
   try {
     await kind.prepare?.(user);
     const thing = await kind.order(user, name);
-    const look = async (): Promise<PollResult<string>> => {
+    const poll = async (): Promise<PollResult<string>> => {
       const state = await kind.stateOf(user, thing).catch(messageOf);
       return kind.underWay.includes(state) ? { state } : { done: state };
     };
-    const state = await eventually(`${name} is done`, look, {
+    const state = await eventually(`${name} is done`, poll, {
       clock,
       withinMs,
       everyMs: 500,

@@ -58,9 +58,11 @@ async function visit(
   names: readonly string[],
   withinMs: number,
 ): Promise<Outcome> {
-  const said = await Promise.all(hosts.map((host) => guestsOn(host, withinMs)));
-  const running = said.flatMap((guests = []) => guests.filter(({ name }) => names.includes(name)));
-  const silent = hosts.filter((_, index) => said[index] === undefined).map(({ name }) => name);
+  const reported = await Promise.all(hosts.map((host) => guestsOn(host, withinMs)));
+  const running = reported.flatMap((guests = []) =>
+    guests.filter(({ name }) => names.includes(name)),
+  );
+  const silent = hosts.filter((_, index) => reported[index] === undefined).map(({ name }) => name);
   const value = { running, silent };
   const missing = names.filter((name) => !running.some((guest) => guest.name === name));
   if (missing.length === 0) return { type: 'ok', machine: HYPERVISOR, value };

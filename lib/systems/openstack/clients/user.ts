@@ -48,8 +48,13 @@ export function openUser({ address, logIn, withinMs }: UserOptions): User {
     get: async (api, path, answer) => answer.parse(JSON.parse((await ask(api, { path })).body)),
     post: async (api, path, body, answer) => {
       const headers = { 'content-type': 'application/json' };
-      const said = await ask(api, { path, method: 'POST', headers, body: JSON.stringify(body) });
-      return answer.parse(JSON.parse(said.body));
+      const reported = await ask(api, {
+        path,
+        method: 'POST',
+        headers,
+        body: JSON.stringify(body),
+      });
+      return answer.parse(JSON.parse(reported.body));
     },
   };
 }

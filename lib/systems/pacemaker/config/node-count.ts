@@ -23,7 +23,7 @@ export function assertNodes(nodes: number): void {
 export const fitsDeployment: NonNullable<Product['fits']> = ({ settings }, configurations) => {
   const deployments = configurations.map(deploymentIn);
   const [nodes = 2, other] = new Set(
-    deployments.map((site) => site.nodes).filter((count) => count > 0),
+    deployments.map((deployment) => deployment.nodes).filter((count) => count > 0),
   );
   if (other !== undefined) {
     throw new UsageError(

@@ -37,9 +37,9 @@ export function readCrm(file: string, text: string): ParsedConfig {
   const notUnderstood: ParseProblem[] = [];
   for (const [first, ...rest] of statementsIn(text)) {
     if (first === undefined) continue;
-    const said = settingsOf(first, rest);
-    if (said === undefined) notUnderstood.push({ file, line: first.line, why: NO_STATEMENT });
-    else settings.push(...said.map((one) => ({ ...one, file, written: one.name })));
+    const reported = settingsOf(first, rest);
+    if (reported === undefined) notUnderstood.push({ file, line: first.line, why: NO_STATEMENT });
+    else settings.push(...reported.map((one) => ({ ...one, file, written: one.name })));
   }
   return { settings, notUnderstood };
 }

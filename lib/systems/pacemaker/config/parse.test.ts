@@ -9,7 +9,7 @@ import { durationMs } from './values.ts';
 import { missingResources } from './warnings/missing-resources.ts';
 
 const files = (texts: Record<string, string> = {}) => new Map(Object.entries(texts));
-const said = (texts: Record<string, string>) =>
+const output = (texts: Record<string, string>) =>
   readCib(files(texts))
     .settings.map(({ section, name, value }) => `${section}: ${name}=${value}`)
     .toSorted();
@@ -35,7 +35,7 @@ test.each([
   { 'cib.crm': crm },
   { 'cib.xml': xml, 'cib.crm': 'primitive switch stonith:fence_blackstart' },
 ])('XML and crm syntax give the same settings', (texts) => {
-  expect(said(texts)).toEqual([
+  expect(output(texts)).toEqual([
     'group site: has=web',
     'node alice: uname=alice',
     'primitive web op monitor: interval=10',
@@ -47,7 +47,7 @@ test.each([
 
 test('an overlay replaces a resource as a whole, and adds to the properties', () => {
   const texts = { 'cib.xml': xml, 'a.crm': 'primitive web nginx\nproperty batch-limit=3' };
-  expect(said(texts).filter((line) => line.startsWith('pr'))).toEqual([
+  expect(output(texts).filter((line) => line.startsWith('pr'))).toEqual([
     'primitive web: agent=ocf:heartbeat:nginx',
     'property: batch-limit=3',
     'property: stonith-enabled=false',
@@ -97,13 +97,15 @@ test('a time without a unit is in seconds', () => {
 });
 
 test('a deployment is run with as many nodes as it lists, which must be the same in both configurations', () => {
-  const site = (nodes: number) =>
+  const deployment = (nodes: number) =>
     files({ 'corosync.conf': `nodelist {\n${'node {\nname: a\n}\n'.repeat(nodes)}}` });
   expect(
-    [2, 3, 4].map((nodes) => fitsDeployment(pacemaker({ nodes }), [site(3), files()])),
+    [2, 3, 4].map((nodes) => fitsDeployment(pacemaker({ nodes }), [deployment(3), files()])),
   ).toEqual([false, true, false]);
-  expect(() => fitsDeployment(pacemaker(), [site(3), site(4)])).toThrow('found 3 and 4');
-  expect(() => fitsDeployment(pacemaker(), [site(9)])).toThrow('from 2 to 7, found 9');
+  expect(() => fitsDeployment(pacemaker(), [deployment(3), deployment(4)])).toThrow(
+    'found 3 and 4',
+  );
+  expect(() => fitsDeployment(pacemaker(), [deployment(9)])).toThrow('from 2 to 7, found 9');
 });
 
 test.each([

@@ -73,12 +73,14 @@ export function timersIn(texts: ConfigTexts, nodes: number): Timers {
  */
 function fenceDelay(cib: readonly ParsedSetting[], priorityMs: number): DurationRange {
   const delays = withAgent(cib, /^stonith:/).flatMap((device) => {
-    const said = (name: string) => lastOf(within(cib, `${device} params`), name)?.value ?? '';
+    const reported = (name: string) => lastOf(within(cib, `${device} params`), name)?.value ?? '';
     // `a:0s;b:5s` has no delay for a node that it does not name.
-    const base = said('pcmk_delay_base');
+    const base = reported('pcmk_delay_base');
     const bases = base.includes(':') ? ['0', ...(base.match(/(?<=:)\w+/g) ?? [])] : [base];
-    const own = [...bases, said('pcmk_delay_max') || bases[0]].map((one) => durationMs(one) ?? 0);
-    return own.map((ms) => ms + (durationMs(said('delay')) ?? 0));
+    const own = [...bases, reported('pcmk_delay_max') || bases[0]].map(
+      (one) => durationMs(one) ?? 0,
+    );
+    return own.map((ms) => ms + (durationMs(reported('delay')) ?? 0));
   });
   const most = Math.max(0, ...delays);
   return { minMs: priorityMs + Math.min(most, ...delays), maxMs: priorityMs + most };

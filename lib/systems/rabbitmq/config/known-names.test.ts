@@ -25,12 +25,12 @@ test('keys of disabled plugins are known too', () => {
 });
 
 test('a setting that exists only as an Erlang term stops the start if it is in rabbitmq.conf', () => {
-  const said = (file: string, text: string) =>
+  const output = (file: string, text: string) =>
     rabbitmqCaveats(read(file, text)).map(({ words, stops }) => [words, stops]);
-  expect(said('rabbitmq.conf', 'msg_store_file_size_limit = 5')).toEqual([
+  expect(output('rabbitmq.conf', 'msg_store_file_size_limit = 5')).toEqual([
     [expect.stringContaining('this setting belongs in advanced.config'), true],
   ]);
-  expect(said('advanced.config', '[{rabbit, [{msg_store_file_size_limit, 5}]}].')).toEqual([]);
+  expect(output('advanced.config', '[{rabbit, [{msg_store_file_size_limit, 5}]}].')).toEqual([]);
 });
 
 test('a term that no module reads is ignored, and terms of other applications are not checked', () => {

@@ -38,8 +38,8 @@ export function rabbitmqListeners(settings: Settings): readonly ConfiguredListen
 function addressesOf(setting: ParsedSetting): readonly Address[] {
   const { value } = setting;
   if (value === 'none') return [];
-  const said = value.startsWith('[') ? value.slice(1, -1) : value;
-  const plain = said
+  const reported = value.startsWith('[') ? value.slice(1, -1) : value;
+  const plain = reported
     .replaceAll(/\{(\d+), (\d+), (\d+), (\d+)\}/g, '$1.$2.$3.$4')
     .replaceAll(/\{([^{},]+), (\d+)\}/g, '$1:$2');
   return plain

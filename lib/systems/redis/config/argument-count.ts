@@ -19,8 +19,8 @@ export function argumentCountError({ name, written, words }: Line): string | und
   if (count === undefined) return undefined;
   const isRemarked = words.slice(1).some((word) => word.startsWith('#') && !HASH.test(word));
   if (fits(words.length, count) && !(isRemarked && /[*+]$/.test(count))) return undefined;
-  const said = `${written} takes ${inWords(count)}, found ${words.length}`;
-  return isRemarked ? `a # after a value does not start a comment: ${said}` : said;
+  const reported = `${written} takes ${inWords(count)}, found ${words.length}`;
+  return isRemarked ? `a # after a value does not start a comment: ${reported}` : reported;
 }
 
 /** A user's password hash, as in ACL files. */

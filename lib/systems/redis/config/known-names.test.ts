@@ -10,9 +10,9 @@ function unknownIn(name: string, text: string): readonly string[] {
   const { read, names }: Partial<FileKind> =
     redisFiles.find((one) => one.inFolder.test(name)) ?? {};
   const defaults = read?.(configTexts(join(import.meta.dirname, '..', 'defaults'))).settings ?? [];
-  const told = new Set(defaults.map((one) => one.name));
+  const given = new Set(defaults.map((one) => one.name));
   const { settings = [] } = read?.(new Map([[name, text]])) ?? {};
-  return settings.filter((one) => names?.has(one, told) === false).map(({ written }) => written);
+  return settings.filter((one) => names?.has(one, given) === false).map(({ written }) => written);
 }
 
 describe('a server knows', () => {

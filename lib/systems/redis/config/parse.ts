@@ -44,16 +44,16 @@ function readProgram(program: 'redis' | 'sentinel', texts: ConfigTexts): ParsedC
         });
         return [];
       }
-      const said = directiveIn(words);
-      const why = argumentCountError(said);
+      const reported = directiveIn(words);
+      const why = argumentCountError(reported);
       if (why !== undefined) {
         notUnderstood.push({ ...place, why });
         return [];
       }
-      if (said.name === 'include') {
-        return said.words.filter((path) => isGiven(path, texts)).flatMap(include);
+      if (reported.name === 'include') {
+        return reported.words.filter((path) => isGiven(path, texts)).flatMap(include);
       }
-      return meaningsOf(said).map((meaning) => ({ ...place, ...meaning }));
+      return meaningsOf(reported).map((meaning) => ({ ...place, ...meaning }));
     }),
   );
   return { settings: withoutEmpty(settings), notUnderstood };

@@ -10,11 +10,11 @@ import { translateRedis } from './translate-server.ts';
  * changes with each failover.
  */
 export function translateSentinel(
-  said: string,
+  reported: string,
   own: ConfigTexts,
   given: ConfigTexts,
 ): TranslatedFile {
-  const { text, ...rest } = translateRedis(said, own, given);
+  const { text, ...rest } = translateRedis(reported, own, given);
   const settings = settingsIn(text);
   const watched = settings.filter(isMonitor);
   // The monitor line may be in another file.

@@ -41,8 +41,8 @@ const advertOf = (instance: string, settings: Settings): string =>
  */
 function isVersion3(instance: string, settings: Settings): boolean {
   const of = (section: string) => settings.filter((one) => one.section === section);
-  const said = lastOf(of(instance), 'version') ?? lastOf(of('global_defs'), 'vrrp_version');
+  const reported = lastOf(of(instance), 'version') ?? lastOf(of('global_defs'), 'vrrp_version');
   return (
-    said?.value === '3' || of(`${instance} / virtual_ipaddress`)[0]?.name.includes(':') === true
+    reported?.value === '3' || of(`${instance} / virtual_ipaddress`)[0]?.name.includes(':') === true
   );
 }

@@ -33,8 +33,8 @@ export const extraAddresses = (settings: readonly ParsedSetting[]): readonly Cav
         (word, index) => isAddress(word) && !ADDRESS_ARGUMENTS.test(words[index - 1] ?? ''),
       );
       if (other === undefined) return [];
-      const said = `keepalived ignores the virtual IP ${other}, and no machine gets it: each address needs its own line`;
-      return [{ setting, words: said }];
+      const reported = `keepalived ignores the virtual IP ${other}, and no machine gets it: each address needs its own line`;
+      return [{ setting, words: reported }];
     });
 
 const isAddress = (word: string): boolean => isIP(word.replace(/(\/\d+)?,?$/, '')) !== 0;

@@ -42,8 +42,9 @@ function waitsIn(texts: ConfigTexts): readonly Wait[] {
     .filter(({ name, inner = [] }) => name === 'upstream' && inner.filter(isServer).length > 1)
     .map(({ value }) => value);
   const within = ({ line, inner = [] }: Statement, aboveMs: number): readonly Wait[] => {
-    const said = inner.find(({ name }) => name === TIMEOUT)?.value;
-    const ms = said === undefined ? aboveMs : (amountOf(said, NGINX_TIMES, 's') ?? Number.NaN);
+    const reported = inner.find(({ name }) => name === TIMEOUT)?.value;
+    const ms =
+      reported === undefined ? aboveMs : (amountOf(reported, NGINX_TIMES, 's') ?? Number.NaN);
     const target = inner.find(({ name }) => name === 'proxy_pass')?.value ?? '';
     const [upstream = ''] = target.replace(/^\w+:\/\//, '').split('/');
     const own = upstreams.includes(upstream) ? [{ upstream, line, ms }] : [];

@@ -36,10 +36,10 @@ export function clusterRequirements(settings: readonly ParsedSetting[]): readonl
   const provider = lastOf(settings, 'wsrep_provider');
   if (/^none$/i.test(provider?.value ?? '')) return [];
   return REQUIREMENTS.flatMap(({ name, byDefault, unfit, outcome, stops }) => {
-    const said = lastOf(settings, name);
-    const setting = said ?? provider;
-    if (setting === undefined || !unfit.test(said?.value ?? byDefault)) return [];
-    const value = said?.value ?? `${byDefault} by default`;
+    const reported = lastOf(settings, name);
+    const setting = reported ?? provider;
+    if (setting === undefined || !unfit.test(reported?.value ?? byDefault)) return [];
+    const value = reported?.value ?? `${byDefault} by default`;
     return [{ setting, words: `${name} is ${value}: ${outcome}`, ...(stops && { stops }) }];
   });
 }

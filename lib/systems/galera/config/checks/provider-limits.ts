@@ -59,10 +59,10 @@ export function providerLimits(settings: readonly ParsedSetting[]): readonly Cav
     return isTime(name) ? msOf(value) : Number(value);
   };
   const shown = (name: string): string => {
-    const said = lastOf(settings, name)?.value;
-    return said === undefined
+    const reported = lastOf(settings, name)?.value;
+    return reported === undefined
       ? `${name} (${DEFAULTS[name] ?? 'half of evs.inactive_timeout'})`
-      : `${name} ${said}`;
+      : `${name} ${reported}`;
   };
   return LIMITS.flatMap(({ name, by, isKept, words }) => {
     const setting = [name, by, 'evs.inactive_timeout'].flatMap(

@@ -4,22 +4,22 @@ import { removedProvider } from './removed-provider.ts';
 
 const PROVIDER = '[mysqld]\nwsrep_provider = /usr/lib/galera/libgalera_smm.so\n';
 
-function said(before: Record<string, string>, after: Record<string, string>) {
+function output(before: Record<string, string>, after: Record<string, string>) {
   const texts = new Map(Object.entries(after));
   const beside = { before: new Map(Object.entries(before)) };
   return removedProvider(readGaleraServer(texts).settings, texts, beside);
 }
 
 test('removing the provider takes the server out of the cluster', () => {
-  expect(said({ 'a.cnf': PROVIDER }, { 'a.cnf': '' })).toMatchObject([
+  expect(output({ 'a.cnf': PROVIDER }, { 'a.cnf': '' })).toMatchObject([
     { setting: { file: 'a.cnf', line: 1 }, words: expect.stringContaining('joins no cluster') },
   ]);
 });
 
 test('there is no warning if another file sets the provider, or none did before', () => {
-  expect(said({ 'a.cnf': PROVIDER }, { 'a.cnf': '', 'b.cnf': PROVIDER })).toEqual([]);
-  expect(said({ 'a.cnf': '' }, { 'a.cnf': '' })).toEqual([]);
-  expect(said({ 'a.cnf': PROVIDER }, { 'b.cnf': '' })).toEqual([]);
+  expect(output({ 'a.cnf': PROVIDER }, { 'a.cnf': '', 'b.cnf': PROVIDER })).toEqual([]);
+  expect(output({ 'a.cnf': '' }, { 'a.cnf': '' })).toEqual([]);
+  expect(output({ 'a.cnf': PROVIDER }, { 'b.cnf': '' })).toEqual([]);
   const open = `[client]\n${PROVIDER.replace(']', '')}`;
-  expect(said({ 'a.cnf': PROVIDER }, { 'a.cnf': open })).toEqual([]);
+  expect(output({ 'a.cnf': PROVIDER }, { 'a.cnf': open })).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { memcachedFiles } from '../files.ts';
 
 const [kind] = memcachedFiles;
 
-const said = (line: string) => {
+const output = (line: string) => {
   const texts = new Map([['memcached.conf', `${line}\n`]]);
   const found = kind?.caveats?.(kind.read(texts).settings, texts, {}) ?? [];
   return found.map(({ words }) => words);
@@ -14,7 +14,9 @@ test.each([
   ['OPTIONS="-t 4 -M 64"', 'after -M, which takes no value; did you mean -m?'],
   ['-k yes', 'after -k, which takes no value'],
 ])('%s has a word that memcached ignores', (line, words) => {
-  expect(said(line)).toEqual([expect.stringMatching(new RegExp(`${words.replace('?', '\\?')}$`))]);
+  expect(output(line)).toEqual([
+    expect.stringMatching(new RegExp(`${words.replace('?', '\\?')}$`)),
+  ]);
 });
 
 test.each([
@@ -24,7 +26,7 @@ test.each([
   '-vv # 8192',
   'OPTIONS="-v >> /var/log/memcached.log 2>&1"',
 ])('%s has no ignored word', (line) => {
-  expect(said(line)).toEqual([]);
+  expect(output(line)).toEqual([]);
 });
 
 test('an option without a value is on', () => {

@@ -5,7 +5,7 @@ import { environmentFile } from './file-kind.ts';
 import { ENVIRONMENT, readEnvironment } from './parse.ts';
 
 const textsOf = (text: string) => new Map([[ENVIRONMENT, text]]);
-const said = (text: string) =>
+const output = (text: string) =>
   readEnvironment(textsOf(text)).settings.map(({ name, value }) => `${name} ${value}`);
 const translated = (text: string) => environmentFile.translate?.(text, new Map(), new Map());
 
@@ -26,7 +26,7 @@ test('arguments are the same in any shell syntax', () => {
   });
   fc.assert(
     fc.property(spelling, ({ head, exported, prefix, name, value, end }) => {
-      expect(said(`${head}${exported}${prefix}${name}=${value}${end}`)).toEqual([
+      expect(output(`${head}${exported}${prefix}${name}=${value}${end}`)).toEqual([
         '+P 2000000',
         '-kernel net_ticktime 10',
       ]);
@@ -35,12 +35,12 @@ test('arguments are the same in any shell syntax', () => {
 });
 
 test('a later line replaces a variable unless it refers to it, and the RABBITMQ_ prefix wins', () => {
-  expect(said('SERVER_START_ARGS="+P 1"\nSERVER_START_ARGS="+t 2"')).toEqual(['+t 2']);
-  expect(said('SERVER_START_ARGS="+P 1"\nSERVER_START_ARGS="$SERVER_START_ARGS +t 2"')).toEqual([
+  expect(output('SERVER_START_ARGS="+P 1"\nSERVER_START_ARGS="+t 2"')).toEqual(['+t 2']);
+  expect(output('SERVER_START_ARGS="+P 1"\nSERVER_START_ARGS="$SERVER_START_ARGS +t 2"')).toEqual([
     '+P 1',
     '+t 2',
   ]);
-  expect(said('RABBITMQ_NODENAME=a\nNODENAME=b')).toEqual(['NODENAME a']);
+  expect(output('RABBITMQ_NODENAME=a\nNODENAME=b')).toEqual(['NODENAME a']);
 });
 
 test('configuration files override arguments, with a warning', () => {
@@ -79,5 +79,5 @@ test('an unterminated quote is reported with its line', () => {
 
 test('variables that refer to each other cannot grow without limit', () => {
   const text = `A=x\n${'A="$A$A"\n'.repeat(200)}`;
-  expect(said(text).join().length).toBeLessThan(30_000);
+  expect(output(text).join().length).toBeLessThan(30_000);
 });

@@ -36,13 +36,13 @@ export function statementsIn(
       refuse({ file, line, why: 'an unterminated quote' });
       break;
     }
-    const said = words.trim();
-    const [, name, written = ''] = ASSIGNMENT.exec(said) ?? [];
+    const reported = words.trim();
+    const [, name, written = ''] = ASSIGNMENT.exec(reported) ?? [];
     const value = plainValue(written, variables);
     if (name !== undefined && value !== undefined) {
       variables.set(name, value);
-      statements.push({ line, text: said, sets: { name, value } });
-    } else if (said !== '') statements.push({ line, text: said });
+      statements.push({ line, text: reported, sets: { name, value } });
+    } else if (reported !== '') statements.push({ line, text: reported });
     line += whole.split('\n').length - 1;
   }
   return statements;
