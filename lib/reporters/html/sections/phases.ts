@@ -19,8 +19,8 @@ import {
 } from '../../facts/phases.ts';
 import { type Html, html } from '../markup.ts';
 
-/** A segment of a bar has room for its name if it is at least this share of the longest outage. */
-const NAMED_FROM = 0.09;
+/** The share of the longest bar that one character needs. A segment shows its name if it fits. */
+const CHARACTER_SHARE = 0.006;
 
 /** Each outage as a bar of its phases, with their proofs and their predicted times. */
 export function phasesSection(report: Report): Html | undefined {
@@ -46,7 +46,7 @@ const pieces = (outage: SplitOutage, endMs: number): readonly Html[] =>
   seenPhases(outage).map((one) => {
     const share = one.ms / endMs;
     const name = `${spanName(outage, one)} ${formatMs(one.ms)}`;
-    return html`<span class="phase-${OUTAGE_PHASES.indexOf(one.phase)}" style="width:${(share * 100).toFixed(2)}%" title="${name}">${share >= NAMED_FROM ? name : undefined}</span>`;
+    return html`<span class="phase-${OUTAGE_PHASES.indexOf(one.phase)}" style="width:${(share * 100).toFixed(2)}%" title="${name}">${share >= name.length * CHARACTER_SHARE ? name : undefined}</span>`;
   });
 
 function phaseRow(outage: SplitOutage, one: SplitPhase, history: History): Html {

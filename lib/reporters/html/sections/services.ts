@@ -68,7 +68,9 @@ export function recoverySection(report: Report): Html | undefined {
   const rows = servicesOf(report, Object.keys(DETAILS));
   if (isEmpty(rows)) return undefined;
   const titles = Object.values(DETAILS);
-  const ends = titles.map((_, column) => endOf(rows, column));
+  const ends = Object.keys(DETAILS).map((measure, column) =>
+    measure.startsWith('rto.') ? endOf(rows, column) : undefined,
+  );
   const cellsOf = ({ cells }: ServiceRow): readonly Html[] =>
     cells.map(
       (cell, column) =>
