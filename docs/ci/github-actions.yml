@@ -29,7 +29,7 @@ jobs:
       - run: npm ci
       - run: npx --no blackstart doctor
       - run: git worktree add --force --detach before HEAD^1
-      # Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage. Only 0 may be merged.
+      # Merge only if the gate passes. Every other verdict, including `unknown`, fails this job.
       # The gate adds its summary to the page of this job.
       - name: Compare the merge result with the target branch
         run: |
@@ -51,7 +51,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # One job for each entry: the arguments of `blackstart run`. Replace them with your own, such as
+        # Each entry is one job, and has the arguments of `blackstart run`. Replace them with your own, such as
         # `galera-kill --config galera=production/mysql`, or `scenarios/` for a folder of scenario files.
         scenarios:
           - galera-kill galera-black-start
@@ -69,7 +69,7 @@ jobs:
         if: always()
         with:
           name: night-${{ strategy.job-index }}
-          # Only the run folders: this job's runs.jsonl must not replace that of the earlier nights.
+          # Upload only the run folders. This job's runs.jsonl must not replace the one with earlier runs.
           path: reports/*-*
 
   trend:
@@ -83,7 +83,7 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      # The runs of earlier nights. A cache cannot be overwritten, so each night saves a new one.
+      # Restore the earlier nightly runs. A cache cannot be overwritten, so each pipeline saves a new one.
       - uses: actions/cache/restore@v4
         with:
           path: reports

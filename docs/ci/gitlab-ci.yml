@@ -2,7 +2,7 @@
 # docs/ci/README.md explains each job.
 stages: [chaos, trend]
 
-# A runner with the shell executor, on a Linux machine with Docker and Node 20 or later.
+# Use a runner with the shell executor, on a Linux machine with Docker and Node 20 or later.
 # It must run one job at a time: `limit = 1` in its config.toml. Docker in Docker is not needed.
 default:
   tags: [chaos]
@@ -27,7 +27,7 @@ gate:
     - git fetch origin "$CI_MERGE_REQUEST_TARGET_BRANCH_NAME"
     - git worktree add --force --detach before FETCH_HEAD
     - git -c user.name=ci -c user.email=ci@localhost merge --no-edit FETCH_HEAD
-    # Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage. Only 0 may be merged.
+    # Merge only if the gate passes. Every other verdict, including `unknown`, fails this job.
     - |
       if git diff --no-index --quiet before/production production; then
         echo "The merge changes nothing in production." > gate.md
@@ -49,7 +49,7 @@ night:
     - if: $CI_PIPELINE_SOURCE == "schedule"
   parallel:
     matrix:
-      # One job for each entry: the arguments of `blackstart run`. Replace them with your own, such as
+      # Each entry is one job, and has the arguments of `blackstart run`. Replace them with your own, such as
       # `galera-kill --config galera=production/mysql`, or `scenarios/` for a folder of scenario files.
       - SCENARIOS:
           - galera-kill galera-black-start
@@ -59,7 +59,7 @@ night:
     - npx --no blackstart run $SCENARIOS
   artifacts:
     when: always
-    # Only the run folders: this job's runs.jsonl must not replace that of the earlier nights.
+    # Upload only the run folders. This job's runs.jsonl must not replace the one with earlier runs.
     paths: ['reports/*-*']
     reports:
       junit: reports/*-*/junit.xml
@@ -70,7 +70,7 @@ trend:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: always
-  # The runs of earlier nights.
+  # The cache keeps the earlier nightly runs.
   cache:
     key: nights
     paths: [nights/]

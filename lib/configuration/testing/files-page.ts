@@ -11,30 +11,49 @@ import { readLayer } from '../read/read-layer.ts';
 
 const HEAD = `# Your configuration files
 
-How [the gate](gate.md#which-files), and \`--config\` of \`run\` and \`up\`, read your deployed configuration files. This page is generated from the code, and a test keeps it up to date.
+This page lists the configuration files that Blackstart recognizes, and the lines that it replaces for a run. It applies
+to [the gate](gate.md#which-files), and to \`--config\` of \`run\` and \`up\`. The page is generated from the code, and a test
+keeps it up to date.
 
 ## Recognized file names
 
-A file is recognized in the folder that you give, below an \`/etc\` in that folder, or in a folder named after the system. The files that it includes are read too. For
-[a custom product](../examples/etcd/README.md), the file names in its \`config\` folder are recognized.
+A file is recognized in any of these places:
+
+- directly in the folder that you give
+- below an \`etc\` folder in that folder
+- in a folder named after the system
+
+The files that it includes are read too. For [a custom product](../examples/etcd/README.md), the file names in its
+\`config\` folder are recognized. In the table, \`edge\` is the load balancer.
 `;
 
 const HARMLESS = `## Harmless settings
 
-A change to these settings passes without a run, because they only set the path of a log or a pid file. The gate does not check that this path exists on your machines. A change to an option after the
-path, such as the format of nginx's \`access_log\`, is not harmless.
+These settings only set the destination of a log or the path of a pid file, so a change to them passes without a run.
+The gate does not check that the path exists on your machines. A change to an option after the path is not harmless. An
+example is the format of nginx's \`access_log\`.
 `;
 
 const HOST_SPECIFIC = `## Host-specific lines
 
-The machines of a run have their own addresses, names, logins and folders, so such lines in your files are replaced or left out. A change to one of them is [not judged](gate.md#every-difference-is-judged). It fails
-if it makes a product unreachable from other machines, or moves data into memory. The tables below list all such lines in [fixtures/site](../fixtures/site).
-\`npx blackstart gate --candidate <folder> --dry-run\` lists those of your files. Pacemaker's have [rules of their own](systems/pacemaker.md#your-own-files).
+The machines of a run have their own addresses, names, logins and folders. Blackstart therefore replaces such lines in
+your files, or leaves them out. A change to one of them is [not judged](gate.md#every-difference-is-judged). The change
+fails if it makes a product unreachable from other machines, or if it moves data from the disk into memory.
 
-\`rabbitmq-env.conf\` is not executed. The nodes get the limits and settings from its Erlang arguments (\`+P\`, \`-kernel net_ticktime\`).
+Some other changes are applied in the runs but are still not judged, because their risk depends on your data or logins:
 
-Some changes are applied in the runs but are still not judged, because the risk depends on your data or logins: the names of Redis' data files, \`lower_case_table_names\`, mariabackup without a login, a Keystone
-cache that is not shared, and an nginx that stops sending \`X-Forwarded-Proto\`.
+- the names of the data files of Redis
+- \`lower_case_table_names\`
+- mariabackup without a login
+- a Keystone cache that is not shared
+- an nginx that stops sending \`X-Forwarded-Proto\`
+
+\`rabbitmq-env.conf\` is not executed. The nodes get the limits and settings from its Erlang arguments, such as \`+P\` and
+\`-kernel net_ticktime\`. Pacemaker's files have [rules of their own](systems/pacemaker.md#your-own-files).
+
+To list the host-specific lines of your own files, run \`npx blackstart gate --candidate <folder> --dry-run\`. The tables
+below list those of the example deployment in [fixtures/site](../fixtures/site). "Left to the harness" means that a run
+ignores your value.
 `;
 
 /** File names that are recognized alone, and names that need a folder. */
@@ -94,7 +113,7 @@ function lines(file: string, all: readonly Translation[]): string {
   const rows = inOrder
     .filter((one) => !left.includes(one))
     .map((one) => translationWords(one).slice(`${one.where}: `.length).split(' -> ').map(code))
-    .map(([said, becomes]) => `| ${said} | ${becomes} |`);
+    .map(([reported, becomes]) => `| ${reported} | ${becomes} |`);
   const others = left.map(({ setting }) => code(setting)).join(', ');
   return table(
     file,

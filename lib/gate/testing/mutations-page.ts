@@ -8,24 +8,48 @@ export const mutationsPage = (table: CatchTable): string => `${HEAD}\n${catchMar
 
 const HEAD = `# What the gate catches
 
-This page shows how [the gate](gate.md) judges test changes (mutations). Each one changes a single setting and is compared with the profile \`hardened\`. The project wrote these changes itself.
-Predictions from the files do not affect these results.
+This page shows how [the gate](gate.md) judges a set of test changes, called *mutations*. The gate must fail each
+harmful mutation, and pass each harmless one. A mutation changes one setting or one scenario option, and is compared
+with the profile \`hardened\`.
 
-- *Missed*: the gate passed a harmful change.
-- *Mistaken*: the gate failed a harmless change, or failed a harmful one for the wrong reason.
-- *Inconclusive*: the gate could not decide (\`open\` in JSON).
-- *Not run*: the change has not been measured in its current form.
+**This is not an independent benchmark.** The project wrote these changes itself, and they are model-labelled: a
+language model chose each change and labelled it as harmful or harmless. The results do not show how the gate does on
+other changes.
+
+## Run the mutations
 
 \`\`\`sh
-npx blackstart gate --mutations --budget 60m            # run those without a verdict for an hour; the next call continues
+npx blackstart gate --mutations --budget 60m            # run for an hour; the next call continues with the rest
 npx blackstart gate --mutations --only galera-flush-0   # run one mutation
 npx blackstart gate --mutations my-changes --suites my-suites   # your own changes and scenarios
 \`\`\`
 
-Exit codes: 0 all verdicts are correct, 1 some are missed or mistaken, 2 some are inconclusive or not run, 3 a gate ended with an error. Each change has a manifest in
-[fixtures/mutations](../fixtures/mutations), which names the source for its expected effect ([how to add one](../CONTRIBUTING.md#add-a-mutation)). The results are in
-[reports/sample/mutations.jsonl](../reports/sample/mutations.jsonl). A test checks that this page matches both.
+Each mutation has one of these outcomes. It depends on the gate's verdict and its evidence, not on a prediction.
 
-A result is kept as long as its files and scenario are unchanged, **even if the gate itself has changed**. \`startedAt\` in the results file shows when it was measured. To measure all of them again,
-give \`--results\` a new file; that takes hours on two cores. If a later gate uses all of its pairs and cannot decide, the change counts as inconclusive again.
+| outcome | meaning |
+| --- | --- |
+| caught | The gate failed a harmful change. |
+| passed | The gate passed a harmless change. |
+| missed | The gate passed a harmful change. |
+| mistaken | The gate failed a harmless change, or failed a harmful one for the wrong reason. |
+| inconclusive | The gate could not decide (\`open\` in JSON). |
+| not run | The change has not been measured in its current form. |
+
+The command has the [exit code](concepts.md#verdict) of \`fail\` if a mutation is missed or mistaken. Otherwise it has
+that of \`error\` if a gate ended with an error, and that of \`unknown\` if a mutation is inconclusive or not run.
+
+Each mutation has a manifest in [fixtures/mutations](../fixtures/mutations), which names the source for its expected
+effect. [CONTRIBUTING.md](../CONTRIBUTING.md#add-a-mutation) explains how to add one.
+
+## Results
+
+The results are stored in [reports/sample/mutations.jsonl](../reports/sample/mutations.jsonl). A test checks that this
+page matches that file and the manifests.
+
+A result is kept as long as its files and its scenario are unchanged, **even if the gate itself has changed**.
+\`startedAt\` in the results file shows when it was measured. If a later gate uses all of its pairs and cannot decide, the
+mutation counts as inconclusive again. To measure all mutations again, give \`--results\` a new file. That takes hours on
+two cores.
+
+In the tables, the name of each mutation is followed by its category and its scenario.
 `;
