@@ -5,21 +5,27 @@ import { duration } from '../core/schema/duration.ts';
 import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
-  accounts: z.int().exactOptional().describe('How many accounts there are.'),
-  total: z.int().exactOptional().describe('The sum of all balances.'),
-  atMost: z.int().exactOptional().describe('The largest amount of a transfer. The smallest is 1.'),
+  accounts: z.int().exactOptional().describe('How many accounts there are. Default: 8.'),
+  total: z.int().exactOptional().describe('The sum of all balances. Default: 800.'),
+  atMost: z
+    .int()
+    .exactOptional()
+    .describe('The largest amount of a transfer. The smallest is 1. Default: 5.'),
   locks: z
     .enum(['for-update', 'none'])
     .exactOptional()
     .describe(
-      'Whether a transfer locks the rows that it reads before it writes. With none, updates are lost.',
+      'Whether a transfer locks the rows that it reads before it writes. With none, updates are lost. Default: for-update.',
     ),
   thinkMs: duration
     .exactOptional()
     .describe(
-      'The pause between the read and the write of a transfer, in which other clients can conflict with it.',
+      'The pause between the read and the write of a transfer, in which other clients can conflict with it. Default: 0.',
     ),
-  readEvery: z.int().exactOptional().describe('Every nth operation reads all accounts instead.'),
+  readEvery: z
+    .int()
+    .exactOptional()
+    .describe('Every nth operation reads all accounts instead. Default: 4.'),
 });
 
 /**

@@ -11,17 +11,24 @@ const optionsSchema = loadOptions.extend({
   blocks: z
     .int()
     .exactOptional()
-    .describe('How many blocks of 4 KiB are used. They are spread evenly over the image.'),
+    .describe(
+      'How many blocks of 4 KiB are used. They are spread evenly over the image. Default: 20.',
+    ),
   imageMiB: z
     .number()
     .exactOptional()
-    .describe('The size of the image. Unwritten parts take no space.'),
-  writeEvery: z.int().exactOptional().describe('Every nth operation writes; the others read.'),
+    .describe(
+      'The size of the image. Unwritten parts take no space. Default: 4 MiB for each block.',
+    ),
+  writeEvery: z
+    .int()
+    .exactOptional()
+    .describe('Every nth operation writes; the others read. Default: 2.'),
   flushEvery: z
     .int()
     .exactOptional()
     .describe(
-      'Every nth write is flushed before it counts as acknowledged. The others count once the block device has accepted them, so they may be lost from its cache, as on a real disk.',
+      'Every nth write is flushed before it counts as acknowledged. The others count once the block device has accepted them, so they may be lost from its cache, as on a real disk. Default: 1.',
     ),
 });
 

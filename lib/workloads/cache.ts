@@ -4,9 +4,9 @@ import type { Workload } from '../core/model/workload.ts';
 import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
-  keys: z.int().exactOptional().describe('How many entries there are.'),
-  keyPrefix: z.string().exactOptional().describe('The prefix of every key.'),
-  valueBytes: z.int().exactOptional().describe('How large the value of an entry is.'),
+  keys: z.int().exactOptional().describe('How many entries there are. Default: 25.'),
+  keyPrefix: z.string().exactOptional().describe('The prefix of every key. Default: token/.'),
+  valueBytes: z.int().exactOptional().describe('How large the value of an entry is. Default: 512.'),
 });
 
 /**

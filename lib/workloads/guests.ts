@@ -13,7 +13,7 @@ export const guests = workloadRecipe({
       .enum(['local', 'volume'])
       .exactOptional()
       .describe(
-        'What the guests boot from: a file on their host (the default) or a Cinder volume.',
+        'What the guests boot from: a file on their host, or a Cinder volume. Default: local.',
       ),
   }),
   make: ({ disk = 'local', ...options }): Workload =>

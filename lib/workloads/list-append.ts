@@ -9,13 +9,15 @@ const optionsSchema = loadOptions.extend({
     .enum(isolationLevels)
     .exactOptional()
     .describe(
-      'The isolation level that the system promises. Behaviour that this level allows is not an anomaly.',
+      'The isolation level that the system promises. Behaviour that this level allows is not an anomaly. Default: serializable.',
     ),
-  keys: z.int().exactOptional().describe('How many lists are in use at one time.'),
+  keys: z.int().exactOptional().describe('How many lists are in use at one time. Default: 8.'),
   transactionsPerKeys: z
     .int()
     .exactOptional()
-    .describe('The number of transactions after which new lists replace the current ones.'),
+    .describe(
+      'The number of transactions after which new lists replace the current ones. Default: 250.',
+    ),
 });
 
 /** The maximum number of operations in one transaction. */

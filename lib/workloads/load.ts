@@ -10,22 +10,31 @@ export const loadOptions = z.strictObject({
     .string()
     .exactOptional()
     .describe(
-      'Its name in the history. Two workloads of the same data model in one scenario need different names.',
+      'Its name in the history. Two workloads of the same data model in one scenario need different names. Default: depends on the workload.',
     ),
-  on: z.string().exactOptional().describe('The system that receives the load.'),
+  on: z
+    .string()
+    .exactOptional()
+    .describe('The system that receives the load. Default: depends on the workload.'),
   ratePerSecond: z
     .number()
     .positive()
     .exactOptional()
-    .describe('Operations per second, for all clients together.'),
-  clients: z.int().positive().exactOptional().describe('How many clients share the rate.'),
+    .describe('Operations per second, for all clients together. Default: 100 for most workloads.'),
+  clients: z
+    .int()
+    .positive()
+    .exactOptional()
+    .describe('How many clients share the rate. Default: 6 for most workloads.'),
   lanes: z.int().positive().exactOptional().meta(deprecated(ALIASES.workload.lanes)),
   deadlineMs: duration
     .exactOptional()
-    .describe('An operation is good if it succeeds within this time after it was due.'),
+    .describe(
+      'An operation is good if it succeeds within this time after it was due. Default: 1 s for most workloads.',
+    ),
   timeoutMs: duration
     .exactOptional()
-    .describe('A client gives up after this time. Default: the deadline.'),
+    .describe('A client gives up after this time. Default: the deadline, for most workloads.'),
 });
 
 export type LoadOptions = z.output<typeof loadOptions>;

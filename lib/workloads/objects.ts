@@ -5,13 +5,16 @@ import type { Workload } from '../core/model/workload.ts';
 import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
-  names: z.int().exactOptional().describe('How many objects there are.'),
-  writeEvery: z.int().exactOptional().describe('Every nth operation writes; the others read.'),
+  names: z.int().exactOptional().describe('How many objects there are. Default: 20.'),
+  writeEvery: z
+    .int()
+    .exactOptional()
+    .describe('Every nth operation writes; the others read. Default: 2.'),
   deleteEvery: z
     .int()
     .exactOptional()
     .describe(
-      'Every nth write deletes instead. 0 never deletes, as needed if the names are positions in an image.',
+      'Every nth write deletes instead. 0 never deletes, as needed if the names are positions in an image. Default: 0.',
     ),
 });
 

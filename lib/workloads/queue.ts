@@ -3,13 +3,16 @@ import type { Workload } from '../core/model/workload.ts';
 import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
-  receiveEvery: z.int().exactOptional().describe('Every nth operation receives; the others send.'),
+  receiveEvery: z
+    .int()
+    .exactOptional()
+    .describe('Every nth operation receives; the others send. Default: 3.'),
   kib: z
     .int()
     .min(1)
     .max(1_024)
     .exactOptional()
-    .describe('The size of a message. Default: a few bytes.'),
+    .describe('The size of a message in KiB. Default: a few bytes.'),
 });
 
 /**

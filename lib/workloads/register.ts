@@ -5,12 +5,12 @@ import type { Workload } from '../core/model/workload.ts';
 import { load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
-  keys: z.int().exactOptional().describe('How many registers are in use at one time.'),
+  keys: z.int().exactOptional().describe('How many registers are in use at one time. Default: 5.'),
   operationsPerKey: z
     .int()
     .exactOptional()
     .describe(
-      'The number of operations on each register after which new registers replace the current ones.',
+      'The number of operations on each register after which new registers replace the current ones. Default: 100.',
     ),
 });
 

@@ -9,13 +9,15 @@ const optionsSchema = loadOptions.extend({
     .positive()
     .exactOptional()
     .describe(
-      'Every nth operation is a cast: it has no response, and any one server may execute it.',
+      'Every nth operation is a cast: it has no response, and any one server may execute it. Default: 5.',
     ),
   fanoutEvery: z
     .int()
     .positive()
     .exactOptional()
-    .describe('Every nth operation is a fanout, unless it is a cast: every server executes it.'),
+    .describe(
+      'Every nth operation is a fanout, unless it is a cast: every server executes it. Default: 7.',
+    ),
 });
 
 /**

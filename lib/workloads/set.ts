@@ -7,7 +7,7 @@ export const setOptions = loadOptions.extend({
     .int()
     .exactOptional()
     .describe(
-      'Every nth operation reads the whole set instead. With 0, it is read only at the end.',
+      'Every nth operation reads the whole set instead. With 0, it is read only at the end. Default: 499 for set, 0 for projects.',
     ),
 });
 

@@ -22,11 +22,13 @@ type Settings = z.infer<typeof settingsSchema>;
 
 const options = z.strictObject({
   lasts: duration.describe('How long it lasts.'),
-  delayMs: duration.optional().describe('Every read, write and flush takes this much longer.'),
+  delayMs: duration
+    .optional()
+    .describe('Every read, write and flush takes this much longer. Default: 0.'),
   kibPerSecond: z
     .number()
     .optional()
-    .describe('The throughput limit for reads and writes together.'),
+    .describe('The throughput limit for reads and writes together. Default: no limit.'),
 });
 
 /** Slows the disk of every machine of the target down for `lasts` ms. */

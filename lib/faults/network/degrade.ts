@@ -15,12 +15,12 @@ import { type MeasuredLink, measureLink, measureRate } from './measure-link.ts';
 const part = z.number().min(0).max(1);
 
 const parts = {
-  loss: part.describe('The fraction of packets that is lost: 0.1 is one in ten.'),
-  duplicate: part.describe('The fraction of packets that arrives twice.'),
+  loss: part.describe('The fraction of packets that is lost: 0.1 is one in ten. Default: 0.'),
+  duplicate: part.describe('The fraction of packets that arrives twice. Default: 0.'),
   reorder: part.describe(
-    'The fraction of packets that skips the delay and so overtakes earlier packets.',
+    'The fraction of packets that skips the delay and so overtakes earlier packets. Default: 0.',
   ),
-  corrupt: part.describe('The fraction of packets that arrives with a flipped bit.'),
+  corrupt: part.describe('The fraction of packets that arrives with a flipped bit. Default: 0.'),
 };
 
 const settingsSchema = z
@@ -49,15 +49,18 @@ type Settings = z.infer<typeof settingsSchema>;
 
 const options = z.strictObject({
   lasts: duration.describe('How long it lasts.'),
-  delayMs: duration.exactOptional().describe('Every packet takes this much longer.'),
+  delayMs: duration.exactOptional().describe('Every packet takes this much longer. Default: 0.'),
   jitterMs: duration
     .exactOptional()
-    .describe('The delay varies by up to this much in either direction.'),
+    .describe('The delay varies by up to this much in either direction. Default: 0.'),
   loss: parts.loss.exactOptional(),
   duplicate: parts.duplicate.exactOptional(),
   reorder: parts.reorder.exactOptional(),
   corrupt: parts.corrupt.exactOptional(),
-  kbitPerSecond: z.number().optional().describe('The bandwidth limit for outgoing traffic.'),
+  kbitPerSecond: z
+    .number()
+    .optional()
+    .describe('The bandwidth limit for outgoing traffic. Default: no limit.'),
   toward: z
     .array(z.string())
     .readonly()

@@ -30,26 +30,26 @@ export const partitionSettings = z.strictObject({
   shape: z
     .enum(['isolate', 'halves', 'bridge', 'ring', 'apart', 'custom'])
     .describe(
-      'isolate: cuts the targets off from the rest. The other shapes partition the targets among themselves, so target all machines.',
+      'isolate cuts the targets off from the rest. halves splits the targets into two groups. bridge leaves one machine connected to both halves. ring lets each machine reach a different majority. apart cuts every machine off from every other. custom uses cuts. For halves, bridge, ring and apart, target all machines. Default: isolate.',
     ),
   direction: z
     .enum(['both', 'in', 'out'])
     .describe(
-      'in: the targets (or the first half) receive nothing from the rest. out: the rest receives nothing from them.',
+      'in: the targets (or the first half) receive nothing from the rest. out: the rest receives nothing from them. Default: both.',
     ),
   clients: z
     .enum(['everywhere', 'with-targets', 'with-others'])
-    .describe('Which side the clients can reach.'),
+    .describe('Which side the clients can reach. Default: everywhere.'),
   cuts: z
     .string()
     .describe(
-      'For the shape custom: a > b; b <> c. The clients are named clients. a.broker is the machine that a reports as its broker.',
+      'The links to cut, for the shape custom. `a > b; b <> c` drops packets from a to b, and between b and c in both directions. The clients are named `clients`. `a.broker` is the machine that a reports as its broker. Default: no cuts.',
     ),
   arp: z
     .literal('passes')
     .exactOptional()
     .describe(
-      'Drops only IP packets and lets ARP pass, like a router or a firewall. Otherwise ARP fails within a minute, and new connections then fail at once.',
+      'Drops only IP packets and lets ARP pass, like a router or a firewall. Otherwise ARP fails within a minute, and new connections then fail at once. Default: ARP is dropped too.',
     ),
 });
 

@@ -28,7 +28,7 @@ const options = z.strictObject({
   driveCache: driveCache
     .exactOptional()
     .describe(
-      'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. Default: the seed picks one of the three.',
+      'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. With any, the seed picks one of the three. Default: any.',
     ),
 });
 

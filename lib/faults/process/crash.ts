@@ -24,7 +24,7 @@ export const crash = recipe({
     lasts: duration
       .exactOptional()
       .describe(
-        'How long the service is left to recover by itself (default 3 s). If it has exited with the program, it is then started.',
+        'How long the service is left to recover by itself. If it has exited with the program, it is then started. Default: 3 s.',
       ),
   }),
   make: ({ program, lasts = 3_000 }): FaultSpec => ({

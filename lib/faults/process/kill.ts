@@ -10,7 +10,7 @@ import { watchingDeaths } from './exits.ts';
 /** Sends SIGKILL to every service of the target, and starts it again after `downFor` ms. */
 export const kill = recipe({
   word: 'kill',
-  options: z.strictObject({ downFor: duration.describe('How long they stay down.') }),
+  options: z.strictObject({ downFor: duration.describe('How long the services stay down.') }),
   make: ({ downFor }): FaultSpec => ({ kind: 'kill', settings: {}, lastsMs: downFor }),
 });
 

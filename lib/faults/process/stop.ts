@@ -9,7 +9,7 @@ import { watchingStops } from './exits.ts';
 /** A clean stop (SIGTERM) of every service of the target, started again after `downFor` ms. */
 export const stop = recipe({
   word: 'stop',
-  options: z.strictObject({ downFor: duration.describe('How long they stay down.') }),
+  options: z.strictObject({ downFor: duration.describe('How long the services stay down.') }),
   make: ({ downFor }): FaultSpec => ({ kind: 'stop', settings: {}, lastsMs: downFor }),
 });
 

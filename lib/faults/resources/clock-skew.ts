@@ -17,12 +17,14 @@ const settingsSchema = z
 
 const options = z.strictObject({
   lasts: duration.describe('How long it lasts.'),
-  jumpMs: signedDuration.optional().describe('The clock jumps by this much, forward or back.'),
+  jumpMs: signedDuration
+    .optional()
+    .describe('The clock jumps by this much, forward or back. Default: 0.'),
   drift: z
     .number()
     .optional()
     .describe(
-      'From then on the clock gains this many seconds per second. A negative value makes it slow.',
+      'From then on the clock gains this many seconds per second. A negative value makes it slow. Default: 0.',
     ),
 });
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Workload } from '../../core/model/workload.ts';
 import type { Recipe } from '../../core/schema/recipe.ts';
 import { faults } from '../../faults/index.ts';
 import { topologies } from '../../systems/index.ts';
@@ -7,63 +8,146 @@ import { loadOptions } from '../../workloads/load.ts';
 
 const HEAD = `# Scenario settings
 
-This page is generated from the schemas of scenario files, and a test keeps it up to date. The structure of a file is in
-[scenarios.md](scenarios.md). An omitted setting has the same default as in suites. Settings in **bold** are required.
-`;
+This page lists every topology, workload and fault, with its settings and their defaults.
+[Scenario files](scenarios.md) describes the structure of a file, and how to write durations and folders.
+
+Settings in **bold** are required. The defaults are the same in files and in TypeScript. A default folder such as
+fixtures/galera is part of Blackstart. The page is generated from the schemas, and a test keeps it up to date.`;
+
+const FAULTS_HEAD = `A fault affects either the services of its [target](scenarios.md#targets), or the whole machines.
+[Grey failures](grey-failures.md) has more on the faults that degrade a machine without stopping it.`;
+
+/** What each fault does, in lines that fit the page. */
+const FAULTS: Readonly<Record<string, string>> = {
+  kill: `Sends SIGKILL to the services, and starts them again later. Peers see their connections close at once, and the page
+cache survives.`,
+  crash: `Sends SIGKILL to one program inside the services, such as a single daemon. The service's own supervisor is expected to
+restart it.`,
+  stop: 'Stops the services cleanly, as an operator does before maintenance, and starts them again later.',
+  restart: 'Stops the services cleanly and starts them again at once, like `systemctl restart`.',
+  pause:
+    'Freezes the processes of the services. Their connections stay open, but nothing responds.',
+  'power-cycle': `Cuts the power of the machines, and turns it on again later. Peers receive no FIN or RST, and
+[data that was not flushed](grey-failures.md#power-cuts-and-the-drive-cache) can be lost.`,
+  reboot:
+    'Shuts the machines down cleanly, and starts them again later. The disks are unmounted first, so no data is lost.',
+  partition: `Silently drops the packets between machines. By default, the targets are cut off from the other machines in both
+directions, and the clients still reach every machine.`,
+  unplug: `Pulls the network cable of the machines: all of their traffic is dropped, including ARP and the traffic of clients.
+Their processes keep running, and no RST is sent.`,
+  degrade: `Delays, loses, duplicates, reorders, corrupts or throttles the outgoing packets of the machines, like tc-netem(8).
+Set at least one of \`delayMs\`, \`loss\`, \`duplicate\`, \`corrupt\` and \`kbitPerSecond\`.`,
+  reset: `Answers every TCP segment to or from the client port of the services with RST, like a firewall that resets connections.
+Other ports, such as Galera's replication port, are not affected.`,
+  'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
+clocks do not change, and neither does the time of programs that bypass glibc, such as Go programs.`,
+  'disk-full': `Fills the disk of the machines, so that writes fail with ENOSPC while reads still work. Healing frees the space and
+starts any service that has exited.`,
+  'disk-read-only':
+    'Makes the file system of the machines read-only, so that writes fail with EROFS. Healing reboots the machines.',
+  'disk-slow':
+    'Adds latency to the disk of the machines, or limits its throughput. Set `delayMs`, `kibPerSecond` or both.',
+  'disk-stall': `Makes the disk of the machines stop responding, as during a controller reset. No request fails, and all of them
+complete when the stall ends.`,
+  'disk-error': `Makes requests to the disk of the machines fail with EIO. Healing reboots a machine whose file system no longer accepts
+writes, and starts any service that has exited.`,
+  'cpu-starve': 'Limits the CPU time of the services, like a noisy neighbour or CPU steal.',
+  'memory-squeeze':
+    'Limits the memory of the services. A service that needs more is killed, and healing starts it again.',
+  none: 'Does nothing, and proves that the same processes run before and after. Use it for a control run.',
+};
 
 /** Generates the documentation page of every topology, workload and fault with its settings. */
 export function settingsPage(): string {
   const parts = [
-    section('Topologies', topologies),
-    section(
-      'Workloads',
-      workloads,
-      `Settings of every workload:\n\n${table(loadOptions)}`,
-      loadOptions,
-    ),
-    section(
-      'Faults',
-      faults.map(({ recipe }) => recipe),
-    ),
+    HEAD,
+    '## Topologies',
+    ...topologies.flatMap(({ word, options }) => [`### ${word}`, table(options)]),
+    '## Workloads',
+    'Every workload has these settings:',
+    table(loadOptions),
+    'Their defaults for each workload are:',
+    loadDefaults(),
+    'With `url`, `requests` has the `on`, `ratePerSecond` and `clients` of `tcp`. With `address`, `on` is `pacemaker`.',
+    'Galera does not support `register`, so always set its `on`, for example to `redis`.',
+    ...workloads.flatMap(({ word, options }) => [`### ${word}`, table(options, loadOptions)]),
+    '## Faults',
+    FAULTS_HEAD,
+    ...faults.flatMap(({ recipe: { word, options } }) => [
+      `### ${word}`,
+      effectOf(word),
+      table(options),
+    ]),
   ];
-  return `${[HEAD.trimEnd(), ...parts].join('\n\n')}\n`;
+  return `${parts.join('\n\n')}\n`;
 }
 
-function section(
-  title: string,
-  recipes: readonly Recipe<object>[],
-  first?: string,
-  common?: z.ZodType,
-): string {
-  const parts = recipes.map(({ word, options }) => `### ${word}\n\n${table(options, common)}`);
-  return [`## ${title}`, ...(first === undefined ? [] : [first]), ...parts].join('\n\n');
+function effectOf(fault: string): string {
+  const effect = FAULTS[fault];
+  if (effect === undefined) throw new RangeError(`expected the fault ${fault} in FAULTS`);
+  return effect;
+}
+
+/** A table of the common settings that each workload has if none is given. */
+function loadDefaults(): string {
+  const rowOf = ({ word, make }: Recipe<Workload>) => {
+    // Only tcp has a required setting.
+    const made = make(word === 'tcp' ? { port: 'web:80' } : {});
+    const { name, system, ratePerSecond, lanes, deadlineMs, timeoutMs } = made;
+    const times = [deadlineMs, timeoutMs].map((ms) => `${ms / 1_000} s`);
+    return [`[${word}](#${word})`, `\`${name}\``, `\`${system}\``, ratePerSecond, lanes, ...times];
+  };
+  const settings = ['name', 'on', 'ratePerSecond', 'clients', 'deadlineMs', 'timeoutMs'];
+  return markdownTable(['workload', ...settings.map((one) => `\`${one}\``)], workloads.map(rowOf));
 }
 
 const settingsOf = (options: z.ZodType) => z.toJSONSchema(options, { io: 'input' });
 
 /** A table with one row for each setting, except the common ones. */
 function table(options: z.ZodType, common?: z.ZodType): string {
-  const { properties = {}, required = [] } = settingsOf(options);
   const known = common === undefined ? {} : settingsOf(common).properties;
-  const own = Object.entries(properties).filter(
-    ([name, property]) => !(name in (known ?? {})) && !isDeprecated(property),
-  );
-  if (own.length === 0)
-    return common === undefined ? 'It takes no settings.' : 'It has no further settings.';
-  const rows = own.map(([name, property]) => {
-    const key = required.includes(name) ? `**\`${name}\`**` : `\`${name}\``;
-    return `| ${key} | ${typeOf(property)} | ${describe(property)} |`;
-  });
-  return ['| setting | type | description |', '| --- | --- | --- |', ...rows].join('\n');
+  const rows = rowsOf(settingsOf(options), '', Object.keys(known ?? {}));
+  if (rows.length > 0) return markdownTable(['setting', 'type', 'default', 'description'], rows);
+  return common === undefined ? 'It takes no settings.' : 'It has no further settings.';
 }
 
 type Property = z.core.JSONSchema._JSONSchema;
+type Row = readonly (string | number)[];
 
-const isDeprecated = (property: Property): boolean =>
-  typeof property === 'object' && property.deprecated === true;
+/** The sentence of a description that gives the default. Editors show it as part of the text. */
+const DEFAULT = / ?Default: (.+?)\.(?= [A-Z]|$)/;
 
-const describe = (property: Property): string =>
-  typeof property === 'object' ? (property.description ?? '').replaceAll('|', '\\|') : '';
+/**
+ * The rows of a map of settings. The keys of a nested map follow its own row.
+ *
+ * @throws RangeError if the description of an optional setting has no default
+ */
+function rowsOf(
+  { properties = {}, required = [] }: Exclude<Property, boolean>,
+  prefix: string,
+  omitted: readonly string[] = [],
+): readonly Row[] {
+  return Object.entries(properties).flatMap(([key, property]) => {
+    if (typeof property === 'boolean' || property.deprecated || omitted.includes(key)) return [];
+    const name = `${prefix}${key}`;
+    const { description = '' } = property;
+    const isRequired = required.includes(key);
+    const byDefault = isRequired ? '–' : DEFAULT.exec(description)?.[1];
+    if (byDefault === undefined) {
+      throw new RangeError(`${name}: expected 'Default: ...' in '${description}'`);
+    }
+    const row = [
+      isRequired ? `**\`${name}\`**` : `\`${name}\``,
+      property.properties === undefined ? typeOf(property) : 'map',
+      byDefault,
+      description.replace(DEFAULT, '').replaceAll('|', '\\|'),
+    ];
+    return [row, ...rowsOf(property, `${name}.`)];
+  });
+}
+
+const markdownTable = (head: Row, rows: readonly Row[]): string =>
+  [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
 
 function typeOf(property: Property): string {
   if (typeof property === 'boolean') return 'anything';

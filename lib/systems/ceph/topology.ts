@@ -20,12 +20,14 @@ const optionsSchema = z.strictObject({
   size: z
     .int()
     .exactOptional()
-    .describe('Copies of each object: 1 to 3, each on a different machine.'),
+    .describe('Copies of each object: 1 to 3, each on a different machine. Default: 3.'),
   minSize: z
     .int()
     .exactOptional()
-    .describe('The fewest copies with which a placement group still serves I/O.'),
-  config: folder.optional().describe("Folder with the operator's ceph.conf."),
+    .describe('The fewest copies with which a placement group still serves I/O. Default: 2.'),
+  config: folder
+    .optional()
+    .describe("Folder with the operator's ceph.conf. Default: fixtures/ceph."),
 });
 
 export type CephOptions = z.output<typeof optionsSchema>;

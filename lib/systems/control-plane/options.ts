@@ -8,42 +8,52 @@ export const optionsSchema = z.strictObject({
     .literal(3)
     .exactOptional()
     .describe(
-      'The number of controllers. Each runs every control plane service. The images support only three.',
+      'The number of controllers. Each runs every control plane service. The images support only three. Default: 3.',
     ),
   storage: z
     .enum(['ceph', 'none'])
     .exactOptional()
-    .describe('ceph adds three machines for object and block storage, and one client machine.'),
+    .describe(
+      'ceph adds three machines for object and block storage, and one client machine. Default: none.',
+    ),
   services: z
     .enum(['keystone', 'all'])
     .exactOptional()
     .describe(
-      'The OpenStack services. keystone (the default) runs only Keystone. all adds Placement, Nova, Glance, Neutron, Cinder and two compute hosts.',
+      'The OpenStack services. keystone runs only Keystone. all adds Placement, Nova, Glance, Neutron, Cinder and two compute hosts. Default: keystone.',
     ),
   instanceHa: z
     .enum(['none', 'evacuate', 'masakari'])
     .exactOptional()
     .describe(
-      'How the servers of a compute host are evacuated after it has been unresponsive for 5 s. Needs all services.',
+      'How the servers of a compute host are evacuated after it has been unresponsive for 5 s. Needs all services. Default: none.',
     ),
   ...retriesOptions.shape,
   ...keyRotationOptions.shape,
   profile: z
     .string()
     .optional()
-    .describe('A folder in fixtures/profiles whose files override the defaults: kolla, hardened.'),
+    .describe(
+      'A folder in fixtures/profiles whose files override the defaults: kolla, hardened. Default: no profile.',
+    ),
   overlays: z
     .record(z.string(), folders)
     .exactOptional()
-    .describe('Further folders by system, whose files override the profile and the defaults.'),
+    .describe(
+      'Further folders by system, whose files override the profile and the defaults. Default: no overlays.',
+    ),
   database: z
     .enum(['virtual-address', 'each-node'])
     .exactOptional()
-    .describe('How clients reach the database: through HAProxy, or directly.'),
+    .describe(
+      'How clients reach the database: through HAProxy, or directly. Default: virtual-address.',
+    ),
   preempt: z
     .boolean()
     .exactOptional()
-    .describe('Whether the first controller takes the virtual IPs back when it returns.'),
+    .describe(
+      'Whether the first controller takes the virtual IPs back when it returns. Default: false.',
+    ),
 });
 
 /**

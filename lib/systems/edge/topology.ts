@@ -20,20 +20,29 @@ const optionsSchema = z.strictObject({
     .int()
     .exactOptional()
     .describe(
-      '2 or 3 machines, each with keepalived, HAProxy and nginx. 2 needs a config folder with two servers.',
+      '2 or 3 machines, each with keepalived, HAProxy and nginx. 2 needs a config folder with two servers. Default: 3.',
     ),
-  balance: z.enum(['http', 'tcp']).exactOptional().describe('Layer 7 or layer 4.'),
+  balance: z
+    .enum(['http', 'tcp'])
+    .exactOptional()
+    .describe('Whether HAProxy balances at layer 7 (http) or layer 4 (tcp). Default: http.'),
   preempt: z
     .boolean()
     .exactOptional()
-    .describe('Whether the first machine takes the virtual IP back when it returns.'),
+    .describe(
+      'Whether the first machine takes the virtual IP back when it returns. Default: true.',
+    ),
   addresses: z
     .array(z.enum(['business', 'database']))
     .readonly()
     .exactOptional()
-    .describe('The virtual IPs, each with a VRRP instance. The default is business only.'),
-  config: folder.optional().describe('Folder with keepalived.conf, haproxy.cfg and nginx.conf.'),
-  overlays: folders.exactOptional().describe('Folders whose files override those of config.'),
+    .describe('The virtual IPs, each with a VRRP instance. Default: business.'),
+  config: folder
+    .optional()
+    .describe('Folder with keepalived.conf, haproxy.cfg and nginx.conf. Default: fixtures/edge.'),
+  overlays: folders
+    .exactOptional()
+    .describe('Folders whose files override those of config. Default: no overlays.'),
   ...retriesOptions.shape,
 });
 

@@ -22,19 +22,25 @@ const optionsSchema = z.strictObject({
     .int()
     .exactOptional()
     .describe(
-      'The number of machines, each with one MariaDB: 3, 5 or 7. An even number is allowed if arbitrators is set.',
+      'The number of machines, each with one MariaDB: 3, 5 or 7. An even number is allowed if arbitrators is set. Default: 3.',
     ),
   arbitrators: z
     .int()
     .optional()
-    .describe('The number of machines that run garbd, which votes but stores no data.'),
-  config: folder.optional().describe("Folder with the operator's *.cnf files."),
-  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
+    .describe(
+      'The number of machines that run garbd, which votes but stores no data: 0 or 1. Default: no arbitrator.',
+    ),
+  config: folder
+    .optional()
+    .describe("Folder with the operator's *.cnf files. Default: fixtures/galera."),
+  overlays: folders
+    .exactOptional()
+    .describe('Folders whose files are added on top of config. Default: no overlays.'),
   clustercheck: z
     .enum(['yes', 'no'])
     .exactOptional()
     .describe(
-      'yes: each machine serves an HTTP health check that shows a proxy whether its node is synced.',
+      'yes: each machine serves an HTTP health check that shows a proxy whether its node is synced. Default: no.',
     ),
 });
 

@@ -7,14 +7,12 @@ import { duration } from '../../core/schema/duration.ts';
 export const keyRotationOptions = z.strictObject({
   rotateKeysEvery: duration
     .exactOptional()
-    .describe(
-      'How often Keystone’s Fernet keys are rotated. By default they are not rotated during a run.',
-    ),
+    .describe('How often Keystone’s Fernet keys are rotated. Default: never.'),
   keys: z
     .enum(['shared', 'per-node'])
     .exactOptional()
     .describe(
-      'With per-node, each Keystone generates its own Fernet keys, and they are not distributed.',
+      'With per-node, each Keystone generates its own Fernet keys, and they are not distributed. Default: shared.',
     ),
 });
 

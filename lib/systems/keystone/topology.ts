@@ -17,9 +17,13 @@ import { keystoneRedundancy } from './redundancy.ts';
 import { watchKeystone } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  nodes: z.int().exactOptional().describe('The number of machines that run Keystone.'),
-  config: folder.optional().describe('Folder with keystone.conf and uwsgi.ini.'),
-  overlays: folders.exactOptional().describe('Folders whose files override those in config.'),
+  nodes: z.int().exactOptional().describe('The number of machines that run Keystone. Default: 3.'),
+  config: folder
+    .optional()
+    .describe('Folder with keystone.conf and uwsgi.ini. Default: fixtures/keystone.'),
+  overlays: folders
+    .exactOptional()
+    .describe('Folders whose files override those in config. Default: no overlays.'),
   ...keyRotationOptions.shape,
 });
 

@@ -28,13 +28,13 @@ const optionsSchema = z.strictObject({
   barriers: z
     .boolean()
     .exactOptional()
-    .describe('false mounts ext4 with nobarrier, so no flush reaches the drive.'),
+    .describe('false mounts ext4 with nobarrier, so no flush reaches the drive. Default: true.'),
   machines: z
     .int()
     .min(1)
     .exactOptional()
     .describe(
-      'The number of machines. The first stores the set. The others run the same service, only as targets for faults.',
+      'The number of machines. The first stores the set. The others run the same service, only as targets for faults. Default: 1.',
     ),
 });
 

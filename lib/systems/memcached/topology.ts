@@ -14,12 +14,21 @@ import { memcachedRedundancy } from './redundancy.ts';
 import { watchMemcached } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  nodes: z.int().exactOptional().describe('The number of servers, each on its own machine.'),
-  config: folder.optional().describe("Folder with the operator's memcached.conf."),
-  overlays: folders.exactOptional().describe('Folders whose files override those in config.'),
+  nodes: z
+    .int()
+    .exactOptional()
+    .describe('The number of servers, each on its own machine. Default: 3.'),
+  config: folder
+    .optional()
+    .describe("Folder with the operator's memcached.conf. Default: fixtures/memcached."),
+  overlays: folders
+    .exactOptional()
+    .describe('Folders whose files override those in config. Default: no overlays.'),
   client: differences
     .exactOptional()
-    .describe("Client settings that differ from the defaults of pymemcache's HashClient."),
+    .describe(
+      "How clients treat a server that does not respond. Default: like pymemcache's HashClient.",
+    ),
 });
 
 export type MemcachedOptions = z.output<typeof optionsSchema>;

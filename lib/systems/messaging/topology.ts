@@ -16,17 +16,26 @@ import { callersPlan, serverPlan } from './plan.ts';
 import { messagingRedundancy, watchMessaging } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  servers: z.int().exactOptional().describe('The number of RPC servers, each on its own machine.'),
-  config: folder.optional().describe("Folder with the operator's *.conf files for oslo.messaging."),
+  servers: z
+    .int()
+    .exactOptional()
+    .describe('The number of RPC servers, each on its own machine. Default: 2.'),
+  config: folder
+    .optional()
+    .describe(
+      "Folder with the operator's *.conf files for oslo.messaging. Default: fixtures/messaging.",
+    ),
   overlays: z
     .record(z.string(), folders)
     .exactOptional()
-    .describe('Folders whose files override the defaults, by system: messaging, rabbitmq.'),
+    .describe(
+      'Folders whose files override the defaults, by system: messaging, rabbitmq. Default: no overlays.',
+    ),
   synRetries: z
     .int()
     .exactOptional()
     .describe(
-      'net.ipv4.tcp_syn_retries on servers and callers: how often an unanswered SYN is resent. The default is 6.',
+      'net.ipv4.tcp_syn_retries on servers and callers: how often an unanswered SYN is resent. Default: 6.',
     ),
 });
 

@@ -6,21 +6,25 @@ export const mirrorPolicy = z.strictObject({
   haMode: z
     .union([z.literal('all'), z.strictObject({ exactly: z.int() })])
     .exactOptional()
-    .describe('Mirror to all nodes, or to exactly this many.'),
+    .describe('Mirror to all nodes, or to exactly this many. Default: all.'),
   haSyncMode: z
     .enum(['automatic', 'manual'])
     .exactOptional()
     .describe(
-      'Whether a new mirror copies the existing messages at once, or only on an explicit command.',
+      'Whether a new mirror copies the existing messages at once, or only on an explicit command. Default: manual, if a policy is given.',
     ),
   haPromoteOnFailure: z
     .enum(['always', 'when-synced'])
     .exactOptional()
-    .describe('Whether an unsynchronised mirror may be promoted when the leader fails.'),
+    .describe(
+      'Whether an unsynchronised mirror may be promoted when the leader fails. Default: always.',
+    ),
   haPromoteOnShutdown: z
     .enum(['always', 'when-synced'])
     .exactOptional()
-    .describe('Whether an unsynchronised mirror may be promoted when the leader is shut down.'),
+    .describe(
+      'Whether an unsynchronised mirror may be promoted when the leader is shut down. Default: when-synced.',
+    ),
 });
 
 export type MirrorPolicy = Readonly<z.output<typeof mirrorPolicy>>;

@@ -18,11 +18,15 @@ const optionsSchema = z.strictObject({
   version: z
     .enum(['3.10', '4'])
     .exactOptional()
-    .describe('Default: 3.10. 4 means 4.0, in which only quorum queues are replicated.'),
+    .describe(
+      'The RabbitMQ version. 4 means 4.0, in which only quorum queues are replicated. Default: 3.10.',
+    ),
   nodes: z
     .literal(3)
     .exactOptional()
-    .describe('The number of machines, each with one node. The image has a three-node cluster.'),
+    .describe(
+      'The number of machines, each with one node. The image has a three-node cluster. Default: 3.',
+    ),
   queue: z
     .enum(['plain', 'quorum', 'mirrored'])
     .exactOptional()
@@ -35,14 +39,22 @@ const optionsSchema = z.strictObject({
   keptPolicy: mirrorPolicy
     .exactOptional()
     .describe(
-      'For a plain queue in version 4: the mirroring policy from before the upgrade. RabbitMQ keeps it and shows it with the queue, but it has no effect.',
+      'For a plain queue in version 4: the mirroring policy from before the upgrade. RabbitMQ keeps it and shows it with the queue, but it has no effect. Default: no policy.',
     ),
   partitionHandling: z
     .enum(['ignore', 'pause_minority', 'autoheal'])
     .exactOptional()
-    .describe("Overrides cluster_partition_handling in the operator's files."),
-  config: folder.optional().describe("Folder with the operator's *.conf files."),
-  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
+    .describe(
+      "Overrides cluster_partition_handling in the operator's files. Default: as in the files, pause_minority in the built-in ones.",
+    ),
+  config: folder
+    .optional()
+    .describe(
+      "Folder with the operator's *.conf files. Default: fixtures/rabbitmq, or fixtures/rabbitmq-4 in version 4.",
+    ),
+  overlays: folders
+    .exactOptional()
+    .describe('Folders whose files are added on top of config. Default: no overlays.'),
 });
 
 export type RabbitmqOptions = z.output<typeof optionsSchema>;

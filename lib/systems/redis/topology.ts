@@ -14,25 +14,39 @@ import { redisRedundancy } from './redundancy.ts';
 import { watchRedis } from './watch.ts';
 
 const optionsSchema = z.strictObject({
-  replicas: z.int().exactOptional().describe('The number of replicas, each on its own machine.'),
+  replicas: z
+    .int()
+    .exactOptional()
+    .describe('The number of replicas, each on its own machine. Default: 2.'),
   sentinels: z
     .int()
     .exactOptional()
-    .describe('The number of machines that also run a sentinel, starting with the first.'),
-  quorum: z.int().optional().describe("Overrides the quorum in the operator's sentinel.conf."),
-  config: folder.optional().describe("Folder with the operator's redis.conf and sentinel.conf."),
-  overlays: folders.exactOptional().describe('Folders whose files are added on top of config.'),
+    .describe(
+      'The number of machines that also run a sentinel, starting with the first. Default: 3.',
+    ),
+  quorum: z
+    .int()
+    .optional()
+    .describe(
+      "Overrides the quorum in the operator's sentinel.conf. Default: as in the file, 2 in the built-in one.",
+    ),
+  config: folder
+    .optional()
+    .describe("Folder with the operator's redis.conf and sentinel.conf. Default: fixtures/redis."),
+  overlays: folders
+    .exactOptional()
+    .describe('Folders whose files are added on top of config. Default: no overlays.'),
   rejoin: z
     .enum(['as-it-was', 'ask-sentinels'])
     .exactOptional()
     .describe(
-      'How a restarted server chooses its role: from its own configuration file, or by first querying the sentinels of the other machines.',
+      'How a restarted server chooses its role: from its own configuration file, or by first querying the sentinels of the other machines. Default: as-it-was.',
     ),
   clients: z
     .enum(['sentinel', 'direct'])
     .exactOptional()
     .describe(
-      'How clients find the primary: sentinel queries the sentinels; direct tries the servers in order.',
+      'How clients find the primary: sentinel queries the sentinels; direct tries the servers in order. Default: sentinel.',
     ),
 });
 

@@ -5,23 +5,27 @@ const shape = {
   hashing: z
     .enum(['removes-dead-hosts', 'keeps-dead-hosts'])
     .describe(
-      'removes-dead-hosts: a host that fails too often is marked dead, its keys move to the others, and it is retried later. keeps-dead-hosts: requests keep going to it while it is down.',
+      'removes-dead-hosts: a host that fails too often is marked dead, its keys move to the others, and it is retried later. keeps-dead-hosts: requests keep going to it while it is down. Default: removes-dead-hosts.',
     ),
   retryAttempts: z
     .number()
     .describe(
-      'How often a failed host is retried before it is marked dead. With 0, the first failure is enough.',
+      'How often a failed host is retried before it is marked dead. With 0, the first failure is enough. Default: 2.',
     ),
   retryTimeoutMs: duration.describe(
-    'The time between retries. Meanwhile the host is skipped, and its keys have no cache.',
+    'The time between retries. Meanwhile the host is skipped, and its keys have no cache. Default: 1 s.',
   ),
-  deadTimeoutMs: duration.describe('After this time, a dead host gets its keys back.'),
-  socketTimeoutMs: duration.describe('The timeout for connecting and for a response.'),
+  deadTimeoutMs: duration.describe(
+    'After this time, a dead host gets its keys back. Default: 60 s.',
+  ),
+  socketTimeoutMs: duration.describe(
+    'The timeout for connecting and for a response. Default: 1 s.',
+  ),
   allDead: z
     .enum(['asks-none', 'asks-all-again'])
     .exactOptional()
     .describe(
-      'What happens if every host is dead. asks-none (the default) contacts no host until one has been dead for deadTimeoutMs. asks-all-again marks all hosts alive at once.',
+      'What happens if every host is dead. asks-none contacts no host until one has been dead for deadTimeoutMs. asks-all-again marks all hosts alive at once. Default: asks-none.',
     ),
 };
 
