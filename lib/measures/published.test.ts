@@ -118,13 +118,15 @@ const folders = Map.groupBy(histories, ({ file }) => file.split('/')[0] ?? '');
 
 // After a change: vitest run lib/measures/published.test.ts -u
 test.each([...folders])('%s/README.md is up to date', async (name, own) => {
-  const head = `# Published histories: ${name}\n\nHow to read this, and the sources: [all histories](../README.md).`;
+  const head = `# Published histories: ${name}\n\nThese histories test the measures of the data model \`${name}\`.\n[Published histories](../README.md) explains them, and lists the sources.`;
   await expect(`${head}\n\n${table(own)}\n`).toMatchFileSnapshot(join(folder, name, 'README.md'));
 });
 
 test('README.md names every data model and every source', async () => {
   const [preface] = text('README.md').split('\n## ');
-  const pages = [...folders].map(([name, own]) => `- [${name}](${name}/README.md): ${own.length}`);
+  const pages = [...folders].map(
+    ([name, own]) => `- [${name}](${name}/README.md): ${own.length} histories`,
+  );
   const all = [
     preface?.trimEnd(),
     `## Histories\n\n${pages.join('\n')}`,
@@ -139,11 +141,11 @@ function table(own: readonly Published[]): string {
     const name = file.slice(file.indexOf('/') + 1).replace('.jsonl', '');
     const found = Object.entries(finds).map(([measure, one]) => verdictWords(measure, one));
     const level = workloads[0]?.settings?.['isolation'];
-    const promised = level === undefined ? '' : `; promised: ${level}`;
+    const promised = level === undefined ? '' : `; isolation level: ${level}`;
     return `| [${name}](${name}.jsonl) | ${title} | ${found.join(', ')}${promised} | ${sourceWords(from)} |`;
   });
   return [
-    '| history | what happens | verdict | source |',
+    '| history | what happens | findings | source |',
     '| --- | --- | --- | --- |',
     ...rows,
   ].join('\n');
@@ -156,7 +158,7 @@ function verdictWords(measure: string, { status, value, anomalies }: Finds[strin
 
 const sourceWords = (from: Published['from']): string =>
   from.length === 0
-    ? 'our own'
+    ? 'this project'
     : from.map(({ source, where }) => `\`${source}\`: ${where}`).join('; ');
 
 const sourceList = (): string =>

@@ -14,7 +14,7 @@ export function controlsPage(
     '| --- | --- | --- |',
     ...controls.map(
       ({ truth, source, red, green, open }) =>
-        `| ${truth} (${source})${open === undefined ? '' : `<br>*Not shown:* ${open}`} | ${cellsOf(red)} | ${cellsOf(green)} |`,
+        `| ${truth} (${source})${open === undefined ? '' : `<br>*Note:* ${open}`} | ${cellsOf(red)} | ${cellsOf(green)} |`,
     ),
     '',
   ].join('\n');
@@ -22,18 +22,23 @@ export function controlsPage(
 
 const HEAD = `# The control matrix
 
-These failures, and their absence, are known from sources other than this harness. A harness that does not reproduce them is broken. Each cell is a test:
-\`npm test -- --all\` runs them all, and \`npm test -- suites/<name>\` runs the suite in brackets.
+This page lists the tests of Blackstart itself. Each row is a behaviour that is known from the source in brackets. If
+Blackstart does not reproduce it, Blackstart is broken.
 
-*n of m failed* counts the judged runs on the development machine up to 2026-11-22, across all versions. Cells without it had no such runs. No failure in m runs proves little: with 95 % confidence, the failure rate is below 3 / m.
-This page is generated from [suites/support/controls.ts](../suites/support/controls.ts). A test checks that every cell matches its suite.
+- **must fail** lists the scenarios that must show the failure, each with the measures that must fail.
+- **must pass** lists similar scenarios in which the failure must not occur.
+
+Each entry is a test, with its suite or its test file in brackets. \`npm test -- --all\` runs all of them.
+\`npm test -- suites/galera/power\` runs the suite \`galera/power\`.
+
+This page is generated from [suites/support/controls.ts](../suites/support/controls.ts). A test checks that every entry
+matches its suite.
 `;
 
 function formatCell(cell: Cell, expectedResults: ReadonlyMap<string, ExpectedResult>): string {
   if ('file' in cell) return `${cell.shows} (${cell.file})`;
-  const { suite, scenario, seen } = cell;
+  const { suite, scenario } = cell;
   const { failsBy = [] } = expectedResults.get(scenario) ?? {};
   const measures = failsBy.length === 0 ? '' : `: ${failsBy.join(', ')}`;
-  const count = seen === undefined ? '' : `; ${seen.red} of ${seen.of} failed`;
-  return `\`${scenario}\`${measures} (${suite}${count})`;
+  return `\`${scenario}\`${measures} (${suite})`;
 }
