@@ -8,12 +8,12 @@ const ALONE = [
   'suites/galera/unlocked.test.ts',
 ];
 
-/** Node runs the source, as it does for users: through Vite, each use of an import costs a call. */
+/** Node runs the source directly, as it does for users. Under Vite, each use of an import costs a call. */
 const native = { experimental: { viteModuleRunner: false, nodeLoader: false } };
 
 const measured = {
   ...native,
-  // As the command line does: see lib/engine/host/real-time.ts. At its start V8 takes no growth factor of 1.
+  // Short GC pauses, as in lib/engine/host/real-time.ts. V8 refuses a growth factor of 1 at start-up.
   execArgv: [
     '--max-semi-space-size=2',
     '--no-compact',
@@ -54,12 +54,12 @@ export default defineConfig({
           exclude: ['docker', 'browser', 'page'].map((kind) => `lib/**/*.${kind}.test.ts`),
           testTimeout: 30_000,
           setupFiles: 'suites/runner/seed-properties.ts',
-          // Files share what their worker has loaded, which takes longer than most tests: a test puts back what it
-          // changes of the process, and no module keeps state that another test could see.
+          // Files share their worker's modules, because loading takes longer than most tests. A test must undo its
+          // changes to the process, and no module may keep state that another test could see.
           isolate: false,
-          // One more than there are processors, for the time that workers wait; by itself vitest takes one less.
+          // One more worker than CPUs, because workers also wait. Vitest's default is one fewer.
           maxWorkers: availableParallelism() + 1,
-          // Simulations make much garbage that dies young.
+          // Simulations allocate many short-lived objects.
           execArgv: ['--min-semi-space-size=32'],
           sequence: { groupOrder: 1 },
         },
@@ -70,7 +70,7 @@ export default defineConfig({
           name: 'browser',
           include: ['lib/**/*.browser.test.ts'],
           globalSetup: 'suites/bench/browser/ensure-chromium.ts',
-          // A browser on a busy machine takes its time.
+          // A browser is slow on a busy machine.
           expect: { poll: { timeout: 15_000 } },
           maxWorkers: '100%',
           testTimeout: 60_000,

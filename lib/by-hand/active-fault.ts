@@ -52,6 +52,6 @@ export function describeActiveFault(active: ActiveFault, now: number): string {
   return `${number}: ${fault} on ${describeTargets(active)}, ${until}`;
 }
 
-/** `galera-1, galera-2`, or `galera-1/galera` if one service is targeted. */
+/** `galera-1, galera-2`, or `galera-1/mariadb` if one service is targeted. */
 export const describeTargets = ({ machines, service }: TargetedFault): string =>
   machines.map((name) => (service === undefined ? name : `${name}/${service}`)).join(', ');

@@ -8,7 +8,7 @@ export interface MachineService {
 }
 
 /**
- * Finds a service by `galera-1/galera`, or by the machine or service name alone if that is unique.
+ * Finds a service by `galera-1/mariadb`, or by the machine or service name alone if that is unique.
  */
 export function serviceNamed(text: string, { machines }: Topology): MachineService {
   const all = machines.flatMap(({ name, services }) =>

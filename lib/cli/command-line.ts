@@ -55,7 +55,7 @@ Examples:
   blackstart up galera                   start a cluster to inject faults by hand
   blackstart attach --project shop       inject faults into your own Compose project
   blackstart trend                       summarise all runs in reports/index.html
-  blackstart gate --candidate my-change  check whether a configuration change is safe
+  blackstart gate --candidate ./new/     check whether the files in ./new/ are a safe change
   blackstart doctor                      check this host and show how to fix problems
 
 Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage.`;

@@ -48,13 +48,13 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/run/run.ts')).runCommand(exit),
     },
     scenario: {
-      description: 'export and save scenario files (docs/scenarios.md)',
+      description: 'write a built-in scenario or a manual session to a file (docs/scenarios.md)',
       load: async () => (await import('./commands/run/scenario.ts')).scenarioCommand(),
     },
   },
   'Check a configuration:': {
     gate: {
-      description: 'check that a configuration change makes downtime and data loss no worse',
+      description: 'check that a configuration change does not increase downtime or data loss',
       load: async (exit) => (await import('./commands/compare/gate.ts')).gateCommand(exit),
     },
     advise: {
@@ -83,7 +83,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/cluster/fault.ts')).faultCommand(exit),
     },
     heal: {
-      description: 'heal one active fault, or all of them',
+      description: 'undo one active fault, or all of them',
       load: async (exit) => (await import('./commands/cluster/heal.ts')).healCommand(exit),
     },
     load: {
@@ -112,7 +112,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   },
   'Find and reproduce failures:': {
     explore: {
-      description: 'run random fault schedules on a topology until one violates a guarantee',
+      description: 'inject random faults until the cluster loses data or does not recover in time',
       load: async (exit) => (await import('./commands/search/explore.ts')).exploreCommand(exit),
     },
     shrink: {
@@ -120,7 +120,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/search/shrink.ts')).shrinkCommand(exit),
     },
     sweep: {
-      description: 'inject one fault at different times in a timer’s period and plot the downtime',
+      description: 'repeat a fault at different moments, such as between two health checks',
       load: async (exit) => (await import('./commands/search/sweep.ts')).sweepCommand(exit),
     },
     replay: {
@@ -130,7 +130,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   },
   'Work with results:': {
     report: {
-      description: 'rebuild the report of a run from its history, with the current measures',
+      description: 'write the report files of a stored run again, with this version',
       load: async (exit) => (await import('./commands/results/report.ts')).reportCommand(exit),
     },
     judge: {
@@ -138,7 +138,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async (exit) => (await import('./commands/results/judge.ts')).judgeCommand(exit),
     },
     trend: {
-      description: 'summarise all stored runs: latest results, flaky scenarios and drift',
+      description: 'summarise all stored runs: latest results, flaky scenarios, growing downtime',
       load: async () => (await import('./commands/results/trend.ts')).trendCommand(),
     },
     bundle: {
@@ -156,7 +156,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       load: async () => (await import('./commands/setup/prepare.ts')).prepareCommand(),
     },
     clean: {
-      description: 'remove what earlier runs left behind, and heal attached projects',
+      description: 'remove what earlier runs left behind, and undo faults in attached projects',
       load: async (exit) => (await import('./commands/setup/clean.ts')).cleanCommand(exit),
     },
     mcp: {

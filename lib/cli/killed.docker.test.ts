@@ -85,7 +85,7 @@ async function round(random: Random, cleaner: 'clean' | 'run'): Promise<void> {
     return;
   }
   const next = run('calm');
-  await next.says('forming ledger');
+  await next.says('starting the ledger cluster');
   expect(await remains(), 'when the next run began').toEqual([]);
   next.child.kill('SIGKILL');
   await next.ended;

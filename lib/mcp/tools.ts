@@ -17,7 +17,7 @@ const trials = z
   .int()
   .positive()
   .optional()
-  .describe('The number of runs, or the maximum number of run pairs.');
+  .describe('The number of runs, or for a gate the maximum number of samples of a fault.');
 const name = text('The cluster to use. Needed only if several are up.').optional();
 
 const ofScenario = {
@@ -72,7 +72,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       baseline: text('The folder with the current files, or a profile.').optional(),
       scenario: texts('Run only these scenarios.').optional(),
       budget: text(
-        'A time budget, such as 30m. No run pair is started that would exceed it.',
+        'A time budget, such as 30m. No sample is started that would exceed it.',
       ).optional(),
       trials,
       'dry-run': flag('Start no cluster; show the differences and what the files alone show.'),

@@ -26,7 +26,7 @@ export async function readEveryNode(
   pass: EventOf<'final-read'>['pass'],
   { loads, timeline, recorder, progress, signal }: FinalOptions,
 ): Promise<void> {
-  progress(`reading every node (${pass})`);
+  progress(`reading the data of every node${pass === 'live' ? '' : ' again'}`);
   for (const machine of new Set(loads.flatMap(({ machines }) => machines))) {
     for (const { workload, vocabulary, machines } of loads) {
       const { readAll, keeps = () => true } = vocabulary;
@@ -58,7 +58,7 @@ export async function restartEverything(
   options: FinalOptions & DownCheckOptions,
 ): Promise<readonly DownService[]> {
   const { systems, progress, clock, signal, isHostBusy } = options;
-  const activity = 'restarting every service once';
+  const activity = 'restarting every service, to check that the data is on disk';
   progress(activity);
   // The steps of each system are details: there is one for every container.
   const how = { clock, signal, isHostBusy, progress: (step: string) => progress(activity, step) };

@@ -58,7 +58,7 @@ export interface RunPhasesOptions {
    */
   readonly askSettings?: AskSettings | undefined;
   /** The recovery paths of the topology's products. Log lines that end their phases are marked. */
-  readonly ways?: readonly RecoveryPath[] | undefined;
+  readonly paths?: readonly RecoveryPath[] | undefined;
   /** The timers that scheduled faults wait for. */
   readonly timers?: readonly SystemTimer[] | undefined;
 }
@@ -111,7 +111,7 @@ async function sixPhases(
     needs,
     idle = [],
     askSettings = async () => [],
-    ways = [],
+    paths = [],
     timers,
   }: RunPhasesOptions,
 ): Promise<readonly DownService[]> {
@@ -126,10 +126,10 @@ async function sixPhases(
   };
 
   const checked = checkSchedule(scenario, faults);
-  enter('form', `forming ${topology.name}`);
+  enter('form', `starting the ${topology.name} cluster`);
   await using cleanUp = new AsyncDisposableStack();
   const onLog = (log: LogLine): void => {
-    const signs = phaseMarkersIn(log.line, ways);
+    const signs = phaseMarkersIn(log.line, paths);
     recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
   };
   const cluster = cleanUp.use(
@@ -238,7 +238,7 @@ async function sixPhases(
     down = await downAmong(roll, calling);
   }
 
-  enter('final', 'stopping the load and reading every node', { down: [...down] });
+  enter('final', 'stopping the load', { down: [...down] });
   for (const operator of operators) await operator.stop();
   await fencing?.restore();
   await giveWay();

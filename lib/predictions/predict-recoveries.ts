@@ -32,7 +32,9 @@ export function predictRecoveries(scenario: Scenario): Predicted[] {
 
 /** The detection mechanism of the prediction's first timer. */
 const wayOf = ({ system, parts: [first] }: OwnedPrediction): string | undefined =>
-  productNamed(system)?.recovery?.timers.find(({ owns }) => owns.test(first?.knob ?? ''))?.way;
+  productNamed(system)?.recovery?.timers.find(({ matchesKnob }) =>
+    matchesKnob.test(first?.knob ?? ''),
+  )?.way;
 
 const partOf = (
   part: PredictedPart,
@@ -43,7 +45,7 @@ const partOf = (
   knob: part.knob,
   ...extentOf(part),
   settings: timers
-    .filter(({ timer }) => timer.owns.test(part.knob))
+    .filter(({ timer }) => timer.matchesKnob.test(part.knob))
     .map(({ setting: { name, value, file, line } }) => ({
       name,
       value,

@@ -121,7 +121,9 @@ export async function recordRun(
     act: attend?.({ run, folder, lacking }),
     askSettings: settings.ask,
     timers: awaitedTimers(scenario),
-    ways: scenario.topology.systems.flatMap(({ name }) => productNamed(name)?.recovery?.ways ?? []),
+    paths: scenario.topology.systems.flatMap(
+      ({ name }) => productNamed(name)?.recovery?.paths ?? [],
+    ),
   }).catch((error: unknown) => {
     // Failures are recorded and appear in the report. A usage error does not count as a run.
     if (!(error instanceof UsageError)) return;

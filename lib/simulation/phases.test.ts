@@ -17,8 +17,8 @@ const proxy = { name: 'the proxy', holdsUp: ['toy'], moved: /DOWN/ };
 const elsewhere = { name: 'another service', holdsUp: ['other'], moved: /other/ };
 
 async function split(logs: Record<string, number>) {
-  const ways = [election, proxy, elsewhere];
-  const { history } = await runInMemory({ dials: { electionMs: 3_000, logs }, ways });
+  const paths = [election, proxy, elsewhere];
+  const { history } = await runInMemory({ dials: { electionMs: 3_000, logs }, paths });
   const [outage, ...more] = outagePhases(reportOf(history, [rtoAll], []));
   if (outage === undefined || more.length > 0) throw new Error('expected one outage');
   const seen = outage.phases.filter((phase) => phase.status === 'seen');
@@ -61,7 +61,7 @@ test('a log line that arrives after the first success still ends its phase', asy
 test('the metrics include the phases of an outage that has an assertion', async () => {
   const { history } = await runInMemory({
     dials: { electionMs: 1_500, logs: { gone: 1_000 } },
-    ways: [election],
+    paths: [election],
   });
   expect(openMetricsReport(reportOf(history, measures))).toMatch(
     /^blackstart_outage_phase_seconds\{.*phase="noticed"\} 1\b/m,

@@ -41,7 +41,7 @@ export interface MemoryRunOptions {
   readonly journal?: Journal;
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
-  readonly ways?: readonly RecoveryPath[];
+  readonly paths?: readonly RecoveryPath[];
   readonly timers?: readonly SystemTimer[];
   /** Turns the toy scenario into a run that chooses its own faults. */
   readonly sampler?: (scenario: Scenario) => {
@@ -71,7 +71,7 @@ export async function runInMemory({
   journal,
   askSettings,
   fencing,
-  ways,
+  paths,
   timers,
   sampler,
 }: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
@@ -105,7 +105,7 @@ export async function runInMemory({
   };
   await clock.run(() =>
     runPhases(scenario, {
-      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, ways, timers, inject },
+      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, paths, timers, inject },
       progress: silent,
     }),
   );

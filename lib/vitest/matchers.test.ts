@@ -107,7 +107,7 @@ describe('a failure message shows the evidence', () => {
     expect(words).toMatch(/✕ rto.all of set, fault 1: 4.0\d s ± \d+ ms; down from/);
     expect(words).toMatch(/ s {2}fault 1 is in effect, ± .*: kill on toy-1\n/);
     expect(words).toMatch(
-      / s {2}set #\d+, client \d, add \d+: ok \d+ ms after it was due, answered by toy-2/,
+      / s {2}set #\d+: client \d sent add\(\d+\), which succeeded on toy-2 after \d+ ms/,
     );
     expect(words).toContain('again:  npx blackstart run toy-kill --seed 1');
     expect(report).not.toRecoverWithin(seconds(2));
@@ -118,8 +118,10 @@ describe('a failure message shows the evidence', () => {
     const report = await toyReport({ replicas: 'skips' });
     const words = complaint(() => expect(report).toLoseNothing());
     expect(words).toMatch(/✕ lost-writes of set: \d+; of \d+ acknowledged.*from toy-3 \(live\)/);
-    expect(words).toMatch(/set #\d+, client \d, add \d+: ok/);
-    expect(words).toMatch(/final read of set on toy-3 \(live\): [\d,]+ elements/);
+    expect(words).toMatch(/set #\d+: client \d sent add\(\d+\), which succeeded/);
+    expect(words).toMatch(
+      /final read of set on toy-3, before the final restart: [\d,]+ values found/,
+    );
     expect(words).toMatch(/\.\.\. \d+ more in the history \.\.\./);
     expect(words.split('\n').filter((line) => line.startsWith('    '))).toHaveLength(11);
     expect(report).not.toLoseNothing();

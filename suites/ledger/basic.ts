@@ -56,7 +56,7 @@ export const ledgerKill = chaos('ledger-kill', {
 
 /** Expected to fail: a power cut loses writes that were acknowledged but not flushed. */
 export const ledgerPowerCut = chaos('ledger-power-cut', {
-  title: 'A machine whose service never flushes loses power',
+  title: 'A test server that never calls fsync loses power, so data loss is expected',
   ...lose('never', 'power'),
 });
 

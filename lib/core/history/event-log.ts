@@ -4,7 +4,7 @@ import { withLiveChanges } from './live-changes.ts';
 import { OperationColumns } from './operation-columns.ts';
 
 /**
- * The recorded events of a run, stored compactly so that a history of gigabytes fits in memory.
+ * The recorded events of a run, stored compactly so that a history of gigabytes isAccepted in memory.
  * Operations, which are nearly all events, are stored in columns. Other events are stored as
  * objects.
  */
@@ -26,29 +26,31 @@ export class EventLog implements Events {
    * Appends an event. If it is inconsistent with the earlier events, returns the reason instead.
    */
   push(event: HistoryEvent): string | undefined {
-    const complaint = this.#keep(event);
-    if (complaint !== undefined) return complaint;
+    const problem = this.#tryStore(event);
+    if (problem !== undefined) return problem;
     this.#length += 1;
     this.#endMs = Math.max(this.#endMs, event.t);
     return undefined;
   }
 
-  #keep(event: HistoryEvent): string | undefined {
+  #tryStore(event: HistoryEvent): string | undefined {
     const position = this.#length;
     if (event.type === 'invoke') {
-      const fits = this.#columnsOf(event.workload).begin(event, position);
-      return fits
+      const isAccepted = this.#columnsOf(event.workload).begin(event, position);
+      return isAccepted
         ? undefined
         : `${event.workload} #${event.id} is invoked while it is already in flight`;
     }
     if (isCompletion(event)) {
-      const fits = this.#columnsOf(event.workload).settle(event, position);
-      return fits ? undefined : `${event.workload} #${event.id} completes, but is not in flight`;
+      const isAccepted = this.#columnsOf(event.workload).settle(event, position);
+      return isAccepted
+        ? undefined
+        : `${event.workload} #${event.id} completes, but is not in flight`;
     }
-    const alike = this.#others.get(event.type);
+    const sameType = this.#others.get(event.type);
     const recorded = { event, position };
-    if (alike === undefined) this.#others.set(event.type, [recorded]);
-    else alike.push(recorded);
+    if (sameType === undefined) this.#others.set(event.type, [recorded]);
+    else sameType.push(recorded);
     return undefined;
   }
 
@@ -75,12 +77,12 @@ export class EventLog implements Events {
   }
 
   at(position: number): HistoryEvent | undefined {
-    for (const alike of this.#others.values()) {
-      const found = alike.find((one) => one.position === position);
+    for (const sameType of this.#others.values()) {
+      const found = sameType.find((one) => one.position === position);
       if (found !== undefined) return found.event;
     }
     for (const [workload, columns] of this.#operations) {
-      const operation = columns.around(position);
+      const operation = columns.withEventAt(position);
       if (operation !== undefined) return eventAt(position, workload, operation);
     }
     return undefined;
@@ -105,21 +107,26 @@ export class EventLog implements Events {
   }
 }
 
-/** Builds a history from events in the order in which they were recorded. */
+/**
+ * Builds a history from events in the order in which they were recorded. `damage` says what is
+ * wrong with the file that they came from. The header is updated with the faults and workloads that
+ * were added by hand during the run.
+ */
 export function historyOf(
-  planned: Header,
+  initialHeader: Header,
   events: Iterable<HistoryEvent>,
   damage?: string,
 ): History {
   const log = new EventLog();
   for (const event of events) {
-    const complaint = log.push(event);
-    if (complaint !== undefined) throw new RangeError(complaint);
+    const problem = log.push(event);
+    if (problem !== undefined) throw new RangeError(problem);
   }
-  const header = withLiveChanges(planned, log);
+  const header = withLiveChanges(initialHeader, log);
   return damage === undefined ? { header, events: log } : { header, events: log, damage };
 }
 
+/** An operation completes as `ok`, as `fail`, or as `info` if it may or may not have been applied. */
 function isCompletion(event: { readonly type: string }): event is Completion {
   return event.type === 'ok' || event.type === 'fail' || event.type === 'info';
 }
@@ -140,6 +147,7 @@ function eventAt(position: number, workload: string, operation: OperationRecord)
   };
 }
 
+/** As in the stored format, `lane` is the client, `due` the scheduled time and `f` the operation's name. */
 const invocationOf = (
   workload: string,
   { id, lane, due, invokedAt, f, value }: OperationRecord,

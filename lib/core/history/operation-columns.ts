@@ -146,7 +146,7 @@ export class OperationColumns {
   }
 
   /** The operation whose invocation or completion is at a position of the history. */
-  around(position: number): OperationRecord | undefined {
+  withEventAt(position: number): OperationRecord | undefined {
     return this.#find(this.#invoked, position) ?? this.#find(this.#settled, position);
   }
 

@@ -11,23 +11,23 @@ export interface TogetherOptions {
 
 /**
  * Puts several topologies on the same machines: the first machine runs the services of each
- * topology's first machine, and so on. Systems are formed in the given order, or in parallel if
- * their `after` allows it, and stopped in reverse.
+ * topology's first machine, and so on. The systems start in the given order, unless `after` lets
+ * them start in parallel. They stop in reverse order.
  *
- * A machine also keeps its name from each topology as an alias. So edge-2 in a user's file still
- * means the second machine, and node names in the data of an image stay valid.
+ * A machine keeps its name from each topology as an alias. A scenario can therefore still target
+ * `edge-2`, and the host names that are stored in a prebuilt image still resolve.
  */
 export function together(
-  { name, machine }: TogetherOptions,
+  { name, machine: prefix }: TogetherOptions,
   ...topologies: readonly Topology[]
 ): Topology {
-  const names = namesOf(machine, topologies);
-  const machines = names.map((own, index) => {
+  const names = namesOf(prefix, topologies);
+  const machines = names.map((machineName, index) => {
     const parts = topologies.map((topology) => partOf(topology, index, names));
-    const services = inOneProcessTable(parts.flatMap((part) => part.services));
-    assertNoConflicts(own, services);
+    const services = withSharedPidNamespace(parts.flatMap((part) => part.services));
+    assertNoConflicts(machineName, services);
     const aliases = parts.flatMap((part) => [part.name, ...(part.aliases ?? [])]);
-    return { name: own, aliases: [...new Set(aliases)], services };
+    return { name: machineName, aliases: [...new Set(aliases)], services };
   });
   return { ...merged(name, topologies), machines };
 }
@@ -40,14 +40,14 @@ export const beside = (name: string, ...topologies: readonly Topology[]): Topolo
       ...partOf(
         topology,
         index,
-        topology.machines.map((own) => own.name),
+        topology.machines.map((machine) => machine.name),
       ),
       name: plan.name,
     })),
   ),
 });
 
-/** Makes a topology form as soon as these systems are running, or at once if the list is empty. */
+/** Starts this topology as soon as the named systems are running, or at once if none is named. */
 export const after = (names: readonly string[], topology: Topology): Topology => ({
   ...topology,
   systems: topology.systems.map((system, index) => ({
@@ -56,11 +56,11 @@ export const after = (names: readonly string[], topology: Topology): Topology =>
   })),
 });
 
-function namesOf(machine: string, topologies: readonly Topology[]): readonly string[] {
+function namesOf(prefix: string, topologies: readonly Topology[]): readonly string[] {
   const counts = new Set(topologies.map(({ machines }) => machines.length));
   const [count] = counts;
   if (count !== undefined && counts.size === 1) {
-    return Array.from({ length: count }, (_, index) => `${machine}-${index + 1}`);
+    return Array.from({ length: count }, (_, index) => `${prefix}-${index + 1}`);
   }
   const found = topologies.map(({ name, machines }) => `${name}: ${machines.length}`);
   throw new UsageError(
@@ -75,8 +75,8 @@ function namesOf(machine: string, topologies: readonly Topology[]): readonly str
 function partOf({ machines }: Topology, index: number, names: readonly string[]): MachinePlan {
   const part = machines[index];
   if (part === undefined) throw new RangeError(`no machine ${index + 1}`);
-  const own = names.slice(0, machines.length);
-  const peers = (all: readonly Host[]) => all.filter((host) => own.includes(host.name));
+  const peerNames = names.slice(0, machines.length);
+  const peers = (all: readonly Host[]) => all.filter((host) => peerNames.includes(host.name));
   const services = part.services.map(
     (service): ServicePlan => ({
       ...service,
@@ -91,7 +91,7 @@ function partOf({ machines }: Topology, index: number, names: readonly string[])
  * If one service checks for processes by name, all services on its machine must share a PID
  * namespace.
  */
-function inOneProcessTable(services: readonly ServicePlan[]): readonly ServicePlan[] {
+function withSharedPidNamespace(services: readonly ServicePlan[]): readonly ServicePlan[] {
   if (!services.some(({ seesProcesses }) => seesProcesses)) return services;
   return services.map((service) => ({
     ...service,

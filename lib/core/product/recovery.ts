@@ -20,7 +20,7 @@ export interface RecoveryPath extends Partial<Record<(typeof LOGGED_PHASES)[numb
 /** A setting that determines parts of predictions. */
 export interface TimerSetting {
   /** Matches the `knob` of those parts. */
-  readonly owns: RegExp;
+  readonly matchesKnob: RegExp;
   /** Identifies the setting: `FileKind.program`, and the name and section of a `ParsedSetting`. */
   readonly program: string;
   readonly name: string;
@@ -50,7 +50,7 @@ export interface TimerAdvice {
 
 /** How a product recovers. */
 export interface Recovery {
-  readonly ways: readonly RecoveryPath[];
+  readonly paths: readonly RecoveryPath[];
   readonly timers: readonly TimerSetting[];
   readonly blockers?: readonly Blocker[];
   /** The prediction for a product whose downtime depends on its clients and not on its files. */

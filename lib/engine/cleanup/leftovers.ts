@@ -4,7 +4,7 @@ import { withTimeout } from '../../core/async/within.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import { labels } from '../docker/labels.ts';
 import { type OwnerState, ownerState } from '../docker/owner.ts';
-import { detachLoops, type OwnedLoop, ownedLoops, ownerOfUnknown } from './loop-devices.ts';
+import { detachLoops, type OwnedLoop, ownedLoops, ownerStateOfLoops } from './loop-devices.ts';
 
 const REMOVED_WITHIN_MS = 120_000;
 
@@ -15,7 +15,10 @@ export interface Leftovers {
   readonly kept: boolean;
   /** The containers of its machines. */
   readonly containers: readonly string[];
-  /** Its other containers, such as the disk store that holds the machines' disks. */
+  /**
+   * Its helper containers, such as the one that stores the machines' disks. `clean --json` prints
+   * this name.
+   */
   readonly racks: readonly string[];
   readonly networks: readonly string[];
   readonly volumes: readonly string[];
@@ -25,8 +28,8 @@ export interface Leftovers {
 
 /** Finds all Docker resources with our label, grouped by run. */
 export async function findLeftovers(docker: Docker, run?: string): Promise<readonly Leftovers[]> {
-  // List these first. The disk store is labelled before it attaches any, so the listing below has
-  // their run.
+  // List the loop devices before the containers. A device's container is created first, so the
+  // Docker query below always finds the owner of a device that is listed here.
   const loops = ownedLoops().filter((loop) => run === undefined || loop.run === run);
   const filters = { label: [run === undefined ? labels.run : `${labels.run}=${run}`] };
   const [containers, networks, volumes] = await Promise.all([
@@ -38,24 +41,29 @@ export async function findLeftovers(docker: Docker, run?: string): Promise<reado
     ...containers.map(({ Id, Labels }) => ({
       kind: labels.machine in Labels ? 'containers' : 'racks',
       id: Id,
-      marks: Labels,
+      itsLabels: Labels,
     })),
-    ...networks.map(({ Id, Labels }) => ({ kind: 'networks', id: Id, marks: Labels ?? {} })),
-    ...volumes.Volumes.map(({ Name, Labels }) => ({ kind: 'volumes', id: Name, marks: Labels })),
+    ...networks.map(({ Id, Labels }) => ({ kind: 'networks', id: Id, itsLabels: Labels ?? {} })),
+    ...volumes.Volumes.map(({ Name, Labels }) => ({
+      kind: 'volumes',
+      id: Name,
+      itsLabels: Labels,
+    })),
   ];
-  const runs = Map.groupBy(found, ({ marks }) => marks[labels.run] ?? '');
+  const runs = Map.groupBy(found, ({ itsLabels }) => itsLabels[labels.run] ?? '');
   const names = new Set([...runs.keys(), ...loops.map((loop) => loop.run)]);
   return [...names].map((name) => {
-    const things = runs.get(name) ?? [];
+    const resources = runs.get(name) ?? [];
     const own = loops.filter((loop) => loop.run === name);
-    const ids = (kind: string) => things.filter((thing) => thing.kind === kind).map(({ id }) => id);
+    const ids = (kind: string) =>
+      resources.filter((resource) => resource.kind === kind).map(({ id }) => id);
     return {
       run: name,
       owner:
-        things.length === 0
-          ? ownerOfUnknown(own)
-          : ownerState(things[0]?.marks[labels.owner] ?? ''),
-      kept: things.some(({ marks }) => marks[labels.keep] === 'yes'),
+        resources.length === 0
+          ? ownerStateOfLoops(own)
+          : ownerState(resources[0]?.itsLabels[labels.owner] ?? ''),
+      kept: resources.some(({ itsLabels }) => itsLabels[labels.keep] === 'yes'),
       containers: ids('containers'),
       racks: ids('racks'),
       networks: ids('networks'),
@@ -66,27 +74,28 @@ export async function findLeftovers(docker: Docker, run?: string): Promise<reado
 }
 
 /** Removes the resources of a run. It is not an error if some are already gone. */
-export const removeLeftovers = (docker: Docker, remains: Leftovers): Promise<void> =>
+export const removeLeftovers = (docker: Docker, leftovers: Leftovers): Promise<void> =>
   withTimeout(
     monotonicClock,
-    removeInOrder(docker, remains),
+    removeInOrder(docker, leftovers),
     REMOVED_WITHIN_MS,
-    `all of run ${remains.run} to be removed`,
+    `all of run ${leftovers.run} to be removed`,
   );
 
 /**
- * Disks are unmounted while the disk store still responds. Networks are removed last, because their
- * labels name the run's owner. Without them, a concurrent clean-up would take the loop devices of a
- * live process for abandoned ones.
+ * Removes the machines before the helper containers, because unmounting their disks needs the disk
+ * store. Removes the networks last, because their labels name the run's owner. Without those, a
+ * concurrent clean-up would wrongly treat the loop devices as abandoned.
  */
-async function removeInOrder(docker: Docker, remains: Leftovers): Promise<void> {
-  const { run, containers, racks, networks, volumes } = remains;
+async function removeInOrder(docker: Docker, leftovers: Leftovers): Promise<void> {
+  const { run, containers, racks, networks, volumes } = leftovers;
   for (const group of [containers, racks]) {
     await Promise.all(
       group.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)),
     );
   }
-  // Remove the folder volumes before the disk that contains them.
+  // A volume for a data folder is bound inside its machine's disk volume, and must be removed first.
+  // Its name sorts after the disk's, `<machine>-disk`.
   for (const name of volumes.toSorted().reverse()) {
     await docker.getVolume(name).remove().catch(unlessGone);
   }
@@ -98,7 +107,8 @@ async function removeInOrder(docker: Docker, remains: Leftovers): Promise<void> 
 }
 
 /**
- * Detaches from a container of any version of the machine image. A run with disks has built one.
+ * Detaches loop devices, using a temporary container. Any version of the machine image works, and a
+ * run that had disks has built one.
  */
 async function detach(docker: Docker, loops: readonly OwnedLoop[]): Promise<void> {
   if (loops.length === 0) return;
@@ -113,7 +123,8 @@ async function detach(docker: Docker, loops: readonly OwnedLoop[]): Promise<void
 
 /** Removes everything of one run. */
 export async function removeRun(docker: Docker, run: string): Promise<void> {
-  for (const remains of await findLeftovers(docker, run)) await removeLeftovers(docker, remains);
+  for (const leftovers of await findLeftovers(docker, run))
+    await removeLeftovers(docker, leftovers);
 }
 
 /**
@@ -125,9 +136,9 @@ export async function removeAbandonedRuns(
   { kept }: { readonly kept: 'remove' | 'leave' },
 ): Promise<readonly Leftovers[]> {
   const dead = (await findLeftovers(docker)).filter(({ owner }) => owner === 'dead');
-  const due = dead.filter((remains) => kept === 'remove' || !remains.kept);
-  for (const remains of due) await removeLeftovers(docker, remains);
-  return due;
+  const toRemove = dead.filter((leftovers) => kept === 'remove' || !leftovers.kept);
+  for (const leftovers of toRemove) await removeLeftovers(docker, leftovers);
+  return toRemove;
 }
 
 /** Ignores 404 (another clean-up was faster) and 409 (the removal is already in progress). */

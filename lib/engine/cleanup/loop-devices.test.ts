@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ownerOfUnknown } from './loop-devices.ts';
+import { ownerStateOfLoops } from './loop-devices.ts';
 
 test.each([
   [
@@ -13,5 +13,5 @@ test.each([
     'dead',
   ],
 ])('loop devices of a run that Docker does not know, %s', (_, files, owner) => {
-  expect(ownerOfUnknown(files.map((file) => ({ file })))).toBe(owner);
+  expect(ownerStateOfLoops(files.map((file) => ({ file })))).toBe(owner);
 });

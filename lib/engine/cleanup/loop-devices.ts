@@ -31,7 +31,7 @@ export function ownedLoops(): readonly OwnedLoop[] {
  * this kernel owns them, their files are in folders of its disk store. Once that store is
  * unmounted, the kernel shows the files without a folder.
  */
-export const ownerOfUnknown = (loops: readonly Pick<OwnedLoop, 'file'>[]): OwnerState =>
+export const ownerStateOfLoops = (loops: readonly Pick<OwnedLoop, 'file'>[]): OwnerState =>
   loops.every(({ file }) => file.startsWith('/blackstart-')) ? 'dead' : 'elsewhere';
 
 function devices(): readonly string[] {

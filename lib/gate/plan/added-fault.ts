@@ -51,7 +51,7 @@ interface Slower {
   readonly time: PredictedTime;
   /** The baseline's worst case plus the margin. */
   readonly limitMs: number;
-  /** Whether even the candidate's best case is predicted to exceed `boundMs`. */
+  /** Whether even the candidate's best case is predicted to exceed `limitMs`. */
   readonly isApart: boolean;
 }
 
@@ -71,7 +71,7 @@ const scenarioFor = ({ scenario, time: { blow, workload }, limitMs }: Slower): S
   expect: [{ measure: 'rto.all', atMost: limitMs, workload }],
 });
 
-/** A scenario with only the fault at this index, which lasts clearly longer than `boundMs`. */
+/** A scenario with only the fault at this index, which lasts clearly longer than `limitMs`. */
 export function singleFaultScenario(
   scenario: Scenario,
   injection: number,

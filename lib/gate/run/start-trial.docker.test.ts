@@ -29,7 +29,7 @@ test('a run in a child process that is interrupted while waiting for its next fa
       signal: interruption.signal,
     },
   );
-  expect(activities).toContain('forming ledger');
+  expect(activities).toContain('starting the ledger cluster');
   expect(trial).toMatchObject({ verdict: 'error', error: { code: 'INTERRUPTED' } });
   rmSync(reports, { recursive: true });
 });

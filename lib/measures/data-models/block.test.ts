@@ -50,7 +50,7 @@ test('an acknowledged write that is lost with the cache counts as lost, flushed 
     value: 2,
     resolution: 0,
     evidence: [3, 5, 8, 9],
-    note: 'of 3 acknowledged; lost: the oldest writes; missing: 2 from a (live), 2 from a (restarted); missing everywhere: 2; objects missing: 1; objects reverted or undeleted: 1',
+    note: 'of 3 acknowledged; missing from every final read; the loss covers the first writes of the run; objects missing: 1; objects reverted or undeleted: 1',
   });
 });
 

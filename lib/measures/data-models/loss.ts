@@ -22,6 +22,11 @@ export function lossAmong(acknowledged: readonly Probe[], places: readonly Place
   const perPlace = places
     .map((place) => ({ place, count: lost.filter((write) => place.lacks(write)).length }))
     .filter(({ count }) => count > 0);
+  const counts = perPlace.map(({ place, count }) => `${count} from ${place.name}`).join(', ');
+  const where =
+    everywhere.length === lost.length
+      ? 'missing from every final read'
+      : `missing: ${counts}; ${everywhere.length} missing from every final read`;
   return {
     value: lost.length,
     evidence: [
@@ -30,13 +35,7 @@ export function lossAmong(acknowledged: readonly Probe[], places: readonly Place
     ],
     note: [
       `of ${writes.length} acknowledged`,
-      ...(lost.length === 0
-        ? []
-        : [
-            `lost: ${shapeOf(lost, writes)}`,
-            `missing: ${perPlace.map(({ place, count }) => `${count} from ${place.name}`).join(', ')}`,
-            `missing everywhere: ${everywhere.length}`,
-          ]),
+      ...(lost.length === 0 ? [] : [where, `the loss covers ${shapeOf(lost, writes)}`]),
     ].join('; '),
     gone: lost,
   };
@@ -60,9 +59,9 @@ function shapeOf(lost: readonly Probe[], acknowledged: readonly Probe[]): string
 
 const shapeLabels: Readonly<Record<LossShape, string>> = {
   none: 'none',
-  prefix: 'the oldest writes',
+  prefix: 'the first writes of the run',
   middle: 'consecutive writes in the middle',
-  suffix: 'the newest writes',
+  suffix: 'the last writes of the run',
   scattered: 'non-consecutive writes',
   all: 'all writes',
 };

@@ -91,7 +91,7 @@ describe('lost objects', () => {
       value: 1,
       resolution: 0,
       evidence: [3, 7, 9],
-      note: `of 2 acknowledged; lost: the oldest writes; missing: 1 from b (live), 1 from b (restarted); missing everywhere: 0; ${kind}`,
+      note: `of 2 acknowledged; missing: 1 from b (live), 1 from b (restarted); 0 missing from every final read; the loss covers the first writes of the run; ${kind}`,
     });
   });
 

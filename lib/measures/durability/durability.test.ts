@@ -38,12 +38,12 @@ describe('lost writes', () => {
     expect(found).toMatchObject({ status: 'known', value: 1 });
     expect(found?.note).toContain('consecutive writes in the middle');
     expect(found?.note).toContain('1 from b (live)');
-    expect(found?.note).toContain('missing everywhere: 0');
+    expect(found?.note).toContain('0 missing from every final read');
   });
 
   test.each([
-    [[1, 2, 3], 'the oldest writes'],
-    [[0, 1], 'the newest writes'],
+    [[1, 2, 3], 'the first writes'],
+    [[0, 1], 'the last writes'],
     [[1, 3], 'non-consecutive writes'],
     [[], 'all'],
   ])('a final read of %j has lost %s', (elements, shape) => {

@@ -199,7 +199,7 @@ async function injectStep(
   await untilHealDue(active.at + spec.lastsMs - clock.now(), options);
   await heal();
   const healedAt = timeline.now();
-  progress(`${spec.kind} on ${targets} healed`);
+  progress(`healed the ${spec.kind} on ${targets}`);
   const prove = () => proofsOrFailure(() => active.proveHealed());
   const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
   recorder.record({ t: healedAt, type: 'healed', ...place, proofs });

@@ -3,7 +3,7 @@ import { formatValue } from '../../core/verdict/format-value.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { VerdictKind } from '../../core/verdict/verdict.ts';
-import { formatFinding, formatSubject } from '../text/format.ts';
+import { formatSubject, formatWithNote } from '../text/format.ts';
 
 /** One row for each assertion and finding. A run without assertions lists its main measurements. */
 export function assertionsTable(report: Report, mark: (kind: VerdictKind) => string): string {
@@ -29,7 +29,7 @@ export function assertionsTable(report: Report, mark: (kind: VerdictKind) => str
 const findingCells = (measure: Measure, finding: Finding): string[] => [
   measure.name,
   formatSubject(finding.subject),
-  [formatFinding(measure, finding), finding.note].filter((words) => words !== '').join('; '),
+  formatWithNote(measure, finding),
 ];
 
 const TIMES = ['rto.all', 'rto.redundancy'];

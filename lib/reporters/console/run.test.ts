@@ -39,6 +39,11 @@ test('a failure names the measure, its value and its limit', async () => {
   expect(text).toMatch(/│ ✕ fail │ set \(toy\) .*│ [1-9]\d* +│\n/);
 });
 
+test('the evidence for a loss includes the fault', async () => {
+  const [, evidence] = (await consoleOf({ replication: 'late' })).split('evidence for lost-writes');
+  expect(evidence).toMatch(/which succeeded on toy-1 .*fault 1 is in effect.*final read of set/s);
+});
+
 test('a service fails by an assertion that its row does not show', async () => {
   const text = await consoleOf({}, { expect: [rto.all.atMost(9_000), rto.redundancy.atMost(1)] });
   expect(text).toContain('│ ✕ fail │ set (toy)');
@@ -47,9 +52,13 @@ test('a service fails by an assertion that its row does not show', async () => {
 
 test('a failure is followed by its evidence', async () => {
   const lines = (await consoleOf({}, { expect: [rto.all.atMost(1)] })).split('\n');
-  const evidence = lines.slice(lines.indexOf('  evidence: rto.all of set, fault 1') + 1);
+  const evidence = lines.slice(
+    lines.indexOf('  evidence for rto.all (set, fault 1), with times from history.jsonl:') + 1,
+  );
   expect(evidence[0]).toMatch(/^ {4}\d+\.\d{3} s {2}fault 1 is in effect, ± .*: kill on toy-1$/);
-  expect(evidence[1]).toMatch(/set #\d+, client \d, add .*: (failed|outcome unknown)/);
+  expect(evidence[1]).toMatch(
+    /set #\d+: client \d sent add\(\d+\), which (failed|had an unknown outcome)/,
+  );
 });
 
 test('an inconclusive run lists its reasons, and no service passes', async () => {

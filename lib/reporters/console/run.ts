@@ -9,7 +9,13 @@ import { logsAround } from '../facts/logs-around.ts';
 import { describeEvent } from '../text/describe-event.ts';
 import { downLines } from '../text/down-nodes.ts';
 import { evidenceLines } from '../text/evidence.ts';
-import { formatNotApplicable, formatSubject, formatTime, symbols } from '../text/format.ts';
+import {
+  formatNotApplicable,
+  formatSubject,
+  formatTime,
+  formatWithNote,
+  symbols,
+} from '../text/format.ts';
 import { summaryOf } from '../text/summary.ts';
 import { assertionsTable } from './assertions.ts';
 import { outageLines } from './outages.ts';
@@ -87,9 +93,12 @@ const OPEN_SHOWN = 10;
 function openLines(open: readonly Judgement[], mark: ResultOptions['mark']): readonly string[] {
   const lines = open
     .toSorted((one, other) => Number(other.verdict === 'fail') - Number(one.verdict === 'fail'))
-    .map(({ verdict, finding, because }) => {
+    .map(({ verdict, measure, finding, because }) => {
       const subject = formatSubject(finding.subject);
-      const note = finding.status === 'unknown' || finding.note === '' ? '' : `; ${finding.note}`;
+      const note =
+        finding.status === 'unknown' || finding.note === ''
+          ? ''
+          : `\n    ${formatWithNote(measure, finding)}`;
       return `  ${mark(verdict)}${subject === '' ? '' : ` (${subject})`}: ${because}${note}`;
     });
   const more = lines.length - OPEN_SHOWN;
@@ -104,6 +113,7 @@ const firstOf = (title: string, [first, ...more]: readonly string[]): readonly s
         `  ${title}: ${shortened(first)}${more.length === 0 ? '' : `; ${more.length} more in the report`}`,
       ];
 
+const FAULTS_SHOWN = 3;
 const LOG_LINES = 8;
 const LINE_LENGTH = 200;
 
@@ -117,13 +127,20 @@ function evidence({ history }: Report, { measure, finding, verdict }: Judgement)
     most: LOG_LINES,
     alike: 'one',
   });
+  const subject = formatSubject(finding.subject);
+  // The evidence of a loss names only operations. Without the faults, it is hard to follow.
+  const faults =
+    measure.kind === 'safety' ? events.recorded('injected').slice(0, FAULTS_SHOWN) : [];
   return [
-    `  evidence: ${[measure.name, formatSubject(finding.subject)].filter((words) => words !== '').join(' of ')}`,
-    ...evidenceLines(history, finding.evidence),
+    `  evidence for ${measure.name}${subject === '' ? '' : ` (${subject})`}, with times from history.jsonl:`,
+    ...evidenceLines(
+      history,
+      finding.evidence,
+      faults.map(({ position }) => position),
+    ),
+    ...(lines.length === 0 ? [] : ['service logs within a second of the last event:']),
     ...lines.map((event) => `${formatTime(event.t)}  ${describeEvent(event, events)}`),
-    ...(leftOut > 0
-      ? [`${leftOut.toLocaleString('en')} more log lines within a second of the last event`]
-      : []),
+    ...(leftOut > 0 ? [`${leftOut.toLocaleString('en')} more log lines`] : []),
   ].map((text, index) => `${index === 0 ? '' : '    '}${shortened(text)}`);
 }
 

@@ -8,7 +8,7 @@ export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocat
     case 'phase':
       return `phase ${event.phase} begins`;
     case 'invoke':
-      return `${operation(event)} is sent, due at ${formatMs(event.due)}`;
+      return `${operation(event)}, scheduled for ${formatMs(event.due)}`;
     case 'ok':
     case 'fail':
     case 'info':
@@ -43,23 +43,23 @@ export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocat
 }
 
 const operation = ({ workload, id, lane, f, value }: EventOf<'invoke'>): string =>
-  `${workload} #${id}, client ${lane}, ${f} ${JSON.stringify(value)}`;
+  `${workload} #${id}: client ${lane} sent ${f}(${value === null ? '' : JSON.stringify(value)})`;
 
-const meanings = { ok: 'ok', fail: 'failed', info: 'outcome unknown' } as const;
+const meanings = { ok: 'succeeded', fail: 'failed', info: 'had an unknown outcome' } as const;
 
 function completion(
   { type, t, workload, id, machine, error }: Completion,
   invoked: EventOf<'invoke'> | undefined,
 ): string {
   const name = invoked ? operation(invoked) : `${workload} #${id}`;
-  const after = invoked ? ` ${formatMs(t - invoked.due)} after it was due` : '';
-  const by = machine === undefined ? '' : `, answered by ${machine}`;
+  const after = invoked ? ` after ${formatMs(t - invoked.due)}` : '';
+  const by = machine === undefined ? '' : ` on ${machine}`;
   const why = error === undefined ? '' : `: ${error.code} ${error.message}`;
-  return `${name}: ${meanings[type]}${after}${by}${why}`;
+  return `${name}, which ${meanings[type]}${by}${after}${why}`;
 }
 
 function finalRead({ workload, machine, pass, elements, error }: EventOf<'final-read'>): string {
-  const what = `final read of ${workload} on ${machine} (${pass})`;
+  const what = `final read of ${workload} on ${machine}, ${pass === 'live' ? 'before' : 'after'} the final restart`;
   if (error !== undefined) return `${what} failed: ${error.code} ${error.message}`;
-  return `${what}: ${(elements?.length ?? 0).toLocaleString('en')} elements`;
+  return `${what}: ${(elements?.length ?? 0).toLocaleString('en')} values found`;
 }

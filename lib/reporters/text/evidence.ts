@@ -7,14 +7,23 @@ const SHOWN = 10;
 
 /**
  * The events at these positions, in order and one to a line. If there are many, only the first and
- * last few are shown.
+ * last few are shown. The events at the positions in `context` are added in any case.
  */
-export function evidenceLines(history: History, evidence: readonly number[]): readonly string[] {
-  const positions = [...new Set(evidence)].sort((one, other) => one - other);
-  const lines = positions.flatMap((position) => line(history, position));
-  if (lines.length <= SHOWN) return lines;
-  const leftOut = `... ${(lines.length - SHOWN).toLocaleString('en')} more in the history ...`;
-  return [...lines.slice(0, SHOWN / 2), leftOut, ...lines.slice(-SHOWN / 2)];
+export function evidenceLines(
+  history: History,
+  evidence: readonly number[],
+  context: readonly number[] = [],
+): readonly string[] {
+  const inOrder = (positions: readonly number[]): readonly number[] =>
+    [...new Set(positions)].sort((one, other) => one - other);
+  const all = inOrder(evidence);
+  const kept = all.length <= SHOWN ? all : [...all.slice(0, SHOWN / 2), ...all.slice(-SHOWN / 2)];
+  const leftOut = `... ${(all.length - kept.length).toLocaleString('en')} more in the history ...`;
+  const beforeGap = kept.length < all.length ? kept[SHOWN / 2 - 1] : undefined;
+  return inOrder([...kept, ...context]).flatMap((position) => [
+    ...line(history, position),
+    ...(position === beforeGap ? [leftOut] : []),
+  ]);
 }
 
 function line(history: History, position: number): readonly string[] {

@@ -1,6 +1,6 @@
 import { formatSubject } from '../../core/verdict/format-subject.ts';
 import { formatValue } from '../../core/verdict/format-value.ts';
-import type { Censored, Known, Measure, Unknown } from '../../core/verdict/measure.ts';
+import type { Censored, Finding, Known, Measure, Unknown } from '../../core/verdict/measure.ts';
 import type { NotApplicable, VerdictKind } from '../../core/verdict/verdict.ts';
 
 export { formatSubject };
@@ -49,4 +49,11 @@ export function formatTime(ms: number): string {
 /** A time relative to another one: `+0.431 s`, `−1.000 s`. */
 export function formatOffset(ms: number): string {
   return `${ms < 0 ? '−' : '+'}${formatTime(Math.abs(ms))}`;
+}
+
+/** A finding followed by its note. A note such as `of 1333 acknowledged` continues the value. */
+export function formatWithNote(measure: Pick<Measure, 'unit'>, finding: Finding): string {
+  const { note } = finding;
+  const value = formatFinding(measure, finding);
+  return note === '' ? value : `${value}${note.startsWith('of ') ? ' ' : '; '}${note}`;
 }

@@ -19,7 +19,7 @@ const addToGlobal =
  * monitors may have to elect a new leader.
  */
 export const cephRecovery: Recovery = {
-  ways: [
+  paths: [
     {
       name: 'the OSD',
       holdsUp: [CEPH],
@@ -36,7 +36,7 @@ export const cephRecovery: Recovery = {
   ],
   timers: [
     {
-      owns: /^osd_heartbeat_grace\b/,
+      matchesKnob: /^osd_heartbeat_grace\b/,
       program: 'ceph',
       name: 'osd_heartbeat_grace',
       way: 'the OSD',
@@ -48,19 +48,19 @@ export const cephRecovery: Recovery = {
       },
     },
     {
-      owns: /^osd_heartbeat_interval\b/,
+      matchesKnob: /^osd_heartbeat_interval\b/,
       program: 'ceph',
       name: 'osd_heartbeat_interval',
       way: 'the OSD',
     },
     {
-      owns: /^osd_mon_report_interval\b/,
+      matchesKnob: /^osd_mon_report_interval\b/,
       program: 'ceph',
       name: 'osd_mon_report_interval',
       way: 'the OSD',
     },
     {
-      owns: /^mon_osd_min_down_reporters\b/,
+      matchesKnob: /^mon_osd_min_down_reporters\b/,
       program: 'ceph',
       name: 'mon_osd_min_down_reporters',
       way: 'the OSD',
@@ -71,7 +71,7 @@ export const cephRecovery: Recovery = {
       },
     },
     {
-      owns: /^mon_lease\b/,
+      matchesKnob: /^mon_lease\b/,
       program: 'ceph',
       name: 'mon_lease',
       way: 'the monitors',
@@ -83,11 +83,11 @@ export const cephRecovery: Recovery = {
       },
     },
     {
-      owns: /^mon_election_timeout\b/,
+      matchesKnob: /^mon_election_timeout\b/,
       program: 'ceph',
       name: 'mon_election_timeout',
       way: 'the monitors',
     },
-    { owns: /^paxos_propose_interval\b/, program: 'ceph', name: 'paxos_propose_interval' },
+    { matchesKnob: /^paxos_propose_interval\b/, program: 'ceph', name: 'paxos_propose_interval' },
   ],
 };

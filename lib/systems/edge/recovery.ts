@@ -17,7 +17,7 @@ const HAPROXY = 'https://docs.haproxy.org/2.6/configuration.html#5.2';
 
 /** VRRP moves the virtual IP. Independently, each HAProxy marks servers DOWN by its own checks. */
 export const edgeRecovery: Recovery = {
-  ways: [
+  paths: [
     {
       name: 'the address',
       holdsUp: [EDGE, 'galera', 'keystone'],
@@ -32,7 +32,7 @@ export const edgeRecovery: Recovery = {
   blockers: edgeBlockers,
   timers: [
     {
-      owns: /^advert_int/,
+      matchesKnob: /^advert_int/,
       program: 'keepalived.conf',
       name: 'advert_int',
       way: 'the address',
@@ -43,13 +43,13 @@ export const edgeRecovery: Recovery = {
       },
     },
     {
-      owns: /^preempt_delay/,
+      matchesKnob: /^preempt_delay/,
       program: 'keepalived.conf',
       name: 'preempt_delay',
       way: 'the address',
     },
     {
-      owns: /^vrrp_script interval/,
+      matchesKnob: /^vrrp_script interval/,
       program: 'keepalived.conf',
       name: 'interval',
       section: /^vrrp_script/,
@@ -61,7 +61,7 @@ export const edgeRecovery: Recovery = {
       },
     },
     {
-      owns: /^vrrp_script fall/,
+      matchesKnob: /^vrrp_script fall/,
       program: 'keepalived.conf',
       name: 'fall',
       section: /^vrrp_script/,
@@ -73,7 +73,7 @@ export const edgeRecovery: Recovery = {
       },
     },
     {
-      owns: /^vrrp_script weight/,
+      matchesKnob: /^vrrp_script weight/,
       program: 'keepalived.conf',
       name: 'weight',
       section: /^vrrp_script/,
@@ -85,7 +85,7 @@ export const edgeRecovery: Recovery = {
       },
     },
     {
-      owns: /^inter$/,
+      matchesKnob: /^inter$/,
       program: 'haproxy.cfg',
       name: 'server inter',
       read: readServerLines,
@@ -98,7 +98,7 @@ export const edgeRecovery: Recovery = {
       },
     },
     {
-      owns: /^fall/,
+      matchesKnob: /^fall/,
       program: 'haproxy.cfg',
       name: 'server fall',
       read: readServerLines,
@@ -111,13 +111,23 @@ export const edgeRecovery: Recovery = {
       },
     },
     {
-      owns: /^fall/,
+      matchesKnob: /^fall/,
       program: 'haproxy.cfg',
       name: 'server fastinter',
       read: readServerLines,
       way: 'the proxy',
     },
-    { owns: /^timeout connect/, program: 'haproxy.cfg', name: 'timeout connect', way: 'the proxy' },
-    { owns: /^timeout connect/, program: 'haproxy.cfg', name: 'timeout check', way: 'the proxy' },
+    {
+      matchesKnob: /^timeout connect/,
+      program: 'haproxy.cfg',
+      name: 'timeout connect',
+      way: 'the proxy',
+    },
+    {
+      matchesKnob: /^timeout connect/,
+      program: 'haproxy.cfg',
+      name: 'timeout check',
+      way: 'the proxy',
+    },
   ],
 };

@@ -11,7 +11,7 @@ const PARAMETERS = 'https://galeracluster.com/library/documentation/galera-param
  * applies that view.
  */
 export const galeraRecovery: Recovery = {
-  ways: [
+  paths: [
     {
       name: 'the database',
       holdsUp: [GALERA, 'keystone'],
@@ -35,7 +35,7 @@ export const galeraRecovery: Recovery = {
   ],
   timers: [
     {
-      owns: /^evs\.suspect_timeout/,
+      matchesKnob: /^evs\.suspect_timeout/,
       program: 'galera',
       name: 'evs.suspect_timeout',
       way: 'the database',
@@ -47,25 +47,25 @@ export const galeraRecovery: Recovery = {
       },
     },
     {
-      owns: /^evs\.inactive_timeout/,
+      matchesKnob: /^evs\.inactive_timeout/,
       program: 'galera',
       name: 'evs.inactive_timeout',
       way: 'the database',
     },
     {
-      owns: /^evs\.inactive_check_period/,
+      matchesKnob: /^evs\.inactive_check_period/,
       program: 'galera',
       name: 'evs.inactive_check_period',
       way: 'the database',
     },
     {
-      owns: /^evs\.join_retrans_period/,
+      matchesKnob: /^evs\.join_retrans_period/,
       program: 'galera',
       name: 'evs.join_retrans_period',
       way: 'the database',
     },
     {
-      owns: /^evs\.keepalive_period/,
+      matchesKnob: /^evs\.keepalive_period/,
       program: 'galera',
       name: 'evs.keepalive_period',
       way: 'the database',

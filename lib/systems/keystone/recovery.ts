@@ -7,10 +7,10 @@ const OSLO_CACHE = 'https://docs.openstack.org/oslo.cache/latest/configuration/i
  * timeouts.
  */
 export const keystoneRecovery: Recovery = {
-  ways: [],
+  paths: [],
   timers: [
     {
-      owns: /^memcache_socket_timeout/,
+      matchesKnob: /^memcache_socket_timeout/,
       program: 'keystone',
       name: 'memcache_socket_timeout',
       advice: {

@@ -19,7 +19,7 @@ const REQUESTS_APART = 8;
 
 /** Servers are independent. Each client marks a host dead by itself, and logs nothing. */
 export const memcachedRecovery: Recovery = {
-  ways: [],
+  paths: [],
   blockers: [
     {
       setting: 'client.hashing',

@@ -7,11 +7,12 @@ import { PACEMAKER } from './names.ts';
 const COROSYNC = 'corosync.conf(5)';
 
 /**
- * The token times out or a monitor fails, the node is fenced, and the first resource starts on
- * another node.
+ * The log lines that end each phase of a Pacemaker failover, and the timeouts that determine how
+ * long it takes. In a failover, the token times out or a monitor fails, the node is fenced, and the
+ * first resource starts on another node.
  */
 export const pacemakerRecovery: Recovery = {
-  ways: [
+  paths: [
     {
       name: 'the service',
       holdsUp: [PACEMAKER],
@@ -23,7 +24,7 @@ export const pacemakerRecovery: Recovery = {
   blockers: pacemakerBlockers,
   timers: [
     {
-      owns: /^token/,
+      matchesKnob: /^token/,
       program: 'corosync',
       name: 'token',
       advice: {
@@ -38,9 +39,9 @@ export const pacemakerRecovery: Recovery = {
         source: COROSYNC,
       },
     },
-    { owns: /^token/, program: 'corosync', name: 'token_coefficient' },
+    { matchesKnob: /^token/, program: 'corosync', name: 'token_coefficient' },
     {
-      owns: /^consensus/,
+      matchesKnob: /^consensus/,
       program: 'corosync',
       name: 'consensus',
       advice: {
@@ -49,10 +50,14 @@ export const pacemakerRecovery: Recovery = {
         source: COROSYNC,
       },
     },
-    { owns: /^sync_timeout/, program: 'corosync', name: 'sync_timeout' },
-    { owns: /^priority-fencing-delay/, program: 'pacemaker', name: 'priority-fencing-delay' },
+    { matchesKnob: /^sync_timeout/, program: 'corosync', name: 'sync_timeout' },
     {
-      owns: /^priority-fencing-delay/,
+      matchesKnob: /^priority-fencing-delay/,
+      program: 'pacemaker',
+      name: 'priority-fencing-delay',
+    },
+    {
+      matchesKnob: /^priority-fencing-delay/,
       program: 'pacemaker',
       name: 'pcmk_delay_base',
       advice: {
@@ -61,15 +66,15 @@ export const pacemakerRecovery: Recovery = {
         source: 'pacemaker-fenced(7)',
       },
     },
-    { owns: /^priority-fencing-delay/, program: 'pacemaker', name: 'pcmk_delay_max' },
+    { matchesKnob: /^priority-fencing-delay/, program: 'pacemaker', name: 'pcmk_delay_max' },
     {
-      owns: /^op monitor/,
+      matchesKnob: /^op monitor/,
       program: 'pacemaker',
       name: 'interval',
       section: /op monitor/,
       advice: {
         values: ['10s', '5s'],
-        risk: 'The agent runs more often, so it is more likely to hit a slow period.',
+        risk: 'The agent runs more often, so a short slowdown is more likely to cause a false failover.',
         source: 'Pacemaker Explained, Resource Operations',
       },
     },

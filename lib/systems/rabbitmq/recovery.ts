@@ -8,7 +8,7 @@ const NETTICK = 'https://www.rabbitmq.com/docs/nettick';
  * members of a quorum queue elect a leader.
  */
 export const rabbitmqRecovery: Recovery = {
-  ways: [
+  paths: [
     {
       name: 'the queue',
       holdsUp: [RABBITMQ],
@@ -30,7 +30,7 @@ export const rabbitmqRecovery: Recovery = {
   ],
   timers: [
     {
-      owns: /^net_ticktime/,
+      matchesKnob: /^net_ticktime/,
       program: 'rabbitmq',
       name: 'net_ticktime',
       advice: {
@@ -40,6 +40,10 @@ export const rabbitmqRecovery: Recovery = {
         line: (value) => `net_ticktime = ${value}`,
       },
     },
-    { owns: /^raft\./, program: 'rabbitmq', name: 'raft.adaptive_failure_detector.poll_interval' },
+    {
+      matchesKnob: /^raft\./,
+      program: 'rabbitmq',
+      name: 'raft.adaptive_failure_detector.poll_interval',
+    },
   ],
 };

@@ -8,7 +8,7 @@ const SENTINEL = 'https://redis.io/docs/latest/operate/oss_and_stack/management/
  * promotes a replica.
  */
 export const redisRecovery: Recovery = {
-  ways: [
+  paths: [
     {
       name: 'the primary',
       holdsUp: [REDIS],
@@ -33,7 +33,7 @@ export const redisRecovery: Recovery = {
   ],
   timers: [
     {
-      owns: /^down-after/,
+      matchesKnob: /^down-after/,
       program: 'sentinel',
       name: 'sentinel down-after-milliseconds',
       advice: {
@@ -44,7 +44,7 @@ export const redisRecovery: Recovery = {
       },
     },
     {
-      owns: /^quorum$/,
+      matchesKnob: /^quorum$/,
       program: 'sentinel',
       name: 'sentinel monitor',
       advice: {
@@ -54,7 +54,7 @@ export const redisRecovery: Recovery = {
       },
     },
     {
-      owns: /^replica-priority/,
+      matchesKnob: /^replica-priority/,
       program: 'redis',
       name: 'replica-priority',
       advice: {
@@ -63,6 +63,6 @@ export const redisRecovery: Recovery = {
         source: SENTINEL,
       },
     },
-    { owns: /^min-replicas-to-write/, program: 'redis', name: 'min-replicas-to-write' },
+    { matchesKnob: /^min-replicas-to-write/, program: 'redis', name: 'min-replicas-to-write' },
   ],
 };

@@ -15,7 +15,7 @@ export function logsCommand(): Command {
   return new Command('logs')
     .argument(
       '<service>',
-      'machine/service, such as galera-1/galera; either part alone if it is unique',
+      'machine/service, such as galera-1/mariadb; either part alone if it is unique',
     )
     .option('--follow', 'keep printing new lines until Ctrl-C')
     .addOption(nameOption())

@@ -17,7 +17,7 @@ export function shellCommand(exit: (code: number) => void): Command {
   return new Command('shell')
     .argument(
       '<service>',
-      'machine/service, such as galera-1/galera; either part alone if it is unique',
+      'machine/service, such as galera-1/mariadb; either part alone if it is unique',
     )
     .argument('[command...]', 'a command to run instead of a shell; put -- before it')
     .addOption(nameOption())

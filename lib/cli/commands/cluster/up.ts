@@ -27,7 +27,7 @@ export function upCommand(): Command {
     .option('--name <name>', 'cluster name for other commands (default: the topology’s name)')
     .option(
       '--config <system=folder>',
-      'apply this folder’s files on top of the system’s configuration',
+      'add a folder’s files to the configuration of one system, such as galera=./conf',
       parseConfig,
       {},
     )

@@ -30,7 +30,12 @@ export function adviseCommand(): Command {
   return new Command('advise')
     .argument('<run>', 'the run: its folder, its folder name in --reports, or its id')
     .option('--prove', 'test each change with the gate, and keep those that recover faster')
-    .option('--trials <number>', 'maximum number of run pairs for each change', atLeastOne, 10)
+    .option(
+      '--trials <number>',
+      'maximum number of samples of a fault for each change',
+      atLeastOne,
+      10,
+    )
     .option('--reports <folder>', 'folder in which to find the run', 'reports')
     .option('--json', 'print the advice as JSON')
     .addHelpText('after', EXAMPLES)

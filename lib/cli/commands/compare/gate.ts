@@ -127,7 +127,7 @@ export function gateCommand(exit: (code: number) => void): Command {
       RESULTS,
     )
     .option('--table-only', 'with --mutations: print the stored results and run nothing')
-    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write the reports into this folder', 'reports')
     .option(
       '--dry-run',
@@ -206,7 +206,7 @@ Exit codes with --dry-run:
   0  the files alone show no regression; only runs can show that the change is safe
   1  the files alone show a regression: a product does not start, other machines cannot reach it,
      or acknowledged writes may be lost
-  2  a difference is not evaluated`;
+  2  a difference is not judged`;
 
 /** A verdict based on the files alone. */
 interface WithoutRuns {

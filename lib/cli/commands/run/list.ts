@@ -15,7 +15,7 @@ export function listCommand(): Command {
       '[scenario...]',
       'scenario names, YAML or JSON files, or folders (default: all scenarios)',
     )
-    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--json', 'print the scenarios as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (names: readonly string[], { suites, json }: ListFlags) => {

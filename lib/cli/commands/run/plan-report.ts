@@ -14,7 +14,7 @@ export function planReport(plan: RunPlan): string {
   const { leastMs, mostMs, because } = estimateOf(plan);
   const asked = workloads.map(
     ({ name, system, lanes, intervalMs }) =>
-      `${name} on ${system}: ${rate(intervalMs)} operations a second by ${lanes} clients`,
+      `${name} on ${system}: ${rate(intervalMs)} operations/s from ${lanes} ${lanes === 1 ? 'client' : 'clients'}`,
   );
   return [
     `${header.scenario}: ${shortLine(header.title)}`,

@@ -37,7 +37,7 @@ export function runCommand(exit: (code: number) => void): Command {
     )
     .option(
       '--config <system=folder>',
-      'apply this folder’s files on top of the system’s configuration',
+      'add a folder’s files to the configuration of one system, such as galera=./conf',
       parseConfig,
       {},
     )
@@ -46,7 +46,7 @@ export function runCommand(exit: (code: number) => void): Command {
       'apply a configuration profile from fixtures/profiles, such as kolla',
     )
     .option('--keep', 'leave the containers running until `blackstart clean`')
-    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write the reports into this folder', 'reports')
     .option('--no-live', 'print plain lines instead of the live view')
     .option('--dry-run', 'start nothing; print the faults, their targets and the expected duration')

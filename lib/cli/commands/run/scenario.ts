@@ -71,7 +71,7 @@ function exportCommand(): Command {
       new Option('--typescript', 'print TypeScript, for use with --suites').conflicts('json'),
     )
     .option('--json', 'print JSON')
-    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .addHelpText('after', EXAMPLES)
     .action(async (name: string, { typescript, json, suites }: ExportFlags) => {
       const [scenario] = await namedScenarios([name], suites);

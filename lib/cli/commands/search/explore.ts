@@ -51,7 +51,7 @@ export function exploreCommand(exit: (code: number) => void): Command {
     .option('--beyond', 'also inject faults that the topology is not designed to survive')
     .option(
       '--config <system=folder>',
-      'apply this folder’s files on top of the system’s configuration',
+      'add a folder’s files to the configuration of one system, such as galera=./conf',
       parseConfig,
       {},
     )
@@ -59,7 +59,7 @@ export function exploreCommand(exit: (code: number) => void): Command {
       '--profile <name>',
       'apply a configuration profile from fixtures/profiles, such as kolla',
     )
-    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write scenario files and reports into this folder', 'reports')
     .option('--json', 'print the result as JSON')
     .addHelpText('after', EXAMPLES)

@@ -55,7 +55,7 @@ export function shrinkCommand(exit: (code: number) => void): Command {
     .option('--seed <number>', 'seed for a scenario file; a run uses its own seed', wholeNumber)
     .option(
       '--config <system=folder>',
-      'apply this folder’s files on top of the system’s configuration',
+      'add a folder’s files to the configuration of one system, such as galera=./conf',
       parseConfig,
       {},
     )

@@ -61,7 +61,7 @@ export function sweepCommand(exit: (code: number) => void): Command {
     )
     .option(
       '--config <system=folder>',
-      'apply this folder’s files on top of the system’s configuration',
+      'add a folder’s files to the configuration of one system, such as galera=./conf',
       parseConfig,
       {},
     )
@@ -69,7 +69,7 @@ export function sweepCommand(exit: (code: number) => void): Command {
       '--profile <name>',
       'apply a configuration profile from fixtures/profiles, such as kolla',
     )
-    .option('--suites <folder>', 'load scenarios from this folder')
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write the reports into this folder', 'reports')
     .option('--dry-run', 'start nothing; print the timer, its period and the number of runs')
     .option('--json', 'print the results as JSON')

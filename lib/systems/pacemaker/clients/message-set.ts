@@ -9,15 +9,17 @@ import { virtualIp } from '../names.ts';
 import { BACK_OFF_MS } from './requests.ts';
 
 const QUEUE = 'elements';
-const WORK_WITHIN_MS = 30_000;
+const READ_ALL_WITHIN_MS = 30_000;
 
 /**
- * A set stored as persistent messages in a durable queue at the first virtual IP. They are
- * confirmed, and never consumed.
+ * The data model `set` for a RabbitMQ broker that Pacemaker manages. Each value is one persistent
+ * message in a durable queue. Clients publish to the virtual IP with publisher confirms, and never
+ * consume the messages.
  */
 export const messageSet: DataModel = {
-  notApplicable: { divergence: 'every final read goes to the one active broker' },
+  notApplicable: { divergence: 'only one broker is active, so there are no replicas to compare' },
   prepare: async (machines) => {
+    // Reading declares the queue.
     await elementsAt(virtualIp(machines));
   },
   open: (machines, { clock, timeoutMs }) =>
@@ -32,13 +34,13 @@ export const messageSet: DataModel = {
 };
 
 async function openSession(host: Host, withinMs: number): Promise<Session> {
-  const ending = new AbortController();
-  const channel = await openChannel(host, ending, withinMs);
+  const closer = new AbortController();
+  const channel = await openChannel(host, closer, withinMs);
   return {
     get broken() {
-      return ending.signal.aborted;
+      return closer.signal.aborted;
     },
-    destroy: () => ending.abort(),
+    destroy: () => closer.abort(),
     execute: async ({ f, value }) => {
       try {
         if (f === 'read') return { type: 'ok', machine: host.name, value: await peek(channel) };
@@ -46,7 +48,7 @@ async function openSession(host: Host, withinMs: number): Promise<Session> {
         await channel.waitForConfirms();
         return { type: 'ok', machine: host.name };
       } catch (thrown) {
-        ending.abort();
+        closer.abort();
         return { type: 'info', error: { code: codeOf(thrown), message: messageOf(thrown) } };
       }
     },
@@ -54,22 +56,22 @@ async function openSession(host: Host, withinMs: number): Promise<Session> {
 }
 
 async function elementsAt(host: Host): Promise<number[]> {
-  const ending = new AbortController();
-  const channel = await openChannel(host, ending, WORK_WITHIN_MS);
-  return withTimeout(monotonicClock, peek(channel), WORK_WITHIN_MS, 'all messages').finally(() =>
-    ending.abort(),
+  const closer = new AbortController();
+  const channel = await openChannel(host, closer, READ_ALL_WITHIN_MS);
+  return withTimeout(monotonicClock, peek(channel), READ_ALL_WITHIN_MS, 'all messages').finally(
+    () => closer.abort(),
   );
 }
 
-/** Every client declares its queue, as services do. A lost queue is therefore recreated empty. */
+/** Every client declares its queue, as OpenStack's services do. A lost queue is therefore recreated empty. */
 async function openChannel(
   { address }: Host,
-  ending: AbortController,
+  closer: AbortController,
   withinMs: number,
 ): Promise<ConfirmChannel> {
-  const end = (): void => ending.abort();
+  const end = (): void => closer.abort();
   const open = async (): Promise<ConfirmChannel> => {
-    const socket = { signal: ending.signal, noDelay: true };
+    const socket = { signal: closer.signal, noDelay: true };
     const connection = await connect(`amqp://blackstart:blackstart@${address}`, socket);
     connection.on('error', end).on('close', end);
     const channel = await connection.createConfirmChannel();

@@ -1,0 +1,103 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { packageFolder } from './core/package-folder.ts';
+
+/** Words that this project once used in a private sense, each with the word of the field. */
+const RETIRED: readonly (readonly [pattern: string, instead: string])[] = [
+  ['blows?', 'fault'],
+  ['harm(?:s|ed)?', 'fault, or regression'],
+  ['cure[sd]?', 'heal, fix or remedy'],
+  ['claim(?:s|ed)?', 'test, or report'],
+  ['expectations?', 'assertion'],
+  ['(?<!(?:upper|lower|confidence|Pearson|is|are|be|not) )bounds?(?! to)', 'limit'],
+  ['foretold|foretells?', 'predicted'],
+  ['doubts?', 'inconclusive'],
+  ['away', 'down'],
+  ['lanes?', 'client'],
+  ['vocabular(?:y|ies)', 'data model'],
+  ['holders?', 'VRRP master, or owner'],
+  ['keepers?', 'daemon'],
+  ['doors?', 'listener, or API'],
+  ['desk', 'scheduler'],
+  ['paced?', 'rate'],
+  ['rhythms?', 'timer'],
+  ['vantages?', 'observer'],
+  ['obstacles?', 'failover blocker'],
+  ['scatters?', 'variance, or noise'],
+  ['the engine', 'Docker'],
+  ['processors?', 'CPU'],
+  ['(?:a|the|your) site', 'deployment, or host-specific'],
+  ['stands?(?!-in)', 'is running, or is'],
+  ['held against', 'compared with'],
+  ['passed over', 'ignored'],
+  ['tells?|told', 'report, determine or distinguish'],
+  ['half ill', 'degraded'],
+  ['red by design', 'expected to fail'],
+  ['a night', 'the nightly run'],
+  ['(?:some|no|any|every)body', 'the node, the client or the process'],
+];
+
+/** Names, options and stored fields keep their old words. They are in code spans, or joined to others. */
+function retiredIn(text: string): readonly string[] {
+  const prose = text.replaceAll(/`[^`\n]*`/g, '`').replaceAll(/\s+/g, ' ');
+  return RETIRED.flatMap(([pattern, instead]) => {
+    const word = new RegExp(`(?<![\\w/.="'-])(?:${pattern})(?![\\w/="]|[.-]\\w)`, 'gi');
+    return [...prose.matchAll(word)].map(
+      ({ 0: found, index }) =>
+        `"${prose.slice(Math.max(0, index - 30), index + found.length + 20)}": write ${instead}`,
+    );
+  });
+}
+
+/** Strings that programs read: values of stored formats or of --json, and the name of a random stream. */
+const STORED = /^(?:another harm|met nobody|of a site in |x processors, x GiB|blow x x)$/;
+
+const TOKENS =
+  /\/\*.*?\*\/|(?<=^|\s)\/\/[^\n]*|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|`(?:[^`\\]|\\.)*`/gms;
+
+/** The comments of a source file, and its strings of several words. */
+function proseOf(source: string): string {
+  return (source.match(TOKENS) ?? [])
+    .map((token) =>
+      token.startsWith('/')
+        ? token.replaceAll(/^\s*(?:\/\/|\*)/gm, '')
+        : token
+            .slice(1, -1)
+            .replaceAll('\\`', '`')
+            .replaceAll(/\$\{[^}]*\}?|^[^{]*\}/g, 'x'),
+    )
+    .filter((text) => /\w \w/.test(text) && !STORED.test(text))
+    .join('\n.\n');
+}
+
+function findings(pattern: string, prose: (text: string) => string): readonly string[] {
+  const files = globSync(pattern, {
+    cwd: packageFolder,
+    exclude: ['**/*.test.ts', 'fixtures/{released,field}/**'],
+  });
+  expect(files.length).toBeGreaterThan(20);
+  return files.flatMap((file) =>
+    retiredIn(prose(readFileSync(join(packageFolder, file), 'utf8'))).map(
+      (finding) => `${file}: ${finding}`,
+    ),
+  );
+}
+
+test('no page uses a retired word', () => {
+  expect(findings('{*,{docs,examples,fixtures,reports/sample}/**/*}.md', String)).toEqual([]);
+});
+
+test('no message or comment uses a retired word', () => {
+  expect(findings('{bin,examples,lib,suites}/**/*.{ts,js}', proseOf)).toEqual([]);
+});
+
+test.for([
+  ["const message = 'no blow fell';", 1],
+  ['/** Nobody is\n * told. */', 2],
+  // biome-ignore lint/suspicious/noTemplateCurlyInString: this is the source text of a template
+  ['const message = `the ${blow.kind} was held against it`;', 1],
+  ["events.of('blow'); // The stored field `lane` has an upper bound.", 0],
+] as const)('the check finds the retired words in %j', ([source, count]) => {
+  expect(retiredIn(proseOf(source))).toHaveLength(count);
+});
