@@ -85,7 +85,9 @@ function findings(pattern: string, prose: (text: string) => string): readonly st
 }
 
 test('no page uses a retired word', () => {
-  expect(findings('{*,{docs,examples,fixtures,reports/sample}/**/*}.md', String)).toEqual([]);
+  expect(
+    findings('{*,reports/README,{docs,examples,fixtures,reports/sample}/**/*}.md', String),
+  ).toEqual([]);
 });
 
 test('no message or comment uses a retired word', () => {

@@ -13,12 +13,12 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import type { catchJson } from '../gate/mutations/report/json.ts';
+import type { mutationsJson } from '../gate/mutations/report/json.ts';
 import { runInMemory } from '../simulation/run-in-memory.ts';
 
 import { runInProcess } from './testing/run-in-process.ts';
 
-type CatchTableJson = ReturnType<typeof catchJson>;
+type MutationTableJson = ReturnType<typeof mutationsJson>;
 
 const noDocker = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
 let folder = '';
@@ -238,7 +238,7 @@ test('the mutation table marks every mutation that was not run', async () => {
   const args = ['gate', '--mutations', '--table-only', '--system', 'edge', '--results', results];
   const { status, stdout } = await blackstart([...args, '--json'], noDocker);
   expect(status).toBe(2);
-  const { rows, harmful } = JSON.parse(stdout) as CatchTableJson;
+  const { rows, harmful } = JSON.parse(stdout) as MutationTableJson;
   expect(harmful.notRun).toBe(harmful.all);
   expect(new Set(rows.map(({ outcome, result }) => [outcome, result].join()))).toEqual(
     new Set(['not run,']),

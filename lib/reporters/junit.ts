@@ -64,7 +64,7 @@ export function junitReport(report: Report): string {
     addProperties(element, properties);
     if (problem !== undefined) {
       const { type, message } = problem;
-      const words = [message, output, `again: ${header.replay}`].filter((line) => line !== '');
+      const words = [message, output, `repeat: ${header.replay}`].filter((line) => line !== '');
       element.ele(problem.element, { type, message }).txt(words.join('\n'));
     }
     element.ele('system-out').txt(output);

@@ -57,7 +57,7 @@ test('each failed assertion is listed with its reason', async () => {
   const markdown = markdownReport(await toyReport({ electionMs: 4_000 }));
   expect(markdown).toMatch(/^### ✕ fail: /);
   expect(markdown).toMatch(
-    /\*\*Failed:\*\*\n\n- set, fault 1: rto.any is 4.\d\d s, expected at most 2.00 s; down .*\n- set, fault 1: rto.all/,
+    /\*\*Failed:\*\*\n\n- set, fault 1: rto.any is 4.\d\d s, expected at most 2.00 s; unavailable .*\n- set, fault 1: rto.all/,
   );
   expect(rowsOf(markdown)[2]).toContainEqual(expect.stringMatching(/^✕ 4.\d\d s .*limit 2.00 s/));
 });

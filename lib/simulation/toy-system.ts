@@ -4,7 +4,7 @@ import type { Observation, System } from '../core/model/system.ts';
 import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import type { ToyCluster, ToyNode } from './toy-cluster.ts';
 
-/** The toy cluster as a `System`, the interface that the harness uses. */
+/** The `System` of an in-memory fake cluster, with which tests run scenarios without Docker. */
 export function toySystem(cluster: ToyCluster): System {
   const nodeOf = (name: string): ToyNode => {
     const node = cluster.nodes.find((candidate) => candidate.name === name);
@@ -28,11 +28,11 @@ export function toySystem(cluster: ToyCluster): System {
     }),
     redundancy: (observations) => {
       const seen = [...observations.values()];
-      const reachable = seen.filter(({ reachable: answers }) => answers).length;
-      const led = seen.some(({ role }) => role === 'primary');
+      const reachable = seen.filter((one) => one.reachable).length;
+      const hasPrimary = seen.some(({ role }) => role === 'primary');
       return {
-        full: led && reachable === seen.length,
-        detail: `${reachable} of ${seen.length} running, ${led ? 'led' : 'not led'}`,
+        full: hasPrimary && reachable === seen.length,
+        detail: `${reachable} of ${seen.length} running, ${hasPrimary ? 'with a primary' : 'no primary'}`,
       };
     },
     vocabularies: {

@@ -7,8 +7,8 @@ export interface LatencySummary {
   /** Values below 1 µs, including negative ones. They are recorded as 1 µs. */
   readonly belowRange: number;
   /**
-   * Values above 10 minutes, including Infinity. They are recorded as 10 minutes, which then means
-   * "at least".
+   * Values above 10 minutes, including Infinity. They are recorded as 10 minutes, so a result of
+   * 10 minutes means 10 minutes or more.
    */
   readonly aboveRange: number;
   /** NaN values. They are counted only here. */
@@ -100,9 +100,9 @@ export class LatencyHistogram {
   /**
    * The value at rank ceil(percent * count / 100).
    *
-   * The query uses that rank's exact percentage, because HdrHistogram rounds to the nearest rank:
-   * for p95 of 31 values it would take the 29th. HdrHistogram returns the upper end of a bucket,
-   * which may exceed the largest value.
+   * HdrHistogram rounds to the nearest rank, so for p95 of 31 values it would return the 29th and
+   * not the 30th. It is therefore asked for exactly 30/31. It returns the upper end of a bucket, so
+   * the result is capped at the largest recorded value.
    */
   #percentileMs(percent: number): number {
     const { count } = this.#nanoseconds;

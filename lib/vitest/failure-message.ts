@@ -31,7 +31,7 @@ export function explain(
     ...downLines(history),
     ...inconclusiveReasons(verdict).map((reason) => `inconclusive: ${reason}`),
     ...(verdict.hint === undefined ? [] : [`next:   ${verdict.hint}`]),
-    `again:  ${header.replay}`,
+    `repeat: ${header.replay}`,
     ...(page === undefined ? [] : [`report: ${page}`]),
   ].join('\n');
 }

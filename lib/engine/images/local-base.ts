@@ -5,11 +5,12 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { Progress } from '../../core/async/progress.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
+import type { Environment } from '../docker/endpoint.ts';
 import { followProgress } from '../docker/follow-progress.ts';
 import { runProgram } from '../host/run-program.ts';
 import { aptInstall } from '../setup/apt-install.ts';
 import { hostMirror } from '../setup/apt-mirror.ts';
-import { isDebian } from '../setup/ensure-docker.ts';
+import { installerFacts, isDebian } from '../setup/ensure-docker.ts';
 
 /** The replacement for the official image if no registry is reachable. It has the same packages. */
 export const LOCAL_BASE = 'blackstart/base:debian-12';
@@ -30,6 +31,7 @@ const leaveOut = [
 
 export interface MakeBaseOptions {
   readonly docker: Docker;
+  readonly env: Environment;
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
   /** Why it has to be built. */
@@ -38,13 +40,18 @@ export interface MakeBaseOptions {
 
 /** Builds a Debian 12 image from the host's own mirror. This needs root on Debian. */
 export async function makeBase(options: MakeBaseOptions): Promise<void> {
-  const { docker, progress, signal, because } = options;
+  const { docker, env, progress, signal, because } = options;
   if (process.getuid?.() !== 0 || !isDebian()) {
     throw new HarnessError('BASE_IMAGE', because, {
       hint: 'Give Docker access to a registry, or set BLACKSTART_BASE_IMAGE to an image that it has. (As root on Debian or Ubuntu, Blackstart builds one with mmdebstrap.)',
     });
   }
   if (!existsSync('/usr/bin/mmdebstrap')) {
+    if (installerFacts(env).permission === 'no') {
+      throw new HarnessError('BASE_IMAGE', because, {
+        hint: 'Install mmdebstrap and debian-archive-keyring, so that Blackstart can build the image. BLACKSTART_INSTALL_ENGINE=0 forbids it to install them.',
+      });
+    }
     await aptInstall(
       ['mmdebstrap', 'debian-archive-keyring'],
       'no registry is reachable',

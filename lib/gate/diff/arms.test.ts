@@ -240,7 +240,7 @@ describe('there is nothing to compare', () => {
     mkdirSync(join(folder, 'new'));
     writeFileSync(join(folder, 'new/redis.conf'), text);
     expect(() => armsIn(redisSentinel(), join(folder, 'new'), today)).toThrow(
-      'no difference needs a run',
+      'no run is needed for these differences',
     );
   });
 
@@ -415,7 +415,9 @@ describe('comparing two complete folders', () => {
       { 'my.cnf': '[mariadb]\nbinlog-format = row\n' },
     ],
   ])('no difference results from %s', (_, topology, before, after) => {
-    expect(() => between(topology, before, after)).toThrow('no difference needs a run');
+    expect(() => between(topology, before, after)).toThrow(
+      'no run is needed for these differences',
+    );
   });
 
   test.each<[string, Folder, Folder, string]>([

@@ -307,7 +307,7 @@ describe('--accept', () => {
   ])('%s with %s passes, and the verdict names both', (patterns) => {
     expect(gate(candidate, patterns)).toMatchObject({
       canPass: true,
-      because: `no difference needs a run; accepted without a run: listen web: bind in ${HAPROXY}, ${UNIT}`,
+      because: `no run is needed for these differences; accepted without a run: listen web: bind in ${HAPROXY}, ${UNIT}`,
     });
   });
 

@@ -25,7 +25,7 @@ export function resultWithoutScenarios(
     return new VerdictWithoutRuns('unknown', `${notJudged}${linesOf(caveats)}`, differences);
   }
   if (differences.length > 0) {
-    const because = `no difference needs a run${describeAccepted(differences)}${linesOf(caveats)}`;
+    const because = `no run is needed for these differences${describeAccepted(differences)}${linesOf(caveats)}`;
     return new VerdictWithoutRuns('pass', because, differences);
   }
   const kept = [...new Set(arms.flatMap((one) => one.kept))];

@@ -17,13 +17,13 @@ import { defaultMargin } from '../plan/margin.ts';
 import { predictScenario } from '../plan/predicted-times.ts';
 import { mutationsPage } from '../testing/mutations-page.ts';
 import { DOES_NOT_FORM, NOT_STEADY } from '../verdict/regressions.ts';
-import { catchTable } from './catch-table.ts';
 import { DOES_NOT_START } from './failed-measures.ts';
 import { mutationKinds, publishedMutationSchema } from './mutation.ts';
 import { prepareMutation } from './prepare.ts';
 import { readMutations } from './read.ts';
 import { mutationArms, resolveMutation } from './resolve.ts';
 import { readResults } from './results-file.ts';
+import { mutationTable } from './table.ts';
 
 let folder = '';
 const known: readonly Scenario[] = await loadScenarios();
@@ -47,7 +47,7 @@ test('docs/mutation.schema.json is the schema that mutations are read with', asy
 
 test('docs/mutations.md matches the stored results', async () => {
   const results = readResults(join(packageFolder, 'reports', 'sample', 'mutations.jsonl'));
-  const table = catchTable(
+  const table = mutationTable(
     mutations.map((mutation) => resolveMutation(mutation, known)),
     results,
   );

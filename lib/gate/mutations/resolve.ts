@@ -6,10 +6,10 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { chooseScenarios } from '../../runner/scenarios/suites.ts';
 import type { Arms } from '../diff/arms.ts';
 import { armsOfScenarios } from '../diff/compare-files.ts';
-import type { DigestedMutation } from './catch-table.ts';
 import { fingerprint } from './fingerprint.ts';
 import type { Mutation } from './mutation.ts';
 import { filesOf } from './read.ts';
+import type { DigestedMutation } from './table.ts';
 
 /** A mutation with its scenarios and its digest. */
 export interface ResolvedMutation extends DigestedMutation {

@@ -6,12 +6,12 @@ import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import type { Margin } from '../plan/margin.ts';
 import type { ReadyGate } from '../prepare/ready-gate.ts';
 import { showProgress } from '../report/progress.ts';
-import { hasStoredVerdict } from './catch-table.ts';
 import { type PrepareMutationOptions, prepareMutation } from './prepare.ts';
 import type { ResolvedMutation } from './resolve.ts';
 import type { MutationResult } from './result.ts';
 import { addResult, readResults } from './results-file.ts';
 import { resultWithoutRuns, runMutation } from './run.ts';
+import { hasStoredVerdict } from './table.ts';
 
 export interface PendingMutationsOptions extends CompareOptions {
   /** The results file. New results are appended to it. */

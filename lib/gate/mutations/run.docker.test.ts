@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { loadScenarios } from '../../runner/scenarios/suites.ts';
 import { defaultMargin } from '../plan/margin.ts';
-import { outcomeOf } from './catch-table.ts';
 import { prepareMutation } from './prepare.ts';
 import { readMutations } from './read.ts';
 import { resolveMutation } from './resolve.ts';
 import { runMutation } from './run.ts';
+import { outcomeOf } from './table.ts';
 
 let reports = '';
 beforeEach(() => {

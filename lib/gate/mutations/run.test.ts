@@ -10,9 +10,9 @@ import { virtualClock } from '../../simulation/virtual-clock.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import type { GatePreview } from '../report/report.ts';
 import { gateTrialOf } from '../run/trial.ts';
-import { outcomeOf } from './catch-table.ts';
 import type { Mutation } from './mutation.ts';
 import { runMutation } from './run.ts';
+import { outcomeOf } from './table.ts';
 
 let folder = '';
 beforeEach(() => {

@@ -58,7 +58,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ),
     ...formatRepeatedPairs(report.setAside).map((words) => `  repeated: ${words}`),
     `  next:   ${next}`,
-    `  again:  ${again}  (${trials.length} runs, ${formatMs(report.durationMs)})`,
+    `  repeat: ${again}  (${trials.length} runs, ${formatMs(report.durationMs)})`,
   ].join('\n');
 }
 

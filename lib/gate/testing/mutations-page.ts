@@ -1,10 +1,11 @@
-import type { CatchTable } from '../mutations/catch-table.ts';
-import { catchMarkdown } from '../mutations/report/markdown.ts';
+import { mutationsMarkdown } from '../mutations/report/markdown.ts';
+import type { MutationTable } from '../mutations/table.ts';
 
 /**
  * The text of docs/mutations.md: the latest results, including mutations that have not been run.
  */
-export const mutationsPage = (table: CatchTable): string => `${HEAD}\n${catchMarkdown(table)}`;
+export const mutationsPage = (table: MutationTable): string =>
+  `${HEAD}\n${mutationsMarkdown(table)}`;
 
 const HEAD = `# What the gate catches
 

@@ -110,7 +110,7 @@ function finding(
         value: round(outage.rtoMs),
         resolution,
         evidence: [injection.evidence, ...evidenceOf(outage)],
-        note: `down from ${seconds(Math.max(0, outage.from.due - injection.at))} to ${seconds(outage.rtoMs)} after the fault`,
+        note: `unavailable between ${seconds(Math.max(0, outage.from.due - injection.at))} and ${seconds(outage.rtoMs)} after the fault`,
       };
   }
 }

@@ -24,7 +24,7 @@ export function matrixReport(runs: readonly Results[]): string {
   return [
     table.toString(),
     ...failed.map(
-      (run) => `${symbols[run.verdict]} ${run.scenario}: ${run.because}\n  again:  ${run.replay}`,
+      (run) => `${symbols[run.verdict]} ${run.scenario}: ${run.because}\n  repeat: ${run.replay}`,
     ),
     `${runs.length} ${runs.length === 1 ? 'run' : 'runs'}: ${countsOf(runs)}`,
   ].join('\n');

@@ -1,23 +1,26 @@
+import { isDeepStrictEqual } from 'node:util';
 import { formatMs } from '../../core/text/duration.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { formatSubject } from '../../core/verdict/format-subject.ts';
+import type { Subject } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { explainedOutages, mainCause, overrun, phaseWords } from '../facts/phases.ts';
 
 /** Only this many of the longest outages are shown. The page has all of them. */
 const OUTAGES = 8;
 
-/** Each outage split into phases, as lines for the terminal. */
-export function outageLines(report: Report): readonly string[] {
+/** The phases of the outages in `only`, or of all, and every outage that was longer than predicted. */
+export function outageLines(report: Report, only?: readonly Subject[]): readonly string[] {
   const explained = explainedOutages(report);
   const longest = explained
+    .filter(({ subject }) => only?.some((one) => isDeepStrictEqual(one, subject)) ?? true)
     .toSorted((one, other) => other.outageMs - one.outageMs)
     .slice(0, OUTAGES);
   return explained.flatMap((outage) => {
     const { subject, outageMs } = outage;
     const why = [
       `  outage of ${formatMs(outageMs)} (${formatSubject(subject)}): ${shortLine(mainCause(outage))}`,
-      `    ${phaseWords(outage)}`,
+      `    length of each phase: ${phaseWords(outage)}`,
     ];
     const late = overrun(outage);
     return [

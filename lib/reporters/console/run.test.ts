@@ -16,13 +16,13 @@ test('a pass is the verdict, one row for each service, a summary and the replay 
   const lines = (await consoleOf()).split('\n').filter((line) => !/^[┌├└]/.test(line));
   expect(lines.map((line) => line.replaceAll(/ +/g, ' '))).toEqual([
     '✓ pass: all 7 assertions hold',
-    'A toy cluster loses a node (toy-kill, seed 1)',
+    'Scenario: A toy cluster loses a node (toy-kill, seed 1)',
     '│ │ service │ RTO │ limit │ RPO │ lost writes │',
-    '│ ✓ pass │ set (toy) │ 1.00 s ± 11 ms │ 2.00 s │ 0 ms ± 1 ms │ 0 │',
+    '│ ✓ pass │ set (toy) │ 1.00 s ± 11 ms │ 2.00 s │ 0 │ 0 │',
     expect.stringMatching(
       /^toy-1 was killed for 5\.00 s\. Writes were down for 1\.00 s \(RTO limit 2\.00 s\)\. None of [\d,]+ acknowledged writes was lost \(RPO 0\)\.$/,
     ),
-    ' again: npx blackstart run toy-kill --seed 1',
+    ' repeat: npx blackstart run toy-kill --seed 1',
   ]);
 });
 
@@ -35,7 +35,7 @@ test('verbose adds a row for every assertion', async () => {
 
 test('a failure names the measure, its value and its limit', async () => {
   const text = await consoleOf({ replication: 'late' });
-  expect(text).toMatch(/^✕ fail: lost-writes is \d+, expected none/);
+  expect(text).toMatch(/^✕ fail: lost-writes is \d+, expected none \(set\)\n/);
   expect(text).toMatch(/│ ✕ fail │ set \(toy\) .*│ [1-9]\d* +│\n/);
 });
 

@@ -49,8 +49,8 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
   const hasResults = wasJudged && (verdict.kind !== 'unknown' || !endedUnsteady(report));
   const inconclusive = wasJudged ? verdict.doubts.filter((one) => one !== verdict.because) : [];
   return [
-    `${mark(verdict.kind)}: ${verdict.because}`,
-    `${shortLine(header.title)}  (${header.scenario}, seed ${header.seed})`,
+    `${mark(verdict.kind)}: ${verdict.because}${subjectOfVerdict(report)}`,
+    `Scenario: ${shortLine(header.title)}  (${header.scenario}, seed ${header.seed})`,
     ...(hasResults ? results(report, { mark, verbose: verbose === true }) : []),
     ...faultNotes(history).map((note) => `  note: ${note}`),
     ...downLines(history).map((line) => `  ${line}`),
@@ -59,8 +59,17 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     ...firstOf('restart', finalRestartProblems(history)),
     ...(wasJudged ? verdict.judgements.flatMap((judgement) => evidence(report, judgement)) : []),
     ...(verdict.hint === undefined ? [] : [`  next:   ${verdict.hint}`]),
-    `  again:  ${header.replay}`,
+    `  repeat: ${header.replay}`,
   ].join('\n');
+}
+
+/** Which workload and fault the verdict's reason is about, if it is that of an assertion. */
+function subjectOfVerdict({ verdict }: Report): string {
+  const decisive = verdict.judgements.find(
+    (one) => one.verdict === verdict.kind && one.because === verdict.because,
+  );
+  const subject = decisive === undefined ? '' : formatSubject(decisive.finding.subject);
+  return subject === '' ? '' : ` (${subject})`;
 }
 
 const endedUnsteady = ({ history: { events } }: Report): boolean =>
@@ -78,11 +87,13 @@ function results(report: Report, { mark, verbose }: ResultOptions): readonly str
   // Without services or assertions, only the full table shows what was measured.
   const isFull = verbose || services === undefined || judgements.length === 0;
   const open = judgements.filter(({ verdict }) => verdict !== 'pass');
-  const isSlow = open.some(({ measure }) => measure.name === 'rto.all');
+  const slow = open
+    .filter(({ measure }) => measure.name === 'rto.all')
+    .map(({ finding }) => finding.subject);
   return [
     ...(services === undefined ? [] : [services, summaryOf(report)]),
     ...(isFull ? [assertionsTable(report, mark)] : openLines(open, mark)),
-    ...(verbose || isSlow ? outageLines(report) : []),
+    ...outageLines(report, verbose ? undefined : slow),
     ...(verbose ? notApplicable.map((one) => `  not applicable: ${formatNotApplicable(one)}`) : []),
   ];
 }

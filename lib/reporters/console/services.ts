@@ -28,7 +28,7 @@ export function servicesTable(
     const [rto, rpo, lost] = cells;
     const verdict = verdictOf(report, row);
     table.push([
-      verdict === undefined ? '' : mark(verdict),
+      verdict === undefined ? 'no limits' : mark(verdict),
       shortLine(workload === system ? workload : `${workload} (${system})`),
       cellText(rto),
       rto?.limit === undefined ? NONE : formatValue(rto.measure, rto.limit),
@@ -50,5 +50,8 @@ function verdictOf(report: Report, row: ServiceRow): VerdictKind | undefined {
 
 function cellText(cell: ServiceCell | undefined): string {
   if (cell === undefined || cell.worst.notApplicable !== undefined) return NONE;
+  // An RPO of 0 means that nothing was lost, which is exact.
+  if (cell.measure.name === 'rpo' && cell.worst.status === 'known' && cell.worst.value === 0)
+    return '0';
   return cell.worst.status === 'unknown' ? 'unknown' : formatFinding(cell.measure, cell.worst);
 }

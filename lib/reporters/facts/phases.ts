@@ -116,7 +116,7 @@ export function mainCause(outage: SplitOutage): string {
   const what = `${PHASE_NAMES[longest.phase]} took ${formatMs(longest.ms)}`;
   if (owner === undefined) return what;
   const isExplained = longest.ms - longest.resolutionMs <= sumOf(parts, 'maxMs');
-  return `${what}; ${isExplained ? `see ${ownerWords(owner)}` : `known settings explain only ${formatMs(sumOf(parts, 'maxMs'))}`}`;
+  return `${what}, ${isExplained ? `determined by ${ownerWords(owner)}` : `but known settings explain only ${formatMs(sumOf(parts, 'maxMs'))}`}`;
 }
 
 /**

@@ -50,7 +50,7 @@ describe.skipIf(executable === undefined)(`the timeline in Chromium${reason}`, (
     const plot = await boxOf(page, '#plot');
     await page.mouse.move(plot.x + plot.width * 0.9, plot.y + plot.height - 40);
     const text = await page.locator('.tooltip').innerText();
-    expect(text).toContain('3 of 3 running, led');
+    expect(text).toContain('3 of 3 running, with a primary');
     expect(text).not.toContain('operation');
   });
 

@@ -74,7 +74,7 @@ function manyServices(services: readonly Downtime[]): readonly string[] {
   return [
     ...late.map(
       ({ name, ms, limitMs = 0 }) =>
-        `The service ${name} was down for ${formatMs(ms)} (RTO limit ${formatMs(limitMs)})`,
+        `The service "${name}" was down for ${formatMs(ms)} (RTO limit ${formatMs(limitMs)})`,
     ),
     ...(down.length === 0 ? [] : [`Still down when the recording ended: ${listed(down)}`]),
     ...(unknown.length === 0 ? [] : [`The downtime of ${listed(unknown)} is unknown`]),
@@ -91,18 +91,18 @@ interface Recovered {
   readonly limitMs: number | undefined;
 }
 
-/** `All 7 services recovered within their limits; the slowest was messages (RTO 10.06 s)`. */
+/** `All 7 services recovered within their limits; the slowest was "messages" (RTO 10.06 s)`. */
 function recovered(services: readonly Recovered[], total: number): readonly string[] {
   const [slowest] = services.toSorted((one, other) => other.ms - one.ms);
   if (slowest === undefined) return [];
   const { length } = services;
   const all = length === 2 ? 'Both services' : `All ${length} services`;
-  const others = length === 1 ? `The service ${slowest.name}` : `The other ${length} services`;
+  const others = length === 1 ? `The service "${slowest.name}"` : `The other ${length} services`;
   const subject = length === total ? all : others;
   if (slowest.ms === 0) return [`${subject} had no downtime`];
   if (length === 1) return [`${subject} recovered in ${formatMs(slowest.ms)}`];
   const haveLimits = services.every(({ limitMs }) => limitMs !== undefined);
   return [
-    `${subject} recovered${haveLimits ? ' within their limits' : ''}; the slowest was ${slowest.name} (RTO ${formatMs(slowest.ms)})`,
+    `${subject} ${haveLimits ? 'recovered within their limits' : length === total ? 'recovered' : 'exceeded no limit'}; the slowest was "${slowest.name}" (RTO ${formatMs(slowest.ms)})`,
   ];
 }

@@ -133,7 +133,7 @@ test('many services are summarised by the slowest one', () => {
     limits: { 'rto.all': 9_000 },
   });
   expect(summaryOf(report)).toBe(
-    'toy-1 was killed for 5.00 s. All 5 services recovered; the slowest was tokens (RTO 4.00 s).',
+    'toy-1 was killed for 5.00 s. All 5 services recovered; the slowest was "tokens" (RTO 4.00 s).',
   );
   expect(summaryOf(limited)).toContain('All 5 services recovered within their limits;');
 });
@@ -155,7 +155,7 @@ test('among many services, those that are late, still down or unknown come first
     kind: 'fail',
   });
   expect(summaryOf(report)).toBe(
-    'toy-1 was killed for 5.00 s. The service database was down for 9.50 s (RTO limit 9.00 s). Still down when the recording ended: messages. The downtime of cache and tokens is unknown. The service web recovered in 2.00 s.',
+    'toy-1 was killed for 5.00 s. The service "database" was down for 9.50 s (RTO limit 9.00 s). Still down when the recording ended: messages. The downtime of cache and tokens is unknown. The service "web" recovered in 2.00 s.',
   );
 });
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { cpus, totalmem } from 'node:os';
 import { configFiles } from '../../core/model/copied-files.ts';
 import { configuredAs, type ServicePlan, type Topology } from '../../core/model/topology.ts';
+import { withoutSecrets } from '../../core/text/secrets.ts';
 
 /** A longer file is probably data, so only its line count is recorded. */
 const LINES = 400;
@@ -67,12 +68,15 @@ function digestOf(files: readonly ConfigFile[]): string {
  * which reports would leak.
  */
 function linesOf({ target, text }: ConfigFile): readonly string[] {
-  const lines = text.split('\n').filter((line) => /^\s*[^\s#;%!]/.test(line));
+  const lines = withoutSecrets(text)
+    .text.split('\n')
+    .filter((line) => /^\s*[^\s#;%!]/.test(line));
   if (lines.length > LINES) return [`${target}: ${lines.length} lines`];
-  return lines.map((line) => `${target}: ${withoutSecrets(line.trimEnd())}`);
+  return lines.map((line) => `${target}: ${withoutSuspectValue(line.trimEnd())}`);
 }
 
-const withoutSecrets = (line: string): string =>
+/** Goes further than `withoutSecrets`: it masks the rest of a line after any suspect name. */
+const withoutSuspectValue = (line: string): string =>
   line
     .replace(/\/\/[^/@\s]*@/g, '//***@')
     .replace(

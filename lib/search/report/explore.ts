@@ -32,7 +32,7 @@ export function exploreReport(report: ExplorationReport): string {
       ({ verdict, scenario, because }) => `${symbols[verdict]} ${scenario}: ${because}`,
     ),
     ...outcome(report),
-    `  again:  ${again}`,
+    `  repeat: ${again}`,
     `  files:  ${folder}`,
   ].join('\n');
 }

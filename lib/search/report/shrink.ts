@@ -39,7 +39,7 @@ export function shrinkReport(report: ShrinkReport): string {
     ...schedule.map((injection, index) => `  ${index + 1}  ${describeFault(injection)}`),
     `  ${judged}`,
     ...(file === undefined ? [] : [`  saved:  ${file}`]),
-    `  again:  ${replay}`,
+    `  repeat: ${replay}`,
     `  files:  ${folder}`,
   ].join('\n');
 }

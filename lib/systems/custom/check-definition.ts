@@ -9,25 +9,25 @@ import { nearest } from '../../core/text/suggest.ts';
 import { dataModels } from '../../workloads/data-models.ts';
 import type { Definition } from './definition.ts';
 
-const action = z.custom<unknown>((value) => typeof value === 'function', {
+const functionSchema = z.custom<unknown>((value) => typeof value === 'function', {
   error: ({ input }) =>
     `expected a function, found ${input === undefined ? 'nothing' : typeof input}`,
 });
 
-const found = (expected: string) => ({
+const expecting = (expected: string) => ({
   error: ({ input }: { readonly input?: unknown }) =>
     `expected ${expected}, found ${input === undefined ? 'nothing' : JSON.stringify(input)}`,
 });
 
-const place = z.union([z.string(), z.instanceof(URL)], found('a path or a URL'));
+const pathOrUrl = z.union([z.string(), z.instanceof(URL)], expecting('a path or a URL'));
 
 const pathOf = (where: string | URL): string =>
   where instanceof URL ? fileURLToPath(where) : resolve(where);
 
 const clientSchema = z.strictObject({
-  execute: action,
-  prepare: action.optional(),
-  readAll: action.optional(),
+  execute: functionSchema,
+  prepare: functionSchema.optional(),
+  readAll: functionSchema.optional(),
 });
 
 const dataModelError = ({
@@ -41,49 +41,50 @@ const dataModelError = ({
     ? 'expected an object with a client for each data model'
     : `expected a data model (${dataModels.join(', ')}), found ${String(keys)}`;
 
+/** The keys are documented in definition.ts. */
 const schema = z.strictObject({
   name: z
     .string()
-    .regex(/^[a-z][a-z0-9-]*$/, found("a name of lower-case letters, digits and '-'")),
-  image: place.refine((where) => existsSync(join(pathOf(where), 'Dockerfile')), {
+    .regex(/^[a-z][a-z0-9-]*$/, expecting("a name of lower-case letters, digits and '-'")),
+  image: pathOrUrl.refine((where) => existsSync(join(pathOf(where), 'Dockerfile')), {
     error: ({ input }) => `expected a folder with a Dockerfile, found none in ${String(input)}`,
   }),
-  port: z.int(found('a port')).min(1, found('a port')).max(65_535, found('a port')),
-  nodes: z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9], found('a number from 1 to 9')).optional(),
+  port: z.int(expecting('a port')).min(1, expecting('a port')).max(65_535, expecting('a port')),
+  nodes: z.literal([1, 2, 3, 4, 5, 6, 7, 8, 9], expecting('a number from 1 to 9')).optional(),
   config: z
     .strictObject({
-      folder: place.refine((where) => existsSync(pathOf(where)), {
+      folder: pathOrUrl.refine((where) => existsSync(pathOf(where)), {
         error: ({ input }) => `expected a folder, found nothing at ${String(input)}`,
       }),
       target: z.string(),
     })
     .optional(),
   data: z
-    .array(z.string().regex(/^\/[^:]+$/, found('the absolute path of a folder in the image')))
+    .array(z.string().regex(/^\/[^:]+$/, expecting('the absolute path of a folder in the image')))
     .readonly()
     .optional(),
-  arguments: action.optional(),
-  environment: action.optional(),
-  memoryMiB: z.number(found('a number')).positive(found('more than 0')).optional(),
-  poll: action,
-  redundancy: action.optional(),
+  arguments: functionSchema.optional(),
+  environment: functionSchema.optional(),
+  memoryMiB: z.number(expecting('a number')).positive(expecting('more than 0')).optional(),
+  poll: functionSchema,
+  redundancy: functionSchema.optional(),
   dataModels: z.strictObject(
-    Object.fromEntries(dataModels.map((word) => [word, clientSchema.optional()])),
+    Object.fromEntries(dataModels.map((model) => [model, clientSchema.optional()])),
     { error: dataModelError },
   ),
-  failover: action.optional(),
+  failover: functionSchema.optional(),
   survives: z
     .strictObject({
-      workloads: z.array(z.looseObject({}), found('a list of workloads')).nonempty(),
-      expect: z.array(z.looseObject({}), found('a list of assertions')),
-      faults: z.array(z.string(), found('names of faults')).optional(),
+      workloads: z.array(z.looseObject({}), expecting('a list of workloads')).nonempty(),
+      expect: z.array(z.looseObject({}), expecting('a list of assertions')),
+      faults: z.array(z.string(), expecting('names of faults')).optional(),
     })
     .optional(),
 });
 
 /**
- * Validates a definition at run time, because the commands do not check types. Reports all errors
- * at once.
+ * Validates the argument of `defineProduct`, because the command line loads TypeScript without type
+ * checking. Reports all errors at once.
  */
 export function checkDefinition(definition: Definition): void {
   const { success, error } = schema.safeParse(definition);

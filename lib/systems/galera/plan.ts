@@ -4,18 +4,19 @@ import type { ServicePlan } from '../../core/model/topology.ts';
 import { GALERA, SQL_PORT } from './constants.ts';
 
 export interface MariadbPlanOptions {
-  /** Folder with the operator's *.cnf files. */
+  /** Folder with the user's *.cnf files. */
   readonly config: string;
   /** Folders whose files are added on top of `config`. */
   readonly overlays?: readonly string[];
-  /** The node's number, from 1, and the cluster size. */
+  /** The number of this node, from 1. */
   readonly number: number;
+  /** The number of nodes in the cluster. */
   readonly nodes: number;
 }
 
 /**
- * The MariaDB service. It uses the operator's files unchanged, and gets the settings that
- * Blackstart controls as arguments.
+ * The container of a MariaDB node. It uses the user's files unchanged. Blackstart passes its own
+ * settings on the command line.
  */
 export function mariadbPlan({
   config,

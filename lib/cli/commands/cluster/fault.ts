@@ -23,15 +23,21 @@ export function faultCommand(exit: (code: number) => void): Command {
     .argument('<kind>', 'kill, pause, partition, power-cycle, ... (see docs/scenario-settings.md)')
     .argument(
       '<target...>',
-      'machines, machine/service or a role, then any settings as name=value; separate the sides of a partition with " / "',
+      'the machines, a service (machine/service) or a role; then the fault’s parameters as name=value',
     )
     .option(
       '--for <duration>',
       'how long the fault lasts, such as 40s or 1m30s (default: until `blackstart heal`)',
     )
-    .option('--of <system>', 'choose machines and roles from this system')
+    .option(
+      '--of <system>',
+      'the system whose machines or role are meant, as in: primary --of redis',
+    )
     .option('--rolling', 'one machine at a time, each after the previous one is healed')
-    .option('--every <duration>', 'one machine after another, at this interval')
+    .option(
+      '--every <duration>',
+      'start on the next machine after this time, even if the previous fault is still active',
+    )
     .addOption(nameOption())
     .option('--json', 'print the injected fault as JSON')
     .addHelpText('after', EXAMPLES)
@@ -55,5 +61,5 @@ Examples:
   blackstart fault pause controller-2 --for 40s
   blackstart fault kill controller-2/haproxy             kill one service until it is healed
   blackstart fault power-cycle primary --for 20s         target the current primary
-  blackstart fault partition galera-1 / galera-2,galera-3
-  blackstart fault degrade galera-3 delayMs=200ms loss=0.01 --for 1m`;
+  blackstart fault partition galera-1 / galera-2,galera-3   " / " separates the two sides
+  blackstart fault degrade galera-3 delayMs=200ms loss=0.01 --for 1m   200 ms delay, 1 % loss`;

@@ -45,7 +45,9 @@ test('accepted changes are named in the verdict and stored with it', async () =>
     'etc/systemd/**',
   );
   expect(status).toBe(0);
-  expect(stdout).toContain('pass: no difference needs a run; accepted without a run: etc/systemd/');
+  expect(stdout).toContain(
+    'pass: no run is needed for these differences; accepted without a run: etc/systemd/',
+  );
   const [gateFolder = ''] = readdirSync(reports);
   expect(JSON.parse(readFileSync(join(reports, gateFolder, 'gate.json'), 'utf8'))).toMatchObject({
     differences: [{ status: 'accepted' }, { status: 'same meaning' }],

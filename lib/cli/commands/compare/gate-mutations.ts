@@ -1,13 +1,13 @@
 import { UsageError } from '../../../core/errors/errors.ts';
 import { suggestion } from '../../../core/text/suggest.ts';
-import { type CatchTable, catchTable } from '../../../gate/mutations/catch-table.ts';
 import { readMutations } from '../../../gate/mutations/read.ts';
-import { catchConsole } from '../../../gate/mutations/report/console.ts';
-import { catchExitCode, catchJson } from '../../../gate/mutations/report/json.ts';
-import { catchMarkdown } from '../../../gate/mutations/report/markdown.ts';
+import { mutationsConsole } from '../../../gate/mutations/report/console.ts';
+import { mutationsExitCode, mutationsJson } from '../../../gate/mutations/report/json.ts';
+import { mutationsMarkdown } from '../../../gate/mutations/report/markdown.ts';
 import { type ResolvedMutation, resolveMutation } from '../../../gate/mutations/resolve.ts';
 import { readResults } from '../../../gate/mutations/results-file.ts';
 import { runPendingMutations } from '../../../gate/mutations/run-pending.ts';
+import { type MutationTable, mutationTable } from '../../../gate/mutations/table.ts';
 import type { Margin } from '../../../gate/plan/margin.ts';
 import { loadScenarios } from '../../../runner/scenarios/suites.ts';
 import { onInterruption } from '../../interruption.ts';
@@ -43,41 +43,41 @@ export async function gateMutations(flags: MutationFlags): Promise<number> {
     );
   }
   if (flags.dryRun === true) {
-    throw new UsageError('--dry-run: expected it with --candidate, found it with --mutations', {
-      hint: 'Use --table-only: it starts nothing, and shows which mutations are undecided or not run.',
+    throw new UsageError('--dry-run cannot be used with --mutations', {
+      hint: 'Use --table-only: it starts nothing, and shows which mutations are inconclusive or not run.',
     });
   }
   const scenarios = await loadScenarios(flags.suites);
   const folder = flags.mutations === true ? undefined : flags.mutations;
-  const held = chosen(
+  const mutations = chosen(
     readMutations(folder).map((one) => resolveMutation(one, scenarios)),
     flags,
   );
-  if (flags.tableOnly !== true) await runOpen(held, flags);
-  const table = catchTable(held, readResults(flags.results));
+  if (flags.tableOnly !== true) await runPending(mutations, flags);
+  const table = mutationTable(mutations, readResults(flags.results));
   console.log(formatted(table, flags));
-  return catchExitCode(table);
+  return mutationsExitCode(table);
 }
 
 /** The mutations selected by `--only` and `--system`. */
 function chosen(
-  held: readonly ResolvedMutation[],
+  mutations: readonly ResolvedMutation[],
   { only, system }: MutationFlags,
 ): readonly ResolvedMutation[] {
-  const names = held.map(({ mutation }) => mutation.name);
-  const strange = only?.find((name) => !names.includes(name));
-  if (strange !== undefined) {
+  const names = mutations.map(({ mutation }) => mutation.name);
+  const unknownName = only?.find((name) => !names.includes(name));
+  if (unknownName !== undefined) {
     throw new UsageError(
-      `--only: expected the name of a mutation, found '${strange}'; ${suggestion(strange, names)}`,
+      `--only: expected the name of a mutation, found '${unknownName}'; ${suggestion(unknownName, names)}`,
       { hint: '`blackstart gate --mutations --table-only` shows all of them.' },
     );
   }
-  const left = held.filter(
+  const selected = mutations.filter(
     ({ mutation }) =>
       (only?.includes(mutation.name) ?? true) && (system?.includes(mutation.system) ?? true),
   );
-  if (left.length > 0) return left;
-  const systems = [...new Set(held.map(({ mutation }) => mutation.system))];
+  if (selected.length > 0) return selected;
+  const systems = [...new Set(mutations.map(({ mutation }) => mutation.system))];
   throw new UsageError(
     `--system: expected a system that has mutations, found '${system?.join(' ')}'`,
     {
@@ -86,20 +86,23 @@ function chosen(
   );
 }
 
-async function runOpen(held: readonly ResolvedMutation[], flags: MutationFlags): Promise<void> {
+async function runPending(
+  mutations: readonly ResolvedMutation[],
+  flags: MutationFlags,
+): Promise<void> {
   const { budget: budgetMs, trials: pairs, margin, seed, suites, reports, results } = flags;
-  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using interruption = onInterruption((message) => console.error(`\n${message}`));
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;
-  await runPendingMutations(held, {
+  await runPendingMutations(mutations, {
     ...{ results, pairs, margin, seed, budgetMs, reports },
     ...{ suites, progress, confirm, signal },
   });
 }
 
-function formatted(table: CatchTable, { json, format }: MutationFlags): string {
-  if (json === true || format === 'json') return JSON.stringify(catchJson(table), null, 2);
-  if (format === 'markdown') return catchMarkdown(table);
-  return `\n${catchConsole(table, { colour: useColour(process.stdout) })}`;
+function formatted(table: MutationTable, { json, format }: MutationFlags): string {
+  if (json === true || format === 'json') return JSON.stringify(mutationsJson(table), null, 2);
+  if (format === 'markdown') return mutationsMarkdown(table);
+  return `\n${mutationsConsole(table, { colour: useColour(process.stdout) })}`;
 }

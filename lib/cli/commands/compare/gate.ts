@@ -78,10 +78,13 @@ type CandidateFlags = GateFlags & Required<Pick<GateFlags, 'candidate' | 'format
 /** `blackstart gate`: checks whether a configuration change is safe, before it is merged. */
 export function gateCommand(exit: (code: number) => void): Command {
   return new Command('gate')
-    .option('--candidate <folder>', 'the changed files, applied on top of the baseline')
+    .option(
+      '--candidate <folder>',
+      'the changed files, or a changed copy of the whole baseline (docs/gate.md#which-files)',
+    )
     .option(
       '--baseline <folder|profile>',
-      'the configuration to compare with, applied on top of the scenarios’ own files (default: those files alone)',
+      'the current files: a folder, or a built-in profile (hardened, kolla). They are applied on top of Blackstart’s default configuration',
     )
     .option(
       '--accept <glob|setting...>',
@@ -89,34 +92,37 @@ export function gateCommand(exit: (code: number) => void): Command {
     )
     .option(
       '--topology <name>',
-      'run this set of scenarios (default: the set for the changed systems)',
+      'run the gate’s scenarios for this topology (default: those for the changed systems)',
     )
     .option('--scenario <name...>', 'run only these scenarios')
     .option(
       '--trials <number>',
-      'maximum number of samples for each fault and configuration',
+      'maximum number of times that each fault is injected, with each configuration',
       atLeastOne,
       DEFAULT_PAIRS,
     )
     .option(
       '--budget <time>',
-      'time budget, such as 30m; no sample is started that would exceed it',
+      'time budget, such as 30m; no fault is injected that would exceed it',
       timeSpan,
     )
     .addOption(
-      new Option('--margin <margin>', 'extra downtime that still counts as no worse')
+      new Option(
+        '--margin <margin>',
+        'extra downtime that is still accepted: a share of the baseline’s, and a time; the larger one applies',
+      )
         .argParser(parseMargin)
         .default(defaultMargin, formatMargin(defaultMargin)),
     )
     .option(
       '--seed <number>',
-      'seed of the first pair of runs; later pairs count up from it',
+      'seed of the first run with each configuration; later runs count up from it',
       wholeNumber,
     )
     .addOption(
       new Option(
         '--mutations [folder]',
-        'test the gate itself with changes that are known to be harmful or harmless',
+        'test the gate itself with example changes (mutations) that are known to be harmful or harmless',
       ).conflicts(['candidate', 'baseline', 'accept', 'topology', 'scenario']),
     )
     .option('--only <name...>', 'with --mutations: run only these changes')
@@ -203,10 +209,10 @@ clusters. Do not put other load on the host meanwhile.
 
 Exit codes: 0 no worse, 1 worse, 2 unknown, 3 error, 64 wrong usage.
 Exit codes with --dry-run:
-  0  the files alone show no regression; only runs can show that the change is safe
-  1  the files alone show a regression: a product does not start, other machines cannot reach it,
+  0  no problem was found in the files; the change has not been tested on a cluster
+  1  the files alone show a regression: a product does not start, it listens on an unreachable address,
      or acknowledged writes may be lost
-  2  a difference is not judged`;
+  2  a changed file or setting is one that no run can test; review it, and see --accept`;
 
 /** A verdict based on the files alone. */
 interface WithoutRuns {

@@ -1,7 +1,7 @@
 import { styleText } from 'node:util';
 import Table from 'cli-table3';
 import type { ConsoleOptions } from '../../../reporters/console/run.ts';
-import type { CatchRow, CatchTable, Outcome } from '../catch-table.ts';
+import type { MutationRow, MutationTable, Outcome } from '../table.ts';
 import {
   formatEffort,
   formatMeasures,
@@ -20,7 +20,7 @@ const colours = {
 } as const;
 
 /** The mutation results as a table for a terminal, including mutations that were not run. */
-export function catchConsole(table: CatchTable, { colour }: ConsoleOptions): string {
+export function mutationsConsole(table: MutationTable, { colour }: ConsoleOptions): string {
   const rows = new Table({
     head: ['', 'mutation', 'caught by', 'effort', 'predicted'],
     style: { head: [], border: [], compact: true },
@@ -41,7 +41,7 @@ export function catchConsole(table: CatchTable, { colour }: ConsoleOptions): str
   ].join('\n');
 }
 
-const cells = (row: CatchRow, colour: ConsoleOptions['colour']): string[] => [
+const cells = (row: MutationRow, colour: ConsoleOptions['colour']): string[] => [
   paint(row.outcome, colour),
   `${row.mutation.name}\n${row.mutation.effect}: ${row.mutation.kind}`,
   formatMeasures(row),

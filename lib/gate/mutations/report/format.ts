@@ -1,5 +1,5 @@
 import { formatMs } from '../../../core/text/duration.ts';
-import type { CatchRow, CatchTable, Outcome, Tally } from '../catch-table.ts';
+import type { MutationRow, MutationTable, Outcome, Tally } from '../table.ts';
 
 /** A symbol for each outcome, so that it can be read without colours. */
 export const outcomeSymbols: Readonly<Record<Outcome, string>> = {
@@ -16,7 +16,7 @@ export const outcomeLabel = (outcome: Outcome): string =>
   outcome === 'open' ? 'inconclusive' : outcome;
 
 /** The measures that should catch a mutation, and the measures that did. */
-export function formatMeasures({ mutation, result, outcome }: CatchRow): string {
+export function formatMeasures({ mutation, result, outcome }: MutationRow): string {
   if (mutation.effect === 'harmless') return outcome === 'mistaken' ? found(result?.against) : '';
   const meant = mutation.caughtBy.join(' or ');
   const others = result?.against.filter((one) => !mutation.caughtBy.includes(one)) ?? [];
@@ -29,14 +29,14 @@ export function formatMeasures({ mutation, result, outcome }: CatchRow): string 
 const found = (against: readonly string[] = []): string => against.join(', ');
 
 /** `5 runs (2 pairs), 126 s`. */
-export function formatEffort({ result }: CatchRow): string {
+export function formatEffort({ result }: MutationRow): string {
   if (result === undefined) return '';
   const { pairs, runs, durationMs } = result;
   return `${runs} runs (${pairs} ${pairs === 1 ? 'pair' : 'pairs'}), ${formatMs(durationMs)}`;
 }
 
 /** `harmless: 5 of 30 passed; 1 failed, 2 inconclusive, 22 not run`. */
-export function formatTallies({ harmful, harmless }: CatchTable): readonly string[] {
+export function formatTallies({ harmful, harmless }: MutationTable): readonly string[] {
   return [
     `harmful: ${counted(harmful, 'caught', 'missed, or failed for another reason')}`,
     `harmless: ${counted(harmless, 'passed', 'failed')}`,

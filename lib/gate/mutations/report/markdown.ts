@@ -1,5 +1,5 @@
 import { escapeMarkdown } from '../../../reporters/text/escape-markdown.ts';
-import type { CatchRow, CatchTable } from '../catch-table.ts';
+import type { MutationRow, MutationTable } from '../table.ts';
 import {
   formatEffort,
   formatMeasures,
@@ -12,8 +12,8 @@ import {
  * The mutation results as Markdown: each change, its expected effect with the reason, and what was
  * measured.
  */
-export function catchMarkdown(table: CatchTable): string {
-  const of = (effect: CatchRow['mutation']['effect']) =>
+export function mutationsMarkdown(table: MutationTable): string {
+  const of = (effect: MutationRow['mutation']['effect']) =>
     table.rows.filter(({ mutation }) => mutation.effect === effect);
   return [
     ...formatTallies(table).map((words) => `- ${words}`),
@@ -32,7 +32,7 @@ export function catchMarkdown(table: CatchTable): string {
   ].join('\n');
 }
 
-const rowsOf = (head: readonly string[], rows: readonly CatchRow[]): readonly string[] => [
+const rowsOf = (head: readonly string[], rows: readonly MutationRow[]): readonly string[] => [
   line(head),
   line(head.map(() => '---')),
   ...rows.map((row) => line(cells(row).map(escapeMarkdown))),
@@ -40,7 +40,7 @@ const rowsOf = (head: readonly string[], rows: readonly CatchRow[]): readonly st
 
 const line = (texts: readonly string[]): string => `| ${texts.join(' | ')} |`;
 
-function cells(row: CatchRow): readonly string[] {
+function cells(row: MutationRow): readonly string[] {
   const { mutation, outcome } = row;
   return [
     `${outcomeSymbols[outcome]} ${outcomeLabel(outcome)}`,

@@ -25,6 +25,9 @@ export function markOf(verdict: ServiceCell['verdict']): Html | undefined {
 /** `up to 6.34 s ± 21 ms`; `> 73.7 s`; `unknown`. */
 export function figureOf({ measure, worst, findings, verdict }: ServiceCell): Html {
   if (worst.status === 'unknown') return html`<b>unknown</b>`;
+  // An RPO of 0 means that nothing was lost, which is exact.
+  if (measure.name === 'rpo' && worst.status === 'known' && worst.value === 0)
+    return html`<b>0</b>`;
   const value = formatValue(measure, lengthOf(worst));
   if (worst.status === 'censored') {
     return html`<b>${measure.unit === 'ms' ? '>' : 'at least'} ${value}</b>`;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { catchTable, hasStoredVerdict, outcomeOf } from './catch-table.ts';
 import type { Mutation } from './mutation.ts';
 import type { MutationResult } from './result.ts';
+import { hasStoredVerdict, mutationTable, outcomeOf } from './table.ts';
 
 const shared = {
   ...{ folder: '/none', source: 'nowhere at all', baseline: 'hardened', system: 'redis' },
@@ -41,7 +41,7 @@ test.each<[string, Mutation, Partial<MutationResult>, string]>([
 
 test('a result for other files or limits does not count', () => {
   const held = [{ mutation: harmful, digest: 'two' }];
-  expect(catchTable(held, [measured({ digest: 'one' })])).toMatchObject({
+  expect(mutationTable(held, [measured({ digest: 'one' })])).toMatchObject({
     rows: [{ outcome: 'not run', result: undefined }],
     harmful: { all: 1, right: 0, wrong: 0, open: 0, notRun: 1 },
     harmless: { all: 0 },
@@ -52,7 +52,7 @@ test('a later gate that was cut short does not override a result, and a finished
   const held = [{ mutation: harmful, digest: 'one' }];
   const open = measured({ verdict: 'unknown', against: [] });
   const outcome = (...results: readonly MutationResult[]) =>
-    catchTable(held, results).rows[0]?.outcome;
+    mutationTable(held, results).rows[0]?.outcome;
   expect(outcome(measured({}), open)).toBe('caught');
   expect(outcome(open, measured({}))).toBe('caught');
   expect(outcome(open)).toBe('open');
@@ -66,7 +66,7 @@ test.each<[MutationResult['endedBy'], string, boolean]>([
   const held = { mutation: harmless, digest: 'one' };
   const passed = measured({ mutation: 'good', verdict: 'pass', against: [] });
   const results = [passed, { ...passed, verdict: 'unknown' as const, endedBy }];
-  expect(catchTable([held], results).rows[0]?.outcome).toBe(outcome);
+  expect(mutationTable([held], results).rows[0]?.outcome).toBe(outcome);
   expect(hasStoredVerdict(held, results)).toBe(kept);
   expect(hasStoredVerdict(held, [...results, passed])).toBe(true);
 });

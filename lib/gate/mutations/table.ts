@@ -8,15 +8,15 @@ import type { MutationResult } from './result.ts';
  */
 export type Outcome = 'caught' | 'missed' | 'passed' | 'mistaken' | 'open' | 'not run';
 
-export interface CatchRow {
+export interface MutationRow {
   readonly mutation: Mutation;
   readonly outcome: Outcome;
   /** Undefined if the mutation was not run in its current form. */
   readonly result: MutationResult | undefined;
 }
 
-export interface CatchTable {
-  readonly rows: readonly CatchRow[];
+export interface MutationTable {
+  readonly rows: readonly MutationRow[];
   readonly harmful: Tally;
   readonly harmless: Tally;
 }
@@ -39,11 +39,11 @@ export interface DigestedMutation {
  * Each mutation with its latest result; a pure function of the stored results. A result that was
  * measured with other files, scenarios or limits counts as not run.
  */
-export function catchTable(
+export function mutationTable(
   held: readonly DigestedMutation[],
   results: readonly MutationResult[],
-): CatchTable {
-  const rows = held.map((one): CatchRow => {
+): MutationTable {
+  const rows = held.map((one): MutationRow => {
     const { mutation } = one;
     const result = currentResult(one, results);
     return { mutation, result, outcome: outcomeOf(mutation, result) };
@@ -89,7 +89,7 @@ export function outcomeOf(mutation: Mutation, result: MutationResult | undefined
   return isMeant ? 'caught' : 'mistaken';
 }
 
-function tally(rows: readonly CatchRow[]): Tally {
+function tally(rows: readonly MutationRow[]): Tally {
   const count = (...outcomes: readonly Outcome[]) =>
     rows.filter(({ outcome }) => outcomes.includes(outcome)).length;
   return {
