@@ -74,7 +74,11 @@ async function imageChecks(docker: Docker, base: ImageRef | undefined): Promise<
   return [ok('base image', base.tag), ...(await Promise.all(checks))];
 }
 
-function print(checks: readonly Check[], lacking: number): void {
+/** Labels for the checks whose names in `--json` are not the field's words. */
+const LABELS: Readonly<Record<string, string>> = { engine: 'Docker', processors: 'CPUs' };
+
+function print(all: readonly Check[], lacking: number): void {
+  const checks = all.map((check) => ({ ...check, name: LABELS[check.name] ?? check.name }));
   const width = Math.max(...checks.map(({ name }) => name.length));
   for (const check of checks) {
     const { name, status, found, disables, cure } = check;
