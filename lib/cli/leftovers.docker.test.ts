@@ -87,7 +87,7 @@ test('a gate that is interrupted leaves nothing either', async () => {
 test('a run that is terminated during its faults undoes them in reverse order and writes a report', async () => {
   const words = ['run', 'havoc', '--suites', fixtureFolder('suites'), '--reports', reports];
   const { child, ended, says } = spawnBlackstart(words);
-  await says('disk-full at');
+  await says('disk-full on');
   child.kill('SIGTERM');
   const { code, output } = await ended;
   expect(code, output).toBe(3);
@@ -112,7 +112,7 @@ test('a run that is killed while a service waits for a stalled disk leaves nothi
   const file = join(reports, 'stalled.json');
   writeFileSync(file, JSON.stringify(scenario));
   const { child, ended, says } = spawnBlackstart(['run', file, '--reports', reports]);
-  await says('none at');
+  await says('none on');
   child.kill('SIGKILL');
   await ended;
   const { code, output } = await spawnBlackstart(['clean']).ended;
