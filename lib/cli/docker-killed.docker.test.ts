@@ -23,7 +23,7 @@ test.runIf(mayKill)('clean removes what a run left in a killed Docker daemon', a
   });
   const words = ['run', 'havoc', '--suites', fixtureFolder('suites'), '--reports', home];
   const { child, ended, says } = spawnBlackstart(words, env);
-  await says('disk-full at');
+  await says('disk-full on');
   killDocker();
   child.kill('SIGKILL');
   await ended;

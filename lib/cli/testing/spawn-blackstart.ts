@@ -48,6 +48,11 @@ export function spawnBlackstart(
     await eventually(`blackstart prints '${words}'`, () => poll(words), {
       clock: monotonicClock,
       withinMs: OUTPUT_WITHIN_MS,
+    }).catch(async (error: unknown) => {
+      // A run that outlives its test keeps its faults, and a stalled disk blocks later tests.
+      child.kill('SIGTERM');
+      await ended;
+      throw error;
     });
   };
   return { child, ended, says };
