@@ -8,7 +8,7 @@ export { chaos } from './core/model/chaos.ts';
 export { after, beside, together } from './core/model/combine-topologies.ts';
 export type { Answer, DataModelClient, NodeStatus } from './core/model/custom-product.ts';
 export type { Scenario } from './core/model/scenario.ts';
-export { afterRecovery, at } from './core/model/schedule.ts';
+export { afterPrevious, afterRecovery, at } from './core/model/schedule.ts';
 export type { Operation } from './core/model/system.ts';
 export {
   all,
@@ -36,13 +36,18 @@ export { diskFull } from './faults/disk/full.ts';
 export { diskReadOnly } from './faults/disk/read-only.ts';
 export { diskSlow } from './faults/disk/slow.ts';
 export { diskStall } from './faults/disk/stall.ts';
+export { diskWipe } from './faults/disk/wipe.ts';
 export { degrade } from './faults/network/degrade.ts';
+export { dns } from './faults/network/dns.ts';
+export { linkDown } from './faults/network/link-down.ts';
 export { partition } from './faults/network/partition.ts';
 export { reset } from './faults/network/reset.ts';
+export { resetPeers } from './faults/network/reset-peers.ts';
 export { unplug } from './faults/network/unplug.ts';
 export { none } from './faults/none.ts';
 export { powerCycle } from './faults/power/power-cycle.ts';
 export { reboot } from './faults/power/reboot.ts';
+export { replace } from './faults/power/replace.ts';
 export { crash } from './faults/process/crash.ts';
 export { kill } from './faults/process/kill.ts';
 export { pause } from './faults/process/pause.ts';
@@ -51,10 +56,16 @@ export { stop } from './faults/process/stop.ts';
 export { clockSkew } from './faults/resources/clock-skew.ts';
 export { cpuStarve } from './faults/resources/cpu-starve.ts';
 export { memorySqueeze } from './faults/resources/memory-squeeze.ts';
+export { exec } from './faults/steps/exec.ts';
+export { moveDisk } from './faults/steps/move-disk.ts';
+export { startService } from './faults/steps/start-service.ts';
+export { stopService } from './faults/steps/stop-service.ts';
+export { wait } from './faults/steps/wait.ts';
 export {
   availability,
   cacheMisses,
   deaf,
+  deliveryDelay,
   failedRequests,
   fenced,
   inOrder,
@@ -138,6 +149,7 @@ export { projects } from './workloads/projects.ts';
 export { queue } from './workloads/queue.ts';
 export { register } from './workloads/register.ts';
 export { requests } from './workloads/requests.ts';
+export { routing } from './workloads/routing.ts';
 export { rpc } from './workloads/rpc.ts';
 export { set } from './workloads/set.ts';
 export { tcp } from './workloads/tcp.ts';

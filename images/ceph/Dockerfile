@@ -18,8 +18,9 @@ RUN printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d && chmod +x /usr/sbin
       /usr/bin/radosgw-admin /usr/bin/cephfs-* /usr/bin/ceph-syn
 
 COPY seed.conf /usr/share/ceph-seed/
-COPY make-seed ceph-node mon-status.py gateway.py images.py patterns.py /usr/local/bin/
-RUN make-seed
+COPY make-seed /usr/local/bin/
+RUN make-seed && for tool in ceph rados rbd; do ln -s in-cluster /usr/local/bin/$tool; done
+COPY in-cluster ceph-node mon-status.py gateway.py images.py patterns.py /usr/local/bin/
 
 ENV CEPH_USE_RANDOM_NONCE=1
 EXPOSE 3300 3301 6801 6900 7100

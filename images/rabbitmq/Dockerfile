@@ -1,6 +1,6 @@
 # RabbitMQ 3.10 with the management plugin: one node of a three-node cluster.
 #
-# By hand (with a hostname other than rabbitmq-1 to -3, the node is standalone and has no account):
+# By hand (with a hostname other than rabbitmq-1 to -3, the node is standalone):
 #   docker build --build-arg BASE=debian:12-slim -t rabbitmq images/rabbitmq
 #   docker run --rm --hostname rabbit rabbitmq
 #
@@ -16,7 +16,7 @@ RUN apt-get update \
 # Three nodes share this host. By default the first scheduler of each would be pinned to the same
 # CPU.
 ENV RABBITMQ_SCHEDULER_BIND_TYPE=u
-COPY ensure-epmd index-modules make-seed rabbitmq-node /usr/local/bin/
+COPY ensure-epmd index-modules make-seed /usr/local/bin/
 
 # `erl` calls ensure-epmd to start the port mapper; see that script for the reason.
 # make-seed creates the initial data of the three nodes: a formed cluster that was stopped cleanly.
@@ -27,6 +27,7 @@ RUN sed -i '1a case "$*" in *" -sname epmd-starter-"*) exec ensure-epmd ;; esac'
 # start at the same time, each may find that the other does not support them, and exit
 # (INCOMPATIBLE).
 COPY enabled_plugins /etc/rabbitmq/
+COPY rabbitmq-node /usr/local/bin/
 
 EXPOSE 5672 15672 4369 25672
 ENTRYPOINT ["tini", "--", "rabbitmq-node"]

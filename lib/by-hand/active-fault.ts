@@ -1,4 +1,5 @@
 import type { Proof } from '../core/history/history.ts';
+import type { StepResult } from '../core/history/step-result.ts';
 import { UNTIL_HEALED_MS } from '../core/model/fault.ts';
 import { formatMs } from '../core/text/duration.ts';
 
@@ -23,6 +24,8 @@ export interface ActiveFault extends TargetedFault {
   readonly injected: Promise<readonly Proof[]>;
   /** Settles when the fault is gone, with the evidence for that. */
   readonly over: Promise<readonly Proof[]>;
+  /** The results of a step, complete when it is over. */
+  readonly results: readonly StepResult[];
   /** Heals the fault early. */
   cure(): void;
 }

@@ -22,6 +22,8 @@ const DISKS =
 const UNSUPPORTED: ReadonlyMap<Capability, string> = new Map([
   ['disks', DISKS],
   ['faulty-disks', DISKS],
+  ['own-network', 'Blackstart does not manage their network interfaces or their open connections'],
+  ['name-server', 'Docker resolves their names'],
   [
     'skewable-clock',
     'a clock can be skewed only for services that were started with a skewable clock',

@@ -80,6 +80,7 @@ export function assertName(name: string): void {
 interface ClusterDefinition {
   readonly topology: Named;
   readonly workloads: readonly Named[];
+  readonly setup?: WrittenDocument['setup'];
   readonly timing?: WrittenDocument['timing'];
   /** The default cluster name. */
   readonly usually: string;
@@ -102,9 +103,10 @@ function definitionOf({ what, settings }: UpOptions): ClusterDefinition {
   const document = documentOf(scenario);
   if ('because' in document) throw new RangeError(`${what}: ${document.because.join('; ')}`);
   // Make folders relative to the working directory, because they are resolved against it later.
-  const { topology, workloads, timing } = encodeDocument(document, process.cwd());
+  const { topology, workloads, setup, timing } = encodeDocument(document, process.cwd());
   return {
     ...{ topology, workloads, usually: scenario.name },
+    ...(setup === undefined ? {} : { setup }),
     ...(timing === undefined ? {} : { timing }),
   };
 }

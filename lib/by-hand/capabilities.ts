@@ -10,6 +10,8 @@ const DEFAULT_CAPABILITIES: readonly Capability[] = [
   'link-quality',
   'disks',
   'faulty-disks',
+  'own-network',
+  'name-server',
 ];
 
 /** Needs a library preloaded into every service. Some do not start with it, for example Redis. */

@@ -1,10 +1,12 @@
 import { parse } from 'yaml';
 import { UsageError } from '../core/errors/errors.ts';
 import { UNTIL_HEALED_MS } from '../core/model/fault.ts';
+import { isStep } from '../core/model/step.ts';
 import { keysAt } from '../core/schema/keys.ts';
 import type { Recipe } from '../core/schema/recipe.ts';
 import { nearest } from '../core/text/suggest.ts';
-import { faults } from '../faults/index.ts';
+import { faults, steps } from '../faults/index.ts';
+import { readScript } from '../faults/steps/command.ts';
 
 /** The options of `blackstart fault`. */
 export interface FaultFlags {
@@ -55,14 +57,42 @@ export function parseFaultArguments(
   };
 }
 
-function recipeOf(kind: string): Recipe<object> {
-  const recipes = faults.map(({ recipe }) => recipe);
+/**
+ * Converts the arguments of `blackstart step` to scenario file syntax. `command` is what follows `--`: the command of
+ * `exec` or `wait`, or the arguments of `start-service`.
+ */
+export function parseStepArguments(
+  { words, command }: Readonly<Record<'words' | 'command', readonly string[]>>,
+  flags: FaultFlags,
+  names: readonly string[] = [],
+): FaultAndTarget {
+  const [kind = '', ...rest] = words;
+  const { options } = recipeOf(kind, 'step');
+  const { script, ...settings } = settingsIn(rest);
+  const fields = {
+    ...settings,
+    // The daemon has another working directory, and the file may be gone when the scenario is saved.
+    ...(script !== undefined && { command: readScript(String(script)) }),
+    ...(command.length > 0 && {
+      [keysAt(options, []).includes('arguments') ? 'arguments' : 'command']: command,
+    }),
+  };
+  const target = targetOf(rest.filter((word) => !isSetting(word)).join(' '), kind, names);
+  return { fault: { [kind]: fields }, target: withTargetFlags(target, flags) };
+}
+
+function recipeOf(kind: string, what: 'fault' | 'step' = 'fault'): Recipe<object> {
+  const recipes = (what === 'fault' ? faults : steps).map(({ recipe }) => recipe);
+  if (what === 'fault' && isStep(kind))
+    throw new UsageError(`expected a kind of fault, found the step ${kind}`, {
+      hint: `blackstart step ${kind} <target>`,
+    });
   const found = recipes.find(({ word }) => word === kind);
   if (found !== undefined) return found;
   const words = recipes.map(({ word }) => word);
   const near = nearest(kind, words);
   const meant = near === undefined ? '' : `; did you mean '${near}'?`;
-  throw new UsageError(`expected a kind of fault, found '${kind}'${meant}`, {
+  throw new UsageError(`expected a kind of ${what}, found '${kind}'${meant}`, {
     hint: `There are: ${words.join(', ')}.`,
   });
 }

@@ -1,8 +1,10 @@
 import type { Capability } from '../core/cluster/capability.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import type { HistoryEvent, Json, Proof } from '../core/history/history.ts';
+import type { StepResult } from '../core/history/step-result.ts';
 import type { AnyFault, FaultSpec } from '../core/model/fault.ts';
 import { scopeOf } from '../core/model/fault-scope.ts';
+import { isStep } from '../core/model/step.ts';
 import { describeTarget, type Target } from '../core/model/target.ts';
 import type { Topology } from '../core/model/topology.ts';
 import { type CheckedFault, checkSchedule } from '../phases/chaos/check-schedule.ts';
@@ -40,11 +42,13 @@ export interface FaultStatus {
   readonly lastsMs: number;
   /** Evidence that the fault took effect or, after healing, that it is gone. */
   readonly proofs: readonly Proof[];
+  /** For a step: its result for each target. */
+  readonly results?: readonly StepResult[];
 }
 
 /** Injects and heals faults while a cluster is running. */
 export interface ManualFaults {
-  /** Resolves when the fault is injected and verified. The fault stays active. */
+  /** Resolves when the fault is injected and verified, and stays active; or when a step has ended. */
   inject(order: FaultRequest): Promise<FaultStatus>;
   /** Heals the faults that match a number, a kind or a machine, or all active faults. */
   heal(what: string | undefined): Promise<readonly FaultStatus[]>;
@@ -89,7 +93,7 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
     const meant = { fault: fault.kind, machines: steps.flat(), service, note };
     const refused = options.refusal?.(fault, meant);
     if (refused !== undefined) throw refused;
-    const other = overlapping(meant, [...activeFaults]);
+    const other = isStep(fault.kind) ? undefined : overlapping(meant, [...activeFaults]);
     if (other !== undefined) {
       throw new UsageError(
         `this fault is already active: ${describeActiveFault(other, clock.now())}`,
@@ -119,7 +123,8 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
   return {
     inject: async (order) => {
       const active = begin(order);
-      return statusOf(active, await active.injected);
+      if (!isStep(active.fault)) return statusOf(active, await active.injected);
+      return { ...statusOf(active, await active.over), results: active.results };
     },
     heal: async (what) => {
       const chosen = [...activeFaults].filter(
@@ -143,13 +148,16 @@ function injectAndTrack(
   index: number,
   steps: Steps,
   options: InjectAndHealOptions,
-): Pick<ActiveFault, 'injected' | 'over'> {
+): Pick<ActiveFault, 'injected' | 'over' | 'results'> {
   const injected = Promise.withResolvers<readonly Proof[]>();
   const healed: Proof[] = [];
+  const results: StepResult[] = [];
   const record = (event: HistoryEvent): void => {
     options.recorder.record(event);
     if (event.type === 'injected') injected.resolve(event.proofs);
-    if (event.type === 'healed') healed.push(...event.proofs);
+    if (event.type !== 'healed') return;
+    healed.push(...event.proofs);
+    results.push(...(event.results ?? []));
   };
   const over = injectAndHeal(checked, index, steps, { ...options, recorder: { record } }).then(
     () => {
@@ -159,7 +167,7 @@ function injectAndTrack(
   );
   over.catch(injected.reject);
   injected.promise.catch(() => 'reported to the caller that injected the fault');
-  return { injected: injected.promise, over };
+  return { injected: injected.promise, over, results };
 }
 
 const statusOf = (active: ActiveFault, proofs: readonly Proof[]): FaultStatus => ({
@@ -183,7 +191,7 @@ function checkSingleFault(
     return checked;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const message = error.message.replace(/^fault 1(: |, )/, '');
+    const message = error.message.replace(/^(fault|step) 1(: |, )/, '');
     throw new UsageError(message, { hint: error.hint, cause: error });
   }
 }

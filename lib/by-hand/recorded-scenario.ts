@@ -2,7 +2,8 @@ import type { History } from '../core/history/events.ts';
 import type { Assertion, EventOf } from '../core/history/history.ts';
 import { UNTIL_HEALED_MS } from '../core/model/fault.ts';
 import type { Scenario } from '../core/model/scenario.ts';
-import { at, type Injection } from '../core/model/schedule.ts';
+import { afterPrevious, at, type Injection } from '../core/model/schedule.ts';
+import { isStep } from '../core/model/step.ts';
 import { named, type Target } from '../core/model/target.ts';
 import type { Topology } from '../core/model/topology.ts';
 import type { Workload } from '../core/model/workload.ts';
@@ -58,26 +59,29 @@ function workloadsOf(
 
 function faultsOf(history: History, topology: Topology): readonly Injection[] {
   const { events } = history;
-  const injected = events.of('injected');
-  const first = Math.min(...injected.map(({ t }) => t));
-  return events.of('ordered').flatMap(({ index, words, blow }) => {
-    const own = injected.filter((event) => event.index === index);
-    const from = own[0]?.t;
-    // Skip faults that were never injected.
-    if (from === undefined || !isFaultAndTarget(words)) return [];
+  const kept = events.of('ordered').flatMap(({ index, words, blow }) => {
+    const isOwn = (event: { readonly index: number }): boolean => event.index === index;
+    const from = events.of('injected').find(isOwn)?.t;
+    const ends = events.of('healed').filter(isOwn);
+    const isTypo =
+      isStep(blow.fault) && ends.some(({ proofs }) => proofs.some((one) => !one.holds));
+    if (from === undefined || isTypo || !isFaultAndTarget(words)) return [];
     const { fault, target } = parseFaultAndTarget(words, topology);
-    const lastsMs = lastedMs(history, index) ?? blow.lastsMs;
-    return [
-      at(
-        FIRST_AT_MS + rounded(from - first),
-        { ...fault, lastsMs },
-        pinRandomTarget(
-          target,
-          events.of('blow').filter((event) => event.index === index),
-        ),
-        { jitterMs: 0 },
-      ),
-    ];
+    return {
+      ...{ from, until: ends.at(-1)?.t ?? events.endMs },
+      fault: { ...fault, lastsMs: lastedMs(history, index) ?? blow.lastsMs },
+      target: pinRandomTarget(target, events.of('blow').filter(isOwn)),
+    };
+  });
+  const first = Math.min(...kept.map(({ from }) => from));
+  // Steps take their own time, so from the first one on, each entry waits for the one before it.
+  let hasSteps = false;
+  return kept.map(({ from, fault, target }, position) => {
+    hasSteps ||= isStep(fault.kind);
+    const gapMs = from - (kept[position - 1]?.until ?? Number.POSITIVE_INFINITY);
+    return hasSteps && gapMs >= 0
+      ? afterPrevious(fault, target, { delayMs: rounded(gapMs) })
+      : at(FIRST_AT_MS + rounded(from - first), fault, target, { jitterMs: 0 });
   });
 }
 

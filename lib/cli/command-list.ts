@@ -4,7 +4,11 @@ import { Command } from 'commander';
 interface CommandEntry {
   /** One line that fits in 100 columns. Absent for internal commands, which are hidden. */
   readonly description?: string;
-  readonly load: (exit: (code: number) => void, program: Command) => Promise<Command>;
+  readonly load: (
+    exit: (code: number) => void,
+    program: Command,
+    argv: readonly string[],
+  ) => Promise<Command>;
 }
 
 /**
@@ -19,7 +23,7 @@ export async function addCommands(
   for (const [heading, commands] of Object.entries(groups)) {
     for (const [name, { description, load }] of Object.entries(commands)) {
       const isUsed = argv.includes(name) || argv.includes(COMPLETION);
-      const command = isUsed ? await load(exit, program) : new Command(name);
+      const command = isUsed ? await load(exit, program, argv) : new Command(name);
       program.addCommand(command.description(description ?? '').helpGroup(heading), {
         hidden: description === undefined,
       });
@@ -90,6 +94,12 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
     heal: {
       description: 'undo one active fault, or all of them',
       load: async (exit) => (await import('./commands/cluster/heal.ts')).healCommand(exit),
+    },
+    step: {
+      description:
+        'run a command, start or stop a service, or wait, and record it (docs/runbooks.md)',
+      load: async (exit, _, argv) =>
+        (await import('./commands/cluster/step.ts')).stepCommand(exit, argv),
     },
     load: {
       description: 'start or stop background load',

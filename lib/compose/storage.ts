@@ -92,19 +92,8 @@ function mountsOf(
     volumes = [],
     volumes_from: others = [],
     tmpfs = [],
-    configs = [],
-    secrets = [],
   } = serviceIn(project, container.service);
-  const files = [
-    ...configs.map(
-      ({ source, target }) =>
-        [project.configs[source]?.file, posix.resolve('/', target ?? source)] as const,
-    ),
-    ...secrets.map(
-      ({ source, target }) =>
-        [project.secrets[source]?.file, posix.resolve('/run/secrets', target ?? source)] as const,
-    ),
-  ].flatMap(([source, target]): Mount[] =>
+  const files = filesOf(project, container.service).flatMap(([source, target]): Mount[] =>
     source === undefined ? [] : [{ type: 'bind', source, target, read_only: true }],
   );
   const anonymous = [...volumesOf(container.service), ...container.dataFolders].map(
@@ -131,6 +120,30 @@ function mountsOf(
     return !taken.has(target) && taken.add(target);
   });
 }
+
+type Project = ReturnType<typeof projectOf>;
+
+/** A service's configs and secrets, each with its file on this host if it has one. */
+function filesOf(
+  project: Project,
+  service: string,
+): readonly (readonly [source: string | undefined, target: string])[] {
+  const { configs = [], secrets = [] } = serviceIn(project, service);
+  return [
+    ...configs.map(
+      ({ source, target }) =>
+        [project.configs[source]?.file, posix.resolve('/', target ?? source)] as const,
+    ),
+    ...secrets.map(
+      ({ source, target }) =>
+        [project.secrets[source]?.file, posix.resolve('/run/secrets', target ?? source)] as const,
+    ),
+  ];
+}
+
+/** The paths of the configs and secrets that are no files, which Compose copies into a container. */
+export const copiedFilesOf = (project: Project, service: string): readonly string[] =>
+  filesOf(project, service).flatMap(([source, target]) => (source === undefined ? target : []));
 
 function sourceOf(
   { type, source, target }: Mount,

@@ -2,7 +2,6 @@ import type Docker from 'dockerode';
 import { allAfterSettled } from '../core/async/all-after-settled.ts';
 import type { Capability } from '../core/cluster/capability.ts';
 import type { Machine } from '../core/cluster/machine.ts';
-import { CLIENTS } from '../core/cluster/network.ts';
 import type { Journal } from '../core/model/journal.ts';
 import { noJournal } from '../core/model/journal.ts';
 import type { Cluster, Platform, ProvisionOptions } from '../core/model/platform.ts';
@@ -18,11 +17,13 @@ import { thisProcess } from './docker/owner.ts';
 import { type DiskWatch, watchHostDisk } from './host/disk-latency.ts';
 import { monitorDocker } from './host/monitor.ts';
 import { collectGarbageNow, useRealTimePriority } from './host/real-time.ts';
+import { hostBook } from './machines/host-book.ts';
 import { sharedVolume } from './machines/shared-folder.ts';
 import { createNetwork, hasOtherRuns } from './network/create.ts';
 import type { LinkDegrader } from './network/machine-network.ts';
+import { nameServers } from './network/name-servers.ts';
 import { hostObserver } from './network/observer.ts';
-import { gatewayAddress, machineAddress } from './network/subnet.ts';
+import { gatewayAddress } from './network/subnet.ts';
 
 export interface DockerPlatformOptions {
   readonly docker: Docker;
@@ -163,6 +164,10 @@ interface Building extends ProvisionOptions {
   readonly diskStore: Promise<DiskStore> | undefined;
 }
 
+/** fixtures/variants/edge-resolvers names this address too. */
+const NAME_SERVER = '127.0.0.53';
+const TTL_SECONDS = 5;
+
 async function buildMachines(
   topology: Topology,
   { docker, subnet, degrader = 'wire', containers }: BuildOptions,
@@ -174,26 +179,24 @@ async function buildMachines(
   const clients = cleanUp.use(await hostObserver(gatewayAddress(network.subnet)));
   signal?.throwIfAborted();
   const shared = await sharedVolume(topology, { docker, run, labels });
-  const hosts = topology.machines.map(({ name, aliases = [] }, index) => ({
-    name,
-    aliases,
-    address: machineAddress(network.subnet, index + 1),
-  }));
-  const addresses = new Map([
-    ...hosts.map(({ name, address }) => [name, [address]] as const),
-    [CLIENTS, [clients.address]] as const,
-  ]);
+  const book = hostBook(topology.machines, network.subnet);
+  const servers = needs.has('name-server')
+    ? nameServers({
+        ...{ docker, address: NAME_SERVER, ttlSeconds: TTL_SECONDS },
+        oldAddressOf: ({ machine }) => book.oldAddressOf(machine),
+      })
+    : undefined;
   const machines = await allAfterSettled(
     topology.machines.map(async (plan, index): Promise<Machine> => {
-      const self = hosts[index];
+      const self = book.hosts[index];
       if (self === undefined) throw new RangeError(`${plan.name} has no address`);
       return cleanUp.use(
         await dockerMachine({
           docker,
           plan,
           self,
-          hosts,
-          addresses,
+          book,
+          nameServers: servers,
           network,
           diskStore,
           shared,

@@ -42,6 +42,7 @@ function timeOf({ is }: FaultStage): 'over' | 'under way' | 'to come' {
     case 'in force':
       return 'under way';
     case 'to come':
+    case 'after previous':
     case 'after recovery':
       return 'to come';
   }
@@ -57,8 +58,9 @@ function describeStage(stage: FaultStage): readonly [Span, string] {
   switch (stage.is) {
     case 'to come':
       return [span('·', 'dim'), inWords(stage)];
+    case 'after previous':
     case 'after recovery':
-      return [span('·', 'dim'), 'after recovery'];
+      return [span('·', 'dim'), stage.is];
     case 'falling':
       return [span('▶', 'attention'), `injecting for ${formatElapsed(stage.forMs)}`];
     case 'in force': {

@@ -113,7 +113,7 @@ export interface FaultState {
 export type FaultStage =
   /** `inMs` is undefined before the chaos phase; `atMs` counts from the start of that phase. */
   | { readonly is: 'to come'; readonly atMs: number; readonly inMs: number | undefined }
-  | { readonly is: 'after recovery' }
+  | { readonly is: 'after recovery' | 'after previous' }
   | { readonly is: 'falling'; readonly forMs: number }
   /** `healsInMs` is 0 while it is being healed. */
   | { readonly is: 'in force'; readonly forMs: number; readonly healsInMs: number }

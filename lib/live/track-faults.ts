@@ -76,10 +76,11 @@ const indexesOf = (
 ): Iterable<number> => (index === undefined ? schedule.keys() : [index]);
 
 function stageToCome(
-  { atMs, recoveredWithinMs }: Planned,
+  { atMs, afterPreviousMs, recoveredWithinMs }: Planned,
   beganAt: number | undefined,
   t: number,
 ): FaultStage {
+  if (afterPreviousMs !== undefined) return { is: 'after previous' };
   if (atMs === undefined || recoveredWithinMs !== undefined) return { is: 'after recovery' };
   return {
     is: 'to come',

@@ -2,7 +2,12 @@ import type { EventOf } from '../core/history/history.ts';
 import type { FaultState, MachineState, ReportedRole } from './state.ts';
 
 /** The faults that keep a machine's power off while they are active. */
-export const powerFaults: ReadonlySet<string> = new Set(['power-cycle', 'reboot']);
+export const powerFaults: ReadonlySet<string> = new Set([
+  'power-cycle',
+  'reboot',
+  'disk-wipe',
+  'replace',
+]);
 
 /** Tracks the roles that machines report. */
 export interface MachinesTrack {

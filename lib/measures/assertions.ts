@@ -24,6 +24,9 @@ export const rto = {
  */
 export const longestOutage = limitOn('longest-outage');
 
+/** A limit on the time from the confirm of a message to its delivery, in ms. */
+export const deliveryDelay = limitOn('delivery-delay');
+
 /**
  * Recovery point objective (RPO): a limit in ms on how far back acknowledged writes may be lost.
  */

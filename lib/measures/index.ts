@@ -1,6 +1,7 @@
 import type { Measure } from '../core/verdict/measure.ts';
 import { cacheMisses } from './availability/cache-misses.ts';
 import { deaf } from './availability/deaf.ts';
+import { deliveryDelay } from './availability/delivery-delay.ts';
 import { failedRequests } from './availability/failed-requests.ts';
 import { latencyAfter, latencyBefore, latencyDuring } from './availability/latency.ts';
 import { misrouted } from './availability/misrouted.ts';
@@ -22,6 +23,7 @@ import { phantoms } from './durability/phantoms.ts';
 import { rpo } from './durability/rpo.ts';
 import { unheardAnswers } from './durability/unheard-answers.ts';
 import { vanishedMessages } from './durability/vanished-messages.ts';
+import { failedSteps } from './recovery/failed-steps.ts';
 import { longestOutage } from './recovery/longest-outage.ts';
 import { outages } from './recovery/outages.ts';
 import { rtoAll, rtoAny, rtoServers } from './recovery/rto.ts';
@@ -41,6 +43,7 @@ export const measures: readonly Measure[] = [
   rtoPerformance,
   rtoRedundancy,
   nodesDown,
+  failedSteps,
   lostWrites,
   rpo,
   phantoms,
@@ -66,6 +69,7 @@ export const measures: readonly Measure[] = [
   longestOutage,
   outages,
   unavailability,
+  deliveryDelay,
   failedRequests,
   cacheMisses,
   latencyBefore,

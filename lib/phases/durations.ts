@@ -1,5 +1,6 @@
 import { type Scenario, type Timing, timingOf } from '../core/model/scenario.ts';
 import type { Injection } from '../core/model/schedule.ts';
+import { isStep } from '../core/model/step.ts';
 import { healthyForMs, steadyAtMostMs } from './health.ts';
 
 /** The minimum and maximum of a duration. */
@@ -24,12 +25,19 @@ export function phaseSpans(scenario: Scenario, jitters: readonly number[]): Phas
   const well = healthyForMs(timing);
   const machines = scenario.topology.machines.length;
   let chaos: Span = { leastMs: 0, mostMs: 0 };
+  let previous = chaos;
   for (const [index, injection] of scenario.schedule.entries()) {
-    const begin = beginOf(injection, chaos, well);
-    const lasts = (jitters[index] ?? 0) + lastsFor(injection, machines);
+    const begin = beginOf(injection, { all: chaos, previous }, well);
+    const endAfter = (lastsMs: number): number =>
+      (jitters[index] ?? 0) + lastsFor(injection, lastsMs, machines);
+    const { kind, lastsMs, settings } = injection.fault;
+    previous = {
+      leastMs: begin.leastMs + endAfter(lastsMs),
+      mostMs: begin.mostMs + endAfter(isStep(kind) ? Number(settings['withinMs'] ?? 0) : lastsMs),
+    };
     chaos = {
-      leastMs: Math.max(chaos.leastMs, begin.leastMs + lasts),
-      mostMs: Math.max(chaos.mostMs, begin.mostMs + lasts),
+      leastMs: Math.max(chaos.leastMs, previous.leastMs),
+      mostMs: Math.max(chaos.mostMs, previous.mostMs),
     };
   }
   return {
@@ -44,21 +52,32 @@ const settleOf = ({ recoverWithinMs }: Timing, well: number): Span => ({
   mostMs: recoverWithinMs,
 });
 
-const beginOf = ({ when }: Injection, before: Span, well: number): Span =>
-  'atMs' in when
-    ? { leastMs: when.atMs, mostMs: when.atMs }
-    : {
-        leastMs: before.leastMs + Math.min(well, when.recoveredWithinMs),
-        mostMs: before.mostMs + when.recoveredWithinMs,
-      };
+/** `all` is the end of all earlier entries, and `previous` the end of the last one. */
+function beginOf(
+  { when }: Injection,
+  { all, previous }: Readonly<Record<'all' | 'previous', Span>>,
+  well: number,
+): Span {
+  if ('atMs' in when) return { leastMs: when.atMs, mostMs: when.atMs };
+  if ('afterPreviousMs' in when) {
+    const { afterPreviousMs: delayMs } = when;
+    return { leastMs: previous.leastMs + delayMs, mostMs: previous.mostMs + delayMs };
+  }
+  return {
+    leastMs: all.leastMs + Math.min(well, when.recoveredWithinMs),
+    mostMs: all.mostMs + when.recoveredWithinMs,
+  };
+}
 
 /** The time from a fault's first injection to its last heal. */
-function lastsFor({ fault, target: { selection, order } }: Injection, machines: number): number {
-  if (order.order === 'together') return fault.lastsMs;
+function lastsFor(
+  { target: { selection, order } }: Injection,
+  lastsMs: number,
+  machines: number,
+): number {
+  if (order.order === 'together') return lastsMs;
   const steps = stepsOf(selection, machines);
-  return order.order === 'rolling'
-    ? steps * fault.lastsMs
-    : (steps - 1) * order.everyMs + fault.lastsMs;
+  return order.order === 'rolling' ? steps * lastsMs : (steps - 1) * order.everyMs + lastsMs;
 }
 
 function stepsOf(selection: Injection['target']['selection'], machines: number): number {

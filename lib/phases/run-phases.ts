@@ -18,8 +18,9 @@ import { type Scenario, timingOf } from '../core/model/scenario.ts';
 import type { Workload } from '../core/model/workload.ts';
 import type { SystemTimer } from '../core/product/periodic-timer.ts';
 import { phaseMarkersIn, type RecoveryPath } from '../core/product/recovery.ts';
-import { capabilitiesFor, checkSchedule } from './chaos/check-schedule.ts';
+import { capabilitiesFor, checkSchedule, checkSetup } from './chaos/check-schedule.ts';
 import { runSchedule } from './chaos/run-schedule.ts';
+import { runSetup } from './chaos/run-setup.ts';
 import { downAmong, runningServicesOf } from './down-services.ts';
 import { readEveryNode, restartEverything, startDownServices } from './final.ts';
 import { awaitHealthy, healthyForMs, steadyAtMostMs } from './health.ts';
@@ -135,7 +136,7 @@ async function sixPhases(
   const cluster = cleanUp.use(
     await platform.provision(topology, {
       ...{ run, progress, signal, onLog },
-      needs: needs ?? capabilitiesFor(checked, topology),
+      needs: needs ?? capabilitiesFor(scenario, faults),
     }),
   );
   const fencing = cleanUp.use(
@@ -161,6 +162,16 @@ async function sixPhases(
       signal: AbortSignal.any([failing, ...(signal === undefined ? [] : [signal])]),
     }),
   );
+  for (const { system, machines: placed } of systems)
+    await system.preload?.(placed, { clock, progress, signal, isHostBusy: platform.isBusy });
+  const acting = {
+    ...{ run, seed, clock, timeline, recorder, progress, fencing, timers, undo, signal },
+    cluster: { ...cluster, machines },
+  };
+  const setup = await runSetup(checkSetup(scenario, faults), {
+    ...{ ...acting, systems, random: seededRandom(seed, 'setup') },
+    expectedServices: new Map(),
+  });
   const preparing = createLoadPreparer();
   for (const load of loads) await preparing.now(load);
   for (const load of loadsOf(idle, topology.systems, machines).loads) await preparing.ahead(load);
@@ -170,7 +181,7 @@ async function sixPhases(
     ...machines.map((machine) => machine.sync()),
   ]);
   await allAfterSettled(machines.map((machine) => machine.giveWay(false)));
-  const roll = await runningServicesOf(machines);
+  const roll = new Map(await runningServicesOf(machines));
   const everyMs = timing.observeEveryMs;
   const watching = { clock, timeline, recorder, everyMs, allMachines: machines };
   const observers = systems.map((placed) =>
@@ -180,6 +191,7 @@ async function sixPhases(
   const notes = topology.systems.flatMap((system) => system.notes?.() ?? []);
   const details = {
     ...(settings.length > 0 && { settings: [...settings] }),
+    ...(setup.length > 0 && { setup: setup.map((results) => [...results]) }),
     ...(notes.length > 0 && { notes }),
   };
   enter('steady', 'waiting for the cluster to be steady under load', details);
@@ -202,8 +214,8 @@ async function sixPhases(
 
   enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
   const striking = {
-    ...{ run, seed, clock, timeline, recorder, progress, fencing, timers, undo, signal },
-    cluster: { ...cluster, machines },
+    ...acting,
+    expectedServices: roll,
     random: seededRandom(seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
   };
@@ -261,7 +273,7 @@ async function sixPhases(
   return notRestarted;
 }
 
-type PhaseDetails = Pick<EventOf<'phase'>, 'settings' | 'notes' | 'down'>;
+type PhaseDetails = Pick<EventOf<'phase'>, 'settings' | 'setup' | 'notes' | 'down'>;
 
 function describe(thrown: unknown): { code: string; message: string; hint: string } {
   const message = messageOf(thrown);

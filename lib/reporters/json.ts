@@ -110,6 +110,7 @@ function faultValue({ index, step, from, to, ...facts }: FaultFacts): Results['b
     ...(from === undefined ? {} : { fromMs: from }),
     ...(to === undefined ? {} : { toMs: to }),
     proven: areProven,
+    ...(facts.results.length > 0 && { results: [...facts.results] }),
   };
 }
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { downSchema, effectiveSchema } from '../core/history/history.ts';
 import { OUTAGE_PHASES, predictedSchema } from '../core/history/outage-records.ts';
+import { stepResultSchema } from '../core/history/step-result.ts';
 
 /** The version of results.json. It changes if a field is removed or changes its meaning. */
 export const RESULTS_VERSION = 1;
@@ -81,7 +82,7 @@ const assertion = z.object({
 const injection = z.object({
   blow: z.int().nonnegative().describe('Position in the schedule, from 0.'),
   step: subject.shape.step,
-  fault: z.string().describe('Kind of the fault, for example kill.'),
+  fault: z.string().describe('Kind of the fault or step, for example kill.'),
   target: z.string().describe('The target as the scenario names it, for example role primary.'),
   machines: z
     .array(z.string())
@@ -101,6 +102,7 @@ const injection = z.object({
   proven: z
     .boolean()
     .describe('Whether both the fault and its healing were observed independently.'),
+  results: z.array(stepResultSchema).optional().describe('For a step: its result for each target.'),
 });
 
 const phase = z

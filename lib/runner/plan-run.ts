@@ -10,7 +10,7 @@ import type { Topology } from '../core/model/topology.ts';
 import { formatMs } from '../core/text/duration.ts';
 import type { Environment } from '../engine/docker/endpoint.ts';
 import { needsOf } from '../engine/setup/preflight.ts';
-import { faults } from '../faults/index.ts';
+import { faultsAndSteps } from '../faults/index.ts';
 import { capabilitiesFor, checkSchedule } from '../phases/chaos/check-schedule.ts';
 import { type PlannedTargets, planFaults } from '../phases/chaos/plan-faults.ts';
 import { type PhaseSpans, phaseSpans } from '../phases/durations.ts';
@@ -80,8 +80,8 @@ export async function planRun(
   const { topology, schedule } = scenario;
   checkDiskFaults(scenario);
   awaitedTimers(scenario);
-  const checked = checkSchedule(scenario, faults);
-  const needs = capabilitiesFor(checked, topology);
+  const checked = checkSchedule(scenario, faultsAndSteps);
+  const needs = capabilitiesFor(scenario, faultsAndSteps);
   const scopes = checked.map(({ fault, blow }) => scopeOf(fault, blow.target));
   const header = headerOf(scenario, {
     ...{ run: 'plan', seed, startedAt: 0, versions: {} },

@@ -16,8 +16,8 @@ import { type Capabilities, probeCapabilities } from '../engine/setup/capabiliti
 import type { Confirm } from '../engine/setup/ensure-docker.ts';
 import { assess, gatherFacts, needsOf } from '../engine/setup/preflight.ts';
 import type { Ready } from '../engine/setup/set-up.ts';
-import { faults } from '../faults/index.ts';
-import { capabilitiesFor, checkSchedule } from '../phases/chaos/check-schedule.ts';
+import { faultsAndSteps } from '../faults/index.ts';
+import { capabilitiesFor } from '../phases/chaos/check-schedule.ts';
 import { checkWorkloads } from '../phases/load/data-model.ts';
 import { awaitedTimers } from '../predictions/periodic-timers.ts';
 import { checkDiskFaults } from './preflight/check-disk-faults.ts';
@@ -92,7 +92,7 @@ export async function prepareRun(
   checkFinalReads(scenario);
   checkDiskFaults(scenario);
   awaitedTimers(scenario);
-  const needs = offer ?? capabilitiesFor(checkSchedule(scenario, faults), scenario.topology);
+  const needs = new Set([...(offer ?? []), ...capabilitiesFor(scenario, faultsAndSteps)]);
   const medium = diskStoreMedium(env);
   const ready = await prepare(scenario, { env, progress, confirm, signal, attached });
   signal?.throwIfAborted();

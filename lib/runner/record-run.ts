@@ -10,7 +10,7 @@ import type { Workload } from '../core/model/workload.ts';
 import { attachedPlatform } from '../engine/attached/platform.ts';
 import type { Environment } from '../engine/docker/endpoint.ts';
 import { type DockerPlatformOptions, dockerPlatform } from '../engine/docker-platform.ts';
-import { faults } from '../faults/index.ts';
+import { faultsAndSteps } from '../faults/index.ts';
 import { headerOf } from '../phases/recording/header.ts';
 import { createHistoryFile } from '../phases/recording/history-file.ts';
 import { runPhases } from '../phases/run-phases.ts';
@@ -121,7 +121,7 @@ export async function recordRun(
   await using journal = await openJournal(journalFolder(env), run, attached);
   const { lacking } = offered;
   await runPhases(scenario, {
-    ...{ run, seed, faults, recorder, progress, signal, idle, inject },
+    ...{ run, seed, faults: faultsAndSteps, recorder, progress, signal, idle, inject },
     platform: platformOf(prepared, { journal, keep, subnet: env['BLACKSTART_SUBNET'] }),
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     act: attend?.({ run, folder, lacking }),

@@ -2,12 +2,14 @@ import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { AnyFault, FaultSpec } from '../core/model/fault.ts';
 import type { Scenario } from '../core/model/scenario.ts';
+import { entryName } from '../core/model/step.ts';
 import { originOf } from '../core/schema/recipe.ts';
-import { faults } from '../faults/index.ts';
+import { faultsAndSteps } from '../faults/index.ts';
 import { assertionEntryOf } from './syntax/assertion.ts';
 import type { ScenarioDocument } from './syntax/document.ts';
 import { type Named, nameOf } from './syntax/named.ts';
 import { scheduleEntryOf } from './syntax/schedule-entry.ts';
+import { targetEntryOf } from './syntax/target.ts';
 
 /** The reasons why a scenario cannot be written as a file. */
 export interface Inexpressible {
@@ -23,19 +25,27 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
     because.push(`${what}: ${origin.because}`);
     return '';
   };
-  const { name, title, topology, workloads, schedule, expect, timing } = scenario;
+  const { name, title, topology, workloads, setup = [], schedule, expect, timing } = scenario;
+  const entryOf = (spec: FaultSpec, name: string): Named => {
+    const entry = faultEntryOf(spec);
+    if (entry === undefined) because.push(`${name}: no fault kind produces these settings`);
+    return entry ?? '';
+  };
   if (workloads.length === 0) because.push('workloads: a scenario file needs at least one');
   const document: ScenarioDocument = {
     name,
     title,
     topology: named(`topology ${topology.name}`, topology),
     workloads: workloads.map((workload) => named(`workload ${workload.name}`, workload)),
-    schedule: schedule.map((injection, index) => {
-      const fault = faultEntryOf(injection.fault);
-      if (fault === undefined)
-        because.push(`fault ${index + 1}: no fault kind produces these settings`);
-      return scheduleEntryOf(injection, fault ?? '');
+    ...(setup.length > 0 && {
+      setup: setup.map(({ step, target }, index) => ({
+        step: entryOf(step, `setup step ${index + 1}`),
+        target: targetEntryOf(target),
+      })),
     }),
+    schedule: schedule.map((injection, index) =>
+      scheduleEntryOf(injection, entryOf(injection.fault, entryName(injection.fault.kind, index))),
+    ),
     expect: expect.map(assertionEntryOf),
     ...(timing === undefined ? {} : { timing }),
   };
@@ -49,14 +59,15 @@ type Settings = Readonly<Record<string, unknown>>;
 
 /**
  * Converts a fault to scenario file syntax, omitting defaults. It uses only the fault's settings,
- * which a history also stores.
+ * so a modified copy can be converted too.
  */
 function faultEntryOf(spec: FaultSpec): Named | undefined {
-  const fault = faults.find(({ kind }) => kind === spec.kind);
+  const fault = faultsAndSteps.find(({ kind }) => kind === spec.kind);
   if (fault === undefined) return undefined;
+  const options = fault.optionsOf?.(spec.settings) ?? spec.settings;
   const given = LASTS.flatMap((lasts): Settings[] => {
     const duration = lasts === undefined ? {} : { [lasts]: spec.lastsMs };
-    const settings = Object.entries(spec.settings).filter(([, value]) => value !== null);
+    const settings = Object.entries(options).filter(([, value]) => value !== null);
     const lists = settings.map(([name, value]) => [name, asList(value)] as const);
     return [settings, lists].map((one) => ({ ...duration, ...Object.fromEntries(one) }));
   }).find((one) => makes(fault, one, spec));

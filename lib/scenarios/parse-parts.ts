@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { UsageError } from '../core/errors/errors.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Injection } from '../core/model/schedule.ts';
+import { isStep } from '../core/model/step.ts';
 import type { Topology } from '../core/model/topology.ts';
 import type { Workload } from '../core/model/workload.ts';
 import { topologies } from '../systems/index.ts';
@@ -40,14 +41,19 @@ export function parseTopology(reported: unknown): Topology {
   return topology;
 }
 
-/** Parses a fault and its target, and checks them against a topology. */
+/** Parses a fault or a step with its target, and checks them against a topology. */
 export function parseFaultAndTarget(
   reported: Readonly<Record<'fault' | 'target', unknown>>,
   topology: Topology,
 ): Pick<Injection, 'fault' | 'target'> {
-  const words = checked(scheduleEntrySchema, { at: 0, ...reported });
+  const { fault, target } = reported;
+  const [kind = ''] = typeof fault === 'string' ? [fault] : Object.keys(fault ?? {});
+  const entry = { at: 0, [isStep(kind) ? 'step' : 'fault']: fault, target };
+  const words = checked(scheduleEntrySchema, entry);
   const problems: Problem[] = [];
-  const injection = faultAt(words, 0, topology, (...found) => problems.push(...found));
+  const injection = faultAt(words, ['schedule', 0], topology, (...found) =>
+    problems.push(...found),
+  );
   if (injection === undefined || problems.length > 0) throw refusal(problems);
   return injection;
 }

@@ -5,7 +5,7 @@ import type { Injection } from '../core/model/schedule.ts';
 import type { Topology } from '../core/model/topology.ts';
 import type { Workload } from '../core/model/workload.ts';
 import type { Recipe } from '../core/schema/recipe.ts';
-import { faults } from '../faults/index.ts';
+import { faultsAndSteps } from '../faults/index.ts';
 import { topologies } from '../systems/index.ts';
 import { workloads } from '../workloads/index.ts';
 import {
@@ -19,7 +19,12 @@ import {
 } from './problems/cross-checks.ts';
 import type { Path, Problem } from './problems/problem.ts';
 import { assertionOf } from './syntax/assertion.ts';
-import type { ScenarioDocument, ScheduleEntry } from './syntax/document.ts';
+import {
+  AFTER_PREVIOUS,
+  type ScenarioDocument,
+  type ScheduleEntry,
+  type SetupEntry,
+} from './syntax/document.ts';
 import { chosen, type Named } from './syntax/named.ts';
 import { injectionOfEntry } from './syntax/schedule-entry.ts';
 import { targetOf } from './syntax/target.ts';
@@ -30,6 +35,7 @@ export type Report = (...problems: readonly Problem[]) => void;
 export interface Parts {
   readonly topology: Named | undefined;
   readonly workloads: readonly (Named | undefined)[];
+  readonly setup?: readonly (SetupEntry | undefined)[] | undefined;
   readonly schedule: readonly (ScheduleEntry | undefined)[];
   readonly expect: readonly (ScenarioDocument['expect'][number] | undefined)[];
 }
@@ -40,8 +46,10 @@ export interface Parts {
  */
 export function scenarioOf(document: ScenarioDocument): Scenario | readonly Problem[] {
   const problems: Problem[] = [];
-  const { topology, load, schedule, expect } = buildParts(document, document.topology, (...found) =>
-    problems.push(...found),
+  const { topology, load, setup, schedule, expect } = buildParts(
+    document,
+    document.topology,
+    (...found) => problems.push(...found),
   );
   if (topology === undefined || problems.length > 0) return problems;
   const { name, title, timing } = document;
@@ -49,6 +57,9 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
     title,
     topology,
     workloads: load.filter(isThere),
+    ...(setup.length > 0 && {
+      setup: setup.filter(isThere).map(({ fault, target }) => ({ step: fault, target })),
+    }),
     schedule: schedule.filter(isThere),
     expect: expect.filter(isThere),
     ...(timing === undefined ? {} : { timing: withoutUndefined(timing) }),
@@ -67,7 +78,11 @@ export function buildParts(parts: Parts, meant: Named | undefined, report: Repor
   const systems = (topology ?? defaultTopology(meant))?.systems;
   const load = loadOf(parts, { topology, systems }, report);
   const schedule = parts.schedule.map((words, index) =>
-    words === undefined ? undefined : faultAt(words, index, topology, report),
+    words === undefined ? undefined : faultAt(words, ['schedule', index], topology, report),
+  );
+  const setup = (parts.setup ?? []).map(
+    (words, index) =>
+      words && faultAt({ ...words, at: AFTER_PREVIOUS }, ['setup', index], topology, report),
   );
   const known: Known = {
     blows: schedule.length,
@@ -82,7 +97,7 @@ export function buildParts(parts: Parts, meant: Named | undefined, report: Repor
     else report(...assertionProblems(assertion, known, path));
     return typeof assertion === 'string' ? undefined : assertion;
   });
-  return { topology, load, schedule, expect };
+  return { topology, load, setup, schedule, expect };
 }
 
 /** The topology with default settings. Its systems do not depend on its settings. */
@@ -118,22 +133,21 @@ function loadOf(
   return load;
 }
 
-/** Builds one scheduled fault and reports its problems. */
+/** Builds one fault or step, and reports its problems. */
 export function faultAt(
   words: ScheduleEntry,
-  index: number,
+  path: Path,
   topology: Topology | undefined,
   report: Report,
 ): Injection | undefined {
-  const path = ['schedule', index];
   const target = targetOf(words.target);
-  if (topology !== undefined) {
-    report(...targetProblems(target, topology, { path: [...path, 'target'], index }));
-  }
-  const specs = faults.map(({ recipe }) => recipe);
-  const spec = make(words.fault, specs, [...path, 'fault'], report);
+  const key = words.step === undefined ? 'fault' : 'step';
+  const specs = faultsAndSteps.map(({ recipe }) => recipe);
+  const spec = make(words[key] ?? '', specs, [...path, key], report);
+  if (topology !== undefined)
+    report(...targetProblems({ target, fault: spec }, topology, [...path, 'target']));
   if (spec === undefined) return undefined;
-  report(...refusedSettings(spec, [...path, 'fault']));
+  report(...refusedSettings(spec, [...path, key]));
   return injectionOfEntry(words, spec, target);
 }
 

@@ -23,9 +23,13 @@ export function yamlOf(document: WrittenDocument): string {
     for (const name of namesIn(workload)) flow(['workloads', index, name]);
   }
   for (const index of document.expect.keys()) flow(['expect', index]);
-  for (const index of document.schedule.keys()) {
-    flow(['schedule', index, 'fault']);
-    flow(['schedule', index, 'target']);
+  for (const key of ['setup', 'schedule'] as const) {
+    for (const [index, { step }] of (document[key] ?? []).entries()) {
+      flow([key, index, 'fault']);
+      flow([key, index, 'target']);
+      // A script of several lines is easier to read as a block.
+      if (!JSON.stringify(step ?? '').includes('\\n')) flow([key, index, 'step']);
+    }
   }
   return yaml.toString({ lineWidth: 100, singleQuote: true });
 }

@@ -5,6 +5,7 @@ import { type AssertionEntry, assertionOf, isDuration, suiteWordFor } from './sy
 import { toCamelCase } from './syntax/case.ts';
 import {
   AFTER_RECOVERY,
+  delayOf,
   type ScenarioDocument,
   type ScheduleEntry,
   type WrittenDocument,
@@ -24,7 +25,11 @@ export function suiteOf({ document, written }: BothForms): string {
     words.add(word);
     return word;
   };
-  const { name, title, topology, workloads, schedule, expect, timing } = document;
+  const { name, title, topology, workloads, setup = [], schedule, expect, timing } = document;
+  const steps = setup.map(
+    ({ step, target }, index) =>
+      `{ step: ${call(step, written.setup?.[index]?.step, use)}, target: ${targetCode(targetOf(target), use)} }`,
+  );
   const injections = schedule.map((injection, index) =>
     faultCode(injection, written.schedule[index], use),
   );
@@ -32,6 +37,7 @@ export function suiteOf({ document, written }: BothForms): string {
     `title: ${text(title)},`,
     `topology: ${call(topology, written.topology, use)},`,
     `workloads: ${list(workloads.map((one, index) => call(one, written.workloads[index], use)))},`,
+    ...(steps.length === 0 ? [] : [`setup: ${list(steps)},`]),
     `schedule: ${list(injections)},`,
     `expect: ${list(expect.map((one) => assertionCode(one, use)))},`,
     ...(timing === undefined ? [] : [`timing: ${literal(timing, written.timing, use)},`]),
@@ -60,17 +66,20 @@ function faultCode(
   use: UseImport,
 ): string {
   const { at, withinMs, jitterMs, tick } = injection;
+  const delayMs = delayOf(at);
   const further = {
+    ...(delayMs === undefined || delayMs === 0 ? {} : { delayMs }),
     ...(withinMs === undefined ? {} : { withinMs }),
     ...(jitterMs === undefined ? {} : { jitterMs }),
     ...(tick && { tick }),
   };
   const options = Object.keys(further).length === 0 ? [] : [literal(further, written, use)];
   const faultAndTarget = [
-    call(injection.fault, written?.fault, use),
+    call(injection.step ?? injection.fault ?? '', written?.step ?? written?.fault, use),
     targetCode(targetOf(injection.target), use),
     ...options,
   ];
+  if (delayMs !== undefined) return `${use('afterPrevious')}(${faultAndTarget.join(', ')})`;
   return at === AFTER_RECOVERY
     ? `${use('afterRecovery')}(${faultAndTarget.join(', ')})`
     : `${use('at')}(${[literal(at, written?.at, use), ...faultAndTarget].join(', ')})`;

@@ -19,6 +19,11 @@ import { diskFull } from '../faults/disk/full.ts';
 import { diskReadOnly } from '../faults/disk/read-only.ts';
 import { diskSlow } from '../faults/disk/slow.ts';
 import { diskStall } from '../faults/disk/stall.ts';
+import { diskWipe } from '../faults/disk/wipe.ts';
+import { dns } from '../faults/network/dns.ts';
+import { linkDown } from '../faults/network/link-down.ts';
+import { resetPeers } from '../faults/network/reset-peers.ts';
+import { replace } from '../faults/power/replace.ts';
 import { faults } from '../faults/index.ts';
 import { degrade } from '../faults/network/degrade.ts';
 import { partition } from '../faults/network/partition.ts';
@@ -281,6 +286,12 @@ const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
   ],
   ['degrade: rate', degrade({ ...ms, kbitPerSecond: 2_000 }), one()],
   ['reset', reset(ms), one()],
+  ['reset-peers', resetPeers({ lasts: 10 }), one()],
+  ['link-down', linkDown(ms), one()],
+  ['dns: nxdomain', dns({ ...ms, answer: 'nxdomain' }), one()],
+  ['dns: old address', dns({ ...ms, answer: 'old-address' }), all()],
+  ['disk-wipe', diskWipe({ offFor: seconds(5) }), one()],
+  ['replace', replace({ offFor: seconds(5), hostname: 'toy-4', address: 'new' }), one()],
   ['clock-skew: jump', clockSkew({ ...ms, jumpMs: -60_000 }), one()],
   ['clock-skew: drift', clockSkew({ ...ms, drift: 0.2 }), one()],
   ['disk-full', diskFull(ms), one()],

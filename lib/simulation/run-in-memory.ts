@@ -13,7 +13,7 @@ import { seconds } from '../core/text/duration.ts';
 import { inconclusiveReasonsOf } from '../core/verdict/inconclusive.ts';
 import { judge } from '../core/verdict/judge.ts';
 import type { Verdict } from '../core/verdict/verdict.ts';
-import { faults } from '../faults/index.ts';
+import { faultsAndSteps } from '../faults/index.ts';
 import { kill } from '../faults/process/kill.ts';
 import {
   noPhantoms,
@@ -34,6 +34,7 @@ import { virtualClock } from './virtual-clock.ts';
 
 export interface MemoryRunOptions {
   readonly dials?: Partial<ToySettings>;
+  readonly setup?: Scenario['setup'];
   readonly schedule?: readonly Injection[];
   readonly expect?: readonly Assertion[];
   readonly seed?: number;
@@ -56,6 +57,7 @@ const electionLimit = seconds(2);
 /** The whole pipeline, from scenario to verdict, on a toy cluster in virtual time. */
 export async function runInMemory({
   dials = {},
+  setup = [],
   schedule = [at(seconds(1), kill({ downFor: seconds(5) }), role('primary'))],
   expect = [
     rto.any.atMost(electionLimit),
@@ -88,6 +90,7 @@ export async function runInMemory({
     title: 'A toy cluster loses a node',
     topology: { ...topology, systems },
     workloads: [set({ on: 'toy', readEvery: 99 })],
+    setup,
     schedule,
     expect,
     timing,
@@ -105,7 +108,8 @@ export async function runInMemory({
   };
   await clock.run(() =>
     runPhases(scenario, {
-      ...{ run: 'memory', seed, platform, faults, recorder, askSettings, paths, timers, inject },
+      ...{ run: 'memory', seed, platform, recorder, askSettings, paths, timers, inject },
+      faults: faultsAndSteps,
       progress: silent,
     }),
   );

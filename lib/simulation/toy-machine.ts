@@ -1,6 +1,7 @@
 import type { Clock } from '../core/async/clock.ts';
 import { nothingCached } from '../core/cluster/disk.ts';
-import type { Machine, Skew } from '../core/cluster/machine.ts';
+import type { Identity, Machine, Skew } from '../core/cluster/machine.ts';
+import type { DnsFailure, MachineNames } from '../core/cluster/network.ts';
 import type { Limits, Service } from '../core/cluster/service.ts';
 import type { ToyCluster, ToyNode } from './toy-cluster.ts';
 import { toyDisk } from './toy-disk.ts';
@@ -26,6 +27,8 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
   const clockOf = toyClock(clock);
   let powered = true;
   let runsWithPower = false;
+  let hasData = true;
+  let identity: Identity = { id: node.name, hostname: node.name, address: '10.0.0.1' };
   const off = (end: (node: ToyNode) => void) => async () => {
     if (harms === 'done') {
       powered = false;
@@ -51,11 +54,31 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
       cacheLoss: nothingCached,
     }),
     shutDown: off((one) => cluster.stop(one)),
-    powerOn: async () => {
+    hasPower: () => powered,
+    data: {
+      volumes: ['data'],
+      exists: async () => hasData,
+      erase: async () => {
+        if (harms === 'done') hasData = false;
+      },
+      moveTo: async () => undefined,
+    },
+    names: toyNames(() => identity.address, harms, clock),
+    identity: async () => identity,
+    replace: async ({ hostname = identity.hostname, address }) => {
+      if (powered) return;
+      const same = address === 'same';
+      identity = {
+        id: `${identity.id}+`,
+        hostname,
+        address: `${identity.address}${same ? '' : '0'}`,
+      };
+    },
+    powerOn: async ({ services = 'started' } = {}) => {
       disk.remount();
       await network.lift(POWER);
       powered = true;
-      if (runsWithPower) cluster.start(node);
+      if (runsWithPower && services === 'started') cluster.start(node);
       runsWithPower = false;
     },
     sync: async () => undefined,
@@ -68,6 +91,27 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
       if (harms === 'done') clockOf.set(skew);
       return { at: clock.now(), uncertaintyMs: 0 };
     },
+  };
+}
+
+function toyNames(
+  address: () => string,
+  harms: ToyMachineOptions['harms'],
+  clock: Clock,
+): MachineNames {
+  let failure: DnsFailure | undefined;
+  return {
+    fail: async (_, how) => {
+      if (harms === 'done') failure = how;
+      return { at: clock.now(), uncertaintyMs: 0 };
+    },
+    restore: async () => {
+      failure = undefined;
+    },
+    lookUp: async () => ({
+      name: 'toy',
+      answer: failure === 'old-address' ? '10.0.0.99' : (failure ?? address()),
+    }),
   };
 }
 
@@ -137,6 +181,16 @@ function toyService(
         return { exitCode: 0, output: program === 'toyd' ? `${node.pid}\n` : '' };
       const time = { exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` };
       return script === 'kill' ? time : inProcess(time);
+    },
+    // The toy's programs are `exit <code>` and `sleep <ms>`. Each prints its own words.
+    run: async (command, { withinMs }) => {
+      const words = 'argv' in command ? command.argv : command.script.split(' ');
+      const [program, number] = words;
+      const output = words.join(' ');
+      if (program === 'exit') return { exitCode: Number(number), output };
+      if (program !== 'sleep') return { exitCode: 127, output: `${program}: not found` };
+      await clock.sleep(Math.min(withinMs, Number(number)));
+      return { exitCode: Number(number) > withinMs ? undefined : 0, output };
     },
     reach: async () => {
       if (!air.carries('clients', node.name)) return 'silent';

@@ -46,6 +46,9 @@ export class ToyNetwork {
         return now();
       },
       hasRule: async (name) => rules.has(name),
+      connectionsWith: async (peers) =>
+        peers.filter((peer) => !this.#resetsPeers(peer)).map((peer) => `${machine} ${peer}`),
+      isLinkUp: async () => !this.#of(machine).some(({ kind }) => kind === 'link-down'),
     };
   }
 
@@ -67,11 +70,11 @@ export class ToyNetwork {
   /** Whether frames get from one machine to another. */
   carries(from: string, to: string): boolean {
     const out = this.#of(from).every((rule) => {
-      if (rule.kind === 'silence') return false;
+      if (rule.kind === 'silence' || rule.kind === 'link-down') return false;
       return rule.kind !== 'drop' || !rule.to.includes(to);
     });
     const into = this.#of(to).every((rule) => {
-      if (rule.kind === 'silence') return false;
+      if (rule.kind === 'silence' || rule.kind === 'link-down') return false;
       return rule.kind !== 'drop' || !rule.from.includes(from);
     });
     return out && into;
@@ -79,6 +82,10 @@ export class ToyNetwork {
 
   resets(machine: string, port: number): boolean {
     return this.#of(machine).some((rule) => rule.kind === 'reset' && rule.port === port);
+  }
+
+  #resetsPeers(machine: string): boolean {
+    return this.#of(machine).some(({ kind }) => kind === 'reset-peers');
   }
 
   #of(name: string): readonly NetworkRule[] {

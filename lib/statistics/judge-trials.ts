@@ -30,8 +30,8 @@ export function judgeTrials(reports: readonly Run[]): TrialsVerdict {
 }
 
 function setUpOf({ history: { header } }: Run): string {
-  const { scenario, topology, workloads, schedule, configuration } = header;
-  return JSON.stringify([scenario, topology, workloads, schedule, configuration]);
+  const { scenario, topology, workloads, setup, schedule, configuration } = header;
+  return JSON.stringify([scenario, topology, workloads, setup, schedule, configuration]);
 }
 
 /**

@@ -13,6 +13,7 @@ import { projects } from './projects.ts';
 import { queue } from './queue.ts';
 import { register } from './register.ts';
 import { requests } from './requests.ts';
+import { routing } from './routing.ts';
 import { rpc } from './rpc.ts';
 import { set } from './set.ts';
 import { tcp } from './tcp.ts';
@@ -34,6 +35,7 @@ export const workloads: readonly Recipe<Workload>[] = [
   queue,
   register,
   requests,
+  routing,
   rpc,
   servers,
   set,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { stepResultSchema } from '../../core/history/step-result.ts';
 
 /** The requests that the daemon accepts. Each connection carries one request, as a line of JSON. */
 export const requestSchema = z.discriminatedUnion('order', [
@@ -38,6 +39,7 @@ const faultStatus = z.object({
   note: z.string().optional(),
   lastsMs: z.number(),
   proofs: z.array(proof),
+  results: z.array(stepResultSchema).optional(),
 });
 
 /** The response to each request. */

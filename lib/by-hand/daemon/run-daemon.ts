@@ -5,7 +5,7 @@ import { HarnessError, messageOf, UsageError } from '../../core/errors/errors.ts
 import { relativeTo } from '../../core/schema/folder.ts';
 import type { Environment } from '../../engine/docker/endpoint.ts';
 import { thisProcess } from '../../engine/docker/owner.ts';
-import { faults } from '../../faults/index.ts';
+import { faultsAndSteps } from '../../faults/index.ts';
 import { prepareRun } from '../../runner/prepare-run.ts';
 import { type InteractiveRun, recordRun } from '../../runner/record-run.ts';
 import { type RunResult, reportRun } from '../../runner/report-run.ts';
@@ -96,10 +96,19 @@ function startSession(
     if (project === undefined) {
       const { document } = relativeTo('/', () => parseScenario(spec.document));
       writeFileSync(join(folder, BROUGHT_UP), yamlOf(encodeDocument(document, folder)));
-      control = manualControl({ topology, faults, withheld: missingCapabilities(offer, lacking) });
+      control = manualControl({
+        topology,
+        faults: faultsAndSteps,
+        withheld: missingCapabilities(offer, lacking),
+      });
     } else {
       const withheld = missingInProject(project, lacking);
-      control = manualControl({ topology, faults, withheld, refusal: refusalAt(project) });
+      control = manualControl({
+        topology,
+        faults: faultsAndSteps,
+        withheld,
+        refusal: refusalAt(project),
+      });
     }
     opened.resolve(control);
     return control.act;

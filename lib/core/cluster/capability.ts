@@ -1,10 +1,12 @@
-/** A kernel feature that a fault needs from the Docker host, besides running containers. */
+/** What a fault needs from the Docker host and from the machines, besides running containers. */
 export type Capability =
   | 'network-rules'
   | 'link-quality'
   | 'disks'
   | 'faulty-disks'
-  | 'skewable-clock';
+  | 'skewable-clock'
+  | 'own-network'
+  | 'name-server';
 
 export const capabilities: Readonly<
   Record<Capability, { readonly needs: string; readonly cure: string }>
@@ -25,6 +27,14 @@ export const capabilities: Readonly<
   'faulty-disks': { needs: 'disks, and FUSE', cure: 'modprobe fuse.' },
   'skewable-clock': {
     needs: 'wrong-clock.so in the image of the machine',
+    cure: 'Rebuild the images: blackstart prepare.',
+  },
+  'own-network': {
+    needs: 'network namespaces that Blackstart has created',
+    cure: 'Start the cluster with blackstart up.',
+  },
+  'name-server': {
+    needs: 'dnsmasq in the image of the machine',
     cure: 'Rebuild the images: blackstart prepare.',
   },
 };

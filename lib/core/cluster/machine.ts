@@ -2,7 +2,7 @@ import type { Proof } from '../history/history.ts';
 import type { Instant, TickSource } from '../history/instant.ts';
 import type { StartClient } from './compose-plan.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
-import type { ImposeOptions, MachineNetwork, NetworkObserver } from './network.ts';
+import type { ImposeOptions, MachineNames, MachineNetwork, NetworkObserver } from './network.ts';
 import type { Service } from './service.ts';
 
 /** The clock error of a machine's services. */
@@ -26,18 +26,57 @@ export interface PowerCut extends Instant {
   readonly cacheLoss?: CacheLoss | undefined;
 }
 
+export interface PowerOnOptions {
+  /** `stopped` starts no service, as on a machine whose services are not enabled. */
+  readonly services?: 'started' | 'stopped' | undefined;
+}
+
+/** How a new machine differs from the one that it replaces. */
+export interface Replacement {
+  readonly hostname: string | undefined;
+  readonly address: 'same' | 'new';
+}
+
+/** What the kernel of a machine reports about it. */
+export interface Identity {
+  /** Differs after each replacement. */
+  readonly id: string;
+  readonly hostname: string;
+  /** Its addresses, separated by spaces. */
+  readonly address: string;
+}
+
+/** The data that a machine's services keep on its disk. They must not run while it is changed. */
+export interface MachineData {
+  /** The volumes with the data, in the order of the services. */
+  readonly volumes: readonly string[];
+  /** Whether any file that the services have written during the run is there. */
+  exists(): Promise<boolean>;
+  erase(): Promise<void>;
+  /** Replaces the data of a machine with the same services, and erases it here. */
+  moveTo(target: MachineData): Promise<void>;
+}
+
 /**
  * A simulated server that loses power as a unit: one network namespace and address, one disk, and
  * its services.
  */
 export interface Machine {
   readonly name: string;
+  /** It changes if the machine is replaced, so read it for each new connection. */
   readonly address: string;
+  /** Its host name, if it was replaced by a machine with a new one. It keeps its `name` in the run. */
+  readonly hostname?: string | undefined;
+  /** In a Compose project: the names and addresses that it got when it was replaced. */
+  readonly newAliases?: readonly string[];
   /** Copied from its plan. */
   readonly outOfBand?: true;
   readonly services: readonly Service[];
   readonly network: MachineNetwork;
   readonly disk: MachineDisk;
+  readonly data: MachineData;
+  /** Absent unless the run has a name server. */
+  readonly names?: MachineNames | undefined;
   /** Sends and receives test datagrams at the machine's address, independently of its services. */
   readonly vantage: NetworkObserver;
   /**
@@ -51,7 +90,14 @@ export interface Machine {
    * Powers it on if it is off. It restores the link, mounts the disk (with journal replay), and
    * starts the services that were running.
    */
-  powerOn(): Promise<void>;
+  powerOn(options?: PowerOnOptions): Promise<void>;
+  hasPower(): boolean;
+  /**
+   * Gives it a new network stack and new containers, and leaves its disk alone. Does nothing if it
+   * has power.
+   */
+  replace(replacement: Replacement): Promise<void>;
+  identity(): Promise<Identity>;
   /** Flushes all writes so far to its disk. */
   sync(): Promise<void>;
   /**
@@ -82,6 +128,8 @@ export interface Machine {
 export interface Host {
   readonly name: string;
   readonly address: string;
+  /** Set if it was replaced by a machine with a new host name. */
+  readonly hostname?: string | undefined;
 }
 
 /** The service of a system on a machine. */

@@ -34,6 +34,10 @@ export type NetworkRule =
     }
   /** Every TCP segment from and to this port of the machine is answered with RST. */
   | { readonly kind: 'reset'; readonly port: number }
+  /** Every TCP connection with these peers is aborted, and new ones are answered with RST. */
+  | { readonly kind: 'reset-peers'; readonly peers: readonly string[] }
+  /** The machine's network interfaces are down, and its routes through them are gone. */
+  | { readonly kind: 'link-down' }
   /** Degrades the link from the machine to these peers. */
   | { readonly kind: 'quality'; readonly to: readonly string[]; readonly quality: LinkQuality };
 
@@ -45,6 +49,25 @@ export interface MachineNetwork {
   lift(name: string): Promise<Instant>;
   /** Whether the kernel's packet filter lists a rule of that name. It does not list one that only degrades a link. */
   hasRule(name: string): Promise<boolean>;
+  /** Its established TCP connections with these peers, each as `<local end> <remote end>`. */
+  connectionsWith(peers: readonly string[]): Promise<readonly string[]>;
+  /** Whether the kernel reports that its network interfaces are up. */
+  isLinkUp(): Promise<boolean>;
+}
+
+/** How a name server fails for a name. */
+export type DnsFailure = 'nxdomain' | 'refused' | 'timeout' | 'old-address';
+
+/** The names of one machine in the run's DNS. */
+export interface MachineNames {
+  /** Makes every lookup of these names fail, until `restore` is called with the same id. */
+  fail(id: string, failure: DnsFailure): Promise<Instant>;
+  restore(id: string): Promise<void>;
+  /**
+   * Looks one of the names up from another machine. The answer is an address, `nxdomain`, `refused`
+   * or `timeout`. Undefined if no other machine can resolve any of them.
+   */
+  lookUp(): Promise<{ readonly name: string; readonly answer: string } | undefined>;
 }
 
 export interface ImposeOptions {

@@ -32,6 +32,32 @@ export interface ExecResult {
   readonly output: string;
 }
 
+/** A user's command: a program with its arguments, or the text of a script. */
+export type UserCommand = { readonly argv: readonly string[] } | { readonly script: string };
+
+export interface RunCommandOptions {
+  /** The command is killed after this time. */
+  readonly withinMs: number;
+  /** By default, the user of the service's container. */
+  readonly user?: string | undefined;
+  /** Runs it in a temporary container with the image, the files and the network of the service. */
+  readonly offline?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface CommandResult {
+  /** Undefined if the command was killed at its time limit. */
+  readonly exitCode: number | undefined;
+  /** The end of its standard output and standard error. */
+  readonly output: string;
+}
+
+/** What one start of a service gets on top of its usual arguments and variables. */
+export interface StartChanges {
+  readonly arguments: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+}
+
 /** The resource limits of a service. Undefined means no limit. */
 export interface Limits {
   /** In CPUs: 0.1 is a tenth of one. */
@@ -53,6 +79,8 @@ export interface Service {
   readonly takesAddress?: true;
   /** Starts it. On a machine without power, it starts when the power is back. */
   start(): Promise<void>;
+  /** Starts it in a new container. The next `start` is a usual one. Absent for attached services. */
+  startWith?(changes: StartChanges): Promise<void>;
   /** Sends SIGTERM and waits. Rejects if it has not exited within `withinMs`. */
   stop(options: { readonly withinMs: number }): Promise<void>;
   /** SIGKILL: the process dies at once, the kernel closes its sockets, the page cache survives. */
@@ -78,6 +106,8 @@ export interface Service {
   lastLines(): Promise<readonly string[]>;
   /** Runs a command next to its process. Rejects if the service is not running. */
   exec(command: readonly string[]): Promise<ExecResult>;
+  /** Runs a user's command. The service must be running, unless the command is `offline`. */
+  run(command: UserCommand, options: RunCommandOptions): Promise<CommandResult>;
   /** Tries to connect from outside the machine, by default to the client port. */
   reach(port?: number): Promise<ConnectResult>;
   /** Asks the kernel whether one of its processes exists. Absent if the platform cannot do that. */

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { phaseMarkerSchema, predictedSchema } from './outage-records.ts';
+import { stepResultSchema } from './step-result.ts';
 
 /** The version of the history format. A reader rejects versions that it does not know. */
 export const HISTORY_VERSION = 1;
@@ -72,12 +73,16 @@ const scheduled = z.object({
     .describe(
       'Instead of atMs: inject once all earlier faults are healed and the cluster has recovered. This is the timeout for that.',
     ),
+  afterPreviousMs: z
+    .number()
+    .optional()
+    .describe('Instead of atMs: begin this long after the previous entry has ended.'),
   jitterMs: z.number(),
   tick: z
     .object({ of: z.string(), afterMs: z.number() })
     .optional()
     .describe('When due, the fault waits for a tick of this timer, and then for afterMs.'),
-  fault: z.string(),
+  fault: z.string().describe('The kind of the fault or step.'),
   settings: facts,
   lastsMs: z.number(),
   target: z.string(),
@@ -94,6 +99,10 @@ export const headerSchema = z.object({
   startedAt: z.string().describe('Wall-clock time at t = 0, ISO 8601. For display only.'),
   topology: z.object({ name: z.string(), settings: facts, machines: z.array(machine) }),
   workloads: z.array(workload),
+  setup: z
+    .array(scheduled.pick({ fault: true, settings: true, target: true }))
+    .optional()
+    .describe('The steps that run before the load starts.'),
   schedule: z.array(scheduled),
   stabilityMs: z.number().positive().describe('Stability window W.'),
   observeEveryMs: z
@@ -183,6 +192,10 @@ const phase = z.object({
     .array(effectiveSchema)
     .optional()
     .describe('In the steady phase: the settings that the systems reported after they had formed.'),
+  setup: z
+    .array(z.array(stepResultSchema))
+    .optional()
+    .describe('In the steady phase: the results of each setup step.'),
   notes: z
     .array(z.string())
     .optional()
@@ -302,6 +315,10 @@ const healed = z.object({
   index: z.int(),
   step,
   proofs: z.array(proof),
+  results: z
+    .array(stepResultSchema)
+    .optional()
+    .describe('For a step, whose end this event records: its result for each target.'),
 });
 
 const fence = z.object({
@@ -363,6 +380,13 @@ const steadiness = z.object({
       'The position in the schedule of the fault that waited for it. Absent for the initial steady state.',
     ),
   steady: z.boolean(),
+  stoppedBy: z
+    .int()
+    .nonnegative()
+    .optional()
+    .describe(
+      'Set if the entry was to follow the previous one: the position of the entry that failed or was skipped.',
+    ),
   detail: z.string(),
 });
 

@@ -4,10 +4,12 @@ import type { Random } from '../async/random.ts';
 import type { Capability } from '../cluster/capability.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
-import type { Service } from '../cluster/service.ts';
+import type { Service, ServiceState } from '../cluster/service.ts';
 import type { Fact, Proof } from '../history/history.ts';
 import type { Instant } from '../history/instant.ts';
+import type { StepResult } from '../history/step-result.ts';
 import type { Recipe } from '../schema/recipe.ts';
+import type { Candidates } from './target.ts';
 import type { ReportedState } from './target-reference.ts';
 
 /** A fault as plain data in a schedule: its kind and settings. */
@@ -45,6 +47,15 @@ export interface FaultContext extends HealContext {
   readonly reportedState: ReportedState;
   /** Randomness for this injection only, derived from the seed of the run. */
   readonly random: Random;
+  /** Returns the latest observations of each system's machines. */
+  readonly observations: () => Candidates['observations'];
+  /**
+   * The services that must run at the end, with their states before any fault. One that is left
+   * stopped on purpose is removed.
+   */
+  readonly expectedServices: Map<Service, ServiceState>;
+  /** Aborts when a step must end early. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** A fault that has been injected. With several targets, `at` is the time of the first. */
@@ -58,6 +69,8 @@ export interface ActiveFault extends Instant {
    * Whether the product serves again is a result, and no part of this proof.
    */
   proveHealed(): Promise<readonly Proof[]>;
+  /** For a step: does its work. The step lasts until this resolves. */
+  perform?(): Promise<readonly StepResult[]>;
 }
 
 /**
@@ -75,6 +88,8 @@ export interface Fault<S = unknown> {
   /** Further capabilities that some settings need. */
   readonly alsoNeeds?: (settings: S) => readonly Capability[];
   readonly settings: ZodType<S>;
+  /** The options of its builder that give these settings. Absent if they have the same form. */
+  readonly optionsOf?: (settings: S) => object;
   inject(context: FaultContext, settings: S): Promise<ActiveFault>;
   /**
    * Heals the fault, knowing only its targets. It is registered before the injection, and may run
@@ -98,18 +113,20 @@ export interface AnyFault {
   readonly recipe: Recipe<FaultSpec>;
   readonly needs: readonly Capability[];
   readonly needsData?: true | undefined;
+  readonly optionsOf?: (settings: FaultSpec['settings']) => object;
   /** Validates the settings. Throws a ZodError if they are invalid. */
   bind(settings: FaultSpec['settings']): ConfiguredFault;
 }
 
 /** Defines a fault together with the schema of its settings. */
 export function fault<S>(definition: Fault<S>): AnyFault {
-  const { kind, needs, needsData, affects, builder } = definition;
+  const { kind, needs, needsData, affects, builder, optionsOf } = definition;
   return {
     kind,
     recipe: builder.recipe,
     needs,
     needsData,
+    ...(optionsOf && { optionsOf: (raw) => optionsOf(definition.settings.parse(raw)) }),
     bind: (raw) => {
       const settings = definition.settings.parse(raw);
       return {

@@ -1,5 +1,6 @@
 import type { Assertion } from '../history/history.ts';
 import type { Injection } from './schedule.ts';
+import type { SetupStep } from './step.ts';
 import type { Topology } from './topology.ts';
 import type { Workload } from './workload.ts';
 
@@ -43,6 +44,8 @@ export interface Scenario {
   readonly title: string;
   readonly topology: Topology;
   readonly workloads: readonly Workload[];
+  /** Steps that run in turn before the load starts. */
+  readonly setup?: readonly SetupStep[];
   readonly schedule: readonly Injection[];
   readonly expect: readonly Assertion[];
   readonly timing?: Partial<Timing>;

@@ -1,7 +1,7 @@
 import type { FaultSpec } from './fault.ts';
 import type { Target } from './target.ts';
 
-/** When a fault is injected: at a fixed time, or after recovery from all earlier faults. */
+/** When a fault is injected: at a fixed time, after recovery, or after the previous entry. */
 export type When =
   /** The time after the start of the chaos phase, in ms. */
   | { readonly atMs: number }
@@ -9,7 +9,9 @@ export type When =
    * Once all earlier faults are healed and the cluster has recovered. The fault is not injected if
    * that takes longer than this, in ms.
    */
-  | { readonly recoveredWithinMs: number };
+  | { readonly recoveredWithinMs: number }
+  /** This many ms after the previous entry has ended. It is skipped if that one failed. */
+  | { readonly afterPreviousMs: number };
 
 /** A scheduled fault: when it is injected, its kind, and its target. */
 export interface Injection {
@@ -55,6 +57,22 @@ export const afterRecovery = (
   { withinMs = 60_000, jitterMs = 500, tick }: TimingOptions & { readonly withinMs?: number } = {},
 ): Injection => ({
   when: { recoveredWithinMs: withinMs },
+  jitterMs,
+  ...(tick && { tick }),
+  fault,
+  target,
+});
+
+/**
+ * Schedules a step or a fault for when the previous entry has ended: the step is done, or the fault
+ * is healed. It is skipped if a step before it in the chain has failed.
+ */
+export const afterPrevious = (
+  fault: FaultSpec,
+  target: Target,
+  { delayMs = 0, jitterMs = 0, tick }: TimingOptions & { readonly delayMs?: number } = {},
+): Injection => ({
+  when: { afterPreviousMs: delayMs },
   jitterMs,
   ...(tick && { tick }),
   fault,

@@ -122,6 +122,8 @@ export interface System {
   readonly after?: readonly string[];
   /** Starts every service that is not running and waits until redundancy is full. */
   form(machines: readonly Machine[], options: FormOptions): Promise<void>;
+  /** Fills the formed cluster with data, once, so that a resynchronisation takes real time. */
+  readonly preload?: (machines: readonly Machine[], options: FormOptions) => Promise<void>;
   /** Stops every service cleanly, in the order that lets `form` start them again. */
   stop(machines: readonly Machine[], options: FormOptions): Promise<void>;
   /**

@@ -1,5 +1,6 @@
 import type { History } from '../history/events.ts';
 import type { EventOf, WorkloadFacts } from '../history/history.ts';
+import { entryName, isStep } from '../model/step.ts';
 import { type BusyHost, busyHostIn } from './host-overload.ts';
 import type { Subject } from './measure.ts';
 
@@ -69,7 +70,11 @@ function unsteadiness(history: History): InconclusiveReason[] {
  * first.
  */
 function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveReason {
-  const { index, detail } = check;
+  const { index, detail, stoppedBy } = check;
+  if (index !== undefined && stoppedBy !== undefined) {
+    const name = entryName(history.header.schedule[index]?.fault ?? '', index);
+    return { ...runReason(`${name} was skipped, because ${detail}`), notInjected: { blow: index } };
+  }
   const because =
     index === undefined
       ? `the cluster was not steady before the fault: ${detail}`
@@ -133,7 +138,7 @@ function unprovenFaults(history: History): InconclusiveReason[] {
   if (noneInjected && injected.length === 0) return [];
   return header.schedule.flatMap(({ fault, target }, index) => {
     if (withheld.some((wait) => wait.index === index)) return [];
-    const named = `fault ${index + 1} (${fault} on ${target})`;
+    const named = `${entryName(fault, index)} (${fault} on ${target})`;
     const steps = [injected, healed, injections].flatMap((all) =>
       all.filter((event) => event.index === index).map(({ step }) => step),
     );
@@ -147,8 +152,9 @@ function unprovenFaults(history: History): InconclusiveReason[] {
         from === undefined || until === undefined
           ? undefined
           : busyHostIn(history, { from, until });
-      const ofFault = proofFailures(`${injection}: injection not proven`, injected.find(own), busy);
-      const ofHealing = proofFailures(`${injection}: healing not proven`, healed.find(own));
+      const [begin, end] = isStep(fault) ? ['start', 'result'] : ['injection', 'healing'];
+      const ofFault = proofFailures(`${injection}: ${begin} not proven`, injected.find(own), busy);
+      const ofHealing = proofFailures(`${injection}: ${end} not proven`, healed.find(own));
       const down = targetsDown(injections.find(own), injected.find(own), injected);
       if (down === undefined) return [...ofFault, ...ofHealing];
       const notInjected = step === undefined ? { blow: index } : { blow: index, step };

@@ -93,6 +93,10 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
     shutDown: refuse,
     powerOn: refuse,
     skew: refuse,
+    replace: refuse,
+    identity: refuse,
+    data: { volumes: [], exists: refuse, erase: refuse, moveTo: refuse },
+    hasPower: () => true,
     // Blackstart does not flush attached containers or change their CPU shares.
     sync: async () => undefined,
     giveWay: async () => undefined,
@@ -148,6 +152,8 @@ function withoutNetwork(machine: string): MachineNetwork {
     },
     lift: async () => ({ at: monotonicClock.now(), uncertaintyMs: 0 }),
     hasRule: async () => false,
+    connectionsWith: async () => [],
+    isLinkUp: async () => true,
   };
 }
 

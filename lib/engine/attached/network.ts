@@ -129,6 +129,9 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
         });
       }),
     hasRule: (name) => inTurn(async () => (await joinIfItRuns())?.network.hasRule(name) ?? false),
+    connectionsWith: (peers) =>
+      inTurn(async () => (await joinIfItRuns())?.network.connectionsWith(peers) ?? []),
+    isLinkUp: () => inTurn(async () => (await joinIfItRuns())?.network.isLinkUp() ?? false),
     vantage: attachedObserver(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
     lives: (now) => {
       if (now === life) return;

@@ -10,6 +10,7 @@ import { demultiplex } from '../docker/demultiplex.ts';
 import { exec } from '../docker/exec.ts';
 import { PauseLock } from '../docker/pause-lock.ts';
 import { pauseWithRetry, statusOf, unlessAlready, unlessEnded } from '../docker/refusals.ts';
+import { runUserCommand } from '../docker/user-command.ts';
 import { cpuShare } from '../machines/heartbeat.ts';
 import { reach } from '../network/tcp.ts';
 import { hasProcess, memoryLimit, watchFreezer, watchProcess } from './kernel-view.ts';
@@ -19,6 +20,8 @@ export interface AttachedServiceOptions {
   readonly docker: Docker;
   readonly machine: string;
   readonly found: AttachedService;
+  /** For a container that can be created anew: a handle by name. `found` then has its current id. */
+  readonly container?: Docker.Container;
   /** Whether its container owns the machine's network namespace. */
   readonly ownsNetwork: boolean;
   /** The current address of its machine. */
@@ -39,7 +42,7 @@ const MIB = 2 ** 20;
 export function attachedService(options: AttachedServiceOptions): Service {
   const { docker, machine, found, address, ownsNetwork } = options;
   const clock: Clock = monotonicClock;
-  const container = docker.getContainer(found.container);
+  const container = options.container ?? docker.getContainer(found.container);
   const pauseLock = new PauseLock();
   const inspect = async (): Promise<Docker.ContainerInspectInfo> => {
     const info = await container.inspect().catch(unlessRemoved(found.containerName));
@@ -118,6 +121,7 @@ export function attachedService(options: AttachedServiceOptions): Service {
       return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');
     },
     exec: (command) => pauseLock.enter(() => exec(docker, container, command)),
+    run: (command, how) => runUserCommand(docker, container, command, how),
     reach: (port = options.port()) => {
       if (port === undefined) throw new RangeError(`${machine}/${found.name} has no port`);
       return reach({ address: address(), port }, { withinMs: REACH_WITHIN_MS });

@@ -172,6 +172,9 @@ ENTRYPOINT ["/usr/bin/memcached"]
 
 const EVERY_FAULT = `
 none: { lasts: 1s }
+reset-peers: { lasts: 10ms }
+link-down: { lasts: 1s }
+dns: { lasts: 1s, answer: nxdomain }
 kill: { downFor: 1s }
 crash: { program: memcached, lasts: 1s }
 stop: { downFor: 1s }
@@ -190,7 +193,9 @@ disk-stall: { lasts: 2s }
 disk-error: { lasts: 1s }
 disk-read-only: { lasts: 1s }
 cpu-starve: { lasts: 1s, cpus: 0.05 }
-memory-squeeze: { lasts: 1s, memoryMiB: 32 }`
+memory-squeeze: { lasts: 1s, memoryMiB: 32 }
+disk-wipe: { offFor: 1s }
+replace: { offFor: 1s, address: new }`
   .trim()
   .split('\n');
 
@@ -210,6 +215,9 @@ topology:
     files: [compose.yaml]
     systems: { hit: { protocol: memcached, nodes: [target] }, loaded: { protocol: memcached, nodes: [peer] } }
 workloads: [cache: { on: loaded, ratePerSecond: 20 }]
+setup:
+  - { step: { exec: { command: 'echo kept > /data/file', user: '0' } }, target: { named: [target] } }
+  - { step: { exec: { command: '(sleep 600 | nc target 11211) >&- 2>&- &' } }, target: { named: [peer] } }
 schedule:
 ${EVERY_FAULT.map((fault, index) => `  - { at: ${index === 0 ? '0s' : 'after recovery'}, jitterMs: 0, fault: { ${fault} }, target: { named: [target] } }`).join('\n')}
 expect: []

@@ -2,6 +2,7 @@ import type Docker from 'dockerode';
 import { harnessAddress } from '../../compose/addresses.ts';
 import { declaredPorts, projectOf, serviceIn } from '../../compose/project.ts';
 import { projectForRun } from '../../compose/rewrite.ts';
+import { copiedFilesOf } from '../../compose/storage.ts';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PlannedContainer, StartClient } from '../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../core/cluster/network.ts';
@@ -154,6 +155,10 @@ async function serviceOf(
     ...member,
     docker,
     info,
+    namespace: hardware.placeOf(planned).namespace,
+    copiedFiles: copiedFilesOf(projectOf(plan), planned.service),
+    mask: plan.mask,
+    onContainer: (id) => onContainer(id, `${machine}/${name}`),
     address,
     port,
     mayFinish: member.mayFinish && port === undefined,

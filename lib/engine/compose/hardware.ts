@@ -9,7 +9,8 @@ import type {
   PlannedContainer,
   PlannedNamespace,
 } from '../../core/cluster/compose-plan.ts';
-import { CLIENTS } from '../../core/cluster/network.ts';
+import type { MachineData } from '../../core/cluster/machine.ts';
+import { CLIENTS, type MachineNames } from '../../core/cluster/network.ts';
 import type { PoweredDisk } from '../disks/disk.ts';
 import type { DiskStore } from '../disks/store.ts';
 import { machineContainerName, serviceContainerName } from '../docker/container-names.ts';
@@ -19,9 +20,10 @@ import { FAKE_CLOCK_FOLDER, fakeClockEnvironment } from '../machines/clock-skew.
 import { sharesOf } from '../machines/limits.ts';
 import { createNetwork } from '../network/create.ts';
 import type { LinkDegrader } from '../network/machine-network.ts';
-import type { Addresses } from '../network/nft-rules.ts';
+import { type NameServers, nameServers } from '../network/name-servers.ts';
+import { type AddressBook, addressBook } from './address-book.ts';
 import type { ProjectImages } from './images.ts';
-import { type Namespace, startNamespace } from './namespace.ts';
+import { type Namespace, RESOLVER, startNamespace } from './namespace.ts';
 import type { Listener } from './observers.ts';
 import { createStorage } from './storage.ts';
 import { type Switch, startSwitch } from './switch.ts';
@@ -44,17 +46,22 @@ export interface HardwareOptions {
 /** The networks and disks on which a project's containers start. */
 export interface Hardware {
   readonly networkSwitch: Switch;
-  readonly addresses: Addresses;
+  /** A replaced machine updates its entry. */
+  readonly addresses: Map<string, readonly string[]>;
   /** By machine, and for the clients. */
   readonly listeners: ReadonlyMap<string, readonly Listener[]>;
   partsOf(machine: string): {
     readonly namespaces: readonly Namespace[];
     readonly disk: PoweredDisk;
+    readonly data: MachineData;
+    readonly names: MachineNames;
   };
   readonly placeOf: (container: PlannedContainer) => ContainerPlace;
   /** A container's writable mounts that are on no machine's disk. */
   sharedMountsOf(container: PlannedContainer): readonly string[];
 }
+
+const DOCKER_TTL_SECONDS = 600;
 
 export async function buildHardware(
   options: HardwareOptions,
@@ -73,8 +80,13 @@ export async function buildHardware(
   await allAfterSettled(
     [tools, ...clocks.values()].map((Name) => docker.createVolume({ Name, Labels: { ...labels } })),
   );
+  const book = addressBook(plan);
+  const servers = nameServers({
+    ...{ docker, address: RESOLVER, ttlSeconds: DOCKER_TTL_SECONDS },
+    oldAddressOf: ({ address }) => book.oldAddressOf(address),
+  });
   const [{ networkSwitch, namespaces }, storage, parent] = await allAfterSettled([
-    buildNetworks({ ...options, tools, clocks }, cleanUp),
+    buildNetworks({ ...options, tools, clocks, book, nameServers: servers }, cleanUp),
     options.diskStore.then((diskStore) =>
       createStorage({ ...options, diskStore, machines, stores }),
     ),
@@ -88,7 +100,12 @@ export async function buildHardware(
         ...(machine === CLIENTS ? [{ agent: networkSwitch.agent, interfaces: gateways }] : []),
         ...namespaces
           .filter(({ planned }) => planned.machine === machine)
-          .map(({ agent, planned }) => ({ agent, interfaces: planned.interfaces })),
+          .map((namespace) => ({
+            agent: namespace.agent,
+            get interfaces() {
+              return namespace.planned.interfaces;
+            },
+          })),
       ],
     ]),
   );
@@ -103,7 +120,10 @@ export async function buildHardware(
     partsOf: (machine) => {
       const disk = storage.disks.get(machine);
       if (disk === undefined) throw new RangeError(`${machine} has no disk`);
-      return { disk, namespaces: namespaces.filter(({ planned }) => planned.machine === machine) };
+      return {
+        ...{ disk, data: storage.dataOf(machine, disk), names: servers.namesOf(machine) },
+        namespaces: namespaces.filter(({ planned }) => planned.machine === machine),
+      };
     },
     placeOf: ({ id, service, machine, namespace }) => {
       const clock = clocks.get(machine);
@@ -141,6 +161,8 @@ interface NetworksOptions extends HardwareOptions {
   /** Volumes that Docker fills from the machine image, when a helper container mounts them. */
   readonly tools: string;
   readonly clocks: ReadonlyMap<string, string>;
+  readonly book: AddressBook;
+  readonly nameServers: NameServers;
 }
 
 async function buildNetworks(

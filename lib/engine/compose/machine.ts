@@ -12,12 +12,11 @@ import { readIfThere } from '../host/read-if-there.ts';
 import { setSkew } from '../machines/clock-skew.ts';
 import { destroyConnections, removeAddedAddresses } from '../machines/forget-network.ts';
 import { type LinkDegrader, machineNetwork } from '../network/machine-network.ts';
-import type { Addresses } from '../network/nft-rules.ts';
 import type { Namespace } from './namespace.ts';
 import type { ProjectService } from './service.ts';
 import type { Switch } from './switch.ts';
 
-export interface ProjectMachineOptions {
+export interface ProjectMachineOptions extends Pick<Machine, 'data' | 'names'> {
   readonly name: string;
   /** Unique among the machines, for the names of its rules in the switch. */
   readonly number: number;
@@ -26,7 +25,7 @@ export interface ProjectMachineOptions {
   readonly namespaces: readonly Namespace[];
   readonly disk: PoweredDisk;
   readonly networkSwitch: Switch;
-  readonly addresses: Addresses;
+  readonly addresses: Map<string, readonly string[]>;
   readonly degrader: LinkDegrader;
   readonly vantage: NetworkObserver;
   readonly hasSkewableClock: boolean;
@@ -50,8 +49,29 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
     await disk.cut();
   };
   let powered = true;
+  const newAliases: string[] = [];
   return {
-    ...{ name, address, network, disk, vantage, missingData, startClient },
+    ...{ name, address, network, disk, vantage, missingData, startClient, newAliases },
+    ...{ data: options.data, names: options.names },
+    hasPower: () => powered,
+    identity: async () => {
+      const all = await allAfterSettled(namespaces.map((namespace) => namespace.identity()));
+      const [{ id = '', hostname = '' } = {}] = all;
+      return { id, hostname, address: all.map((one) => one.address).join(' ') };
+    },
+    replace: async ({ hostname, address: wanted }) => {
+      if (powered) return;
+      // Only the first namespace gets the new name, because names must be unique.
+      await allAfterSettled(
+        namespaces.map((one, index) =>
+          one.replace({ hostname: index === 0 ? hostname : undefined, address: wanted }),
+        ),
+      );
+      const own = namespaces.flatMap(({ planned }) => planned.interfaces.map((one) => one.address));
+      options.addresses.set(name, own);
+      newAliases.push(...own, ...(hostname === undefined ? [] : [hostname]));
+      for (const service of services) service.renew();
+    },
     get services() {
       return services.filter((service) => !service.isFinished());
     },
@@ -71,13 +91,13 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
       await off();
       return firstInstant([{ at: from, uncertaintyMs: 0 }, silence]);
     },
-    powerOn: async () => {
+    powerOn: async (how) => {
       if (powered) return;
       await disk.mount();
       await allAfterSettled(namespaces.map(({ agent }) => destroyConnections(agent, name)));
       await network.lift(SILENCE);
       // After a boot, Docker starts them all at once. Only Compose knows `depends_on`.
-      await each((service) => service.restorePower());
+      await each((service) => service.restorePower(how));
       powered = true;
     },
     sync: () => disk.sync(),
@@ -101,7 +121,7 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
   };
 }
 
-/** Faults between machines act on the uplinks. A reset is an answer of the machine itself. */
+/** Faults between machines act on the uplinks. Resets and interfaces belong to the machine itself. */
 function networkOf({
   name,
   number,
@@ -119,14 +139,19 @@ function networkOf({
     devices: networkSwitch.uplinksOf(name),
     tapPrefix: `${prefix}tap`,
   });
-  const inside = namespaces.map(({ agent }) =>
-    machineNetwork({ ...shared, agent, degrader: 'none' }),
+  const inside = namespaces.map(({ agent, planned }) =>
+    machineNetwork({
+      ...shared,
+      agent,
+      degrader: 'none',
+      devices: planned.interfaces.map(({ device }) => device),
+    }),
   );
-  const resets = new Set<string>();
-  const placesOf = (rule: string) => (resets.has(rule) ? inside : [uplinks]);
+  const inner = new Set<string>();
+  const placesOf = (rule: string) => (inner.has(rule) ? inside : [uplinks]);
   return {
     impose: async (rule, what, when) => {
-      if (what.kind === 'reset') resets.add(rule);
+      if (['reset', 'reset-peers', 'link-down'].includes(what.kind)) inner.add(rule);
       return firstInstant(
         await allAfterSettled(
           placesOf(rule).map((one) => one.impose(`${prefix}_${rule}`, what, when)),
@@ -141,6 +166,10 @@ function networkOf({
       (
         await allAfterSettled(placesOf(rule).map((one) => one.hasRule(`${prefix}_${rule}`)))
       ).includes(true),
+    connectionsWith: async (peers) =>
+      (await allAfterSettled(inside.map((one) => one.connectionsWith(peers)))).flat(),
+    isLinkUp: async () =>
+      (await allAfterSettled(inside.map((one) => one.isLinkUp()))).includes(true),
   };
 }
 
@@ -150,7 +179,7 @@ function networkOf({
  */
 async function assertSkewable(service: ProjectService): Promise<void> {
   const { pid } = await service.state();
-  const maps = cgroupPaths({ pid, container: service.container.id }, 'freezer')
+  const maps = cgroupPaths({ pid, container: service.containerId() }, 'freezer')
     .flatMap((folder) => readIfThere(`${folder}/cgroup.procs`)?.trim().split('\n') ?? [])
     .map((process) => readIfThere(`/proc/${process}/maps`));
   // Only root can read them.

@@ -1,8 +1,12 @@
 import type Docker from 'dockerode';
 import type { ComposePlan, PlannedNamespace } from '../../core/cluster/compose-plan.ts';
+import type { Identity, Replacement } from '../../core/cluster/machine.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
-import { type Agent, startAgent } from '../machines/agent.ts';
+import { type Agent, currentAgent, startAgent } from '../machines/agent.ts';
+import { identityOf } from '../machines/identity.ts';
+import type { NameServers } from '../network/name-servers.ts';
 import { PROBE_PORT } from '../network/observer.ts';
+import type { AddressBook } from './address-book.ts';
 import { helperSettings, ip, type Switch } from './switch.ts';
 
 export interface NamespaceOptions {
@@ -14,30 +18,68 @@ export interface NamespaceOptions {
   readonly labels: Readonly<Record<string, string>>;
   readonly binds: readonly string[];
   readonly networkSwitch: Switch;
+  readonly book: AddressBook;
+  readonly nameServers: NameServers;
 }
 
 /** A network namespace that outlives the restarts of the containers in it. */
 export interface Namespace extends Disposable {
+  /** Its current names and addresses. */
   readonly planned: PlannedNamespace;
   /** The name of the container that owns it. */
   readonly name: string;
   readonly agent: Agent;
+  identity(): Promise<Identity>;
+  /** Replaces it by a new one. Its containers must be created anew to join that. */
+  replace(replacement: Replacement): Promise<void>;
 }
 
 /** The address of Docker's own DNS server, which configuration files name. */
-const RESOLVER = '127.0.0.11';
+export const RESOLVER = '127.0.0.11';
+
+export async function startNamespace(options: NamespaceOptions): Promise<Namespace> {
+  const { docker, name, planned: first, book, nameServers, networkSwitch } = options;
+  const container = docker.getContainer(name);
+  let agent = await startOwner(options);
+  return {
+    name,
+    get planned() {
+      return book.current(first.id);
+    },
+    agent: currentAgent(() => agent),
+    identity: () => identityOf(container, agent),
+    replace: async (replacement) => {
+      await nameServers.forget(container);
+      // The kernel would remove the cables only some time after the container.
+      await ip(
+        agent,
+        first.interfaces.map(({ device }) => `link delete ${device}`),
+      );
+      agent[Symbol.dispose]();
+      await container.remove({ force: true });
+      book.change(first.id, replacement);
+      agent = await startOwner(options);
+      for (const [index, { address }] of book.current(first.id).interfaces.entries())
+        await networkSwitch.redirect(first.interfaces[index]?.address ?? '', address);
+      await nameServers.refresh();
+    },
+    [Symbol.dispose]: () => agent[Symbol.dispose](),
+  };
+}
 
 /**
  * Starts the container that owns a namespace, and plugs it into the switch. Containers that join it
- * get its host name, /etc/hosts and /etc/resolv.conf. Its process is their DNS server.
+ * get its host name, /etc/hosts and /etc/resolv.conf. It also runs their name server.
  */
-export async function startNamespace(options: NamespaceOptions): Promise<Namespace> {
-  const { docker, plan, planned, name, image, labels, binds, networkSwitch } = options;
+async function startOwner(options: NamespaceOptions): Promise<Agent> {
+  const { docker, plan, name, image, labels, binds, networkSwitch, book, nameServers } = options;
+  const planned = book.current(options.planned.id);
   const { machine, interfaces, sysctls } = planned;
   const container = await docker.createContainer({
     ...{ name, Image: image, Labels: { ...labels } },
     ...{ Hostname: planned.hostname, Domainname: planned.domainname ?? '' },
-    ...{ Entrypoint: ['dnsmasq'], Cmd: [...dnsmasqOptions(planned, plan)] },
+    // Its init program would not be process 1, and could not reap.
+    ...{ Entrypoint: ['sleep'], Cmd: ['infinity'] },
     HostConfig: {
       ...(await helperSettings(docker)),
       ...{ NetworkMode: 'none', Binds: [...binds], Sysctls: { ...sysctls } },
@@ -61,7 +103,7 @@ export async function startNamespace(options: NamespaceOptions): Promise<Namespa
   });
   const agent = await startAgent(docker, container, { hearingPort: PROBE_PORT });
   for (const [index, { device, network, address, mac }] of interfaces.entries()) {
-    const port = `port${plan.namespaces.indexOf(planned)}x${index}`;
+    const port = `port${plan.namespaces.indexOf(options.planned)}x${index}`;
     const { prefixLength, gateway } = plan.networks.find((one) => one.name === network) ?? {};
     await ip(agent, [`link add name ${device} address ${mac} type veth peer name ${port} netns 1`]);
     // Partitions do not cover link-local IPv6 addresses. This fails on a kernel without IPv6.
@@ -75,28 +117,7 @@ export async function startNamespace(options: NamespaceOptions): Promise<Namespa
       ...(index === 0 ? [`route add default via ${gateway}`] : []),
     ]);
   }
-  return { planned, name, agent, [Symbol.dispose]: () => agent[Symbol.dispose]() };
-}
-
-/** A container can resolve the names in its own networks, and no others. */
-function dnsmasqOptions(
-  { interfaces }: PlannedNamespace,
-  { namespaces }: ComposePlan,
-): readonly string[] {
-  const records = namespaces
-    .flatMap((one) => one.interfaces)
-    .filter(({ network }) => interfaces.some((own) => own.network === network))
-    .flatMap(({ names, address }) => names.map((name) => `--host-record=${name},${address}`));
-  return [
-    ...[
-      '--keep-in-foreground',
-      '--conf-file=/dev/null',
-      '--pid-file=',
-      '--user=root',
-      '--log-facility=-',
-    ],
-    ...['--no-resolv', '--no-hosts', '--local=/#/', '--local-ttl=600'],
-    ...['--bind-interfaces', `--listen-address=${RESOLVER}`],
-    ...records,
-  ];
+  const records = () => book.recordsFor(planned.id);
+  await nameServers.start({ machine, container: docker.getContainer(name), agent, records });
+  return agent;
 }

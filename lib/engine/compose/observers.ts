@@ -33,7 +33,9 @@ export function projectObserver(
     [...all.keys()].find((owner) => interfacesOf(owner).some((one) => one.address === address));
   return {
     name,
-    address: firstAddressOf(name),
+    get address() {
+      return firstAddressOf(name);
+    },
     meets: (other) => routeTo(other.name) !== undefined,
     send: async (to, datagrams) => {
       const route = routeTo(to.name);

@@ -1,18 +1,20 @@
 import type Docker from 'dockerode';
-import type { Service } from '../../core/cluster/service.ts';
+import { serialQueue } from '../../core/async/serial-queue.ts';
+import type { PowerOnOptions } from '../../core/cluster/machine.ts';
+import type { Service, StartChanges } from '../../core/cluster/service.ts';
 import { limitsNow } from '../attached/limits.ts';
 import { attachedService } from '../attached/service.ts';
 import { serviceStateOf } from '../docker/container-state.ts';
 import { unlessAlready, unlessEnded } from '../docker/refusals.ts';
+import { runUserCommand } from '../docker/user-command.ts';
 import { cpuShare } from '../machines/heartbeat.ts';
 import { giveWay } from '../machines/limits.ts';
 import type { ContainerLog } from './container-log.ts';
+import { createLike, type Template } from './copy-container.ts';
 import { BUSYBOX, withOurTools } from './tools.ts';
 
-export interface ProjectServiceOptions {
-  readonly docker: Docker;
-  /** Its container, which Compose has started. */
-  readonly info: Docker.ContainerInspectInfo;
+/** `info` describes its container, which Compose has started. */
+export interface ProjectServiceOptions extends Template {
   readonly name: string;
   readonly system: string;
   readonly machine: string;
@@ -22,11 +24,15 @@ export interface ProjectServiceOptions {
   readonly log: ContainerLog;
   /** Whether an exit with code 0 ends a one-off job. Otherwise the service is down then. */
   readonly mayFinish: boolean;
+  readonly mask: (text: string) => string;
+  /** Called with the id of each new container. */
+  readonly onContainer: (id: string) => void;
 }
 
 /** A container of a user's project, which loses power together with its machine. */
 export interface ProjectService extends Service {
-  readonly container: Docker.Container;
+  /** The id of its current container. */
+  containerId(): string;
   /** Called when its process has exited. */
   exited(code: number | undefined): void;
   /** Whether it is a job that has done its work. No fault affects it. */
@@ -35,7 +41,9 @@ export interface ProjectService extends Service {
   /** `cut` kills it, and `shutdown` stops it as Docker does when its host shuts down. */
   losePower(how: 'cut' | 'shutdown'): Promise<void>;
   /** Starts it if Docker would after a boot, or if a start was requested since. */
-  restorePower(): Promise<void>;
+  restorePower(options?: PowerOnOptions): Promise<void>;
+  /** For a new machine: it gets a new container, and starts whatever its restart policy is. */
+  renew(): void;
 }
 
 /** The exit code that Docker records for a container that was running when its host lost power. */
@@ -45,13 +53,15 @@ const SIGKILLED = 137;
 export function projectService(options: ProjectServiceOptions): ProjectService {
   const { docker, info, name, system, machine, address, port, log } = options;
   const mayFinish = options.mayFinish && whyNotRestarted(info, 0) !== undefined;
-  const container = docker.getContainer(info.Id);
+  const containerName = info.Name.slice(1);
+  const container = docker.getContainer(containerName);
+  const found = {
+    ...{ name, container: info.Id, containerName: info.Name, image: info.Image },
+    ...{ ports: [], published: [], terminal: info.Config.Tty, limits: limitsNow(info) },
+  };
   const plain = attachedService({
-    ...{ docker, machine, ownsNetwork: false, address: () => address, port: () => port },
-    found: {
-      ...{ name, container: info.Id, containerName: info.Name, image: info.Image },
-      ...{ ports: [], published: [], terminal: info.Config.Tty, limits: limitsNow(info) },
-    },
+    ...{ docker, machine, container, found, ownsNetwork: false },
+    ...{ address: () => address, port: () => port },
     ...{ seen: () => undefined, started: async () => undefined },
   });
   let hasPower = true;
@@ -59,17 +69,38 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
   let isEndedByUs = false;
   let notRestarted: string | undefined;
   let isFinished = mayFinish && info.State.Status === 'exited' && info.State.ExitCode === 0;
-  const start = async (): Promise<void> => {
+  let isOutdated = false;
+  let copies = 0;
+  const nextName = (): string => {
+    copies += 1;
+    return `${containerName}.copy-${copies}`;
+  };
+  const recreate = async (changes: StartChanges | undefined): Promise<void> => {
+    const created = await createLike(options, container, {
+      name: nextName(),
+      Cmd: [...(info.Config.Cmd ?? []), ...(changes?.arguments ?? [])],
+      Env: withVariables(info.Config.Env, changes?.environment ?? {}),
+    });
+    await container.remove({ force: true });
+    await created.rename({ name: containerName });
+    found.container = created.id;
+    options.onContainer(created.id);
+    isOutdated = changes !== undefined;
+  };
+  // Until it has its name, the new container cannot be asked for its state.
+  const inTurn = serialQueue();
+  const start = async (changes?: StartChanges): Promise<void> => {
     if (!hasPower) {
       startsWithPower = true;
       return;
     }
     notRestarted = undefined;
+    if ((isOutdated || changes) && !(await state()).running) await inTurn(() => recreate(changes));
     await plain.start();
     isEndedByUs = false;
   };
   const state: Service['state'] = async () => {
-    const current = await container.inspect();
+    const current = await inTurn(() => container.inspect());
     const { Status: status, ExitCode: exitCode } = current.State;
     // Docker counts a container as running while it waits to restart it.
     const isWaiting = status === 'restarting';
@@ -82,7 +113,23 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     };
   };
   return {
-    ...{ ...plain, container, system, port, start, state },
+    ...{ ...plain, system, port, state },
+    containerId: () => found.container,
+    start: () => start(),
+    startWith: start,
+    renew: () => {
+      isOutdated = true;
+      startsWithPower ||= notRestarted !== undefined;
+      notRestarted = undefined;
+    },
+    run: async (command, how) => {
+      const idle =
+        how.offline === true ? await startIdle(options, container, nextName()) : undefined;
+      const { exitCode, output } = await runUserCommand(docker, idle ?? container, command, {
+        ...{ ...how, shell: [BUSYBOX, 'sh'] },
+      }).finally(() => idle?.remove({ force: true }));
+      return { exitCode, output: options.mask(output) };
+    },
     stop: (how) => {
       isEndedByUs = true;
       return plain.stop(how);
@@ -118,13 +165,32 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       notRestarted = whyNotRestarted(before, exitCode);
       startsWithPower ||= notRestarted === undefined;
     },
-    restorePower: async () => {
+    restorePower: async ({ services = 'started' } = {}) => {
       hasPower = true;
-      if (!startsWithPower) return;
+      const starts = startsWithPower && services === 'started';
       startsWithPower = false;
-      await start();
+      if (starts) await start();
     },
   };
+}
+
+const withVariables = (all: readonly string[], more: StartChanges['environment']): string[] => [
+  ...all.filter((entry) => !Object.hasOwn(more, entry.split('=')[0] ?? '')),
+  ...Object.entries(more).map((pair) => pair.join('=')),
+];
+
+/** Starts a container with the mounts and the network of a service, which only waits for commands. */
+async function startIdle(
+  template: Template,
+  from: Docker.Container,
+  name: string,
+): Promise<Docker.Container> {
+  const idle = await createLike(template, from, {
+    ...{ name, Entrypoint: [BUSYBOX], Cmd: ['sleep', '3650d'], Healthcheck: { Test: ['NONE'] } },
+    HostConfig: { RestartPolicy: { Name: 'no' } },
+  });
+  await idle.start();
+  return idle;
 }
 
 /**

@@ -3,8 +3,10 @@ import type Docker from 'dockerode';
 import type { Mount } from '../../compose/project.ts';
 import type { PlannedMount, Store } from '../../compose/storage.ts';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { MachineData } from '../../core/cluster/machine.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
 import { dockerDisk, type PoweredDisk } from '../disks/disk.ts';
+import { machineData } from '../disks/machine-data.ts';
 import type { DiskStore } from '../disks/store.ts';
 import { machineContainerName } from '../docker/container-names.ts';
 import { exec } from '../docker/exec.ts';
@@ -23,6 +25,8 @@ export interface StorageOptions {
 
 export interface ProjectStorage {
   readonly disks: ReadonlyMap<string, PoweredDisk>;
+  /** The stores of a machine that are written to. Erasing resets a copy to the user's files. */
+  dataOf(machine: string, disk: PoweredDisk): MachineData;
   /** The mount with the run's storage in place of the user's. */
   mountOf(planned: PlannedMount): Mount;
 }
@@ -57,6 +61,18 @@ export async function createStorage(options: StorageOptions): Promise<ProjectSto
   const copies = await copyFromHost(volumes, options);
   return {
     disks: new Map(disks),
+    dataOf: (machine, disk) => {
+      const own = new Map(
+        [...volumes].filter(([store]) => store.machine === machine && store.isWritten),
+      );
+      return machineData({
+        ...{ docker, disk, image, volumes: stores.flatMap((store) => own.get(store) ?? []) },
+        labels: { ...labels, [labelNames.machine]: machine },
+        afterErase: async () => {
+          await copyFromHost(own, options);
+        },
+      });
+    },
     mountOf: ({ mount, store }) => {
       if (store === undefined) return mount;
       const { target, read_only: readOnly = false } = mount;
@@ -74,14 +90,14 @@ export async function createStorage(options: StorageOptions): Promise<ProjectSto
  */
 async function copyFromHost(
   volumes: ReadonlyMap<Store, string>,
-  { docker, run, image, labels }: StorageOptions,
+  { docker, image, labels }: StorageOptions,
 ): Promise<ReadonlyMap<Store, string>> {
   const copied = [...volumes].flatMap(([store, volume]) =>
     store.copyOf === undefined ? [] : { store, volume, from: store.copyOf },
   );
   if (copied.length === 0) return new Map();
   const copier = await docker.createContainer({
-    ...{ name: `blackstart-${run}.copy`, Image: image },
+    Image: image,
     // It has the machines' disks mounted, so it must be removed before the disk store.
     Labels: { ...labels, [labelNames.machine]: '' },
     ...withoutNetwork({

@@ -3,8 +3,7 @@ import type Docker from 'dockerode';
 import { harnessAddress } from '../../compose/addresses.ts';
 import type { ComposePlan, PlannedNamespace } from '../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../core/cluster/network.ts';
-import { HarnessError } from '../../core/errors/errors.ts';
-import { type Agent, startAgent } from '../machines/agent.ts';
+import { type Agent, runOrThrow, startAgent } from '../machines/agent.ts';
 import { cgroupParent } from '../machines/cgroup-parent.ts';
 import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
 import type { Network } from '../network/create.ts';
@@ -41,6 +40,8 @@ export interface Switch extends Disposable {
   uplinksOf(machine: string): readonly string[];
   /** The bridge for an interface of a machine, or of the clients. */
   bridgeOf(machine: string, network: string): string;
+  /** Forwards the harness's connections for an address of the plan to another one. */
+  redirect(planned: string, to: string): Promise<void>;
 }
 
 export async function startSwitch(options: SwitchOptions): Promise<Switch> {
@@ -88,6 +89,11 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
       machine === CLIENTS
         ? bridgeOfNetwork(own)
         : `local${links.findIndex((link) => link.machine === machine && link.network === own)}`,
+    redirect: async (planned, to) => {
+      if (!plan.reachable.includes(planned)) return;
+      const match = `iifname "eth0" ip daddr ${harnessAddress(address, plan.reachable, planned)}`;
+      await agent.nft(`insert rule inet forwarding prerouting ${match} dnat ip to ${to}`);
+    },
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }
@@ -151,11 +157,5 @@ function forwarding({ reachable }: ComposePlan, address: string, subnet: string)
 
 /** Runs ip(8) commands in turn. */
 export async function ip(agent: Agent, commands: readonly string[]): Promise<void> {
-  for (const command of commands) {
-    const { exitCode, output } = await agent.exec(['ip', ...command.split(' ')]);
-    if (exitCode === 0) continue;
-    throw new HarnessError('NETWORK', `ip ${command}: ${output.trim()}`, {
-      hint: 'Run `blackstart doctor`.',
-    });
-  }
+  for (const command of commands) await runOrThrow(agent, ['ip', ...command.split(' ')]);
 }

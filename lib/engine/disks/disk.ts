@@ -53,6 +53,8 @@ export interface PoweredDisk extends MachineDisk {
    * Whether services have written to any of these volumes. Also true if that cannot be determined.
    */
   wasWritten(volumes: readonly string[]): Promise<boolean>;
+  /** Deletes all files in these volumes. Their folders keep their owners. */
+  erase(volumes: readonly string[]): Promise<void>;
   /** Makes all writes so far durable. */
   sync(): Promise<void>;
 }
@@ -97,6 +99,8 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
   if (folders > FOLDERS_OF_NEW_DISK)
     await inMounter(['mkdir', '-p', ...places.map((place) => `/disk/${place}`)]);
   const volumes = await folderVolumes(options, volume, places);
+  const pathsOf = (asked: readonly string[]): readonly string[] =>
+    asked.map((one) => `/disk/${places[volumes.indexOf(one)]}`);
   return {
     volumes,
     ...diskProbes(inMounter),
@@ -119,11 +123,28 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
       await mount();
     },
     wasWritten: async (asked) => {
-      const paths = asked.map((one) => `/disk/${places[volumes.indexOf(one)]}`);
+      const paths = pathsOf(asked);
       // Files that came from the image keep their older modification time.
       const newer = ['-type', 'f', '-newermt', `@${madeAt / 1_000}`, '-print', '-quit'];
       const { exitCode, output } = await inMounter(['find', ...paths, ...newer]);
       return exitCode !== 0 || output !== '';
+    },
+    erase: async (asked) => {
+      const { exitCode, output } = await inMounter([
+        'find',
+        ...pathsOf(asked),
+        '-mindepth',
+        '1',
+        '-delete',
+      ]);
+      if (exitCode === 0) return;
+      throw new HarnessError(
+        'DISK',
+        `the disk of ${machine} could not be erased: ${output.trim()}`,
+        {
+          hint: 'Another disk fault may be active on this machine.',
+        },
+      );
     },
     sync: async () => {
       // Without --file-system this would also flush the data that machines of other runs are about

@@ -20,6 +20,7 @@ export function noDisk(machine: string): PoweredDisk {
     snapshot: refuse,
     cut: refuse,
     mount: refuse,
+    erase: refuse,
     wasWritten: async () => true,
     sync: async () => undefined,
   };

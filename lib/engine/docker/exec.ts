@@ -15,10 +15,11 @@ export const exec = (
   docker: Docker,
   container: Docker.Container,
   command: readonly string[],
+  options: Pick<StartOptions, 'user'> = {},
 ): Promise<ExecResult> =>
   withTimeout(
     monotonicClock,
-    run(docker, container, command),
+    run(docker, container, command, options),
     ENDS_WITHIN_MS,
     `'${command.join(' ')}' in a container`,
   );
@@ -27,14 +28,21 @@ async function run(
   docker: Docker,
   container: Docker.Container,
   command: readonly string[],
+  options: StartOptions,
 ): Promise<ExecResult> {
-  const { process, stream } = await startIn(container, command, monotonicClock);
+  const { process, stream } = await startIn(container, command, monotonicClock, options);
   const output = await Promise.all(demultiplex(docker, stream).map((one) => text(one)));
   const { ExitCode: exitCode } = await process.inspect();
   return { exitCode: exitCode ?? -1, output: output.join('') };
 }
 
 const UNPAUSE_POLL_MS = 20;
+
+interface StartOptions {
+  readonly input?: 'none' | 'open';
+  /** By default, the user of the container. */
+  readonly user?: string;
+}
 
 /**
  * Starts a command in a container. Docker refuses that while the container is paused, so this
@@ -45,13 +53,14 @@ export async function startIn(
   container: Pick<Docker.Container, 'exec'>,
   command: readonly string[],
   clock: Clock,
-  { input = 'none' }: { readonly input?: 'none' | 'open' } = {},
+  { input = 'none', user }: StartOptions = {},
 ): Promise<{ readonly process: Docker.Exec; readonly stream: Duplex }> {
   const until = clock.now() + ENDS_WITHIN_MS;
   for (;;) {
     try {
       const process = await container.exec({
         Cmd: [...command],
+        ...(user !== undefined && { User: user }),
         AttachStdin: input === 'open',
         AttachStdout: true,
         AttachStderr: true,

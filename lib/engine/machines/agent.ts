@@ -90,6 +90,27 @@ export async function startAgent(
   };
 }
 
+/** An agent that passes each command to the current one, for a machine that can be replaced. */
+export const currentAgent = (current: () => Agent): Agent => ({
+  nft: (...given) => current().nft(...given),
+  exec: (words) => current().exec(words),
+  spawn: (...given) => current().spawn(...given),
+  end: (name) => current().end(name),
+  clone: (...given) => current().clone(...given),
+  write: (...given) => current().write(...given),
+  order: (...given) => current().order(...given),
+  [Symbol.dispose]: () => current()[Symbol.dispose](),
+});
+
+/** Runs a network tool and returns its output. Rejects if it fails. */
+export async function runOrThrow(agent: Agent, words: readonly string[]): Promise<string> {
+  const { exitCode, output } = await agent.exec(words);
+  if (exitCode === 0) return output;
+  throw new HarnessError('NETWORK', `${words.join(' ')}: ${output.trim()}`, {
+    hint: 'Run `blackstart doctor`.',
+  });
+}
+
 async function openStream(container: Docker.Container, words: readonly string[]): Promise<Duplex> {
   const process = await container.exec({
     Cmd: [...words],

@@ -2,12 +2,13 @@ import type Docker from 'dockerode';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { Capability } from '../../core/cluster/capability.ts';
-import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
 import { firstInstant } from '../../core/history/instant.ts';
 import type { LogLine } from '../../core/model/platform.ts';
 import type { MachinePlan } from '../../core/model/topology.ts';
 import { dockerDisk, type PoweredDisk } from '../disks/disk.ts';
+import { machineData } from '../disks/machine-data.ts';
 import { missingData } from '../disks/missing-data.ts';
 import { noDisk } from '../disks/no-disk.ts';
 import type { DiskStore } from '../disks/store.ts';
@@ -15,22 +16,23 @@ import { serviceContainerName } from '../docker/container-names.ts';
 import { labels } from '../docker/labels.ts';
 import type { Network } from '../network/create.ts';
 import { type LinkDegrader, machineNetwork } from '../network/machine-network.ts';
-import type { Addresses } from '../network/nft-rules.ts';
-import { agentObserver, PROBE_PORT } from '../network/observer.ts';
+import type { NameServers } from '../network/name-servers.ts';
+import { agentObserver } from '../network/observer.ts';
 import { watchPackets } from '../network/watch-packets.ts';
-import { type Agent, startAgent } from './agent.ts';
 import { FAKE_CLOCK_FOLDER, fakeClockEnvironment, setSkew } from './clock-skew.ts';
 import { destroyConnections, removeAddedAddresses } from './forget-network.ts';
-import { type KnownHost, startNetnsContainer } from './netns-container.ts';
+import type { HostBook, KnownHost } from './host-book.ts';
+import { identityOf } from './identity.ts';
+import { type NetworkStack, startNetworkStack } from './network-stack.ts';
 import { type DockerService, dockerService } from './service.ts';
 import { bindsOf } from './shared-folder.ts';
 
 export interface DockerMachineOptions {
   readonly docker: Docker;
   readonly plan: MachinePlan;
-  readonly self: Host;
-  readonly hosts: readonly KnownHost[];
-  readonly addresses: Addresses;
+  readonly self: KnownHost;
+  readonly book: HostBook;
+  readonly nameServers: NameServers | undefined;
   readonly network: Network;
   /** The disk store for its disk; undefined if the run has no fault that needs disks. */
   readonly diskStore: Promise<DiskStore> | undefined;
@@ -56,12 +58,14 @@ const STOP_WITHIN_MS = 30_000;
 export async function dockerMachine(
   options: DockerMachineOptions,
 ): Promise<Machine & AsyncDisposable> {
-  const { self, addresses, degrader } = options;
+  const { docker, self, book, degrader } = options;
   const marked = { ...options.labels, [labels.machine]: self.name };
-  const [{ netns, agent, clock }, disk] = await allAfterSettled([
+  const [{ stack, clock }, disk] = await allAfterSettled([
     networkOf(options, marked),
     diskOf(options, marked),
   ]);
+  const { container: netns, agent } = stack;
+  const { addresses } = book;
   const services = servicesOf(options, { netns, disk, marked, clock });
   const network = machineNetwork({ agent, machine: self.name, addresses, degrader });
   // The services that can add IP addresses to the machine.
@@ -81,12 +85,38 @@ export async function dockerMachine(
   const killOf = (service: DockerService) => service.cutPower();
   let powered = true;
   return {
-    ...self,
+    name: self.name,
+    get address() {
+      return self.address;
+    },
+    get hostname() {
+      return self.hostname;
+    },
     ...(options.plan.outOfBand ? { outOfBand: true } : {}),
     services,
     network,
     disk,
-    vantage: agentObserver(self.name, self.address, agent),
+    data: machineData({
+      ...{ docker, disk, volumes: disk.volumes, image: options.imageOf('machine'), labels: marked },
+      afterErase: async () => {
+        for (const service of services) service.renew({ disk: 'empty' });
+      },
+    }),
+    names: options.nameServers?.namesOf(self.name),
+    vantage: {
+      ...agentObserver(self.name, self.address, agent),
+      get address() {
+        return self.address;
+      },
+    },
+    hasPower: () => powered,
+    identity: () => identityOf(netns, agent),
+    replace: async (replacement) => {
+      if (powered) return;
+      book.change(self.name, replacement);
+      await stack.renew();
+      for (const service of services) service.renew();
+    },
     powerOff: async ({ cache, ...when } = {}) => {
       powered = false;
       const silence = await network.impose(SILENCE, { kind: 'silence' }, when);
@@ -104,12 +134,12 @@ export async function dockerMachine(
       await off(killOf);
       return firstInstant([{ at: from, uncertaintyMs: 0 }, silence]);
     },
-    powerOn: async () => {
+    powerOn: async (how) => {
       if (powered) return;
       await disk.mount();
       await destroyConnections(agent, self.name);
       await network.lift(SILENCE);
-      for (const service of services) await service.restorePower();
+      for (const service of services) await service.restorePower(how);
       powered = true;
     },
     packets: (filter) => watchPackets(options.docker, netns, filter),
@@ -138,14 +168,15 @@ export const missingCapabilityError = (machine: string, capability: Capability):
 async function networkOf(
   options: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,
-): Promise<{ netns: Docker.Container; agent: Agent; clock: FakeClock }> {
-  const { docker, network, plan, self, hosts, imageOf, name, degrader } = options;
+): Promise<{ stack: NetworkStack; clock: FakeClock }> {
+  const { docker, network, plan, self, book, nameServers, imageOf, name, degrader } = options;
   const clock = await fakeClock(options, marked);
-  const netns = await startNetnsContainer({
+  const stack = await startNetworkStack({
     docker,
     network,
     self,
-    hosts,
+    book,
+    nameServers,
     image: imageOf('machine'),
     name,
     labels: marked,
@@ -153,8 +184,7 @@ async function networkOf(
     sysctls: Object.assign({}, ...plan.services.map(({ sysctls }) => sysctls)),
     devices: degrader === 'wire' ? ['/dev/net/tun'] : [],
   });
-  const agent = await startAgent(docker, netns, { hearingPort: PROBE_PORT });
-  return { netns, agent, clock };
+  return { stack, clock };
 }
 
 async function diskOf(
@@ -200,7 +230,7 @@ interface Parts {
 }
 
 function servicesOf(
-  { docker, plan, self, hosts, imageOf, name, shared, onLog, onContainer }: DockerMachineOptions,
+  { docker, plan, self, book, imageOf, name, shared, onLog, onContainer }: DockerMachineOptions,
   { netns, disk, marked, clock }: Parts,
 ): readonly DockerService[] {
   const volumes = [...disk.volumes];
@@ -213,7 +243,7 @@ function servicesOf(
         environment: (...where) => ({ ...service.environment(...where), ...clock.environment }),
       },
       self,
-      hosts,
+      hosts: book.hosts,
       netns,
       image: imageOf(service.image),
       containerName: serviceContainerName(name, service.name),

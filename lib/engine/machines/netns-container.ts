@@ -4,11 +4,7 @@ import type { Host } from '../../core/cluster/machine.ts';
 import type { Network } from '../network/create.ts';
 import { cgroupParent } from './cgroup-parent.ts';
 import { HARDWARE_SHARES } from './cpu-shares.ts';
-
-/** A machine with all its host names. */
-export interface KnownHost extends Host {
-  readonly aliases: readonly string[];
-}
+import { type KnownHost, namesOf } from './host-book.ts';
 
 export interface NetnsContainerOptions {
   readonly docker: Docker;
@@ -16,7 +12,7 @@ export interface NetnsContainerOptions {
   readonly name: string;
   readonly network: Network;
   readonly self: Host;
-  /** All machines. Each gets the names of all of them in /etc/hosts. */
+  /** The machines whose names are in its /etc/hosts. */
   readonly hosts: readonly KnownHost[];
   /** The kernel settings for its network namespace. */
   readonly sysctls: Readonly<Record<string, string>>;
@@ -43,16 +39,16 @@ export async function startNetnsContainer(
     .withName(name)
     .withLabels({ ...labels })
     .withAddedCapabilities('NET_ADMIN', 'NET_RAW', 'SYS_NICE')
-    .withExtraHosts(hosts.flatMap(namesOf))
-    .withHostname(self.name)
+    .withExtraHosts(hosts.flatMap(entriesOf))
+    .withHostname(self.hostname ?? self.name)
     .withBindMounts(volumes)
     .withAutoCleanup(false)
     .start();
   return docker.getContainer(started.getId());
 }
 
-const namesOf = ({ name, aliases, address }: KnownHost) =>
-  [name, ...aliases].map((host) => ({ host, ipAddress: address }));
+const entriesOf = (known: KnownHost) =>
+  namesOf(known).map((host) => ({ host, ipAddress: known.address }));
 
 /**
  * testcontainers has no options for addresses, devices or sysctls, so they go into the create

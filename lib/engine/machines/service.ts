@@ -1,36 +1,32 @@
 import type Docker from 'dockerode';
-import { GenericContainer } from 'testcontainers';
 import type { Clock } from '../../core/async/clock.ts';
 import { within, withTimeout } from '../../core/async/within.ts';
-import type { Host } from '../../core/cluster/machine.ts';
-import { KILLED_AT_STOP, type Service, type ServiceState } from '../../core/cluster/service.ts';
+import type { PowerOnOptions } from '../../core/cluster/machine.ts';
+import {
+  KILLED_AT_STOP,
+  type Service,
+  type ServiceState,
+  type StartChanges,
+} from '../../core/cluster/service.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
-import { configFiles } from '../../core/model/copied-files.ts';
 import type { LogLine } from '../../core/model/platform.ts';
-import type { ServicePlan } from '../../core/model/topology.ts';
 import { serviceStateOf } from '../docker/container-state.ts';
 import { exec } from '../docker/exec.ts';
 import { PauseLock } from '../docker/pause-lock.ts';
 import { pauseWithRetry, unlessAlready, unlessEnded } from '../docker/refusals.ts';
 import { type Following, followLogs } from '../docker/service-logs.ts';
+import { runUserCommand } from '../docker/user-command.ts';
 import { reach, watchDeath } from '../network/tcp.ts';
-import { cgroupParent } from './cgroup-parent.ts';
 import { cpuShare, watchPulse } from './heartbeat.ts';
 import { giveWay, limit, memoryLimitMiB, sharesOf } from './limits.ts';
+import {
+  type ServiceContainerOptions,
+  startServiceContainer,
+  type Variation,
+} from './service-container.ts';
 
-export interface DockerServiceOptions {
-  readonly docker: Docker;
+export interface DockerServiceOptions extends ServiceContainerOptions {
   readonly clock: Clock;
-  readonly plan: ServicePlan;
-  readonly self: Host;
-  readonly hosts: readonly Host[];
-  readonly image: string;
-  /** The container whose network namespace it joins. */
-  readonly netns: Docker.Container;
-  readonly containerName: string;
-  readonly labels: Readonly<Record<string, string>>;
-  /** `<volume>:<folder>`. */
-  readonly binds: readonly string[];
   readonly onLog: (line: LogLine) => void;
   /** Called with the id of its container once that is created. */
   readonly onContainer: (id: string) => void;
@@ -53,24 +49,27 @@ export interface DockerService extends Service {
   /** Sends SIGTERM, then SIGKILL after the timeout, as an operating system does at shutdown. */
   shutDown(options: { readonly withinMs: number }): Promise<void>;
   /** Starts it if it was running when the power was cut, or if a start was requested since. */
-  restorePower(): Promise<void>;
+  restorePower(options?: PowerOnOptions): Promise<void>;
+  /** Makes its next start create a new container. */
+  renew(options?: Pick<Variation, 'disk'>): void;
 }
 
 const REACH_WITHIN_MS = 1_000;
 const GONE_WITHIN_MS = 30_000;
 const LOGS_WITHIN_MS = 2_000;
-const FUSE = '/dev/fuse';
 const LAST_LINES = 100;
 const REPEAT_SIGTERM_AFTER_MS = 1_000;
 
-/** A service in its own container, which is created at the first start and reused afterwards. */
+/** A service in its own container, which is created at the first start and reused until it is outdated. */
 export function dockerService(options: DockerServiceOptions): DockerService {
   const { docker, clock, plan, self, onLog } = options;
-  const endpoint = { address: self.address, port: plan.port };
   let container: Docker.Container | undefined;
   let power: 'on' | 'off' = 'on';
   let runsWithPower = false;
   let yields = false;
+  let isOutdated = false;
+  let disk: Variation['disk'] = 'prepared';
+  let offlineCommands = 0;
   const pauseLock = new PauseLock();
   const lines: string[] = [];
   let logs: Following | undefined;
@@ -86,14 +85,24 @@ export function dockerService(options: DockerServiceOptions): DockerService {
     runsWithPower ||= runs;
     return runs;
   };
-  const start = async (): Promise<void> => {
+  const start = async (changes?: StartChanges): Promise<void> => {
     if (power === 'off') {
       runsWithPower = true;
       return;
     }
     const since = clock.wallTime() / 1_000;
+    if (container !== undefined && (isOutdated || changes) && !(await isRunning())) {
+      const old = container;
+      container = undefined;
+      await old.remove();
+    }
     if (container === undefined) {
-      container = await create(options, sharesOf(yields));
+      container = await startServiceContainer(options, {
+        shares: sharesOf(yields),
+        disk,
+        ...changes,
+      });
+      isOutdated = changes !== undefined;
       options.onContainer(container.id);
     } else {
       await container.start().catch(unlessAlready);
@@ -110,7 +119,12 @@ export function dockerService(options: DockerServiceOptions): DockerService {
     system: plan.system,
     machine: self.name,
     port: plan.port,
-    start,
+    start: () => start(),
+    startWith: start,
+    renew: (how) => {
+      isOutdated = true;
+      disk = how?.disk ?? disk;
+    },
     stop: async ({ withinMs }) => {
       const stopped = created()
         .stop({ t: Math.ceil(withinMs / 1_000) })
@@ -148,9 +162,19 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       return [...lines];
     },
     exec: (command) => pauseLock.enter(() => exec(docker, created(), command)),
+    run: async (command, how) => {
+      if (how.offline !== true) return runUserCommand(docker, created(), command, how);
+      offlineCommands += 1;
+      const idle = await startServiceContainer(
+        { ...options, containerName: `${options.containerName}.offline-${offlineCommands}` },
+        { shares: sharesOf(yields), disk, idle: true },
+      );
+      return runUserCommand(docker, idle, command, how).finally(() => idle.remove({ force: true }));
+    },
     reach: (port = plan.port) =>
       reach({ address: self.address, port }, { withinMs: REACH_WITHIN_MS }),
-    watchDeath: () => watchDeath(endpoint, clock, { withinMs: REACH_WITHIN_MS }),
+    watchDeath: () =>
+      watchDeath({ address: self.address, port: plan.port }, clock, { withinMs: REACH_WITHIN_MS }),
     watchPulse: () => pauseLock.enter(() => watchPulse(docker, created(), clock)),
     wasStarted: () => container !== undefined,
     foldersOffDisk: async () => {
@@ -177,10 +201,9 @@ export function dockerService(options: DockerServiceOptions): DockerService {
         .stop({ t: Math.ceil(withinMs / 1_000) })
         .catch(unlessAlready);
     },
-    restorePower: async () => {
+    restorePower: async ({ services = 'started' } = {}) => {
       power = 'on';
-      if (!runsWithPower) return;
-      await start();
+      if (runsWithPower && services === 'started') await start();
       runsWithPower = false;
     },
   };
@@ -202,52 +225,3 @@ const neverStarted: ServiceState = {
   exitCode: undefined,
   outOfMemory: false,
 };
-
-/** testcontainers has no options for CPU shares, devices or the PID namespace. */
-class ServiceContainer extends GenericContainer {
-  withProcessesOf(machine: Docker.Container): this {
-    this.hostConfig.PidMode = `container:${machine.id}`;
-    return this;
-  }
-
-  withFuse(): this {
-    this.hostConfig.Devices = [
-      { PathOnHost: FUSE, PathInContainer: FUSE, CgroupPermissions: 'rwm' },
-    ];
-    // Docker's default AppArmor profile forbids all mounts.
-    this.hostConfig.SecurityOpt = ['apparmor=unconfined'];
-    return this.withAddedCapabilities('SYS_ADMIN');
-  }
-
-  withShares(shares: number, of: string | undefined): this {
-    this.hostConfig.CpuShares = shares;
-    if (of !== undefined) this.hostConfig.CgroupParent = of;
-    return this;
-  }
-}
-
-async function create(options: DockerServiceOptions, shares: number): Promise<Docker.Container> {
-  const { docker, plan, self, hosts, image, netns, containerName, labels, binds } = options;
-  const volumes = binds.map((bind) => {
-    const [source = '', target = ''] = bind.split(':');
-    return { source, target };
-  });
-  const service = new ServiceContainer(image);
-  if (plan.seesProcesses === true) service.withProcessesOf(netns);
-  if (plan.mountsFuse === true) service.withFuse();
-  if (plan.sharedMemoryMiB !== undefined)
-    service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
-  const started = await service
-    .withShares(shares, await cgroupParent(docker))
-    .withName(containerName)
-    .withLabels({ ...labels })
-    .withEnvironment({ ...plan.environment(self, hosts) })
-    .withAddedCapabilities(...(plan.capabilities ?? []))
-    .withNetworkMode(`container:${netns.id}`)
-    .withCommand([...plan.arguments(self, hosts)])
-    .withBindMounts(volumes)
-    .withCopyFilesToContainer([...configFiles(plan.config)])
-    .withAutoCleanup(false)
-    .start();
-  return docker.getContainer(started.getId());
-}

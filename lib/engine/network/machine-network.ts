@@ -1,7 +1,8 @@
 import type { LinkQuality, MachineNetwork, NetworkRule } from '../../core/cluster/network.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
 import type { Instant } from '../../core/history/instant.ts';
-import type { Agent } from '../machines/agent.ts';
+import { type Agent, runOrThrow } from '../machines/agent.ts';
+import { linkControl } from './link-control.ts';
 import {
   type Addresses,
   addressesOf,
@@ -37,12 +38,34 @@ export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
   } = options;
   const imposed = new Map<string, { readonly table: RuleTable; readonly rule: NetworkRule }>();
   let links = 0;
+  const interfaces = linkControl(agent, devices);
+  const withPeers = (peers: readonly string[]): readonly string[] => [
+    '(',
+    ...peers
+      .flatMap((peer) => addressesOf(peer, addresses))
+      .flatMap((address) => ['or', 'dst', address])
+      .slice(1),
+    ')',
+  ];
   return {
     impose: async (name, rule, { notBefore } = {}) => {
       const table = tableOf(name, rule);
       imposed.set(name, { table, rule });
+      if (rule.kind === 'link-down') return interfaces.down(name);
       if (rule.kind !== 'quality') {
-        return agent.nft(nftCommands(table, rule, addresses, { devices }), { notBefore });
+        const commands = nftCommands(table, rule, addresses, { devices });
+        const instant = await agent.nft(commands, { notBefore });
+        // The rule alone would spare a connection that is idle meanwhile.
+        if (rule.kind === 'reset-peers')
+          await runOrThrow(agent, [
+            'ss',
+            '--kill',
+            '--tcp',
+            'state',
+            'connected',
+            ...withPeers(rule.peers),
+          ]);
+        return instant;
       }
       if (degrader === 'netem') return imposeNetem(agent, rule, addresses, devices);
       if (degrader === 'none') throw cannotDegrade(machine);
@@ -60,6 +83,10 @@ export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
       const found = imposed.get(name);
       if (found === undefined) return agent.nft('list tables');
       const { table, rule } = found;
+      if (rule.kind === 'link-down') {
+        imposed.delete(name);
+        return interfaces.up(name);
+      }
       const lifted =
         rule.kind === 'quality' && degrader === 'netem'
           ? await liftNetem(agent, devices)
@@ -74,9 +101,22 @@ export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
       return lifted;
     },
     hasRule: async (name) => {
-      const tables = await run(agent, ['nft', 'list', 'tables']);
+      const tables = await runOrThrow(agent, ['nft', 'list', 'tables']);
       return tables.split(/\s+/).includes(tableOf(name, { kind: 'reset' }).name);
     },
+    connectionsWith: async (peers) => {
+      const table = await runOrThrow(agent, [
+        'ss',
+        '-Htn',
+        'state',
+        'established',
+        ...withPeers(peers),
+      ]);
+      return [...table.matchAll(/^\d+\s+\d+\s+(\S+)\s+(\S+)/gm)].map(
+        ([, local, remote]) => `${local} ${remote}`,
+      );
+    },
+    isLinkUp: interfaces.isUp,
   };
 }
 
@@ -111,7 +151,7 @@ async function imposeNetem(
   addresses: Addresses,
   devices: readonly string[],
 ): Promise<Instant> {
-  const tc = (text: string) => run(agent, ['tc', ...text.split(' ')]);
+  const tc = (text: string) => runOrThrow(agent, ['tc', ...text.split(' ')]);
   const all = to.flatMap((name) => addressesOf(name, addresses));
   for (const device of devices) {
     const bands = 'bands 4 priomap 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0';
@@ -153,12 +193,4 @@ export function netemWords(quality: LinkQuality): string {
     ...(corrupt > 0 ? [`corrupt ${percent(corrupt)}`] : []),
     ...(kbitPerSecond === undefined ? [] : [`rate ${kbitPerSecond}kbit`]),
   ].join(' ');
-}
-
-async function run(agent: Agent, words: readonly string[]): Promise<string> {
-  const { exitCode, output } = await agent.exec(words);
-  if (exitCode === 0) return output;
-  throw new HarnessError('NETWORK', `${words.join(' ')}: ${output.trim()}`, {
-    hint: 'Run `blackstart doctor`.',
-  });
 }

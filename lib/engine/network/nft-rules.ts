@@ -17,7 +17,7 @@ export const RULES = 'blackstart_';
 
 /** The table of a rule of this name. */
 export const tableOf = (name: string, rule: Pick<NetworkRule, 'kind'>): RuleTable => ({
-  family: rule.kind === 'reset' ? 'inet' : 'netdev',
+  family: rule.kind === 'reset' || rule.kind === 'reset-peers' ? 'inet' : 'netdev',
   name: `${RULES}${name.replaceAll(/[^a-z0-9]/gi, '_')}`,
 });
 
@@ -55,7 +55,7 @@ export interface RuleOptions {
 /** The nftables commands that apply a rule. */
 export function nftCommands(
   table: RuleTable,
-  rule: NetworkRule,
+  rule: Exclude<NetworkRule, { kind: 'link-down' }>,
   addresses: Addresses,
   { devices = USUAL_DEVICES, via = new Map() }: RuleOptions = {},
 ): string {
@@ -100,6 +100,16 @@ export function nftCommands(
           chain('output', 'output', 'priority 0;'),
           add('input', `tcp dport ${rule.port} ${NO_RESET} reject with tcp reset`),
           add('output', `tcp sport ${rule.port} ${NO_RESET} reject with tcp reset`),
+        ];
+      case 'reset-peers':
+        return [
+          chain('input', 'input', 'priority 0;'),
+          chain('output', 'output', 'priority 0;'),
+          ...(['input', 'output'] as const).flatMap((hook) =>
+            packetsOf(rule.peers, addresses, hook === 'input' ? 'saddr' : 'daddr').map((match) =>
+              add(hook, `${match} ${NO_RESET} reject with tcp reset`),
+            ),
+          ),
         ];
       case 'quality':
         return devices.flatMap((device) =>

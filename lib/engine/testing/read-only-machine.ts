@@ -56,6 +56,10 @@ export async function readOnlyMachine(
     sync: refuse,
     giveWay: refuse,
     skew: refuse,
+    replace: refuse,
+    identity: refuse,
+    hasPower: () => true,
+    data: { volumes: [], exists: refuse, erase: refuse, moveTo: refuse },
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }
@@ -83,6 +87,7 @@ function readOnlyService(
     start: () => assertRunning(service),
     stop: refuse,
     kill: refuse,
+    run: refuse,
     pause: refuse,
     resume: refuse,
     limit: refuse,

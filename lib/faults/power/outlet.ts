@@ -1,7 +1,7 @@
 import type { Clock } from '../../core/async/clock.ts';
 import { serialQueue } from '../../core/async/serial-queue.ts';
 import { nothingCached } from '../../core/cluster/disk.ts';
-import type { Machine, PowerCut } from '../../core/cluster/machine.ts';
+import type { Machine, PowerCut, PowerOnOptions } from '../../core/cluster/machine.ts';
 import type { Instant } from '../../core/history/instant.ts';
 
 /** A machine behind a power switch. It has power only if both the switch and the mains are on. */
@@ -25,10 +25,10 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
       open.add(breaker);
       return hadPower ? off() : { at: clock.now(), uncertaintyMs: 0, cacheLoss: nothingCached };
     });
-  const close = (breaker: Breaker): Promise<boolean> =>
+  const close = (breaker: Breaker, how?: PowerOnOptions): Promise<boolean> =>
     inTurn(async () => {
       open.delete(breaker);
-      if (open.size === 0) await machine.powerOn();
+      if (open.size === 0) await machine.powerOn(how);
       return open.size === 0;
     });
   return {
@@ -36,10 +36,16 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
     switchOn: () => close('switch'),
     machine: {
       ...machine,
+      get address() {
+        return machine.address;
+      },
+      get hostname() {
+        return machine.hostname;
+      },
       powerOff: (how) => cut('mains', () => machine.powerOff(how)),
       shutDown: () => cut('mains', () => machine.shutDown()),
-      powerOn: async () => {
-        await close('mains');
+      powerOn: async (how) => {
+        await close('mains', how);
       },
     },
   };

@@ -10,6 +10,7 @@ import {
 import { duration } from '../../core/schema/duration.ts';
 import { recipe } from '../../core/schema/recipe.ts';
 import { simultaneously } from '../simultaneously.ts';
+import { type AtBoot, servicesOption, servicesSetting, settingsOfBoot } from './boot.ts';
 import { type DriveCache, driveCache, fateOf, proofOfCache } from './drive-cache.ts';
 import { powerOffWithProofs } from './power-off.ts';
 
@@ -30,6 +31,7 @@ const options = z.strictObject({
     .describe(
       'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. With any, the seed picks one of the three. Default: any.',
     ),
+  services: servicesOption,
 });
 
 /**
@@ -39,11 +41,18 @@ const options = z.strictObject({
 export const powerCycle = recipe({
   word: 'power-cycle',
   options,
-  make: ({ offFor, backEveryMs = 0, backIn = 'forward', driveCache = 'any' }): FaultSpec => ({
+  make: ({
+    offFor,
+    backEveryMs = 0,
+    backIn = 'forward',
+    driveCache = 'any',
+    services,
+  }): FaultSpec => ({
     kind: 'power-cycle',
     settings: {
       ...(backEveryMs === 0 ? {} : { backEveryMs, backIn }),
       ...(driveCache === 'any' ? {} : { driveCache }),
+      ...settingsOfBoot(services),
     },
     lastsMs: offFor,
   }),
@@ -53,6 +62,7 @@ const settingsSchema = z.strictObject({
   backEveryMs: z.number().positive().default(0),
   backIn: order.default('forward'),
   driveCache: driveCache.default('any'),
+  services: servicesSetting,
 });
 
 /**
@@ -66,27 +76,34 @@ export const powerCycleFault = fault({
   needs: ['network-rules', 'disks'],
   alsoNeeds: (settings) => (settings.driveCache === 'battery' ? [] : ['faulty-disks']),
   settings: settingsSchema,
-  inject: (context, settings) => cutPower(context, settings.driveCache),
-  heal: async ({ clock, machines }, { backEveryMs, backIn }) => {
+  inject: (context, settings) => cutPower(context, settings.driveCache, settings.services),
+  heal: async ({ clock, machines }, { backEveryMs, backIn, services }) => {
     const inOrder = backIn === 'forward' ? machines : machines.toReversed();
     await allAfterSettled(
       inOrder.map(async (machine, place) => {
         await clock.sleep(place * backEveryMs);
-        await machine.powerOn();
+        await machine.powerOn({ services });
       }),
     );
   },
 });
 
-async function cutPower(context: FaultContext, kind: DriveCache): Promise<ActiveFault> {
+async function cutPower(
+  context: FaultContext,
+  kind: DriveCache,
+  atBoot: AtBoot,
+): Promise<ActiveFault> {
   const ofDrives: Proof[] = [];
-  const active = await powerOffWithProofs(context, (machines) =>
-    simultaneously(machines, context.clock, async (machine, when) => {
-      const cache = fateOf(kind, context.random);
-      const { cacheLoss, ...instant } = await machine.powerOff({ ...when, cache });
-      if (cache !== undefined) ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
-      return instant;
-    }),
+  const active = await powerOffWithProofs(
+    context,
+    (machines) =>
+      simultaneously(machines, context.clock, async (machine, when) => {
+        const cache = fateOf(kind, context.random);
+        const { cacheLoss, ...instant } = await machine.powerOff({ ...when, cache });
+        if (cache !== undefined) ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
+        return instant;
+      }),
+    atBoot,
   );
   return { ...active, prove: async () => [...(await active.prove()), ...ofDrives] };
 }

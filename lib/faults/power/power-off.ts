@@ -14,24 +14,33 @@ import {
   proofsOfCut,
 } from '../network/connectivity.ts';
 import { proofOfEnd } from '../process/exits.ts';
-import { proofsOfHavingRun, proofsOfStart, statesOf } from '../proofs.ts';
+import { proofsOfHavingRun, statesOf } from '../proofs.ts';
+import { type AtBoot, proofsOfBoot } from './boot.ts';
 
 /**
  * Cuts the power of the targets with `off`. The proofs are that they neither send nor receive, and
  * that their processes are gone.
  */
 export async function powerOffWithProofs(
-  { clock, machines, others, clients }: FaultContext,
+  { clock, machines, others, clients, expectedServices }: FaultContext,
   off: (machines: readonly Machine[]) => Promise<Instant>,
+  atBoot: AtBoot = 'started',
 ): Promise<ActiveFault> {
   const services = machines.flatMap((machine) => machine.services);
   const observers = observersOf([...machines, ...others], clients);
-  const states = await statesOf(services);
+  const all = await statesOf(services);
+  // A service that a step has stopped need not have run.
+  const states = new Map(
+    [...all].filter(([service, { running }]) => running || expectedServices.has(service)),
+  );
+  if (atBoot === 'stopped') for (const service of services) expectedServices.delete(service);
   const before = await probeConnectivity(observers, clock);
   const instant = await off(machines);
   const proveEnds = (): Promise<readonly Proof[]> =>
     allAfterSettled(
-      services.map((service) => proofOfEnd(service, 'is gone', (code) => code !== undefined)),
+      [...states.keys()].map((service) =>
+        proofOfEnd(service, 'is gone', (code) => code !== undefined),
+      ),
     );
   const proveSilence = (now: Connectivity): readonly Proof[] => {
     const heard = new Set([...before, ...now]);
@@ -47,7 +56,7 @@ export async function powerOffWithProofs(
     ],
     proveHealed: async () => [
       await proofOfConnectivity(before, observers, clock),
-      ...(await proofsOfStart(states)),
+      ...(await proofsOfBoot(states, atBoot)),
     ],
   };
 }

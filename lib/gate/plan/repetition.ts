@@ -1,6 +1,7 @@
 // Which faults of a scenario can be repeated on one cluster, and which assertions belong to each of them.
 import type { Assertion } from '../../core/history/history.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { isStep } from '../../core/model/step.ts';
 
 /** Recovery times that are compared between the arms. */
 export const comparedTimes: readonly string[] = ['rto.all', 'rto.redundancy', 'longest-outage'];
@@ -13,14 +14,18 @@ const isPerFault = ({ measure }: Assertion): boolean =>
 
 /**
  * Whether each fault can be injected on its own and repeated. That is not so for faults at fixed
- * times, which may overlap, or with a limit that depends on the length of the run, such as "at most
+ * times, which may overlap, for steps and other changes that no heal undoes, or with a limit that depends on the length of the run, such as "at most
  * one fencing" or "99 % available".
  */
 export function canRepeat({ schedule, expect }: Scenario): boolean {
   const isOneByOne = schedule.slice(1).every(({ when }) => 'recoveredWithinMs' in when);
   const holdsForAnyLength = (one: Assertion): boolean =>
     one.rate === undefined && (isPerFault(one) || (one.atMost === 0 && one.blow === undefined));
-  return schedule.length > 0 && isOneByOne && expect.every(holdsForAnyLength);
+  const isUndone = schedule.every(
+    ({ fault: { kind, settings } }) =>
+      !isStep(kind) && !('services' in settings || 'hostname' in settings),
+  );
+  return schedule.length > 0 && isOneByOne && isUndone && expect.every(holdsForAnyLength);
 }
 
 /** The assertions about one fault, by its position. */

@@ -4,7 +4,7 @@ import type { Header, HistoryEvent, Recorder } from '../../core/history/history.
 import { type Scenario, timingOf } from '../../core/model/scenario.ts';
 import type { Injection } from '../../core/model/schedule.ts';
 import type { SystemTimer } from '../../core/product/periodic-timer.ts';
-import { faults } from '../../faults/index.ts';
+import { faultsAndSteps } from '../../faults/index.ts';
 import { checkSchedule } from '../../phases/chaos/check-schedule.ts';
 import { awaitHealthy, type Health, healthyForMs } from '../../phases/health.ts';
 import { plannedFault } from '../../phases/recording/header.ts';
@@ -49,7 +49,7 @@ export interface TakenSample {
 export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerOptions): Sampler {
   const timing = timingOf(scenario);
   const stableMs = healthyForMs(timing);
-  const schedule = checkSchedule(scenario, faults);
+  const schedule = checkSchedule(scenario, faultsAndSteps);
   const taken: TakenSample[] = [];
   const unseenTimers = new Set<number>();
   const recent: HistoryEvent[] = [];

@@ -7,6 +7,7 @@ import { objects } from './objects.ts';
 import { orders } from './orders.ts';
 import { queue } from './queue.ts';
 import { requests } from './requests.ts';
+import { routing } from './routing.ts';
 import { rpc } from './rpc.ts';
 import { set } from './set.ts';
 import { tcp } from './tcp.ts';
@@ -17,6 +18,7 @@ import { tcp } from './tcp.ts';
 const dataModels: readonly DataModelChecks[] = [
   set,
   queue,
+  routing,
   objects,
   block,
   requests,

@@ -1,5 +1,6 @@
 import type { History } from '../../core/history/events.ts';
 import type { EventOf } from '../../core/history/history.ts';
+import { isStep } from '../../core/model/step.ts';
 
 /** An injected fault. `at` is the fault time, f in the definitions of the measures. */
 export interface InjectedFault {
@@ -23,11 +24,24 @@ export interface InjectedFault {
   readonly evidence: number;
 }
 
-/** The injected faults, in time order. Faults that were only planned are not included. */
+/**
+ * The injected faults and the steps, in time order. Faults that were only planned are not included,
+ * and neither are waits, which cause nothing.
+ */
 export function injectedFaults({ events }: History): readonly InjectedFault[] {
+  const kinds = new Map(events.of('blow').map(({ index, fault }) => [index, fault]));
   const injected = events
     .recorded('injected')
+    .filter(({ event }) => kinds.get(event.index) !== 'wait')
     .toSorted((one, other) => one.event.t - other.event.t);
+  const isAStep = ({ index }: EventOf<'injected'>): boolean => isStep(kinds.get(index) ?? '');
+  // An outage that begins while a fault is active may be due to it, whichever steps ran meanwhile.
+  const nextAfter = (own: EventOf<'injected'>, order: number): EventOf<'injected'> | undefined => {
+    const later = injected.slice(order + 1).map(({ event }) => event);
+    if (later[0] === undefined || !isAStep(later[0])) return later[0];
+    const end = events.of('healed').find((one) => one.index === own.index && one.step === own.step);
+    return later.find((one) => !isAStep(one) || (end !== undefined && one.t >= end.t));
+  };
   return injected.map(({ event, position }, order) => ({
     index: event.index,
     step: event.step,
@@ -35,7 +49,7 @@ export function injectedFaults({ events }: History): readonly InjectedFault[] {
     uncertaintyMs: event.uncertaintyMs,
     from: earliest(event),
     previousAt: injected[order - 1]?.event.t ?? Number.NEGATIVE_INFINITY,
-    nextFrom: earliest(injected[order + 1]?.event),
+    nextFrom: earliest(nextAfter(event, order)),
     evidence: position,
   }));
 }

@@ -66,7 +66,7 @@ function hiddenCopy(visits: readonly GuestPoll[], history: History): string | un
 const powerCuts = ({ events }: History) =>
   events
     .of('blow')
-    .filter(({ fault }) => fault === 'power-cycle' || fault === 'reboot')
+    .filter(({ fault }) => ['power-cycle', 'reboot', 'disk-wipe', 'replace'].includes(fault))
     .flatMap(({ index, step, machines }) =>
       events
         .of('injected')

@@ -2,9 +2,11 @@ import { z } from 'zod';
 import type { Capability } from '../../core/cluster/capability.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { AnyFault, ConfiguredFault, FaultSpec } from '../../core/model/fault.ts';
-import type { Injection } from '../../core/model/schedule.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { afterPrevious, type Injection } from '../../core/model/schedule.ts';
+import { entryName, isStep } from '../../core/model/step.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import { checkTarget } from './check-target.ts';
+import { checkAgainstTopology, checkTarget } from './check-target.ts';
 
 /** A scheduled fault whose kind is known and whose settings are valid. */
 export interface CheckedFault {
@@ -19,24 +21,47 @@ export interface ScheduleAndTopology {
 }
 
 /** Rejects an invalid schedule before anything is started. */
-export function checkSchedule(
+export const checkSchedule = (
   { schedule, topology }: ScheduleAndTopology,
   faults: readonly AnyFault[],
-): readonly CheckedFault[] {
-  return schedule.map((injection, index) => {
-    checkTarget(injection.target, topology, index);
-    const { kind } = injection.fault;
-    const fault = faults.find((candidate) => candidate.kind === kind);
-    if (fault === undefined) {
-      throw new UsageError(`fault ${index + 1}: no fault named '${kind}'`, {
-        hint: `Known faults: ${faults.map((candidate) => candidate.kind).join(', ')}.`,
-      });
-    }
-    return { blow: injection, fault: bind(fault, injection.fault, index) };
+): readonly CheckedFault[] =>
+  schedule.map((injection, index) =>
+    check(injection, entryName(injection.fault.kind, index), topology, faults),
+  );
+
+/** Rejects invalid setup steps. Each follows the previous one. */
+export const checkSetup = (
+  { setup = [], topology }: Pick<Scenario, 'setup' | 'topology'>,
+  faults: readonly AnyFault[],
+): readonly CheckedFault[] =>
+  setup.map(({ step, target }, index) => {
+    const name = `setup step ${index + 1}`;
+    if (isStep(step.kind)) return check(afterPrevious(step, target), name, topology, faults);
+    throw new UsageError(`${name}: expected a step, found the fault ${step.kind}`, {
+      hint: 'Faults belong in the schedule.',
+    });
   });
+
+function check(
+  injection: Injection,
+  name: string,
+  topology: Topology,
+  faults: readonly AnyFault[],
+): CheckedFault {
+  checkTarget(injection.target, topology, name);
+  const { kind } = injection.fault;
+  const fault = faults.find((candidate) => candidate.kind === kind);
+  if (fault === undefined) {
+    throw new UsageError(`${name}: no fault named '${kind}'`, {
+      hint: `Known faults: ${faults.map((candidate) => candidate.kind).join(', ')}.`,
+    });
+  }
+  const bound = bind(fault, injection.fault, name);
+  checkAgainstTopology(injection, topology, name);
+  return { blow: injection, fault: bound };
 }
 
-function bind(fault: AnyFault, { kind, settings }: FaultSpec, index: number): ConfiguredFault {
+function bind(fault: AnyFault, { kind, settings }: FaultSpec, name: string): ConfiguredFault {
   try {
     return fault.bind(settings);
   } catch (cause) {
@@ -46,15 +71,21 @@ function bind(fault: AnyFault, { kind, settings }: FaultSpec, index: number): Co
         ? message
         : `${path.join('.')}: ${message}, found ${JSON.stringify(settings[String(path[0])])}`,
     );
-    throw new UsageError(`fault ${index + 1}, ${kind}: ${wrong.join('; ')}`, {
+    throw new UsageError(`${name}, ${kind}: ${wrong.join('; ')}`, {
       hint: `docs/scenario-settings.md describes the settings of ${kind}.`,
       cause,
     });
   }
 }
 
-/** The capabilities that the faults of a schedule and its topology need. */
-export const capabilitiesFor = (
-  checked: readonly CheckedFault[],
-  { needs = [] }: Pick<Topology, 'needs'> = {},
-): ReadonlySet<Capability> => new Set([...needs, ...checked.flatMap(({ fault }) => fault.needs)]);
+/** The capabilities that a scenario's topology, steps and faults need. Rejects invalid ones. */
+export function capabilitiesFor(
+  scenario: ScheduleAndTopology & Pick<Scenario, 'setup'>,
+  faults: readonly AnyFault[],
+): ReadonlySet<Capability> {
+  const checked = [...checkSetup(scenario, faults), ...checkSchedule(scenario, faults)];
+  return new Set([
+    ...(scenario.topology.needs ?? []),
+    ...checked.flatMap(({ fault }) => fault.needs),
+  ]);
+}

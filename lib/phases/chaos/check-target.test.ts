@@ -36,20 +36,22 @@ const topology = (...systems: readonly (readonly string[])[]): Topology => ({
 const shared = topology(['edge', 'redis'], ['edge', 'redis']);
 
 test('a role on machines that two systems share must name its system', () => {
-  expect(() => checkTarget(role('primary'), shared, 0)).toThrow(/fault 1: .*edge, redis/);
-  expect(() => checkTarget(primaries(), shared, 1)).toThrow(/fault 2/);
-  checkTarget(role('primary', { of: 'edge' }), shared, 0);
+  expect(() => checkTarget(role('primary'), shared, 'fault 1')).toThrow(/fault 1: .*edge, redis/);
+  expect(() => checkTarget(primaries(), shared, 'fault 2')).toThrow(/fault 2/);
+  checkTarget(role('primary', { of: 'edge' }), shared, 'fault 1');
 });
 
 test('a target without a role is never ambiguous', () => {
-  checkTarget(one(), shared, 0);
-  checkTarget(all(), shared, 0);
+  checkTarget(one(), shared, 'fault 1');
+  checkTarget(all(), shared, 'fault 1');
 });
 
 test('on machines with one system each, a role refers to that system', () => {
-  checkTarget(role('primary'), topology(['galera'], ['galera'], ['arbitrator']), 0);
+  checkTarget(role('primary'), topology(['galera'], ['galera'], ['arbitrator']), 'fault 1');
 });
 
 test('a system that is not in the topology is rejected', () => {
-  expect(() => checkTarget(one({ of: 'galera' }), shared, 0)).toThrow(/\(edge, redis\).*galera/);
+  expect(() => checkTarget(one({ of: 'galera' }), shared, 'fault 1')).toThrow(
+    /\(edge, redis\).*galera/,
+  );
 });

@@ -9,12 +9,14 @@ import type { Service } from '../../core/cluster/service.ts';
 import { awaitStartup } from '../../core/cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import type { Proof, Recorder } from '../../core/history/history.ts';
+import { anyFailed } from '../../core/history/step-result.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { FaultContext } from '../../core/model/fault.ts';
 import { scopeOf } from '../../core/model/fault-scope.ts';
 import type { Fencing } from '../../core/model/fencing.ts';
 import type { Cluster } from '../../core/model/platform.ts';
 import type { AfterTick } from '../../core/model/schedule.ts';
+import { isStep, recordedSettings } from '../../core/model/step.ts';
 import {
   type Candidates,
   describeTarget,
@@ -26,6 +28,7 @@ import { reportedStateIn } from '../../core/model/target-reference.ts';
 import type { SystemTimer } from '../../core/product/periodic-timer.ts';
 import { awaitTick, type TickWatch } from './await-tick.ts';
 import type { CheckedFault } from './check-schedule.ts';
+import { performStep } from './perform-step.ts';
 
 export interface InjectAndHealOptions {
   readonly run: string;
@@ -38,6 +41,7 @@ export interface InjectAndHealOptions {
   readonly cluster: Cluster;
   /** Returns the latest observations of each system's machines. */
   readonly observations: () => Candidates['observations'];
+  readonly expectedServices: FaultContext['expectedServices'];
   readonly fencing?: Fencing | undefined;
   /** The timers that faults wait for. */
   readonly timers?: readonly SystemTimer[] | undefined;
@@ -84,9 +88,17 @@ export async function injectAndHeal(
     return injectStep(checked, { index, step: undefined, chosen: [] }, options);
   const under: Promise<void>[] = [];
   const startedAt = clock.now();
+  // An operator does not go on to the next machine after a command has failed.
+  let hasFailed = false;
+  const recorder: Recorder = {
+    record: (event) => {
+      options.recorder.record(event);
+      hasFailed ||= event.type === 'healed' && anyFailed(event.results);
+    },
+  };
   for (const [step, chosen] of steps.entries()) {
-    if (cure?.aborted === true) break;
-    const hitting = injectStep(checked, { index, step, chosen }, options);
+    if (cure?.aborted === true || hasFailed) break;
+    const hitting = injectStep(checked, { index, step, chosen }, { ...options, recorder });
     if (order.order === 'rolling') await hitting;
     else if (order.order === 'staggered') {
       hitting.catch(() => 'thrown by Promise.all below');
@@ -125,13 +137,13 @@ async function injectStep(
   { index, step, chosen }: InjectionStep,
   options: InjectAndHealOptions,
 ): Promise<void> {
-  const { run, seed, clock, timeline, recorder, progress, cluster, observations, undo } = options;
+  const { run, seed, clock, timeline, recorder, progress, cluster, undo } = options;
   const { target, fault: spec } = blow;
   const place = step === undefined ? { index } : { index, step };
   const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
   const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
   const scope = scopeOf(fault, target);
-  const found = contextOf(target, chosen, { id, random, clock, cluster, observations });
+  const found = contextOf(target, chosen, { ...options, id, random });
   const all =
     scope.service === undefined
       ? { ...found, services: found.machines.flatMap(({ services }) => services) }
@@ -143,13 +155,18 @@ async function injectStep(
     type: 'blow',
     ...place,
     fault: spec.kind,
-    settings: { ...spec.settings },
+    settings: recordedSettings(spec),
     target: describeTarget(target),
     machines: all.machines.map(({ name }) => name),
     ...(scope.service === undefined ? {} : { services: meant }),
     ...(scope.note === undefined ? {} : { note: scope.note }),
   });
   if (all.machines.length === 0) return;
+  const targets = (scope.service === undefined ? chosen : meant).join(', ');
+  if (isStep(spec.kind)) {
+    progress(`${spec.kind} on ${targets}`);
+    return performStep(fault, all, { ...options, place });
+  }
   const idle = fault.affects === 'services' ? await stoppedAmong(all.services) : [];
   const context = { ...all, services: all.services.filter((service) => !idle.includes(service)) };
   if (context.services.length === 0 && idle.length > 0) {
@@ -157,7 +174,6 @@ async function injectStep(
     recorder.record({ t: timeline.now(), type: 'injected', ...place, uncertaintyMs: 0, proofs });
     return;
   }
-  const targets = (scope.service === undefined ? chosen : meant).join(', ');
   progress(`${spec.kind} on ${targets}`);
   await cluster.journal.begin({ id, fault: spec, machines: chosen, services: meant });
   const heal = undo.defer(`${spec.kind} on ${targets}`, async () => {
@@ -272,8 +288,8 @@ function contextOf(
     clock,
     cluster,
     observations,
-  }: Pick<FaultContext, 'id' | 'random'> &
-    Pick<InjectAndHealOptions, 'clock' | 'cluster' | 'observations'>,
+    expectedServices,
+  }: Pick<FaultContext, 'id' | 'random'> & InjectAndHealOptions,
 ): FaultContext {
   const servicesOn = (machine: Machine) =>
     machine.services.filter(({ name }) => service === undefined || name === service);
@@ -289,6 +305,8 @@ function contextOf(
     services: machines.flatMap(servicesOn),
     clients: cluster.clients,
     reportedState: reportedStateIn(observations()),
+    observations,
+    expectedServices,
   };
 }
 

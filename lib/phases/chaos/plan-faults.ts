@@ -55,13 +55,15 @@ const APART_MS = 50;
  * others.
  */
 function hasKnownOrder(schedule: readonly Injection[], jitters: readonly number[]): boolean {
-  const first = schedule.findIndex(({ when }) => 'recoveredWithinMs' in when);
+  const first = schedule.findIndex(({ when }) => !('atMs' in when));
   const isMixed = first >= 0 && schedule.slice(first).some(({ when }) => 'atMs' in when);
   const times = schedule
     .flatMap(({ when }, index) => ('atMs' in when ? [when.atMs + (jitters[index] ?? 0)] : []))
     .toSorted((one, other) => one - other);
   const isTight = times.some((time, index) => time - (times[index - 1] ?? -APART_MS) < APART_MS);
-  return !isMixed && !isTight;
+  // It may begin before an earlier entry that has a later fixed time.
+  const isChained = schedule.some(({ when }) => 'afterPreviousMs' in when) && times.length > 1;
+  return !isMixed && !isTight && !isChained;
 }
 
 const inOrder = (

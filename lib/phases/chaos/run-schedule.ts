@@ -1,3 +1,6 @@
+import { anyFailed } from '../../core/history/step-result.ts';
+import type { Recorder } from '../../core/history/history.ts';
+import { entryName } from '../../core/model/step.ts';
 import type { Health } from '../health.ts';
 import type { CheckedFault } from './check-schedule.ts';
 import { type InjectAndHealOptions, injectAndHeal, resolveTargetNow } from './inject-and-heal.ts';
@@ -35,15 +38,42 @@ export async function runSchedule(
     options.recorder.record({ t: options.timeline.now(), type: 'steadiness', index, ...health });
     return health.steady;
   };
+  /** For each entry that failed or was skipped: the position of the first one in its chain. */
+  const stoppedBy = new Map<number, number>();
+  const recorder: Recorder = {
+    record: (event) => {
+      options.recorder.record(event);
+      if (event.type === 'healed' && anyFailed(event.results)) stoppedBy.set(event.index, event.index);
+      if (event.type === 'blow' && event.machines.length === 0)
+        stoppedBy.set(event.index, event.index);
+    },
+  };
+  const followsPrevious = (index: number): boolean => {
+    const cause = stoppedBy.get(index - 1);
+    if (cause === undefined) return true;
+    stoppedBy.set(index, cause);
+    recorder.record({
+      ...{ t: options.timeline.now(), type: 'steadiness', index, steady: false, stoppedBy: cause },
+      detail: `${entryName(schedule[cause]?.fault.kind ?? '', cause)} did not succeed`,
+    });
+    return false;
+  };
   for (const [index, checked] of schedule.entries()) {
-    const { when } = checked.blow;
+    const { when, target } = checked.blow;
     const jitterMs = jitters[index] ?? 0;
     const earlier = [...injections];
     const due = async (): Promise<boolean> => {
       if ('recoveredWithinMs' in when) {
         await Promise.all(earlier);
-        if (!(await isRecovered(index, when.recoveredWithinMs))) return false;
+        if (!(await isRecovered(index, when.recoveredWithinMs))) {
+          stoppedBy.set(index, index);
+          return false;
+        }
         await clock.sleep(jitterMs, signal);
+      } else if ('afterPreviousMs' in when) {
+        await earlier.at(-1);
+        if (!followsPrevious(index)) return false;
+        await clock.sleep(when.afterPreviousMs + jitterMs, signal);
       } else {
         await clock.sleep(startedAt + when.atMs + jitterMs - clock.now(), signal);
       }
@@ -51,9 +81,8 @@ export async function runSchedule(
     };
     const striking = due().then((isDue) =>
       isDue
-        ? injectAndHeal(checked, index, resolveTargetNow(checked.blow.target, options), {
-            ...options,
-            signal,
+        ? injectAndHeal(checked, index, resolveTargetNow(target, options), {
+            ...{ ...options, recorder, signal },
           })
         : undefined,
     );

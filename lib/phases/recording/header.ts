@@ -2,6 +2,7 @@ import type { Configs } from '../../config-files/with-config.ts';
 import { type Header, HISTORY_VERSION, type WorkloadFacts } from '../../core/history/history.ts';
 import { defaultTiming, type Scenario } from '../../core/model/scenario.ts';
 import type { Injection } from '../../core/model/schedule.ts';
+import { recordedSettings } from '../../core/model/step.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import { describeTarget } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
@@ -34,7 +35,7 @@ export interface HeaderOptions {
 export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
   const { run, seed, startedAt, versions, suites, config = {}, profile } = options;
   const { configuration, foretold = [] } = options;
-  const { name, title, topology, workloads, schedule, expect, timing, file } = scenario;
+  const { name, title, topology, workloads, setup = [], schedule, expect, timing, file } = scenario;
   const notApplicable = workloads.flatMap((workload) => notApplicableTo(workload, topology));
   return {
     type: 'header',
@@ -51,6 +52,11 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
       machines: topology.machines.map((machine) => machine.name),
     },
     workloads: workloads.map((workload) => factsOf(workload, topology)),
+    ...(setup.length > 0 && {
+      setup: setup.map(({ step, target }) => ({
+        ...{ fault: step.kind, settings: recordedSettings(step), target: describeTarget(target) },
+      })),
+    }),
     schedule: schedule.map(plannedFault),
     stabilityMs: timing?.stabilityMs ?? defaultTiming.stabilityMs,
     observeEveryMs: timing?.observeEveryMs ?? defaultTiming.observeEveryMs,
@@ -112,7 +118,7 @@ export const plannedFault = ({ when, jitterMs, tick, fault, target }: Injection)
   jitterMs,
   ...(tick && { tick }),
   fault: fault.kind,
-  settings: { ...fault.settings },
+  settings: recordedSettings(fault),
   lastsMs: fault.lastsMs,
   target: describeTarget(target),
 });

@@ -16,6 +16,7 @@ import {
   formatWithNote,
   symbols,
 } from '../text/format.ts';
+import { runbookLines } from '../text/steps.ts';
 import { summaryOf } from '../text/summary.ts';
 import { assertionsTable } from './assertions.ts';
 import { outageLines } from './outages.ts';
@@ -52,6 +53,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     `${mark(verdict.kind)}: ${verdict.because}${subjectOfVerdict(report)}`,
     `Scenario: ${shortLine(header.title)}  (${header.scenario}, seed ${header.seed})`,
     ...(hasResults ? results(report, { mark, verbose: verbose === true }) : []),
+    ...(wasJudged ? runbookLines(history) : []),
     ...runNotes(history).map((note) => `  note: ${note}`),
     ...downLines(history).map((line) => `  ${line}`),
     ...inconclusive.map((reason) => `  inconclusive: ${reason}`),
@@ -130,7 +132,7 @@ const LINE_LENGTH = 200;
 
 /** The events that prove a failed assertion, and the service logs near the last of them. */
 function evidence({ history }: Report, { measure, finding, verdict }: Judgement): string[] {
-  // The nodes that are down are listed above, with their own log lines.
+  // The nodes that are down and the failed steps are listed above, with their own output.
   if (verdict !== 'fail' || measure.implied) return [];
   const { events } = history;
   const last = Math.max(...finding.evidence.map((position) => events.at(position)?.t ?? 0));

@@ -1,5 +1,7 @@
 import type { History } from '../../core/history/events.ts';
 import type { EventOf, Fact, Proof } from '../../core/history/history.ts';
+import type { StepResult } from '../../core/history/step-result.ts';
+import { isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { unreadableMachinesIn } from '../../core/verdict/down-nodes.ts';
 import { faultWords } from '../text/wording.ts';
@@ -27,6 +29,8 @@ export interface FaultFacts {
   readonly lastsMs: number;
   readonly injectedProofs: readonly Proof[];
   readonly healedProofs: readonly Proof[];
+  /** For a step that has ended: its result for each target. */
+  readonly results: readonly StepResult[];
 }
 
 /**
@@ -73,7 +77,7 @@ function factsOf(
   const machines = injection?.machines ?? [];
   const lasted =
     injected && healed
-      ? `, healed after ${formatMs(healed.t - injected.t)}`
+      ? `, ${isStep(fault) ? 'ended' : 'healed'} after ${formatMs(healed.t - injected.t)}`
       : injected
         ? ''
         : ', not proven';
@@ -92,5 +96,6 @@ function factsOf(
     lastsMs,
     injectedProofs: injected?.proofs ?? [],
     healedProofs: healed?.proofs ?? [],
+    results: healed?.results ?? [],
   };
 }

@@ -1,9 +1,13 @@
 import type { Events } from '../../core/history/events.ts';
 import type { Completion, EventOf, HistoryEvent } from '../../core/history/history.ts';
+import { entryName, isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 
 /** An event as one line of text. */
-export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocation'>): string {
+export function describeEvent(
+  event: HistoryEvent,
+  events: Pick<Events, 'invocation' | 'of'>,
+): string {
   switch (event.type) {
     case 'phase':
       return `phase ${event.phase} begins`;
@@ -14,15 +18,19 @@ export function describeEvent(event: HistoryEvent, events: Pick<Events, 'invocat
     case 'info':
       return completion(event, events.invocation(event.workload, event.id));
     case 'blow':
-      return `fault ${event.index + 1}: ${event.fault} targets ${event.target} (${event.machines.join(', ')})`;
+      return `${entryName(event.fault, event.index)}: ${event.fault} targets ${event.target} (${event.machines.join(', ')})`;
     case 'ordered':
-      return `fault ${event.index + 1} is requested: ${event.blow.fault} on ${event.blow.target}`;
+      return `${entryName(event.blow.fault, event.index)} is requested: ${event.blow.fault} on ${event.blow.target}`;
     case 'load':
       return `${event.workload}: the load ${event.stage}`;
     case 'injected':
-      return `fault ${event.index + 1} is in effect, ± ${formatMs(event.uncertaintyMs)}`;
+      return events.of('blow').some(({ index, fault }) => index === event.index && isStep(fault))
+        ? `step ${event.index + 1} begins`
+        : `fault ${event.index + 1} is in effect, ± ${formatMs(event.uncertaintyMs)}`;
     case 'healed':
-      return `fault ${event.index + 1} is healed`;
+      return event.results === undefined
+        ? `fault ${event.index + 1} is healed`
+        : `step ${event.index + 1} has ended`;
     case 'fence':
       return `${event.machine}, fenced by ${event.by}, is switched ${event.power}`;
     case 'observation':

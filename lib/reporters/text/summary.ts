@@ -1,3 +1,4 @@
+import { isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { formatValue } from '../../core/verdict/format-value.ts';
 import type { Report } from '../../core/verdict/report.ts';
@@ -43,6 +44,12 @@ function faultsSentence(injected: readonly FaultFacts[]): string {
   const [only] = injected;
   if (only === undefined) return 'No fault was scheduled';
   if (injected.length === 1) return `${faultWords(only.fault).done(only.machines)}${lasted(only)}`;
+  const steps = injected.filter(({ fault }) => isStep(fault)).length;
+  if (steps > 0) {
+    const faults = injected.filter(({ fault }) => !isStep(fault));
+    const ran = `${steps} ${steps === 1 ? 'step' : 'steps'} ran`;
+    return faults.length === 0 ? ran : `${faultsSentence(faults)}. ${ran}`;
+  }
   const kinds = Map.groupBy(injected, ({ fault }) => faultWords(fault).noun);
   const counted = [...kinds].map(([noun, same]) => `${same.length} × ${noun}`);
   const what = kinds.size > KINDS_NAMED ? `of ${kinds.size} kinds` : counted.join(', ');
@@ -50,10 +57,11 @@ function faultsSentence(injected: readonly FaultFacts[]): string {
 }
 
 /** The time until healing started. The boot time of a machine is not part of its power cut. */
-function lasted({ from = 0, to, lastsMs }: FaultFacts): string {
+function lasted({ fault, from = 0, to, lastsMs }: FaultFacts): string {
   if (to === undefined) return ', and no healing was observed';
   const ms = Math.min(lastsMs, to - from);
-  return ms === 0 ? '' : ` for ${formatMs(ms)}`;
+  const preposition = fault === 'replace' || fault === 'disk-wipe' ? 'in' : 'for';
+  return ms === 0 ? '' : ` ${preposition} ${formatMs(ms)}`;
 }
 
 /** Redundancy is mentioned only if it did not come back. The details have its times. */

@@ -1,6 +1,6 @@
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { faults } from '../../faults/index.ts';
+import { faultsAndSteps } from '../../faults/index.ts';
 
 /**
  * Rejects a disk fault on machines that store no data. The run would pass without testing anything.
@@ -10,7 +10,7 @@ export function checkDiskFaults({ schedule, topology }: Scenario): void {
     const hasData = topology.machines
       .filter(({ services }) => services.some((one) => one.system === (system ?? one.system)))
       .some(({ services }) => services.some(({ data }) => data.length > 0));
-    if (hasData || faults.find((one) => one.kind === kind)?.needsData !== true) return [];
+    if (hasData || faultsAndSteps.find((one) => one.kind === kind)?.needsData !== true) return [];
     return `fault ${index + 1}, ${kind}: expected a machine with data on its disk, found none in ${system ?? topology.name}`;
   });
   if (problems.length === 0) return;

@@ -52,10 +52,10 @@ function codeDigest(): string {
  * addresses. An unreadable file is reported by the run that needs it, not here.
  */
 function configurationDigest(scenario: Scenario): string {
-  const { workloads, schedule, stabilityMs, expect, topology } = headerOf(scenario, {
+  const { workloads, setup, schedule, stabilityMs, expect, topology } = headerOf(scenario, {
     ...{ run: '', seed: 0, startedAt: 0, versions: {} },
   });
-  const asked = { workloads, schedule, stabilityMs, expect, topology };
+  const asked = { workloads, setup, schedule, stabilityMs, expect, topology };
   try {
     const timing = { ...defaultTiming, ...scenario.timing };
     return digest([asked, timing, servicesOf(scenario.topology)]);

@@ -9,7 +9,7 @@ import { type Path, type Problem, valueAt } from './problem.ts';
  * problems at once.
  */
 export function checkValidParts(known: readonly Problem[], document: unknown): readonly Problem[] {
-  const { topology, workloads, schedule, expect } = documentSchema().shape;
+  const { topology, workloads, setup, schedule, expect } = documentSchema().shape;
   const sound = <Part>(schema: z.ZodType<Part>, path: Path): Part | undefined => {
     const isRefused = known.some((problem) => path.every((part, at) => part === problem.path[at]));
     return isRefused ? undefined : schema.safeParse(valueAt(document, path)).data;
@@ -22,6 +22,7 @@ export function checkValidParts(known: readonly Problem[], document: unknown): r
   const parts = {
     topology: sound(topology, ['topology']),
     workloads: each(workloads, 'workloads'),
+    setup: each(setup.unwrap(), 'setup'),
     schedule: each(schedule, 'schedule'),
     expect: each(expect, 'expect'),
   };

@@ -5,8 +5,8 @@ import type { FaultSpec } from '../../core/model/fault.ts';
 import type { Target } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Workload } from '../../core/model/workload.ts';
-import { faults } from '../../faults/index.ts';
-import { checkTarget } from '../../phases/chaos/check-target.ts';
+import { faultsAndSteps } from '../../faults/index.ts';
+import { checkAgainstTopology, checkTarget } from '../../phases/chaos/check-target.ts';
 import { type Path, type Problem, show, valueAt } from './problem.ts';
 
 /** Reports a workload that no system supports, or whose settings its system refuses. */
@@ -55,25 +55,26 @@ export const duplicateNames = (load: readonly (Workload | undefined)[]): readonl
     return [{ path: ['workloads', index], message }];
   });
 
-/** Reports a target that matches nothing in the topology. */
+/** Reports a target that matches nothing in the topology, or does not suit its fault. */
 export function targetProblems(
-  target: Target,
+  { target, fault }: { readonly target: Target; readonly fault: FaultSpec | undefined },
   topology: Topology,
-  { path, index }: { readonly path: Path; readonly index: number },
+  path: Path,
 ): readonly Problem[] {
   try {
-    checkTarget(target, topology, index);
+    checkTarget(target, topology, '');
+    if (fault !== undefined) checkAgainstTopology({ fault, target }, topology, '');
     return [];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return [{ path, message: error.message.replace(/^fault \d+: /, '') }];
+    return [{ path, message: error.message.replace(/^: /, '') }];
   }
 }
 
 /** Reports settings that the fault's own schema refuses. That schema checks their combination. */
 export function refusedSettings({ kind, settings }: FaultSpec, path: Path): readonly Problem[] {
   try {
-    faults.find((one) => one.kind === kind)?.bind(settings);
+    faultsAndSteps.find((one) => one.kind === kind)?.bind(settings);
     return [];
   } catch (error) {
     if (!(error instanceof z.ZodError)) throw error;

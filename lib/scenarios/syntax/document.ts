@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { duration } from '../../core/schema/duration.ts';
-import { faults } from '../../faults/index.ts';
+import { duration, parseDuration } from '../../core/schema/duration.ts';
+import { faults, steps } from '../../faults/index.ts';
 import { topologies } from '../../systems/index.ts';
 import { workloads } from '../../workloads/index.ts';
 import { assertionSchema } from './assertion.ts';
@@ -9,16 +9,31 @@ import { targetSchema } from './target.ts';
 
 export const AFTER_RECOVERY = 'after recovery';
 
+export const AFTER_PREVIOUS = 'after previous';
+
+const DELAYED = /^(?:((?:\d+(?:\.\d+)? ?(?:ms|s|min|m|h) ?)+) )?after previous$/;
+
+/** The delay of `after previous` or `5s after previous`, in ms. Undefined for any other `at`. */
+export function delayOf(at: string | number): number | undefined {
+  const found = DELAYED.exec(String(at));
+  return found === null ? undefined : parseDuration(found[1] ?? 0);
+}
+
+const stepSchema = namedSchema(
+  'step',
+  steps.map(({ recipe }) => recipe),
+);
+
 const positive = duration.refine((ms) => ms > 0, { error: 'expected more than 0' });
 
 export const scheduleEntrySchema = z
   .strictObject({
     at: z
-      .union([z.literal(AFTER_RECOVERY), duration], {
-        error: `expected a duration such as '10s', or '${AFTER_RECOVERY}'`,
+      .union([z.literal(AFTER_RECOVERY), duration, z.string().regex(DELAYED, { abort: true })], {
+        error: `expected a duration such as '10s', '${AFTER_RECOVERY}' or '${AFTER_PREVIOUS}'`,
       })
       .describe(
-        "When the fault is injected: a time after the start of the chaos phase, or 'after recovery', which waits until all earlier faults are healed and the cluster is healthy.",
+        "When it begins: a time after the start of the chaos phase; 'after recovery', which waits until all earlier faults are healed and the cluster is healthy; or 'after previous' or '5s after previous', which wait until the entry before it has ended.",
       ),
     withinMs: positive
       .optional()
@@ -27,7 +42,9 @@ export const scheduleEntrySchema = z
       ),
     jitterMs: duration
       .optional()
-      .describe('A random delay of up to this much is added, chosen by the seed. Default: 500ms.'),
+      .describe(
+        "A random delay of up to this much is added, chosen by the seed. Default: 500ms, or 0 with 'after previous'.",
+      ),
     tick: z
       .strictObject({
         of: z.string().describe('A timer whose ticks can be observed; see docs/sweep.md.'),
@@ -38,10 +55,18 @@ export const scheduleEntrySchema = z
     fault: namedSchema(
       'fault',
       faults.map(({ recipe }) => recipe),
-    ).describe('The fault to inject.'),
+    )
+      .optional()
+      .describe('The fault to inject.'),
+    step: stepSchema.optional().describe('Instead of a fault: the step to perform.'),
     target: targetSchema.describe(
       'The machines to target. They are chosen when the fault is injected.',
     ),
+  })
+  .meta({ oneOf: [{ required: ['fault'] }, { required: ['step'] }] })
+  .refine(({ fault, step }) => (fault === undefined) !== (step === undefined), {
+    error: ({ input }) =>
+      `expected either a fault or a step, found ${'fault' in Object(input) ? 'both' : 'neither'}`,
   })
   .refine(({ at, withinMs }) => withinMs === undefined || at === AFTER_RECOVERY, {
     path: ['withinMs'],
@@ -62,7 +87,15 @@ const schemaWith = (known: typeof topologies) =>
         .array(namedSchema('workload', workloads))
         .min(1)
         .describe('The load that runs during the whole scenario.'),
-      schedule: z.array(scheduleEntrySchema).describe('The faults to inject.'),
+      setup: z
+        .array(z.strictObject({ step: stepSchema, target: targetSchema }))
+        .optional()
+        .describe(
+          'Steps that run in turn, after the cluster has formed and before the load starts.',
+        ),
+      schedule: z
+        .array(scheduleEntrySchema)
+        .describe('The faults to inject, and the steps to perform.'),
       expect: z.array(assertionSchema).describe('The assertions that must hold.'),
       timing: z
         .strictObject({
@@ -116,6 +149,8 @@ export type WrittenDocument = z.input<DocumentSchema>;
 export type ScenarioDocument = z.output<DocumentSchema>;
 
 export type ScheduleEntry = ScenarioDocument['schedule'][number];
+
+export type SetupEntry = NonNullable<ScenarioDocument['setup']>[number];
 
 /** The JSON Schema for editors. */
 export const publishedScenarioSchema = (): object =>

@@ -1,42 +1,47 @@
 import type { FaultSpec } from '../../core/model/fault.ts';
-import { afterRecovery, at, type Injection } from '../../core/model/schedule.ts';
+import { afterPrevious, afterRecovery, at, type Injection } from '../../core/model/schedule.ts';
+import { isStep } from '../../core/model/step.ts';
 import type { Target } from '../../core/model/target.ts';
-import { AFTER_RECOVERY, type ScheduleEntry } from './document.ts';
+import { AFTER_PREVIOUS, AFTER_RECOVERY, delayOf, type ScheduleEntry } from './document.ts';
 import type { Named } from './named.ts';
 import { targetEntryOf } from './target.ts';
 
 /** Builds a scheduled fault from its entry in a scenario file. */
 export function injectionOfEntry(
-  words: ScheduleEntry,
+  words: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick'>,
   fault: FaultSpec,
   target: Target,
 ): Injection {
   const { at: when, withinMs, jitterMs, tick } = words;
   const moment = { tick, ...(jitterMs === undefined ? {} : { jitterMs }) };
-  return when === AFTER_RECOVERY
+  if (typeof when === 'number') return at(when, fault, target, moment);
+  const delayMs = delayOf(when);
+  return delayMs === undefined
     ? afterRecovery(fault, target, { ...moment, ...(withinMs === undefined ? {} : { withinMs }) })
-    : at(when, fault, target, moment);
+    : afterPrevious(fault, target, { ...moment, delayMs });
 }
 
-/** The same scheduled fault with default options. */
-const withDefaults = (injection: Injection): Injection =>
-  'atMs' in injection.when
-    ? at(injection.when.atMs, injection.fault, injection.target)
-    : afterRecovery(injection.fault, injection.target);
-
 /** Converts a scheduled fault to its entry in a scenario file, omitting defaults. */
-export function scheduleEntryOf(injection: Injection, fault: Named): ScheduleEntry {
-  const { when, jitterMs, tick, target } = injection;
-  const expected = withDefaults(injection);
+export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEntry {
+  const { when, jitterMs, tick, fault, target } = injection;
+  const time = timeOf(when);
+  const usual = injectionOfEntry({ at: time }, fault, target);
   const within = 'recoveredWithinMs' in when ? when.recoveredWithinMs : undefined;
-  const usually =
-    'recoveredWithinMs' in expected.when ? expected.when.recoveredWithinMs : undefined;
+  const usually = 'recoveredWithinMs' in usual.when ? usual.when.recoveredWithinMs : undefined;
   return {
-    at: 'atMs' in when ? when.atMs : AFTER_RECOVERY,
+    at: time,
     ...(within === usually || within === undefined ? {} : { withinMs: within }),
-    ...(jitterMs === expected.jitterMs ? {} : { jitterMs }),
+    ...(jitterMs === usual.jitterMs ? {} : { jitterMs }),
     ...(tick && { tick }),
-    fault,
+    ...(isStep(fault.kind) ? { step: named } : { fault: named }),
     target: targetEntryOf(target),
   };
+}
+
+function timeOf(when: Injection['when']): ScheduleEntry['at'] {
+  if ('atMs' in when) return when.atMs;
+  if ('recoveredWithinMs' in when) return AFTER_RECOVERY;
+  const { afterPreviousMs: ms } = when;
+  if (ms === 0) return AFTER_PREVIOUS;
+  return `${ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`} ${AFTER_PREVIOUS}`;
 }

@@ -1,14 +1,15 @@
 import { z } from 'zod';
+import type { AnyFault } from '../../core/model/fault.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import type { Recipe } from '../../core/schema/recipe.ts';
-import { faults } from '../../faults/index.ts';
+import { faults, steps } from '../../faults/index.ts';
 import { topologies } from '../../systems/index.ts';
 import { workloads } from '../../workloads/index.ts';
 import { loadOptions } from '../../workloads/load.ts';
 
 const HEAD = `# Scenario settings
 
-This page lists every topology, workload and fault, with its settings and their defaults.
+This page lists every topology, workload, fault and step, with its settings and their defaults.
 [Scenario files](scenarios.md) describes the structure of a file, and how to write durations and folders.
 
 Settings in **bold** are required. The defaults are the same in files and in TypeScript. A default folder such as
@@ -17,7 +18,7 @@ fixtures/galera is part of Blackstart. The page is generated from the schemas, a
 const FAULTS_HEAD = `A fault affects either the services of its [target](scenarios.md#targets), or the whole machines.
 [Grey failures](grey-failures.md) has more on the faults that degrade a machine without stopping it.`;
 
-/** What each fault does, in lines that fit the page. */
+/** What each fault and step does, in lines that fit the page. */
 const FAULTS: Readonly<Record<string, string>> = {
   kill: `Sends SIGKILL to the services, and starts them again later. Peers see their connections close at once, and the page
 cache survives.`,
@@ -38,7 +39,22 @@ Their processes keep running, and no RST is sent.`,
   degrade: `Delays, loses, duplicates, reorders, corrupts or throttles the outgoing packets of the machines, like tc-netem(8).
 Set at least one of \`delayMs\`, \`loss\`, \`duplicate\`, \`corrupt\` and \`kbitPerSecond\`.`,
   reset: `Answers every TCP segment to or from the client port of the services with RST, like a firewall that resets connections.
-Other ports, such as Galera's replication port, are not affected.`,
+Other ports, such as Galera's replication port, are not affected: use \`reset-peers\` for those.`,
+  'reset-peers': `Resets every TCP connection between the targets and the other machines, also idle ones, and refuses new ones meanwhile.
+Clients are not affected. Checking that the connections are gone adds some tens of milliseconds to \`lasts\`.`,
+  'link-down': `Takes the network interfaces of the machines down, and up again with their routes. Unlike with \`unplug\`, their own
+programs notice at once: a send fails, and keepalived enters the FAULT state.`,
+  dns: `Makes lookups of the **targets' names** fail on all other machines. Target \`all\` for an outage of the whole
+[name server](runbooks.md#names-and-addresses).`,
+  replace: `Cuts the power of the machines for good, and starts [new ones](runbooks.md#lost-disks-and-new-machines) in their place.
+A new machine keeps the name of the old one in targets and reports.`,
+  'disk-wipe': `Cuts the power of the machines, erases their data, and turns them on again. They keep their names, addresses and
+configuration files.`,
+  exec: 'Runs a command or a script in each targeted service. Set `command` or `script`.',
+  wait: 'Waits until each targeted service is in a state, or until a command succeeds in it. The command runs once a second.',
+  'start-service': 'Starts the services. It does not wait until they are ready.',
+  'stop-service': `Stops the services cleanly, and leaves them stopped. A Compose service is killed after its \`stop_grace_period\`.`,
+  'move-disk': `Moves the data of the machine \`from\` to the target, whose own data is lost. The services of both must be stopped.`,
   'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
 clocks do not change, and neither does the time of programs that bypass glibc, such as Go programs.`,
   'disk-full': `Fills the disk of the machines, so that writes fail with ENOSPC while reads still work. Healing frees the space and
@@ -73,14 +89,19 @@ export function settingsPage(): string {
     ...workloads.flatMap(({ word, options }) => [`### ${word}`, table(options, loadOptions)]),
     '## Faults',
     FAULTS_HEAD,
-    ...faults.flatMap(({ recipe: { word, options } }) => [
-      `### ${word}`,
-      effectOf(word),
-      table(options),
-    ]),
+    ...faults.flatMap(sectionOf),
+    '## Steps',
+    'A step is an action of an operator. [Runbooks](runbooks.md) explains how steps are scheduled and judged.',
+    ...steps.flatMap(sectionOf),
   ];
   return `${parts.join('\n\n')}\n`;
 }
+
+const sectionOf = ({ recipe: { word, options } }: AnyFault): readonly string[] => [
+  `### ${word}`,
+  effectOf(word),
+  table(options),
+];
 
 function effectOf(fault: string): string {
   const effect = FAULTS[fault];

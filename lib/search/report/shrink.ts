@@ -49,7 +49,10 @@ export const stepLine = ({ what, shown, runs, enough }: Step): string =>
   `${enough === 'yes' ? 'still fails' : 'does not fail'} ${what} (${shown} of ${count(runs, 'run')})`;
 
 export function describeFault({ when, fault, target }: Injection): string {
-  const time = 'atMs' in when ? `at ${formatMs(when.atMs)}` : 'after recovery';
+  const time =
+    'atMs' in when
+      ? `at ${formatMs(when.atMs)}`
+      : `after ${'afterPreviousMs' in when ? 'previous' : 'recovery'}`;
   const lasts = fault.lastsMs === 0 ? '' : ` for ${formatMs(fault.lastsMs)}`;
   return `${time}: ${fault.kind}${lasts} at ${describeTarget(target)}`;
 }

@@ -21,5 +21,8 @@ export const POOL = 'objects';
 /** The RBD image that the `block` workload writes to, in the same pool. */
 export const IMAGE = 'disk';
 
-/** An OSD has the number of its machine: ceph-2 has osd.2. */
+/** The first OSD has the number of its machine: ceph-2 has osd.2, then osd.12, osd.22 and osd.32. */
 export const osdOf = (machine: string): number => Number(machine.slice(`${CEPH}-`.length));
+
+/** Only the machines of the prebuilt cluster have a monitor. */
+export const hasMonitor = (machine: string): boolean => osdOf(machine) <= 3;

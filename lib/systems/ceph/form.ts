@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -9,10 +10,12 @@ import {
   untilRedundant,
   whileRunning,
 } from '../../core/model/forming.ts';
-import type { FormOptions } from '../../core/model/system.ts';
+import type { FormOptions, System } from '../../core/model/system.ts';
 import { clientMachine, requestOnce } from './clients/gateway.ts';
-import { CEPH, POOL } from './constants.ts';
+import { CEPH, CLIENT_MACHINE, POOL } from './constants.ts';
 import { cephRedundancy, watchCeph } from './watch.ts';
+
+const OSDS = ['osd', 'osd-2', 'osd-3', 'osd-4'];
 
 const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 30_000;
@@ -47,7 +50,8 @@ export async function formCeph(
 ): Promise<void> {
   const monitors = servicesOf(machines, CEPH, ['mon']);
   const managers = servicesOf(machines, CEPH, ['mgr']);
-  const others = [...servicesOf(machines, CEPH, ['osd', 'gateway']), ...managers.slice(0, 1)];
+  const osds = servicesOf(machines, CEPH, OSDS);
+  const others = [...osds, ...servicesOf(machines, CEPH, ['gateway']), ...managers.slice(0, 1)];
   const standby = managers.slice(1);
   await allAfterSettled(monitors.map(startUnlessRunning));
   await allAfterSettled(others.map(startUnlessRunning));
@@ -68,11 +72,42 @@ export async function formCeph(
   await untilRedundant(
     'the Ceph cluster has full redundancy',
     machines,
-    { watch: watchCeph, redundancy: cephRedundancy },
-    { ...waiting, services: [...services, ...standby] },
+    { watch: watchCeph, redundancy: withOsds(osds.length) },
+    {
+      ...waiting,
+      withinMs: FORM_WITHIN_MS * Math.max(1, osds.length / 3),
+      services: [...services, ...standby],
+    },
   );
   await command(gateway, { prefix: 'config rm', ...PUBLISH });
 }
+
+/** An OSD that is still being created is not among those that the monitors count. */
+const withOsds =
+  (count: number): System['redundancy'] =>
+  (observations) => {
+    const { full, detail } = cephRedundancy(observations);
+    return { full: full && observations.get(CLIENT_MACHINE)?.state['osds'] === count, detail };
+  };
+
+/** Writes objects of 1 MiB to a namespace of the pool that no workload reads. */
+export const preloadCeph =
+  (mib: number): NonNullable<System['preload']> =>
+  async (machines, { progress }) => {
+    progress(`loading ${mib} MiB into Ceph`);
+    const { exitCode, output } = await serviceOf(clientMachine(machines), CEPH).exec([
+      ...['rados', '--pool', POOL, '--namespace', 'preloaded', 'bench', '110', 'write'],
+      ...['-b', '1M', '-t', '4', '--max-objects', `${mib}`, '--no-cleanup'],
+    ]);
+    if (exitCode === 0 && new RegExp(`Total writes made: +${mib}\\b`).test(output)) return;
+    throw new HarnessError(
+      'PRELOAD',
+      `Ceph did not store ${mib} MiB: ${output.trim().slice(-300)}`,
+      {
+        hint: 'Choose a smaller preloadMiB.',
+      },
+    );
+  };
 
 /**
  * Stops the clients first, then OSDs and managers. The monitors stop last, so they record the
@@ -82,10 +117,10 @@ export async function stopCeph(
   machines: readonly Machine[],
   { progress }: FormOptions,
 ): Promise<void> {
-  for (const name of ['gateway', 'osd', 'mgr', 'mon']) {
-    progress(`stopping every ${name}`);
+  for (const names of [['gateway'], OSDS, ['mgr'], ['mon']]) {
+    progress(`stopping every ${names[0]}`);
     await allAfterSettled(
-      servicesOf(machines, CEPH, [name]).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
+      servicesOf(machines, CEPH, names).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
     );
   }
 }

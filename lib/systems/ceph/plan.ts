@@ -2,23 +2,36 @@ import { readdirSync } from 'node:fs';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
-import { CEPH, CLIENT_MACHINE, GATEWAY_PORT, MGR_PORT, MON_PORT, OSD_PORT } from './constants.ts';
+import { withEnvironment } from '../../core/model/with-services.ts';
+import { CEPH, GATEWAY_PORT, hasMonitor, MGR_PORT, MON_PORT, OSD_PORT } from './constants.ts';
 
 export interface NodePlanOptions {
   /** Folder with the operator's ceph.conf. */
   readonly config: string;
-  /** The node's number, from 1. Its OSD has the same number. */
+  /** The node's number, from 1. Its first OSD has the same number. */
   readonly number: number;
+  readonly osds: number;
 }
 
+/** An OSD binds the first four free ports from its lowest one. */
+const PORTS_PER_OSD = 20;
+
 /** The daemons of one machine of the cluster. */
-export function nodePlan({ config, number }: NodePlanOptions): readonly ServicePlan[] {
+export function nodePlan({ config, number, osds }: NodePlanOptions): readonly ServicePlan[] {
   const node = { CEPH_NODE: `${number}` };
-  return [
+  const osd = daemon({ config, name: 'osd', port: OSD_PORT, data: '/var/lib/ceph/osd', node });
+  const further = Array.from({ length: osds - 1 }, (_, index): ServicePlan => {
+    const port = OSD_PORT + (index + 1) * PORTS_PER_OSD;
+    return {
+      ...withEnvironment(osd, { CEPH_OSD: `${10 * (index + 1) + number}` }),
+      ...{ name: `osd-${index + 2}`, port, arguments: () => ['osd', `--ms-bind-port-min=${port}`] },
+    };
+  });
+  const monitor = [
     daemon({ config, name: 'mon', port: MON_PORT, data: '/var/lib/ceph/mon', node }),
     daemon({ config, name: 'mgr', port: MGR_PORT, node }),
-    daemon({ config, name: 'osd', port: OSD_PORT, data: '/var/lib/ceph/osd', node }),
   ];
+  return [...(hasMonitor(`${CEPH}-${number}`) ? monitor : []), osd, ...further];
 }
 
 /** The service of the client machine: librados behind a TCP port. */
@@ -54,7 +67,7 @@ function daemon({ config, name, port, data, node }: DaemonOptions): ServicePlan 
 
 const monitorsOf = (all: readonly Host[]): string =>
   all
-    .filter(({ name }) => name !== CLIENT_MACHINE)
+    .filter(({ name }) => hasMonitor(name))
     .map(({ name, address }) => `${name}=${address}`)
     .join(',');
 

@@ -4,11 +4,12 @@ import { named, type Target } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { folder } from '../../core/schema/folder.ts';
+import { preloadMiB } from '../../core/schema/preload.ts';
 import { recipe } from '../../core/schema/recipe.ts';
 import { cephBlocks } from './clients/block.ts';
 import { cephObjects } from './clients/objects.ts';
-import { CEPH, CLIENT_MACHINE, osdOf } from './constants.ts';
-import { formCeph, stopCeph } from './form.ts';
+import { CEPH, CLIENT_MACHINE } from './constants.ts';
+import { formCeph, preloadCeph, stopCeph } from './form.ts';
 import { assertConfiguration, gatewayPlan, nodePlan } from './plan.ts';
 import { cephRedundancy, watchCeph } from './watch.ts';
 
@@ -17,6 +18,21 @@ const NODES = [1, 2, 3];
 const NAMES = NODES.map((number) => `${CEPH}-${number}`);
 
 const optionsSchema = z.strictObject({
+  hosts: z
+    .int()
+    .min(3)
+    .max(8)
+    .exactOptional()
+    .describe(
+      'The machines with OSDs: 3 to 8. The first three also have a monitor and a manager. Default: 3.',
+    ),
+  osdsPerHost: z
+    .int()
+    .min(1)
+    .max(4)
+    .exactOptional()
+    .describe('The OSDs of each machine, 1 to 4: the services osd, osd-2 and so on. Default: 1.'),
+  preloadMiB: preloadMiB(300, 'Objects in the pool'),
   size: z
     .int()
     .exactOptional()
@@ -40,24 +56,31 @@ export type CephOptions = z.output<typeof optionsSchema>;
  */
 export const ceph = recipe({ word: 'ceph', options: optionsSchema, make: cephCluster });
 
-function cephCluster({ size = 3, minSize = 2, config }: CephOptions): Topology {
+function cephCluster(options: CephOptions): Topology {
+  const { hosts = NODES.length, osdsPerHost = 1, preloadMiB = 0 } = options;
+  const { size = 3, minSize = 2, config } = options;
   assertCopies(size, minSize);
   const files = config ?? fixtureFolder(CEPH);
   assertConfiguration(files);
   return {
     name: CEPH,
-    settings: { size, minSize, config: config ?? 'fixtures/ceph' },
+    settings: {
+      ...{ size, minSize, config: config ?? 'fixtures/ceph' },
+      ...(hosts * osdsPerHost > NODES.length && { hosts, osdsPerHost }),
+      ...(preloadMiB > 0 && { preloadMiB }),
+    },
     machines: [
-      ...NAMES.map((name) => ({
-        name,
-        services: nodePlan({ config: files, number: osdOf(name) }),
+      ...Array.from({ length: hosts }, (_, index) => ({
+        name: `${CEPH}-${index + 1}`,
+        services: nodePlan({ config: files, number: index + 1, osds: osdsPerHost }),
       })),
       { name: CLIENT_MACHINE, services: [gatewayPlan(files)] },
     ],
     systems: [
       {
         name: CEPH,
-        form: (machines, options) => formCeph(machines, { size, minSize }, options),
+        form: (machines, how) => formCeph(machines, { size, minSize }, how),
+        ...(preloadMiB > 0 && { preload: preloadCeph(preloadMiB) }),
         stop: stopCeph,
         watch: watchCeph,
         redundancy: cephRedundancy,
@@ -70,7 +93,7 @@ function cephCluster({ size = 3, minSize = 2, config }: CephOptions): Topology {
 function assertCopies(size: number, minSize: number): void {
   if (!NODES.includes(size)) {
     throw new UsageError(`ceph size: expected 1, 2 or 3 copies, found ${size}`, {
-      hint: 'Each copy is stored on a different machine, and there are three machines.',
+      hint: 'Each copy is stored on a different machine, and the pool has at most three.',
     });
   }
   if (Number.isInteger(minSize) && minSize >= 1 && minSize <= size) return;
@@ -79,5 +102,5 @@ function assertCopies(size: number, minSize: number): void {
   });
 }
 
-/** Targets the cluster's machines, without the client machine. */
+/** Targets the three machines that have a monitor. */
 export const cephNodes = (): Target => named(...NAMES);

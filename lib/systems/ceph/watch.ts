@@ -5,7 +5,7 @@ import type { Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { requestGateway } from '../clients/gateway.ts';
 import { connectJsonLines, type JsonConnection } from '../clients/json-lines-connection.ts';
-import { CLIENT_MACHINE, GATEWAY_PORT, MON_STATUS_PORT } from './constants.ts';
+import { CLIENT_MACHINE, GATEWAY_PORT, hasMonitor, MON_STATUS_PORT } from './constants.ts';
 
 /** A machine that does not report its status within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;
@@ -38,10 +38,18 @@ export const watchCeph = (machine: Machine): Watcher =>
         () => connectJsonLines(machine, GATEWAY_PORT, POLL_TIMEOUT_MS),
         async (asked) => healthOf(await requestGateway(asked, { do: 'health' }, healthSchema)),
       )
-    : watcher(
-        () => connectJsonLines(machine, MON_STATUS_PORT, POLL_TIMEOUT_MS),
-        async (asked) => roleOf(monSchema.parse(await asked.ask({}))),
-      );
+    : hasMonitor(machine.name)
+      ? watcher(
+          () => connectJsonLines(machine, MON_STATUS_PORT, POLL_TIMEOUT_MS),
+          async (asked) => roleOf(monSchema.parse(await asked.ask({}))),
+        )
+      : watchOsdHost(machine);
+
+/** A machine without a monitor has no role. The monitors report whether its OSDs are up. */
+const watchOsdHost = (machine: Machine): Watcher => ({
+  observe: async () => ({ ...unreachable, reachable: machine.hasPower() }),
+  [Symbol.asyncDispose]: async () => undefined,
+});
 
 /** Reuses a connection as long as it responds in time. */
 function watcher(
@@ -131,7 +139,7 @@ function isClean(state: string): boolean {
  * does not count as clean.
  */
 export function cephRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
-  const monitors = [...observations].filter(([name]) => name !== CLIENT_MACHINE);
+  const monitors = [...observations].filter(([name]) => hasMonitor(name));
   const leaders = monitors.filter(([, { role }]) => role === 'primary');
   const together = monitors.filter(
     ([, { role, members }]) => role !== 'none' && members.length === monitors.length,

@@ -20,6 +20,7 @@ export const formOf =
   (members: Members, protocol: Protocol, withinMs: number): System['form'] =>
   async (machines, options) => {
     const { name, nodes, sentinels, entries } = members;
+    members.follow(machines);
     const services = machines
       .flatMap((machine) => machine.services)
       .filter(({ system }) => system === name);

@@ -5,6 +5,7 @@ import { placeContainers } from '../../compose/placement.ts';
 import { readProject } from '../../compose/read.ts';
 import { credentialOf, maskerOf, type Reference } from '../../compose/secrets.ts';
 import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { endpoints, type Server } from './directory.ts';
 import { type SystemServers, serversOfSystem } from './members.ts';
@@ -107,7 +108,19 @@ export function planProject(options: ComposeOptions): PlannedProject {
   };
   return {
     plan,
-    systems: systems.map(({ name, own, servers }) => {
+    systems: systems.map(({ name, own, servers: planned }) => {
+      let running: readonly Machine[] = [];
+      const followed = (server: Server): Server => ({
+        ...server,
+        get aliases() {
+          const machine = running.find((one) => one.name === server.machine);
+          return [...server.aliases, ...(machine?.newAliases ?? [])];
+        },
+      });
+      const servers = {
+        ...planned,
+        ...{ nodes: planned.nodes.map(followed), sentinels: planned.sentinels.map(followed) },
+      };
       const named =
         servers.entries.length > 0 ? servers.entries : [...servers.nodes, ...servers.sentinels];
       const endpointOf = naming(name, () =>
@@ -115,6 +128,9 @@ export function planProject(options: ComposeOptions): PlannedProject {
       );
       const members: Members = {
         ...{ name, ...servers, endpointOf, mask: plan.mask },
+        follow: (machines) => {
+          running = machines;
+        },
         credential: (reference, of = servers.nodes) =>
           naming(name, () => credential(reference, of)),
       };

@@ -13,6 +13,8 @@ export interface Members {
   readonly endpointOf: EndpointOf;
   /** Resolves a reference in the environment of these servers, by default of the nodes. */
   credential(reference: Reference, of?: readonly Server[]): string;
+  /** From now on, a server also has the names and addresses that its machine gets when it is replaced. */
+  follow(machines: readonly Machine[]): void;
   readonly mask: (text: string) => string;
 }
 

@@ -37,6 +37,12 @@ const optionsSchema = z.strictObject({
     .readonly()
     .exactOptional()
     .describe('The virtual IPs, each with a VRRP instance. Default: business.'),
+  resolvers: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Whether HAProxy resolves the names of its servers while it runs. The resolvers sections of --config are then kept. It needs balance: http. Default: false.',
+    ),
   config: folder
     .optional()
     .describe('Folder with keepalived.conf, haproxy.cfg and nginx.conf. Default: fixtures/edge.'),
@@ -75,6 +81,7 @@ function edgeMachines({
   balance = 'http',
   preempt = true,
   addresses = ['business'],
+  resolvers = false,
   config,
   overlays = [],
   later = [],
@@ -85,7 +92,16 @@ function edgeMachines({
   const watch: System['watch'] = (machine, all) => watchEdge(machine, all, addresses);
   const atFirst: System['watch'] = (machine, all) => watchEdge(machine, all, addresses, later);
   const redundancy: System['redundancy'] = (seen) => edgeRedundancy(seen, addresses);
-  const layers = [...(balance === 'tcp' ? [fixtureFolder('variants/edge-tcp')] : []), ...overlays];
+  if (resolvers && balance === 'tcp') {
+    throw new UsageError('edge resolvers: expected balance: http, found tcp', {
+      hint: 'Remove one of the two settings.',
+    });
+  }
+  const variant = resolvers ? 'edge-resolvers' : balance === 'tcp' ? 'edge-tcp' : undefined;
+  const layers = [
+    ...(variant === undefined ? [] : [fixtureFolder(`variants/${variant}`)]),
+    ...overlays,
+  ];
   return {
     name: EDGE,
     settings: {
@@ -105,6 +121,7 @@ function edgeMachines({
         addresses,
       }),
     })),
+    ...(resolvers && { needs: ['name-server'] }),
     systems: [
       {
         name: EDGE,

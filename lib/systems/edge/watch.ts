@@ -21,10 +21,9 @@ export function watchEdge(
 ): Watcher {
   const holds = addresses.map((which) => ({ which, hold: watchVipOwnership(machine, all, which) }));
   const agent = keepAliveAgent();
-  const { address } = machine;
   const ask = async <T>(port: number, path: string, take: (body: string) => T) => {
     const how = { agent, withinMs: ANSWER_WITHIN_MS };
-    return take((await requestHttp({ address, port, path }, how)).body);
+    return take((await requestHttp({ address: machine.address, port, path }, how)).body);
   };
   // Remembered while HAProxy is down: its servers will not be seen to come back either.
   let hidesServers = false;

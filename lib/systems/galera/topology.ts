@@ -5,6 +5,7 @@ import type { System } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
+import { preloadMiB } from '../../core/schema/preload.ts';
 import { recipe } from '../../core/schema/recipe.ts';
 import { arbitrator, arbitratorPlan } from './arbitrator.ts';
 import { galeraBank } from './clients/bank.ts';
@@ -15,6 +16,7 @@ import { clustercheckPlan } from './clustercheck.ts';
 import { ARBITRATOR, GALERA } from './constants.ts';
 import { formGalera, stopGalera } from './form.ts';
 import { mariadbPlan } from './plan.ts';
+import { preloadGalera } from './preload.ts';
 import { galeraRedundancy, watchGalera } from './watch.ts';
 
 const optionsSchema = z.strictObject({
@@ -30,6 +32,7 @@ const optionsSchema = z.strictObject({
     .describe(
       'The number of machines that run garbd, which votes but stores no data: 0 or 1. Default: no arbitrator.',
     ),
+  preloadMiB: preloadMiB(500, 'Rows in the table blackstart.preloaded'),
   config: folder
     .optional()
     .describe("Folder with the operator's *.cnf files. Default: fixtures/galera."),
@@ -58,6 +61,7 @@ export const galera = recipe({ word: 'galera', options: optionsSchema, make: gal
 function galeraCluster({
   nodes = 3,
   arbitrators,
+  preloadMiB = 0,
   config,
   overlays = [],
   through,
@@ -71,6 +75,7 @@ function galeraCluster({
   const system: System = {
     name: GALERA,
     form: formGalera,
+    ...(preloadMiB > 0 && { preload: preloadGalera(access, preloadMiB) }),
     stop: stopGalera,
     watch: watchGalera,
     redundancy: galeraRedundancy(nodes + voters.length),
@@ -85,6 +90,7 @@ function galeraCluster({
     settings: {
       nodes,
       ...(arbitrators === undefined ? {} : { arbitrators }),
+      ...(preloadMiB > 0 && { preloadMiB }),
       config: [config ?? 'fixtures/galera', ...overlays.map(relativeToPackage)].join(' + '),
       ...(through === undefined ? {} : { through: through.name }),
     },

@@ -32,15 +32,15 @@ const LOG_IN_WITHIN_MS = 10_000;
  */
 export function watchKeystone(machine: Machine): Watcher {
   const agent = new Agent();
-  const { name, address } = machine;
-  const endpoint = { name, address, port: API_PORT };
+  const { name } = machine;
+  const endpoint = () => ({ name, address: machine.address, port: API_PORT });
   const get = async (path: string, headers: Readonly<Record<string, string>>): Promise<number> => {
     const how = { agent, withinMs: GIVE_UP_AFTER_MS };
-    return (await requestHttp({ ...endpoint, path, headers }, how)).status;
+    return (await requestHttp({ ...endpoint(), path, headers }, how)).status;
   };
   const askApi = singleFlight(() => get('/v3', {}));
   const database = watchDatabase({
-    logIn: () => issueToken(endpoint, { scope: 'none', withinMs: LOG_IN_WITHIN_MS, agent }),
+    logIn: () => issueToken(endpoint(), { scope: 'none', withinMs: LOG_IN_WITHIN_MS, agent }),
     ask: (token) => get('/v3/regions', { 'x-auth-token': token }),
   });
   return {

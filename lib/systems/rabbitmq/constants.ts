@@ -13,11 +13,8 @@ export const account = { user: 'blackstart', password: 'blackstart' };
 /** The queue that the workloads use, in the default virtual host. */
 export const QUEUE = 'messages';
 
-/**
- * The name of a node in the images' prebuilt cluster, by its number from 1. Its host name must
- * resolve.
- */
-export const nodeName = (number: number): string => `rabbit@${nodeHost(number)}`;
+/** The name of the node on a host. The host name must resolve. */
+export const nodeName = (host: string): string => `rabbit@${host}`;
 
 /** The host name by which peers reach a node, in addition to its machine's name. */
 export const nodeHost = (number: number): string => `${RABBITMQ}-${number}`;

@@ -15,6 +15,8 @@ import {
 export const rabbitmqCosts: Costs = {
   carrier: 'rabbitmq',
   of: (loss, { topology: { settings }, layers }) => {
+    // The formulas are those of a cluster in which the other nodes are a majority.
+    if ('mode' in settings || Number(settings['nodes']) < 3) return undefined;
     // In a combined topology, each setting is prefixed with the name of its topology.
     const reported = settings['queue'] ?? settings['rabbitmq queue'];
     // A queue that is declared without a type gets the default_queue_type of the files.

@@ -4,7 +4,7 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { logName } from '../../core/cluster/service-startup.ts';
 import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/model/forming.ts';
-import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
+import type { FormOptions, Observation, Redundancy, System } from '../../core/model/system.ts';
 import { AMQP_PORT, RABBITMQ } from './constants.ts';
 import { assertNodeRuns } from './startup-error.ts';
 import { seesAll, watchRabbitmq } from './watch.ts';
@@ -36,6 +36,26 @@ export async function formRabbitmq(
   // still stop it.
   await allAfterSettled(services.map((service) => untilAccepts(service, AMQP_PORT, waiting)));
 }
+
+/**
+ * Forms a cluster that is not the prepared one. Blank nodes start in turn, so that each finds the
+ * cluster of the first. Later, the last `ramNodes` wait for the disc nodes, which have their metadata.
+ */
+export const formByDiscovery =
+  (ramNodes: number): System['form'] =>
+  async (machines, options) => {
+    const services = machines.map((machine) => serviceOf(machine, RABBITMQ));
+    const states = await allAfterSettled(services.map((service) => service.state()));
+    const waves = states.every(({ startedAt }) => startedAt === undefined)
+      ? services.map((service) => [service])
+      : [services.slice(0, services.length - ramNodes)];
+    const waiting = { ...options, withinMs: FORM_WITHIN_MS, assertAlive: assertNodeRuns };
+    for (const wave of waves) {
+      await allAfterSettled(wave.map(startUnlessRunning));
+      await allAfterSettled(wave.map((service) => untilAccepts(service, AMQP_PORT, waiting)));
+    }
+    await formRabbitmq(machines, options);
+  };
 
 /** Redundancy is full if every node sees all others, and the queue, if it exists, has a leader. */
 export function areOneCluster(observations: ReadonlyMap<string, Observation>): Redundancy {

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Host } from '../../core/cluster/machine.ts';
-import { nodeName, QUEUE } from './constants.ts';
+import { nodeHost, nodeName, QUEUE } from './constants.ts';
 import { managementRequest } from './management.ts';
 
 /** The queue's state as one node reports it. */
@@ -22,6 +22,8 @@ export interface ClusterStatus {
   readonly running: readonly string[];
   /** Machines that some node reports as partitioned, and has not merged with since. */
   readonly partitioned: readonly string[];
+  /** The machines with RAM nodes. Absent if there is none. */
+  readonly ram?: readonly string[];
 }
 
 /** The management API of one node. */
@@ -44,7 +46,12 @@ export const REQUEST_TIMEOUT_MS = 5_000;
 export const managementApi = (host: Host, all: readonly Host[]): ManagementApi => ({
   get: (path) => managementRequest(host, path, { withinMs: REQUEST_TIMEOUT_MS }),
   queuePath: `%2f/${QUEUE}`,
-  machineOf: (node) => all.find((_, index) => node === nodeName(index + 1))?.name ?? node,
+  machineOf: (node) =>
+    all.find(({ name, hostname }, index) =>
+      (hostname === undefined ? [name, nodeHost(index + 1)] : [hostname])
+        .map(nodeName)
+        .includes(node),
+    )?.name ?? node,
 });
 
 const queueSchema = z.object({
@@ -62,6 +69,7 @@ const nodesSchema = z.array(
   z.object({
     name: z.string(),
     running: z.boolean(),
+    type: z.string().optional(),
     partitions: z.array(z.string()).default([]),
   }),
 );
@@ -108,9 +116,11 @@ export async function fetchClusterStatus({
   get,
   machineOf,
 }: ManagementApi): Promise<ClusterStatus> {
-  const found = await get('nodes?columns=name,running,partitions');
+  const found = await get('nodes?columns=name,running,partitions,type');
   const nodes = nodesSchema.parse(found);
+  const ram = nodes.filter(({ type }) => type === 'ram').map(({ name }) => machineOf(name));
   return {
+    ...(ram.length > 0 && { ram }),
     running: nodes.filter(({ running }) => running).map(({ name }) => machineOf(name)),
     partitioned: [...new Set(nodes.flatMap(({ partitions }) => partitions.map(machineOf)))],
   };

@@ -13,8 +13,13 @@ export interface RabbitmqPlanOptions {
   readonly config: string;
   /** Folders whose files are added on top of `config`. */
   readonly overlays: readonly string[];
-  /** The node's number, from 1. */
-  readonly number: number;
+  /** The host in its node name, unless its machine is replaced by one with a new name. */
+  readonly host: string;
+  /** The hosts of its cluster, if that is not the prepared one. It then forms by peer discovery. */
+  readonly peers?: readonly string[] | undefined;
+  readonly type?: 'disc' | 'ram';
+  /** The plugins that it needs besides the management plugin. */
+  readonly plugins?: readonly string[];
 }
 
 /** The RabbitMQ service. It uses the operator's files unchanged, in name order. */
@@ -22,7 +27,10 @@ export function rabbitmqPlan({
   image,
   config,
   overlays,
-  number,
+  host,
+  peers,
+  type = 'disc',
+  plugins = [],
 }: RabbitmqPlanOptions): ServicePlan {
   assertConfiguration(config);
   return {
@@ -30,7 +38,13 @@ export function rabbitmqPlan({
     system: RABBITMQ,
     image,
     port: AMQP_PORT,
-    environment: () => ({ RABBITMQ_NODENAME: nodeName(number) }),
+    environment: (self) => ({
+      RABBITMQ_NODENAME: nodeName(self.hostname ?? host),
+      ...(peers && { RABBITMQ_PEERS: peers.map(nodeName).join(' '), RABBITMQ_NODE_TYPE: type }),
+      ...(plugins.length > 0 && {
+        RABBITMQ_ENABLED_PLUGINS: ['rabbitmq_management', ...plugins].join(),
+      }),
+    }),
     config: { folder: config, overlays, target: '/etc/rabbitmq/conf.d' },
     data: ['/var/lib/rabbitmq/mnesia'],
     arguments: () => [],

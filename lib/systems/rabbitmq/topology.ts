@@ -4,15 +4,16 @@ import { UsageError } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
+import { preloadMiB } from '../../core/schema/preload.ts';
 import { recipe } from '../../core/schema/recipe.ts';
-import { rabbitmqQueue } from './clients/queue.ts';
-import { nodeHost, RABBITMQ } from './constants.ts';
-import { areOneCluster, formRabbitmq, stopRabbitmq } from './form.ts';
-import { rabbitmqPlan } from './plan.ts';
+import { cluster, PREPARED_NODES } from './modes/cluster.ts';
+import { links } from './modes/link.ts';
+import { linkedClusters } from './modes/linked-clusters.ts';
+import type { Nodes } from './modes/nodes.ts';
+import { warren } from './modes/warren.ts';
 import { releaseOf } from './release.ts';
-import { copiesOf, type Durability, mirrorPolicy } from './replication.ts';
+import { type Durability, mirrorPolicy } from './replication.ts';
 import { durabilityFor } from './replication-options.ts';
-import { rabbitmqRedundancy, watchRabbitmq } from './watch.ts';
 
 const optionsSchema = z.strictObject({
   version: z
@@ -21,16 +22,42 @@ const optionsSchema = z.strictObject({
     .describe(
       'The RabbitMQ version. 4 means 4.0, in which only quorum queues are replicated. Default: 3.10.',
     ),
-  nodes: z
-    .literal(3)
+  mode: z
+    .enum(['cluster', 'warren', 'shovel', 'federation'])
     .exactOptional()
     .describe(
-      'The number of machines, each with one node. The image has a three-node cluster. Default: 3.',
+      'warren: an active and a passive machine behind HAProxy. shovel and federation: two clusters with a link between them. Default: cluster.',
     ),
+  nodes: z
+    .int()
+    .exactOptional()
+    .describe(
+      'The number of nodes in a cluster, each on its own machine: 1 to 7. Default: 3, or 1 with a link.',
+    ),
+  ramNodes: z
+    .int()
+    .exactOptional()
+    .describe('How many of the last nodes keep their metadata only in memory. Default: 0.'),
+  queues: z
+    .int()
+    .min(0)
+    .max(2_000)
+    .exactOptional()
+    .describe('Further queues of the same type, at most 2,000. Default: 0, or 1 with preloadMiB.'),
+  preloadMiB: preloadMiB(200, 'Messages in the further queues'),
+  ackMode: z
+    .enum(['on-confirm', 'on-publish', 'no-ack'])
+    .exactOptional()
+    .describe('When the link acknowledges a message upstream. Default: on-confirm.'),
+  heartbeatSeconds: z
+    .int()
+    .min(1)
+    .exactOptional()
+    .describe('The heartbeat and the connection timeout of the link. Default: 2.'),
   queue: z
     .enum(['plain', 'quorum', 'mirrored'])
     .exactOptional()
-    .describe('The queue type. Default: mirrored, or quorum in version 4.'),
+    .describe('The queue type. Default: mirrored, or quorum in version 4, or plain with one node.'),
   policy: mirrorPolicy
     .exactOptional()
     .describe(
@@ -60,51 +87,50 @@ const optionsSchema = z.strictObject({
 export type RabbitmqOptions = z.output<typeof optionsSchema>;
 
 /**
- * A RabbitMQ cluster with one durable queue: a mirrored queue, a quorum queue, or a plain queue on
- * one node.
+ * RabbitMQ with one durable queue for the workload: a mirrored queue, a quorum queue, or a plain queue
+ * on one node.
  */
 export const rabbitmq = recipe({ word: 'rabbitmq', options: optionsSchema, make: queueCluster });
 
-function queueCluster({
-  version = '3.10',
-  nodes = 3,
-  queue,
-  policy,
-  keptPolicy,
-  partitionHandling,
-  config,
-  overlays = [],
-}: RabbitmqOptions): Topology {
+function queueCluster(options: RabbitmqOptions): Topology {
+  const { version = '3.10', mode = 'cluster', policy, keptPolicy, config, overlays = [] } = options;
+  const { nodes = mode === 'cluster' ? PREPARED_NODES : 1 } = options;
+  const { queue = nodes === 1 ? 'plain' : undefined } = options;
   const release = releaseOf(version);
-  assertNodes(nodes);
+  assertOptions(options, mode, nodes);
   const durability = durabilityFor({ release, nodes, queue, policy, keptPolicy });
   const files = config ?? fixtureFolder(release.name);
-  const all = [...overlays, ...handling(partitionHandling)];
+  const all = [...overlays, ...handling(options.partitionHandling)];
+  const { settings, ...placed } = inMode(
+    { image: release.name, config: files, overlays: all, count: nodes, durability },
+    options,
+  );
   return {
     name: release.name,
     settings: {
-      version,
-      nodes,
-      ...factsOf(durability),
+      ...{ version, nodes, ...settings, ...factsOf(durability) },
       config: [config ?? relativeToPackage(files), ...all.map(relativeToPackage)].join(' + '),
     },
-    machines: Array.from({ length: nodes }, (_, index) => ({
-      name: nodeHost(index + 1),
-      services: [
-        rabbitmqPlan({ image: release.name, config: files, overlays: all, number: index + 1 }),
-      ],
-    })),
-    systems: [
-      {
-        name: RABBITMQ,
-        form: formRabbitmq,
-        stop: stopRabbitmq,
-        watch: watchRabbitmq,
-        redundancy: rabbitmqRedundancy(copiesOf(durability, nodes)),
-        redundancyWithoutLoad: areOneCluster,
-        vocabularies: { queue: rabbitmqQueue(durability) },
-      },
-    ],
+    ...placed,
+  };
+}
+
+/** The machines of a mode, and the settings in which it differs from the usual cluster. */
+function inMode(
+  nodes: Nodes,
+  options: RabbitmqOptions,
+): Pick<Topology, 'machines' | 'systems' | 'settings'> {
+  const { mode = 'cluster', ackMode = 'on-confirm', heartbeatSeconds = 2 } = options;
+  if (mode === 'warren') return { ...warren(nodes), settings: { mode } };
+  if (mode !== 'cluster') {
+    const link = { ackMode, heartbeatSeconds };
+    return { ...linkedClusters(nodes, links[mode], link), settings: { mode, ...link } };
+  }
+  const { ramNodes = 0, preloadMiB = 0, queues = 0 } = options;
+  const size = { ramNodes, preloadMiB, queues: Math.max(queues, Math.sign(preloadMiB)) };
+  return {
+    ...cluster(nodes, size),
+    settings: Object.fromEntries(Object.entries(size).filter(([, value]) => value > 0)),
   };
 }
 
@@ -122,9 +148,33 @@ const handling = (mode: RabbitmqOptions['partitionHandling']): readonly string[]
 /** A path relative to the project folder. */
 const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
-function assertNodes(nodes: number): void {
-  if (nodes === 3) return;
-  throw new UsageError(`rabbitmq nodes: expected 3, found ${nodes}`, {
-    hint: 'The images contain the data of a three-node cluster, which make-seed creates.',
+type Mode = NonNullable<RabbitmqOptions['mode']>;
+
+/** The options that only some modes have. */
+const MODES_OF: Readonly<Record<string, readonly Mode[]>> = {
+  nodes: ['cluster', 'shovel', 'federation'],
+  ...{ ramNodes: ['cluster'], queues: ['cluster'], preloadMiB: ['cluster'] },
+  ...{ ackMode: ['shovel', 'federation'], heartbeatSeconds: ['shovel', 'federation'] },
+};
+
+function assertOptions(options: RabbitmqOptions, mode: Mode, nodes: number): void {
+  const stray = Object.keys(options).find((name) => MODES_OF[name]?.includes(mode) === false);
+  if (stray !== undefined) {
+    throw new UsageError(
+      `rabbitmq ${stray}: expected it only with the mode ${MODES_OF[stray]?.join(' or ')}, found ${mode}`,
+      {
+        hint: 'Remove it, or choose that mode.',
+      },
+    );
+  }
+  if (!Number.isInteger(nodes) || nodes < 1 || nodes > 7) {
+    throw new UsageError(`rabbitmq nodes: expected 1 to 7, found ${nodes}`, {
+      hint: 'Each node needs about 300 MiB of memory.',
+    });
+  }
+  const { ramNodes = 0 } = options;
+  if (Number.isInteger(ramNodes) && ramNodes >= 0 && ramNodes < nodes) return;
+  throw new UsageError(`rabbitmq ramNodes: expected 0 to ${nodes - 1}, found ${ramNodes}`, {
+    hint: 'A cluster needs at least one disc node.',
   });
 }

@@ -87,6 +87,7 @@ export function observationOf(
   const state = {
     running: cluster?.running.join(' ') ?? null,
     partitioned: cluster?.partitioned.join(' ') ?? null,
+    ...(cluster?.ram && { ram: cluster.ram.join(' ') }),
     leader: queue?.leader ?? null,
     copies: queue?.copies.join(' ') ?? null,
     synchronised: queue?.synchronised.join(' ') ?? null,

@@ -41,6 +41,10 @@ export function pairs(answer: readonly string[]): Facts {
   );
 }
 
-/** The name of the machine with this address, or the address itself if no machine has it. */
-export const nameAt = (address: string | undefined, all: readonly Host[]): string =>
-  all.find((host) => host.address === address)?.name ?? address ?? '';
+/** The machine with this address or host name. */
+export const hostAt = (place: string | undefined, all: readonly Host[]): Host | undefined =>
+  all.find(({ name, hostname = name, address }) => place === address || place === hostname);
+
+/** The name of that machine, or the address itself if no machine has it. */
+export const nameAt = (place: string | undefined, all: readonly Host[]): string =>
+  hostAt(place, all)?.name ?? place ?? '';

@@ -23,10 +23,15 @@ export interface RedisPlanOptions {
   readonly sentinels: number;
   readonly quorum: number | undefined;
   readonly rejoin: Rejoin;
+  /** Whether peers are known by host name instead of by address. */
+  readonly hostnames?: boolean;
+  readonly preloadMiB?: number;
 }
 
 /** The Redis server service. The first machine's server is the initial primary. */
-export function serverPlan({ config, overlays, sentinels, rejoin }: RedisPlanOptions): ServicePlan {
+export function serverPlan(options: RedisPlanOptions): ServicePlan {
+  const { config, overlays, sentinels, rejoin, preloadMiB = 0 } = options;
+  const at = placeOf(options);
   assertFile(config, 'redis.conf');
   return {
     name: SERVER,
@@ -34,28 +39,27 @@ export function serverPlan({ config, overlays, sentinels, rejoin }: RedisPlanOpt
     image: REDIS,
     port: REDIS_PORT,
     environment: (self, all) => ({
-      REDIS_SELF: self.address,
-      REDIS_PRIMARY: primaryOf(all).address,
+      REDIS_SELF: at(self),
+      REDIS_PRIMARY: at(primaryOf(all)),
       REDIS_SENTINELS:
-        rejoin === 'as-it-was' ? '' : addresses(all.slice(0, sentinels).filter(unless(self))),
+        rejoin === 'as-it-was'
+          ? ''
+          : all.slice(0, sentinels).filter(unless(self)).map(at).join(' '),
       SENTINEL_MASTER: MASTER,
     }),
     config: { folder: config, overlays, target: '/etc/redis' },
     data: ['/var/lib/redis'],
     // Just after a full sync, Redis ignores SIGTERM with "Writing initial AOF, can't exit".
     forgetsSigterm: true,
-    arguments: (self) => ['redis-node', '--replica-announce-ip', self.address],
-    memoryMiB: 32,
+    arguments: (self) => ['redis-node', '--replica-announce-ip', at(self)],
+    memoryMiB: 32 + 2 * preloadMiB,
   };
 }
 
 /** The sentinel service. It starts with the state that a running group would have saved. */
-export function sentinelPlan({
-  config,
-  overlays,
-  sentinels,
-  quorum,
-}: RedisPlanOptions): ServicePlan {
+export function sentinelPlan(options: RedisPlanOptions): ServicePlan {
+  const { config, overlays, sentinels, quorum } = options;
+  const at = placeOf(options);
   assertFile(config, 'sentinel.conf');
   return {
     name: SENTINEL,
@@ -63,12 +67,15 @@ export function sentinelPlan({
     image: REDIS,
     port: SENTINEL_PORT,
     environment: (self, all) => ({
-      REDIS_SELF: self.address,
-      REDIS_PRIMARY: primaryOf(all).address,
-      REDIS_REPLICAS: addresses(all.filter(unless(primaryOf(all)))),
+      REDIS_SELF: at(self),
+      REDIS_PRIMARY: at(primaryOf(all)),
+      REDIS_REPLICAS: all
+        .filter(unless(primaryOf(all)))
+        .map(at)
+        .join(' '),
       SENTINEL_NAMES: all
         .slice(0, sentinels)
-        .map(({ name, address }) => `${name}=${address}`)
+        .map((host) => `${host.name}=${at(host)}`)
         .join(' '),
       SENTINEL_MASTER: MASTER,
       SENTINEL_QUORUM: quorum === undefined ? '' : `${quorum}`,
@@ -85,7 +92,10 @@ function primaryOf([first]: readonly Host[]): Host {
   return first;
 }
 
-const addresses = (hosts: readonly Host[]): string => hosts.map(({ address }) => address).join(' ');
+const placeOf =
+  ({ hostnames }: RedisPlanOptions) =>
+  ({ name, hostname = name, address }: Host): string =>
+    hostnames ? hostname : address;
 
 const unless =
   (self: Host) =>

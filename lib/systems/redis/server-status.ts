@@ -2,7 +2,7 @@ import type { Host } from '../../core/cluster/machine.ts';
 import type { Fact } from '../../core/history/history.ts';
 import type { Observation } from '../../core/model/system.ts';
 import { type Connection, text } from './connection.ts';
-import { type Facts, nameAt, parseInfo, replicasIn } from './info.ts';
+import { type Facts, hostAt, nameAt, parseInfo, replicasIn } from './info.ts';
 
 /**
  * A replica acknowledges every second. With a larger lag than this it no longer counts as a member.
@@ -53,8 +53,7 @@ export function observationOf(
     ({ online, lagSeconds }) => online && lagSeconds <= MEMBER_LAG_SECONDS,
   );
   const members = all.filter(
-    ({ name, address }) =>
-      name === machine.name || heard.some((replica) => replica.address === address),
+    (host) => host.name === machine.name || heard.some(({ address }) => hostAt(address, [host])),
   );
   const acknowledges =
     info['loading'] === '0' &&

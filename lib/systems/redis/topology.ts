@@ -4,6 +4,7 @@ import { UsageError } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
+import { preloadMiB } from '../../core/schema/preload.ts';
 import { recipe } from '../../core/schema/recipe.ts';
 import { redisRegister } from './clients/register.ts';
 import { redisAccess } from './clients/session.ts';
@@ -11,6 +12,7 @@ import { redisSet } from './clients/set.ts';
 import { REDIS } from './constants.ts';
 import { formRedis, stopRedis } from './form.ts';
 import { sentinelPlan, serverPlan } from './plan.ts';
+import { preloadRedis } from './preload.ts';
 import { redisRedundancy } from './redundancy.ts';
 import { watchRedis } from './watch.ts';
 
@@ -31,6 +33,13 @@ const optionsSchema = z.strictObject({
     .describe(
       "Overrides the quorum in the operator's sentinel.conf. Default: as in the file, 2 in the built-in one.",
     ),
+  hostnames: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Whether servers and sentinels know each other by host name (resolve-hostnames, announce-hostnames). Default: false.',
+    ),
+  preloadMiB: preloadMiB(500, 'String keys'),
   config: folder
     .optional()
     .describe("Folder with the operator's redis.conf and sentinel.conf. Default: fixtures/redis."),
@@ -67,6 +76,8 @@ function redisGroup({
   replicas = 2,
   sentinels = 3,
   quorum,
+  hostnames = false,
+  preloadMiB = 0,
   config,
   overlays = [],
   rejoin = 'as-it-was',
@@ -77,16 +88,27 @@ function redisGroup({
   assertCount('sentinels', sentinels, 1, servers);
   if (quorum !== undefined) assertCount('quorum', quorum, 1, sentinels);
   const files = config ?? fixtureFolder(REDIS);
-  const group = { config: files, overlays, sentinels, quorum, rejoin };
+  const layers = [...overlays, ...(hostnames ? [fixtureFolder('variants/redis-hostnames')] : [])];
+  const group = {
+    config: files,
+    overlays: layers,
+    sentinels,
+    quorum,
+    rejoin,
+    hostnames,
+    preloadMiB,
+  };
+  const access = redisAccess(clients);
   return {
     name: REDIS,
     settings: {
       replicas,
       sentinels,
       quorum: quorum ?? 'as configured',
-      config: [config ?? 'fixtures/redis', ...overlays.map(relativeToPackage)].join(' + '),
+      config: [config ?? 'fixtures/redis', ...layers.map(relativeToPackage)].join(' + '),
       rejoin,
       clients,
+      ...(preloadMiB > 0 && { preloadMiB }),
     },
     machines: Array.from({ length: servers }, (_, index) => ({
       name: `${REDIS}-${index + 1}`,
@@ -95,13 +117,17 @@ function redisGroup({
     systems: [
       {
         name: REDIS,
-        form: formRedis,
+        form: (machines, options) => {
+          access.know(machines);
+          return formRedis(machines, options);
+        },
+        ...(preloadMiB > 0 && { preload: preloadRedis(access, preloadMiB) }),
         stop: stopRedis,
         watch: watchRedis,
         redundancy: redisRedundancy,
         vocabularies: {
-          set: redisSet(redisAccess(clients)),
-          register: redisRegister(redisAccess(clients)),
+          set: redisSet(access),
+          register: redisRegister(access),
         },
       },
     ],

@@ -18,9 +18,9 @@ const CONNECT_WITHIN_MS = 400;
  * primary.
  */
 export function watchRedis(machine: Machine, all: readonly Machine[]): Watcher {
-  const server = poll(machine.address, REDIS_PORT, fetchServerStatus);
+  const server = poll(machine, REDIS_PORT, fetchServerStatus);
   const sentinel = hasSentinel(machine)
-    ? poll(machine.address, SENTINEL_PORT, fetchSentinelStatus)
+    ? poll(machine, SENTINEL_PORT, fetchSentinelStatus)
     : undefined;
   return {
     observe: async () => {
@@ -44,7 +44,7 @@ interface Poll<T> {
 
 /** Polls over a dedicated connection, which is reopened after an error or a timeout. */
 function poll<T>(
-  address: string,
+  machine: Machine,
   port: number,
   question: (connection: Connection) => Promise<T>,
 ): Poll<T> {
@@ -55,7 +55,7 @@ function poll<T>(
   };
   const ask = async (): Promise<T> => {
     if (connection === undefined || connection.lost) {
-      connection = await connectWatcher(address, port, CONNECT_WITHIN_MS);
+      connection = await connectWatcher(machine.address, port, CONNECT_WITHIN_MS);
     }
     return question(connection);
   };

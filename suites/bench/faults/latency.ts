@@ -82,6 +82,8 @@ function contextOf(all: FaultContext['machines'], { clients }: Cluster): FaultCo
     others: all.filter((machine) => !machines.includes(machine)),
     services: machines.flatMap(({ services }) => services),
     clients,
+    observations: () => new Map(),
+    expectedServices: new Map(),
     reportedState: () => ({}),
     random: seededRandom(1, 'bench'),
   };

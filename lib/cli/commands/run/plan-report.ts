@@ -1,5 +1,6 @@
 import { capabilities } from '../../../core/cluster/capability.ts';
 import type { Assertion, Fact } from '../../../core/history/history.ts';
+import { isStep } from '../../../core/model/step.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { formatValue } from '../../../core/verdict/format-value.ts';
@@ -22,9 +23,13 @@ export function planReport(plan: RunPlan): string {
     '',
     `  form    ${topology.name}: ${topology.machines.join(', ')}; at most ${memoryMiB} MiB of memory`,
     ...factLines(topology.settings),
+    ...(header.setup ?? []).map(
+      ({ fault, settings, target }, index) =>
+        `${index === 0 ? '  setup   ' : '          '}${fault}${settingsText(settings)} at ${target}`,
+    ),
     ...asked.map((line, index) => `${index === 0 ? '  load    ' : '          '}${line}`),
     `  steady  until the cluster is healthy for ${formatMs(spans.steady.leastMs)}, within ${formatMs(spans.steady.mostMs)}`,
-    `  chaos   ${blows.length === 1 ? '1 fault' : `${blows.length} faults`}`,
+    `  chaos   ${countsOf(blows)}`,
     ...blows.flatMap(faultLines),
     ...conditionLines(blows),
     '  heal    all faults that are still active',
@@ -49,6 +54,19 @@ const factLines = (settings: Readonly<Record<string, Fact>>): readonly string[] 
       .map((line) => `          ${name}: ${line}`),
   );
 
+function countsOf(entries: readonly FaultPlan[]): string {
+  const steps = entries.filter(({ blow }) => isStep(blow.fault)).length;
+  const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
+  return `${count(entries.length - steps, 'fault')}${steps === 0 ? '' : `, ${count(steps, 'step')}`}`;
+}
+
+function settingsText(settings: Readonly<Record<string, Fact>>): string {
+  const words = Object.entries(settings)
+    .filter(([, value]) => value !== null && value !== '')
+    .map(([name, value]) => `${name} ${shortLine(String(value))}`);
+  return words.length === 0 ? '' : ` (${words.join(', ')})`;
+}
+
 function faultLines({
   number,
   blow,
@@ -59,13 +77,9 @@ function faultLines({
   predicted,
   unread,
 }: FaultPlan): string[] {
-  const settings = Object.entries(blow.settings).filter(
-    ([, value]) => value !== null && value !== '',
-  );
-  const settingsText = settings.map(([name, value]) => ` ${name} ${value}`).join(',');
   const lasts = blow.lastsMs > 0 ? ` for ${formatMs(blow.lastsMs)}` : '';
   return [
-    `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${settingsText === '' ? '' : ` (${settingsText.trim()})`}`,
+    `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${settingsText(blow.settings)}`,
     `       at ${blow.target}: ${describeTargets(whom)}`,
     ...(note === undefined ? [] : [`       note: ${note}`]),
     ...expected.map((one) => `       expected: ${describeLimit({ ...one, blow: undefined })}`),
@@ -73,7 +87,7 @@ function faultLines({
       ({ system, of, prediction: { minMs, maxMs } }) =>
         `       predicted: ${minMs === maxMs ? '' : `${formatMs(minMs)} to `}${formatMs(maxMs)} (${system}: ${of})`,
     ),
-    ...(predicted.length === 0
+    ...(predicted.length === 0 && !isStep(blow.fault)
       ? [
           `       predicted: nothing; ${unread ?? 'no setting determines the downtime of this fault'}`,
         ]
@@ -95,7 +109,14 @@ function conditionLines(injections: readonly FaultPlan[]): readonly string[] {
 const afterTick = ({ tick }: FaultPlan['blow']): string =>
   tick === undefined ? '' : `, and then ${formatMs(tick.afterMs)} after a tick of ${tick.of}`;
 
-function time({ atMs, recoveredWithinMs = 0 }: FaultPlan['blow'], jitterMs: number): string {
+function time(
+  { atMs, afterPreviousMs, recoveredWithinMs = 0 }: FaultPlan['blow'],
+  jitterMs: number,
+): string {
+  if (afterPreviousMs !== undefined) {
+    const delayMs = afterPreviousMs + jitterMs;
+    return `${delayMs === 0 ? '' : `${formatMs(delayMs)} `}after the previous entry`;
+  }
   return atMs === undefined
     ? `${formatMs(jitterMs)} after recovery, if that comes within ${formatMs(recoveredWithinMs)}`
     : `at ${formatMs(atMs + jitterMs)} (${formatMs(atMs)} + ${formatMs(jitterMs)} jitter)`;

@@ -1,4 +1,6 @@
 import type { Proof } from '../../../core/history/history.ts';
+import { placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
+import { isStep } from '../../../core/model/step.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
@@ -12,17 +14,43 @@ import { formatLogs, selectLogs } from './logs.ts';
 /** Every fault with its target, its proofs, and the service logs around it. */
 export function faultSection(report: Report): Html {
   const injections = faultsOf(report.history);
-  return html`<section id="faults"><h2>${injections.length === 1 ? 'Fault' : 'Faults'}</h2>
-${injections.length === 0 ? html`<p class="empty">No fault was scheduled.</p>` : undefined}
+  const hasSteps = report.history.header.setup ?? injections.find(({ fault }) => isStep(fault));
+  const title = hasSteps ? 'Faults and steps' : injections.length === 1 ? 'Fault' : 'Faults';
+  return html`<section id="faults"><h2>${title}</h2>
+${setupArticles(report)}${injections.length === 0 ? html`<p class="empty">No fault was scheduled.</p>` : undefined}
 ${injections.map(
   (injection) => html`<article class="fault">
 <h3><span class="number">${injection.number}</span> ${heading(injection)}</h3>
 <p class="soft">${facts(injection)}</p>${injection.note === undefined ? undefined : html`<p><strong>Note:</strong> ${injection.note}</p>`}
-${proofTable(injection)}
+${injection.results.map(resultOf)}${proofTable(injection)}
 ${formatLogs(selectLogs(report, injection))}
 </article>`,
 )}${fencesOf(report.history).map(fenceArticle)}</section>`;
 }
+
+function setupArticles({ history: { header, events } }: Report): readonly Html[] {
+  const results = events.of('phase').flatMap(({ setup = [] }) => setup);
+  return (header.setup ?? []).map(({ fault, settings, target }, index) => {
+    const words = [`step ${fault}`, `target ${target}`, ...settingWords(settings)];
+    return html`<article class="fault">
+<h3>Setup step ${index + 1}</h3>
+<p class="soft">${words.join(' · ')}</p>
+${results[index]?.map(resultOf)}
+</article>`;
+  });
+}
+
+/** The output is folded, unless the step failed. */
+function resultOf(result: StepResult): Html {
+  const { failure, exitCode, output } = result;
+  const words = failure ?? (exitCode === undefined ? 'done' : `exit code ${exitCode}`);
+  const line = html`${placeOfResult(result)}: ${failure === undefined ? words : html`<strong>failed: ${words}</strong>`}`;
+  if (output === undefined) return html`<p>${line}</p>`;
+  return html`<details${failure === undefined ? undefined : html` open`}><summary><span>${line}</span> <span class="soft">output</span></summary><pre tabindex="0">${output}</pre></details>`;
+}
+
+const settingWords = (settings: FaultFacts['settings']): readonly string[] =>
+  Object.entries(settings).map(([name, fact]) => `${name} ${fact}`);
 
 function fenceArticle(fence: FenceFacts): Html {
   const { by, machine, orderedAt, from, to } = fence;
@@ -42,29 +70,33 @@ function heading({ fault, machines, target, from }: FaultFacts): string {
 }
 
 function facts({ target, fault, settings, lastsMs, from, to }: FaultFacts): string {
-  const chosen = Object.entries(settings).map(([name, fact]) => `${name} ${fact}`);
+  const [what, began, ended] = isStep(fault)
+    ? ['step', 'started', 'ended']
+    : ['fault', 'injected', 'healed'];
   const words = [
-    `fault ${fault}`,
+    `${what} ${fault}`,
     `target ${target}`,
-    ...chosen,
-    from === undefined ? undefined : `injected at ${formatTime(from)}`,
-    `planned for ${formatMs(lastsMs)}`,
-    from === undefined || to === undefined ? undefined : `healed ${formatMs(to - from)} later`,
+    ...settingWords(settings),
+    from === undefined ? undefined : `${began} at ${formatTime(from)}`,
+    isStep(fault) ? undefined : `planned for ${formatMs(lastsMs)}`,
+    from === undefined || to === undefined ? undefined : `${ended} ${formatMs(to - from)} later`,
   ];
   return words.filter((word) => word !== undefined).join(' · ');
 }
 
 /** The proofs are folded if all of them hold, and open otherwise. */
-function proofTable({ injectedProofs, healedProofs, from, to }: FaultFacts | FenceFacts): Html {
+function proofTable(facts: FaultFacts | FenceFacts): Html {
+  const { injectedProofs, healedProofs, from, to } = facts;
+  const ofStep = 'fault' in facts && isStep(facts.fault);
   const proofs = [...injectedProofs, ...healedProofs];
   const holding = proofs.filter(({ holds }) => holds).length;
   const isProven =
     injectedProofs.length > 0 && healedProofs.length > 0 && holding === proofs.length;
   const rows = [
-    ...proofRows('injected', from, injectedProofs),
-    ...proofRows('healed', to, healedProofs),
+    ...proofRows(ofStep ? 'started' : 'injected', from, injectedProofs),
+    ...proofRows(ofStep ? 'ended' : 'healed', to, healedProofs),
   ];
-  return html`<details class="proofs"${isProven ? undefined : html` open`}><summary>${heldWord(isProven)} <span>${holding} of ${proofs.length} proofs hold</span> <span class="soft">that the fault was injected and healed</span></summary>
+  return html`<details class="proofs"${isProven ? undefined : html` open`}><summary>${heldWord(isProven)} <span>${holding} of ${proofs.length} proofs hold</span> <span class="soft">that the ${ofStep ? 'step was carried out' : 'fault was injected and healed'}</span></summary>
 <table class="proofs"><thead><tr><th>Proof</th><th>Statement</th><th>Observed from</th><th>Observed</th><th>Holds</th></tr></thead><tbody>${rows}</tbody></table></details>`;
 }
 

@@ -1,4 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
+import { isStep } from '../../../core/model/step.ts';
 import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
 import { fencesOf } from '../../facts/fences.ts';
 import { faultWords } from '../../text/wording.ts';
@@ -11,7 +12,12 @@ export interface PowerRow {
 }
 
 /** Faults that cut a machine's power. */
-const POWER: Readonly<Record<string, string>> = { 'power-cycle': 'no power', reboot: 'reboots' };
+const POWER: Readonly<Record<string, string>> = {
+  'power-cycle': 'no power',
+  reboot: 'reboots',
+  'disk-wipe': 'disk wiped',
+  replace: 'replaced',
+};
 
 /** One row for each machine, in the order of the topology. */
 export function powerRows(history: History): readonly PowerRow[] {
@@ -41,6 +47,8 @@ function spansOf({ fault, from, to, lastsMs }: FaultFacts, endMs: number): reado
   if (from === undefined) return [];
   const label = POWER[fault] ?? faultWords(fault).noun;
   const until = to ?? endMs;
+  if (isStep(fault))
+    return [{ from, to: until, look: fault === 'wait' ? 'healing' : 'fault', label }];
   const healsFrom = Math.min(from + lastsMs, until);
   const active = { from, to: healsFrom, look: 'fault', label } as const;
   if (until - healsFrom < 1) return [active];

@@ -9,6 +9,8 @@ export interface Service {
   readonly servers: readonly string[];
   readonly checkPort: string | undefined;
   readonly httpCheck: string | undefined;
+  /** Whether the run has a name server, so that servers keep their `resolvers`. */
+  readonly resolves: boolean;
   /** The line that adds a response header with the name of the forwarding machine. */
   readonly tells: string | undefined;
 }
@@ -122,14 +124,14 @@ const partsOf = ({ line, name }: ParsedSetting, own: readonly ParsedSetting[]): 
 function optionsOf(
   of: ParsedSetting,
   own: readonly ParsedSetting[],
-  { checkPort }: Service,
+  { checkPort, resolves }: Service,
 ): string {
   const parts = partsOf(of, own);
   const asksElsewhere = parts.some(({ name }) => name === 'port') && checkPort !== undefined;
   const port = asksElsewhere ? [`port ${checkPort}`] : [];
-  return [...parts.filter((one) => !isDeploymentOnly(one)).map(wordsOf), ...port]
-    .map((words) => ` ${words}`)
-    .join('');
+  const isKept = (one: Option): boolean =>
+    !isDeploymentOnly(one) || (resolves && /^(resolve\S+|init-addr)$/.test(one.name));
+  return [...parts.filter(isKept).map(wordsOf), ...port].map((words) => ` ${words}`).join('');
 }
 
 /**

@@ -8,7 +8,7 @@ import { type HaproxyReading, readHaproxy } from './parse.ts';
 import { newLinesOf, type Service } from './translate-listener.ts';
 
 const FILE = 'haproxy.cfg';
-/** Rules that resolve names. The servers of a run need no resolvers. */
+/** Rules that resolve names. The servers of a run need no resolvers, unless its own file has some. */
 const RESOLVES = /\bdo-resolve\(|\bhttpclient\.resolvers/;
 
 const LEFT_OUT = 'left out: a run has no such service';
@@ -41,6 +41,7 @@ function translateActive(
 
   const other = before === undefined ? undefined : readHaproxy(new Map([[FILE, before]]));
   const ours = listenersIn(meant);
+  const nameServer = meant.settings.find(isNameServer);
   const pairs = counterparts(ours, listenersIn(given), other && listenersIn(other));
   const kept = new Set(
     [...pairs.values()].flatMap(({ section, backends }) => [section, ...backends]),
@@ -55,7 +56,7 @@ function translateActive(
   const dropped = [...given.begins].filter(
     ([section]) =>
       (/^(frontend|listen|backend|peers) /.test(section) ||
-        (section.startsWith('resolvers ') && !RESOLVES.test(text))) &&
+        (section.startsWith('resolvers ') && nameServer === undefined && !RESOLVES.test(text))) &&
       !kept.has(section) &&
       !isHarmless(section),
   );
@@ -64,6 +65,7 @@ function translateActive(
   const services = [...pairs].map(([to, from]) => ({ from, to: serviceOf(to, meant, ownText) }));
   const news = [
     ...logsOf(given, meant),
+    ...(nameServer === undefined ? [] : nameServersOf(given, nameServer)),
     ...filesOf(given),
     ...limitsOf(given),
     ...usersOf(given),
@@ -130,6 +132,7 @@ function serviceOf(
       .map(({ name, value }) => `${name.slice('server '.length)} ${value}`),
     checkPort: firstOf(/^(default-server|server \S+) port$/),
     httpCheck: firstOf(/^option httpchk$/),
+    resolves: settings.some(isNameServer),
     tells: originHeader && text.split('\n')[originHeader.line - 1]?.trim(),
   };
 }
@@ -143,6 +146,18 @@ function logsOf(given: HaproxyReading, meant: HaproxyReading): readonly NewLine[
   return logsIn(given).map(({ line, name, value }, index) => ({
     ...{ line, key: 'log', value: `${name.slice('log '.length)} ${value}` },
     becomes: index === 0 && ours !== undefined ? [`    ${ours.name} ${ours.value}`] : [],
+  }));
+}
+
+const isNameServer = ({ section, name }: ParsedSetting): boolean =>
+  section.startsWith('resolvers ') && /^(nameserver|parse-resolv-conf)\b/.test(name);
+
+/** Gives each resolvers section the run's name server in place of its own. */
+function nameServersOf({ settings }: HaproxyReading, ours: ParsedSetting): readonly NewLine[] {
+  const servers = settings.filter(isNameServer);
+  return servers.map(({ section, line, name, value }, index) => ({
+    ...{ line, key: name, value },
+    becomes: servers[index - 1]?.section === section ? [] : [`    ${ours.name} ${ours.value}`],
   }));
 }
 

@@ -14,6 +14,7 @@ export interface Amqp {
   readonly channel: ConfirmChannel;
   /** The queue that the workload uses. */
   readonly queue: string;
+  readonly exchange: string;
   /**
    * Why the node or the network closed the connection or channel; undefined while both are open.
    */
@@ -30,9 +31,11 @@ export interface AmqpLogin extends Pick<Endpoint, 'port' | 'tls'> {
   readonly password: string;
   readonly vhost: string;
   readonly queue: string;
+  /** The exchange to which clients publish. By default they publish directly to the queue. */
+  readonly exchange?: string;
 }
 
-const OUR_LOGIN: AmqpLogin = { ...account, port: AMQP_PORT, vhost: '/', queue: QUEUE };
+export const OUR_LOGIN: AmqpLogin = { ...account, port: AMQP_PORT, vhost: '/', queue: QUEUE };
 
 /** Connects, logs in and opens the channel. Rejects if that takes longer than `withinMs`. */
 export async function connectAmqp(
@@ -80,6 +83,7 @@ async function open({ address }: Host, timeoutMs: number, login: AmqpLogin): Pro
   return {
     channel,
     queue: login.queue,
+    exchange: login.exchange ?? '',
     get lost() {
       return lost;
     },
@@ -96,4 +100,23 @@ function socketOf(model: ChannelModel): Socket {
   if (connection.stream === undefined)
     throw new TypeError('expected amqplib to have its socket in connection.stream');
   return connection.stream;
+}
+
+const DECLARE_WITHIN_MS = 10_000;
+
+/** Declares queues, exchanges or bindings on a connection of its own. */
+export async function declareOn(
+  host: Host,
+  declare: (channel: ConfirmChannel) => Promise<unknown>,
+): Promise<void> {
+  const amqp = await connectAmqp(host, DECLARE_WITHIN_MS);
+  try {
+    await declare(amqp.channel);
+  } catch (error) {
+    // If the broker closed the connection, its error is more informative than the channel's.
+    const why = amqp.lost ?? error;
+    amqp.destroy();
+    throw why;
+  }
+  await amqp.close();
 }

@@ -1,15 +1,13 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
-import type { DataModel } from '../../../core/model/system.ts';
-import { openFailoverClient } from '../../clients/failover-client.ts';
+import type { Client, DataModel, WorkloadClientOptions } from '../../../core/model/system.ts';
+import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
 import { QUEUE } from '../constants.ts';
 import { keepPolicy } from '../leftover-policy.ts';
-import { managementRequest } from '../management.ts';
-import { type Durability, definitionOf } from '../replication.ts';
-import { connectAmqp } from './amqp.ts';
+import type { Durability } from '../replication.ts';
+import { type AmqpLogin, declareOn } from './amqp.ts';
+import { declareQueue, mirror } from './declare.ts';
 import { browse, drain } from './read-all.ts';
 import { openSession } from './session.ts';
-
-const PREPARE_WITHIN_MS = 10_000;
 
 /** oslo.messaging's kombu_reconnect_delay (impl_rabbit.py, rabbit_opts). */
 const RECONNECT_DELAY_MS = 1_000;
@@ -26,31 +24,13 @@ export function rabbitmqQueue(durability: Durability): DataModel {
     prepare: async ([first]) => {
       browsed.clear();
       if (first === undefined) throw new RangeError('rabbitmq runs on no machine');
-      if (durability.queue === 'mirrored') {
-        await managementRequest(first, 'policies/%2f/mirrored', {
-          withinMs: PREPARE_WITHIN_MS,
-          method: 'PUT',
-          body: {
-            pattern: `^${QUEUE}$`,
-            'apply-to': 'queues',
-            definition: definitionOf(durability.policy),
-          },
-        });
-      }
+      await mirror(first, { name: 'mirrored', pattern: `^${QUEUE}$` }, durability);
       if (durability.queue === 'plain' && durability.keptPolicy !== undefined) {
         await keepPolicy(first, durability.keptPolicy);
       }
-      await declare(first, durability);
+      await declareOn(first, (channel) => declareQueue(channel, QUEUE, durability));
     },
-    open: (machines, { clock, lane, timeoutMs, settings }) =>
-      openFailoverClient({
-        clock,
-        timeoutMs,
-        machines: rotate(machines, lane),
-        backOffMs: RECONNECT_DELAY_MS,
-        connect: (machine, withinMs) =>
-          openSession(machine, withinMs, Number(settings['kib'] ?? 0)),
-      }),
+    open: (machines, options) => openQueueClient(machines, options),
     readAll: (machine) => {
       if (browsed.has(machine.name)) return drain(machine);
       browsed.add(machine.name);
@@ -59,21 +39,26 @@ export function rabbitmqQueue(durability: Durability): DataModel {
   };
 }
 
-async function declare(machine: Machine, { queue }: Durability): Promise<void> {
-  const amqp = await connectAmqp(machine, PREPARE_WITHIN_MS);
-  try {
-    await amqp.channel.assertQueue(QUEUE, {
-      durable: true,
-      ...(queue === 'quorum' && { arguments: { 'x-queue-type': 'quorum' } }),
-    });
-  } catch (error) {
-    // If the broker closed the connection, its error is more informative than the channel's.
-    const why = amqp.lost ?? error;
-    amqp.destroy();
-    throw why;
-  }
-  await amqp.close();
-}
+export const openQueueClient = (
+  machines: readonly Machine[],
+  options: WorkloadClientOptions,
+  login?: AmqpLogin,
+): Client =>
+  openAmqpClient(machines, options, (machine, withinMs) =>
+    openSession(machine, withinMs, Number(options.settings['kib'] ?? 0), login),
+  );
+
+/** A client that starts at a node of its own, and fails over round robin. */
+export const openAmqpClient = (
+  machines: readonly Machine[],
+  { clock, lane, timeoutMs }: WorkloadClientOptions,
+  connect: (machine: Machine, withinMs: number) => Promise<Session>,
+): Client =>
+  openFailoverClient({
+    ...{ clock, timeoutMs, connect },
+    machines: rotate(machines, lane),
+    backOffMs: RECONNECT_DELAY_MS,
+  });
 
 const rotate = <T>(items: readonly T[], by: number): readonly T[] => {
   const start = by % items.length;

@@ -3,6 +3,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { within, withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
+import { messageOf } from '../../../core/errors/errors.ts';
 import { QUEUE } from '../constants.ts';
 import { type Amqp, type AmqpLogin, connectAmqp } from './amqp.ts';
 import { numberIn } from './session.ts';
@@ -15,12 +16,17 @@ const CLOSE_WITHIN_MS = 1_000;
  * Reads all messages through this node without acknowledging them. Closing the channel requeues
  * them. Resolves only when they are back, so that the next reader finds them.
  */
-export async function browse(machine: Host): Promise<readonly number[]> {
-  const found = await takeAll(machine, { noAck: false });
-  await connected(machine, (amqp) => {
-    const enough = (ready: number) => ready >= found.length;
-    return waitFor(`${machine.name} has all messages back`, amqp, enough, found);
-  });
+export async function browse(machine: Host, login?: AmqpLogin): Promise<readonly number[]> {
+  const found = await takeAll(machine, { noAck: false }, login);
+  if (found.length === 0) return found;
+  await connected(
+    machine,
+    (amqp) => {
+      const enough = (ready: number) => ready >= found.length;
+      return waitFor(`${machine.name} has all messages back`, amqp, enough, found);
+    },
+    login,
+  );
   return found;
 }
 
@@ -39,7 +45,15 @@ const takeAll = (
   options: Options.Get,
   login?: AmqpLogin,
 ): Promise<readonly number[]> =>
-  connected(machine, ({ channel, queue }) => takeAllFrom(channel, options, queue), login);
+  connected(machine, ({ channel, queue }) => takeAllFrom(channel, options, queue), login).catch(
+    (error: unknown) => {
+      if (!NO_QUEUE.test(messageOf(error))) throw error;
+      return [];
+    },
+  );
+
+/** A queue that was deleted has no messages. One whose node is down gives another 404. */
+const NO_QUEUE = /NOT_FOUND - no queue /;
 
 /**
  * Fetches the first message separately, because that response says how many more there are. A ready

@@ -33,7 +33,22 @@ async function execute(
   kib: number,
 ): Promise<Outcome> {
   if (f === 'receive') return receive(amqp, machine);
-  return send(amqp, Number(value), kib).then(
+  const { exchange, queue: key } = amqp;
+  return publish(amqp, machine, { id: Number(value), exchange, key, kib });
+}
+
+/** A numbered message, and where it is sent. */
+export interface Message {
+  readonly id: number;
+  readonly exchange: string;
+  readonly key: string;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly kib?: number;
+}
+
+/** Publishes a message, and classifies the broker's answer. */
+export function publish(amqp: Amqp, machine: Host, message: Message): Promise<Outcome> {
+  return send(amqp, message).then(
     () => ({ type: 'ok', machine: machine.name }),
     (thrown: unknown) => ({ ...classify(reasonOf(thrown, amqp)), machine: machine.name }),
   );
@@ -50,15 +65,18 @@ const reasonOf = (thrown: unknown, { lost }: Amqp): unknown =>
  * Publishes a persistent, mandatory message. It is confirmed by every queue that received it, or
  * returned if none did.
  */
-function send({ channel, queue }: Amqp, value: number, kib: number): Promise<void> {
+function send(
+  { channel }: Amqp,
+  { id: value, exchange, key, headers, kib = 0 }: Message,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const returned = () => reject(new Returned(`no queue received message ${value}`));
     channel.once('return', returned);
     channel.publish(
-      '',
-      queue,
+      exchange,
+      key,
       Buffer.from(`${value}`.padEnd(kib * 1_024)),
-      { persistent: true, mandatory: true },
+      { persistent: true, mandatory: true, ...(headers && { headers }) },
       (error: unknown) => {
         channel.off('return', returned);
         if (error === null || error === undefined) resolve();

@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type {
   Client,
@@ -9,6 +10,7 @@ import { openFailoverClient, type Session } from '../../clients/failover-client.
 import { type Connection, connectRedis, connectServer } from '../connection.ts';
 import { MASTER, REDIS_PORT, SENTINEL, SENTINEL_PORT } from '../constants.ts';
 import { classify } from '../errors.ts';
+import { hostAt } from '../info.ts';
 
 /**
  * How clients find the primary. `sentinel`: they query the sentinels on every connect, and keep
@@ -41,12 +43,28 @@ export interface RedisAccess {
   ): Promise<Connection>;
 }
 
-/** Access to the servers of our own image. */
-export const redisAccess = (mode: ClientMode): RedisAccess => ({
-  open: (machines, options, execute) => openClient(machines, options, { mode, execute }),
-  connect: ({ address }, withinMs) => connectServer(address, REDIS_PORT, withinMs),
-  connectPrimary: (_, { host, port }, withinMs) => connectServer(host, port, withinMs),
-});
+/** Access to the servers of our own image. `know` gives it the machines whose names servers report. */
+export function redisAccess(
+  mode: ClientMode,
+): RedisAccess & { know(machines: readonly Machine[]): void } {
+  let all: readonly Machine[] = [];
+  return {
+    know: (machines) => {
+      all = machines;
+    },
+    open: (machines, options, execute) => openClient(machines, options, { mode, execute }),
+    connect: ({ address }, withinMs) => connectServer(address, REDIS_PORT, withinMs),
+    connectPrimary: (_, { host, port }, withinMs) =>
+      connectServer(addressOf(host, all), port, withinMs),
+  };
+}
+
+/** The names of a run mean nothing to this host's DNS, so it is never asked. */
+function addressOf(place: string, machines: readonly Machine[]): string {
+  const address = hostAt(place, machines)?.address ?? place;
+  if (isIP(address) === 0) throw new Error(`no machine has the name ${place}`);
+  return address;
+}
 
 const openClient = (
   machines: readonly Machine[],
@@ -81,6 +99,12 @@ const connectThroughSentinels = (
         host: address,
         port: SENTINEL_PORT,
       })),
+      natMap: (key) => {
+        const [host = '', port] = key.split(':');
+        return { host: addressOf(host, machines), port: Number(port) };
+      },
+      // A sentinel that another one names may have a name that no machine has any more.
+      updateSentinels: false,
       sentinelRetryStrategy: () => null,
       sentinelCommandTimeout: SILENT_MS,
       connectTimeout: SILENT_MS,

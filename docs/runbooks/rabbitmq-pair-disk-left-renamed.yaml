@@ -1,0 +1,31 @@
+# The wrong way for recovery 5, expected to fail: the new machine has a new host name.
+# RabbitMQ looks for the data of that node name, finds none, and starts blank without an error.
+name: rabbitmq-pair-disk-left-renamed
+title: Only the disk of a mirrored pair’s last node is left, and moves to a new machine with a new name
+topology:
+  rabbitmq: { nodes: 2, partitionHandling: ignore }
+workloads:
+  - queue: { ratePerSecond: 20, deadlineMs: 2s, receiveEvery: 1000 }
+schedule:
+  # A stops first. B goes on, and confirms messages that A does not have.
+  - at: 1s
+    step: stop-service
+    target: { named: [rabbitmq-1] }
+  - at: 2s after previous
+    step: stop-service
+    target: { named: [rabbitmq-2] }
+  - at: after previous
+    fault: { replace: { offFor: 1s } }
+    target: { named: [rabbitmq-1] }
+  - at: after previous
+    fault: { replace: { offFor: 1s, disk: moved, address: new, hostname: rabbitmq-3 } }
+    target: { named: [rabbitmq-2] }
+  - at: after previous
+    step: start-service
+    target: { named: [rabbitmq-2] }
+  - at: after previous
+    step: wait
+    target: { named: [rabbitmq-2] }
+expect:
+  - nothing-lost
+timing: { recoverWithinMs: 1s }

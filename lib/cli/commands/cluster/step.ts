@@ -1,0 +1,66 @@
+import { Command } from 'commander';
+import { runningCluster } from '../../../by-hand/clusters.ts';
+import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import { parseStepArguments } from '../../../by-hand/fault-arguments.ts';
+import type { Json } from '../../../core/history/history.ts';
+import { anyFailed, placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
+import { outputLines } from '../../../reporters/text/steps.ts';
+import { isProven } from './fault-lines.ts';
+import { type ClusterFlags, nameOption } from './name-option.ts';
+
+interface StepFlags extends ClusterFlags {
+  readonly of?: string;
+  readonly rolling?: true;
+  readonly json?: true;
+}
+
+/** The exit codes of the verdicts `fail` and `unknown`. */
+const FAILED = 1;
+const NOT_RUN = 2;
+
+/** `blackstart step`: performs one step of a runbook now, and records it. */
+export function stepCommand(exit: (code: number) => void, argv: readonly string[]): Command {
+  return new Command('step')
+    .argument('<kind>', 'exec, wait, start-service, stop-service or move-disk')
+    .argument(
+      '<target...>',
+      'the machines, a service (machine/service) or a role; then settings as name=value; then -- and a command',
+    )
+    .option('--of <system>', 'the system whose machines or role are meant')
+    .option('--rolling', 'one machine at a time')
+    .addOption(nameOption())
+    .option('--json', 'print the results as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (kind: string, given: readonly string[], flags: StepFlags) => {
+      // Commander drops the `--` itself.
+      const command = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
+      const words = [kind, ...given].slice(0, 1 + given.length - command.length);
+      const cluster = runningCluster(flags.name, process.env);
+      const names = (cluster.claim.project?.machines ?? []).map(({ name }) => name);
+      const { fault, target } = parseStepArguments({ words, command }, flags, names);
+      const request = { order: 'fault', fault: fault as Json, target: target as Json } as const;
+      const ended = await sendRequest(cluster, request);
+      const { number, whom, results = [] } = ended;
+      const lines = [`${number}: ${kind} on ${whom}`, ...results.flatMap(resultLines)];
+      console.log(flags.json === true ? JSON.stringify(ended, null, 2) : lines.join('\n'));
+      exit(isProven(ended) ? (anyFailed(results) ? FAILED : 0) : NOT_RUN);
+    });
+}
+
+function resultLines(result: StepResult): readonly string[] {
+  const { failure, exitCode } = result;
+  const words = failure ?? (exitCode === undefined ? 'done' : `exit code ${exitCode}`);
+  return [
+    `  ${failure === undefined ? '✓' : '✗'} ${placeOfResult(result)}: ${words}`,
+    ...outputLines(result).map((line) => `    | ${line.replaceAll(/(?!\t)\p{Cc}/gu, ' ')}`),
+  ];
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart step exec galera-1 -- mariadb -e 'SHOW DATABASES'
+  blackstart step stop-service rabbitmq-1
+  blackstart step exec rabbitmq-1 offline=true -- rabbitmqctl force_boot
+  blackstart step exec redis-1/redis script=check.sh withinMs=10s exitCode=1
+  blackstart step start-service galera-1 -- --wsrep-new-cluster
+  blackstart step wait galera-1 until=primary`;

@@ -1,0 +1,23 @@
+import { z } from 'zod';
+
+/** What a step did in one service, or on one machine. */
+export const stepResultSchema = z.object({
+  machine: z.string().describe('The machine on which it ran.'),
+  service: z.string().optional().describe('Absent for a step on a whole machine.'),
+  exitCode: z.int().optional().describe('Absent if no command ran, or if it was killed.'),
+  output: z
+    .string()
+    .optional()
+    .describe('The end of standard output and standard error, without secrets.'),
+  failure: z.string().optional().describe('Why the step failed. Absent if it succeeded.'),
+  timedOut: z.literal(true).optional().describe('It failed because it reached its time limit.'),
+});
+
+export type StepResult = z.infer<typeof stepResultSchema>;
+
+/** `galera-1/mariadb`, or `galera-1` for a step on a whole machine. */
+export const placeOfResult = ({ machine, service }: StepResult): string =>
+  service === undefined ? machine : `${machine}/${service}`;
+
+export const anyFailed = (results: readonly StepResult[] = []): boolean =>
+  results.some(({ failure }) => failure !== undefined);

@@ -1,0 +1,45 @@
+import type { Fact } from '../history/history.ts';
+import { withoutSecrets } from '../text/secrets.ts';
+import { shellQuote } from '../text/shell-quote.ts';
+import type { FaultSpec } from './fault.ts';
+import type { Target } from './target.ts';
+
+const STEP_KINDS: readonly string[] = [
+  'exec',
+  'wait',
+  'start-service',
+  'stop-service',
+  'move-disk',
+];
+
+/**
+ * Whether a kind is a step: an action of an operator, which ends by itself and is not undone. Steps
+ * are scheduled and recorded like faults.
+ */
+export const isStep = (kind: string): boolean => STEP_KINDS.includes(kind);
+
+/** `fault 2` or `step 2`, for the entry at a position of the schedule. */
+export const entryName = (kind: string, index: number): string =>
+  `${isStep(kind) ? 'step' : 'fault'} ${index + 1}`;
+
+/** A step that runs after the cluster has formed, and before the load starts. */
+export interface SetupStep {
+  readonly step: FaultSpec;
+  readonly target: Target;
+}
+
+/** The settings as a history has them. A step's command is readable there, and has no secrets. */
+export function recordedSettings({ kind, settings }: FaultSpec): Record<string, Fact> {
+  if (!isStep(kind)) return { ...settings };
+  return Object.fromEntries(
+    Object.entries(settings).map(([name, value]) => {
+      if (typeof value !== 'string') return [name, value];
+      const words = WORD_LISTS.includes(name) ? (JSON.parse(value) as string[]) : undefined;
+      const { text } = withoutSecrets(words?.map(shellQuote).join(' ') ?? value);
+      return [name === 'argv' ? 'command' : name, text];
+    }),
+  );
+}
+
+/** Settings are scalars, so these lists are stored as JSON. */
+const WORD_LISTS: readonly string[] = ['argv', 'arguments', 'environment'];

@@ -1,0 +1,59 @@
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
+import type { Finding, Measure } from '../../core/verdict/measure.ts';
+import { parseQueue } from '../data-models/queue-records.ts';
+
+/**
+ * The longest time from the confirm of a message to its first delivery. A link between clusters can
+ * be down for long while every publisher and consumer is served.
+ */
+export const deliveryDelay: Measure = {
+  name: 'delivery-delay',
+  unit: 'ms',
+  kind: 'timing',
+  stalls: 'blur',
+  meaning: 'longest time from the confirm of a message to its first delivery to a consumer',
+  of: (history) =>
+    history.header.workloads
+      .filter(({ vocabulary }) => vocabulary === 'queue')
+      .map((workload) => delayOf(history, workload)),
+};
+
+function delayOf(history: History, workload: WorkloadFacts): Finding {
+  const subject = { workload: workload.name };
+  const unknown = (reason: string): Finding => ({
+    ...{ status: 'unknown', subject, evidence: [], note: '', reason },
+  });
+  const records = parseQueue(history, workload);
+  if (typeof records === 'string') return unknown(records);
+  const { sends, receives, deliveredAt, reads, missing } = records;
+  const lastPoll = receives.reduce((last, { probe }) => Math.max(last, probe.settledAt), 0);
+  const queued = new Set(reads.flatMap(({ elements }) => elements));
+  const delays = sends.flatMap(({ outcome, value, settled, settledAt }) => {
+    const [position] = deliveredAt.get(value) ?? [];
+    // A lost message is not late.
+    const isLost = position === undefined && missing === undefined && !queued.has(value);
+    if (outcome !== 'ok' || isLost) return [];
+    const at = position === undefined ? lastPoll : (history.events.at(position)?.t ?? lastPoll);
+    return [{ ms: Math.max(0, at - settledAt), settled, position }];
+  });
+  const [first] = delays;
+  if (first === undefined || receives.length === 0)
+    return unknown('no message was confirmed, or no client consumed');
+  const { ms, settled, position } = delays.reduce((one, other) =>
+    other.ms > one.ms ? other : one,
+  );
+  const late = delays.filter((one) => one.ms > workload.deadlineMs).length;
+  const base = {
+    subject,
+    // Consumers poll, so a message waits for the next poll.
+    resolution: Math.round(
+      (workload.intervalMs * (sends.length + receives.length)) / receives.length,
+    ),
+    evidence: position === undefined ? [settled] : [settled, position],
+    note: `${late} of ${delays.length} messages took longer than the deadline`,
+  };
+  return position === undefined
+    ? { ...base, status: 'censored', atLeast: Math.round(ms) }
+    : { ...base, status: 'known', value: Math.round(ms) };
+}

@@ -1,0 +1,46 @@
+import type { History } from '../../core/history/events.ts';
+import { placeOfResult, type StepResult } from '../../core/history/step-result.ts';
+import { isStep } from '../../core/model/step.ts';
+import { shortLine } from '../../core/text/short-line.ts';
+import { type FaultFacts, faultsOf } from '../facts/faults.ts';
+
+const FAILED_OUTPUT_LINES = 8;
+
+/** The schedule of a runbook, one line for each entry, with the output of failed steps. Empty without steps. */
+export function runbookLines(history: History): readonly string[] {
+  const entries = faultsOf(history);
+  if (!entries.some(({ fault }) => isStep(fault))) return [];
+  const start = Math.min(...entries.flatMap(({ from }) => from ?? []));
+  return entries.flatMap((entry) => [
+    `${entry.number.padStart(3)}  ${timeOf(entry, start)}  ${describe(entry)}`,
+    ...entry.results.flatMap(failureLines).map((line) => `     ${line}`),
+  ]);
+}
+
+function timeOf({ from, to }: FaultFacts, start: number): string {
+  const seconds = (ms: number): string => (ms / 1_000).toFixed(1).padStart(5);
+  if (from === undefined) return 'not started'.padStart(16);
+  return `${seconds(from - start)} to ${to === undefined ? '    ?' : seconds(to - start)} s`;
+}
+
+function describe({ fault, settings, machines, target }: FaultFacts): string {
+  const detail = settings['command'] ?? settings['until'] ?? settings['arguments'];
+  const head = `${fault} ${machines.join(', ') || target}`;
+  return detail === undefined ? head : `${head}: ${printable(String(detail))}`;
+}
+
+function failureLines(result: StepResult): readonly string[] {
+  if (result.failure === undefined) return [];
+  return [
+    `failed on ${placeOfResult(result)}: ${printable(result.failure)}`,
+    ...outputLines(result)
+      .slice(-FAILED_OUTPUT_LINES)
+      .map((line) => `| ${printable(line)}`),
+  ];
+}
+
+export const outputLines = ({ output = '' }: StepResult): readonly string[] =>
+  output.split('\n').filter((line) => line.trim() !== '');
+
+/** A command's output must not control the terminal. */
+const printable = (text: string): string => shortLine(text).replaceAll(/\p{Cc}/gu, ' ');

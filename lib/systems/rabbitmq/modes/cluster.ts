@@ -1,0 +1,52 @@
+import type { System } from '../../../core/model/system.ts';
+import type { Topology } from '../../../core/model/topology.ts';
+import { rabbitmqQueue } from '../clients/queue.ts';
+import { rabbitmqRouting } from '../clients/routing.ts';
+import { RABBITMQ } from '../constants.ts';
+import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
+import { rabbitmqPlan } from '../plan.ts';
+import { copiesOf } from '../replication.ts';
+import { rabbitmqRedundancy, watchRabbitmq } from '../watch.ts';
+import { type Nodes, numbered } from './nodes.ts';
+import { type Preload, withPreload } from './preload.ts';
+
+/** The size of the cluster that the images contain. */
+export const PREPARED_NODES = 3;
+
+export interface ClusterOptions extends Preload {
+  /** This many of the last nodes are RAM nodes. */
+  readonly ramNodes: number;
+}
+
+/** One cluster, to whose nodes the clients connect directly. */
+export function cluster(
+  { count, durability, ...files }: Nodes,
+  { ramNodes, ...preload }: ClusterOptions,
+): Pick<Topology, 'machines' | 'systems'> {
+  const hosts = numbered(RABBITMQ, count);
+  const isPrepared = count === PREPARED_NODES && ramNodes === 0;
+  const copies = copiesOf(durability, count);
+  const system: System = {
+    name: RABBITMQ,
+    form: isPrepared ? formRabbitmq : formByDiscovery(ramNodes),
+    stop: stopRabbitmq,
+    watch: watchRabbitmq,
+    redundancy: rabbitmqRedundancy(copies),
+    redundancyWithoutLoad: areOneCluster,
+    vocabularies: { queue: rabbitmqQueue(durability), routing: rabbitmqRouting(durability) },
+  };
+  return {
+    machines: hosts.map((host, index) => ({
+      name: host,
+      services: [
+        rabbitmqPlan({
+          ...{ ...files, host, peers: isPrepared ? undefined : hosts },
+          type: index < count - ramNodes ? 'disc' : 'ram',
+        }),
+      ],
+    })),
+    systems: [
+      preload.queues === 0 ? system : withPreload(system, { ...preload, durability, copies }),
+    ],
+  };
+}

@@ -1,0 +1,14 @@
+import { runbook } from '../support/runbook.ts';
+
+export const rabbitmqPairBothDied = runbook('rabbitmq-pair-both-died');
+export const rabbitmqPairBothDiedOneStarted = runbook('rabbitmq-pair-both-died-one-started');
+export const rabbitmqPairBothReturn = runbook('rabbitmq-pair-both-return');
+export const rabbitmqPairBothReturnForced = runbook('rabbitmq-pair-both-return-forced');
+export const rabbitmqPairDiskLeft = runbook('rabbitmq-pair-disk-left');
+export const rabbitmqPairDiskLeftRenamed = runbook('rabbitmq-pair-disk-left-renamed');
+export const rabbitmqPairFirstGone = runbook('rabbitmq-pair-first-gone');
+export const rabbitmqPairFirstGoneNotForgotten = runbook('rabbitmq-pair-first-gone-not-forgotten');
+export const rabbitmqPairLastGone = runbook('rabbitmq-pair-last-gone');
+export const rabbitmqPairLastGoneForced = runbook('rabbitmq-pair-last-gone-forced');
+export const rabbitmqPairNothingLeft = runbook('rabbitmq-pair-nothing-left');
+export const rabbitmqPairNothingLeftNoBackup = runbook('rabbitmq-pair-nothing-left-no-backup');

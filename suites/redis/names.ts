@@ -1,0 +1,24 @@
+import {
+  at,
+  chaos,
+  dns,
+  named,
+  powerCycle,
+  redisSentinel,
+  rto,
+  seconds,
+  set,
+} from '../../lib/index.ts';
+
+const DOWN_MS = seconds(20);
+
+export const redisNameGone = chaos('redis-name-gone', {
+  title: 'The primary of a group that uses host names loses power, and its name no longer resolves',
+  topology: redisSentinel({ hostnames: true }),
+  workloads: [set({ on: 'redis' })],
+  schedule: [
+    at(seconds(1), dns({ answer: 'nxdomain', lasts: DOWN_MS }), named('redis-1'), { jitterMs: 0 }),
+    at(seconds(1), powerCycle({ offFor: DOWN_MS }), named('redis-1'), { jitterMs: 0 }),
+  ],
+  expect: [rto.all.atMost(seconds(45))],
+});
