@@ -22,7 +22,7 @@ schedule:
   - at: after previous
     step:
       exec:
-        command: mariadbd --user=mysql --wsrep-recover 2>&1 | grep 'Recovered position'
+        command: mariadbd --user=mysql --wsrep-recover --wsrep-cluster-address=gcomm:// 2>&1 | grep 'Recovered position'
         offline: true
     target: all
   - at: after previous

@@ -12,10 +12,10 @@ schedule:
     target: all
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: after previous
-    step: { wait: { withinMs: 40s } }
-    target: { named: [rabbitmq-1] }
+    step: { wait: { withinMs: 30s } }
+    target: { named: [rabbitmq-2] }
 expect:
   - no-phantoms
 timing: { recoverWithinMs: 1s }

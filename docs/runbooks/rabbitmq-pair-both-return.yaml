@@ -7,19 +7,19 @@ topology:
 workloads:
   - queue: { ratePerSecond: 20, deadlineMs: 2s, receiveEvery: 1000 }
 schedule:
-  # A stops first. B goes on, and confirms messages that A does not have.
+  # A (rabbitmq-2, the mirror) stops first. B (rabbitmq-1, the leader) goes on, and confirms messages that A does not have.
   - at: 1s
     step: stop-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: 2s after previous
     step: stop-service
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: 5s after previous
     step: start-service
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
   - at: after previous
     step: wait
     target: all

@@ -7,35 +7,35 @@ topology:
 workloads:
   - queue: { ratePerSecond: 20, deadlineMs: 2s, receiveEvery: 1000 }
 schedule:
-  # A stops first. B goes on, and confirms messages that A does not have.
+  # A (rabbitmq-2, the mirror) stops first. B (rabbitmq-1, the leader) goes on, and confirms messages that A does not have.
   - at: 1s
     step: stop-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: 2s after previous
     step: stop-service
-    target: { named: [rabbitmq-2] }
-  - at: after previous
-    fault: { replace: { offFor: 1s } }
     target: { named: [rabbitmq-1] }
   - at: after previous
-    fault: { replace: { offFor: 1s, disk: moved, address: new } }
+    fault: { replace: { offFor: 1s } }
     target: { named: [rabbitmq-2] }
+  - at: after previous
+    fault: { replace: { offFor: 1s, disk: moved, address: new } }
+    target: { named: [rabbitmq-1] }
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
   - at: after previous
     step: wait
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
   - at: after previous
-    step: { exec: { command: [rabbitmqctl, forget_cluster_node, rabbit@rabbitmq-1] } }
-    target: { named: [rabbitmq-2] }
+    step: { exec: { command: [rabbitmqctl, forget_cluster_node, rabbit@rabbitmq-2] } }
+    target: { named: [rabbitmq-1] }
   # The blank node joins by peer discovery, and its mirror is synchronised.
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: after previous
     step: { wait: { until: replica } }
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
 expect:
   - nothing-lost
   - { measure: rto.all, atMost: 90s }

@@ -7,22 +7,22 @@ topology:
 workloads:
   - queue: { ratePerSecond: 20, deadlineMs: 2s, receiveEvery: 1000 }
 schedule:
-  # A stops first. B goes on, and confirms messages that A does not have.
+  # A (rabbitmq-2, the mirror) stops first. B (rabbitmq-1, the leader) goes on, and confirms messages that A does not have.
   - at: 1s
     step: stop-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: 2s after previous
     step: stop-service
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
   - at: after previous
     fault: { replace: { offFor: 1s } }
     target: all
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: after previous
     step: wait
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: after previous
     step:
       exec:
@@ -35,13 +35,13 @@ schedule:
           }
           END
           rabbitmqctl import_definitions /tmp/definitions.json
-    target: { named: [rabbitmq-1] }
+    target: { named: [rabbitmq-2] }
   - at: after previous
     step: start-service
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
   - at: after previous
     step: { wait: { until: replica } }
-    target: { named: [rabbitmq-2] }
+    target: { named: [rabbitmq-1] }
 expect:
   - no-phantoms
   - { measure: rto.all, atMost: 90s }

@@ -340,7 +340,7 @@ test('--help groups the commands by task, each on one line of at most 100 column
   expect(groups.map(([heading, ...lines]) => [heading, lines.map(nameIn).join(' ')])).toEqual([
     ['Run scenarios:', 'init list run scenario'],
     ['Check a configuration:', 'gate advise'],
-    ['Inject faults by hand:', 'up attach status fault heal load shell logs capture down'],
+    ['Inject faults by hand:', 'up attach status fault heal step load shell logs capture down'],
     ['Find and reproduce failures:', 'explore shrink sweep replay'],
     ['Work with results:', 'report judge trend bundle'],
     ['Set up and maintain:', 'doctor prepare clean mcp completion help'],

@@ -35,6 +35,12 @@ const settings: Readonly<Record<string, fc.Arbitrary<object>>> = {
     }),
   ),
   reboot: fc.record({ offFor: duration }),
+  'disk-wipe': fc.record({ offFor: duration, services: fc.constantFrom('started', 'stopped') }),
+  replace: fc.record(
+    { offFor: duration, address: fc.constantFrom('same', 'new'), disk: fc.constant('moved') },
+    { requiredKeys: ['offFor'] },
+  ),
+  dns: fc.record({ lasts: duration, answer: fc.constantFrom('nxdomain', 'timeout') }),
   partition: fc.record(
     {
       lasts: duration,

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import type { Recipe } from '../core/schema/recipe.ts';
-import { faults } from '../faults/index.ts';
+import { faultsAndSteps } from '../faults/index.ts';
 import * as api from '../index.ts';
 import { measures } from '../measures/index.ts';
 import { topologies } from '../systems/index.ts';
@@ -36,7 +36,7 @@ const publicExports = [
 );
 
 const recipes: Readonly<Record<string, readonly Recipe<object>[]>> = {
-  faults: faults.map(({ recipe }) => recipe),
+  faults: faultsAndSteps.map(({ recipe }) => recipe),
   workloads,
   systems: topologies,
 };
@@ -65,7 +65,7 @@ test.each(Object.values(recipes).flat())('suites have $word under the same name'
 });
 
 test('a fault has one name in files, histories and the list of faults', () => {
-  for (const { kind, recipe } of faults) expect(recipe.word).toBe(kind);
+  for (const { kind, recipe } of faultsAndSteps) expect(recipe.word).toBe(kind);
 });
 
 test('every measure can have a limit', () => {

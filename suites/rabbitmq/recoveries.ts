@@ -3,7 +3,7 @@ import { runbook } from '../support/runbook.ts';
 export const rabbitmqPairBothDied = runbook('rabbitmq-pair-both-died');
 export const rabbitmqPairBothDiedOneStarted = runbook('rabbitmq-pair-both-died-one-started');
 export const rabbitmqPairBothReturn = runbook('rabbitmq-pair-both-return');
-export const rabbitmqPairBothReturnForced = runbook('rabbitmq-pair-both-return-forced');
+export const rabbitmqPairBothReturnWrongOrder = runbook('rabbitmq-pair-both-return-wrong-order');
 export const rabbitmqPairDiskLeft = runbook('rabbitmq-pair-disk-left');
 export const rabbitmqPairDiskLeftRenamed = runbook('rabbitmq-pair-disk-left-renamed');
 export const rabbitmqPairFirstGone = runbook('rabbitmq-pair-first-gone');

@@ -224,7 +224,11 @@ function fold(
   }: Pick<Verdict, 'judgements' | 'doubts' | 'notApplicable'>,
   history: History,
 ): Pick<Verdict, 'kind' | 'because' | 'hint'> {
-  const failed = judgements.find(({ verdict }) => verdict === 'fail');
+  const failures = judgements.filter(({ verdict }) => verdict === 'fail');
+  // A step that failed is the likely cause of the other failures.
+  const step = failures.find(({ measure }) => measure.name === 'failed-steps');
+  if (step !== undefined) return { kind: 'fail', because: `${step.because}: ${step.finding.note}` };
+  const [failed] = failures;
   if (failed !== undefined) {
     const down = downNodesIn(history);
     const nodes = down.length === 0 ? '' : `; ${summarizeDown(down)}`;

@@ -24,7 +24,7 @@ export interface Variation extends Partial<StartChanges> {
   readonly shares: number;
   /**
    * With `empty`, its volumes do not get the prepared data of the image. The variable
-   * BLACKSTART_EMPTY_DISK tells an image that would otherwise unpack such data itself.
+   * BLACKSTART_EMPTY_DISK is for an image that would otherwise unpack such data itself.
    */
   readonly disk: 'prepared' | 'empty';
   /** Set for a container that only waits for commands. */

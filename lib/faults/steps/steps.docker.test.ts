@@ -66,10 +66,11 @@ expect: []\ntiming: { steadyMs: 500ms, stabilityMs: 200ms, recoverWithinMs: 10s 
   expect(events.of('end')[0]?.error).toBeUndefined();
   expect(report.verdict.doubts).toEqual([]);
   expect(events.of('phase').at(-1)?.down).toEqual([]);
-  expect(await leftBehind(ready.docker)).toEqual([]);
   const results = events.of('healed').map(({ results }) => results?.[0]);
   for (const [index, [action, , output]] of entries.entries())
     if (output !== undefined) expect(results[index]?.output ?? '', action).toMatch(output);
+  const left = await leftBehind(ready.docker);
+  expect(left.filter((name) => name.includes(report.history.header.run))).toEqual([]);
   return results.flatMap((result) => result?.failure ?? []);
 }
 

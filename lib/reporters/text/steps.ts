@@ -11,10 +11,11 @@ export function runbookLines(history: History): readonly string[] {
   const entries = faultsOf(history);
   if (!entries.some(({ fault }) => isStep(fault))) return [];
   const start = Math.min(...entries.flatMap(({ from }) => from ?? []));
-  return entries.flatMap((entry) => [
+  const lines = entries.flatMap((entry) => [
     `${entry.number.padStart(3)}  ${timeOf(entry, start)}  ${describe(entry)}`,
     ...entry.results.flatMap(failureLines).map((line) => `     ${line}`),
   ]);
+  return ['Runbook:', ...lines];
 }
 
 function timeOf({ from, to }: FaultFacts, start: number): string {

@@ -92,6 +92,9 @@ const names: Readonly<Record<string, string>> = {
 
 function unknownKeyProblem(key: string, path: Path, { schema }: Context): Problem {
   const known = keysAt(schema, path);
+  const other = path.at(-1) === 'fault' ? 'step' : path.at(-1) === 'step' ? 'fault' : undefined;
+  if (other !== undefined && keysAt(schema, [...path.slice(0, -1), other]).includes(key))
+    return { path, key, message: `${key} is a ${other}, so expected it under the key '${other}'` };
   const expected =
     known.length === 0
       ? `expected no settings, found '${key}'`

@@ -63,7 +63,6 @@ export const scheduleEntrySchema = z
       'The machines to target. They are chosen when the fault is injected.',
     ),
   })
-  .meta({ oneOf: [{ required: ['fault'] }, { required: ['step'] }] })
   .refine(({ fault, step }) => (fault === undefined) !== (step === undefined), {
     error: ({ input }) =>
       `expected either a fault or a step, found ${'fault' in Object(input) ? 'both' : 'neither'}`,

@@ -57,7 +57,7 @@ export function warren({ durability, ...files }: Nodes): Pick<Topology, 'machine
 
 const proxyPlan: ServicePlan = {
   ...{ name: 'haproxy', system: RABBITMQ, image: 'edge', port: AMQP_PORT },
-  config: { folder: fixtureFolder('variants/rabbitmq-warren'), target: '/etc/edge', of: 'warren' },
+  config: { folder: fixtureFolder('warren'), target: '/etc/edge', of: 'warren' },
   ...{ environment: () => ({}), arguments: () => ['haproxy'], data: [], memoryMiB: 64 },
 };
 

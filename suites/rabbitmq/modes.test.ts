@@ -1,0 +1,64 @@
+import { expect } from 'vitest';
+import { loggedBy } from '../support/logs.ts';
+import { fails, passes, test } from '../support/scenario-test.ts';
+import {
+  rabbitmq4PeersReset,
+  rabbitmqManyQueues,
+  rabbitmqPlainOtherNode,
+  rabbitmqRamNode,
+  rabbitmqRamNodeAlone,
+  rabbitmqRouting,
+  rabbitmqRoutingPlain,
+  rabbitmqSingle,
+  rabbitmqSingleDown,
+} from './modes.ts';
+
+test('a single node keeps its messages through a restart', passes(rabbitmqSingle));
+
+test('a single node is down for as long as its machine', fails(rabbitmqSingleDown, ['rto.all']));
+
+test(
+  'a plain cluster survives the loss of a node without the queue',
+  passes(rabbitmqPlainOtherNode),
+);
+
+test('a RAM node returns while a disc node runs', passes(rabbitmqRamNode), ({ history }) =>
+  expect(history.events.of('observation').map(({ state }) => state['ram'])).toContain('rabbitmq-2'),
+);
+
+test(
+  'a RAM node does not start alone',
+  fails(rabbitmqRamNodeAlone, ['failed-steps', 'nodes-down']),
+);
+
+test('all four types of exchange route correctly through a failover', passes(rabbitmqRouting));
+
+test(
+  'a message is confirmed although one of its plain queues is down',
+  fails(rabbitmqRoutingPlain, ['lost-writes']),
+);
+
+test(
+  'redundancy is full only when all of many queues are in sync',
+  passes(rabbitmqManyQueues),
+  ({ history }) => {
+    const details = history.events
+      .of('redundancy')
+      .filter(({ full }) => full)
+      .map(({ detail }) => detail);
+    expect(details.filter((detail) => !detail.includes('200 of 200'))).toEqual([]);
+  },
+);
+
+test(
+  'a reset between peers breaks the links between the nodes',
+  passes(rabbitmq4PeersReset),
+  (report) => {
+    expect(loggedBy(report, /node 'rabbit@rabbitmq-\d' down/)).toHaveLength(3);
+    const split = report.history.events
+      .of('observation')
+      .filter(({ state }) => state['partitioned']);
+    const full = report.history.events.of('redundancy').filter((one) => one.full);
+    expect(full.filter(({ t }) => split.some((one) => one.t === t))).toEqual([]);
+  },
+);

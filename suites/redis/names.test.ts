@@ -1,0 +1,14 @@
+import { expect } from 'vitest';
+import { loggedBy } from '../support/logs.ts';
+import { passes, test } from '../support/scenario-test.ts';
+import { redisNameGone } from './names.ts';
+
+test(
+  'sentinels log failed lookups while the primary’s name is gone, and the downtime is measured',
+  passes(redisNameGone),
+  (report) =>
+    expect(loggedBy(report, /Failed to resolve hostname 'redis-1'/)).toEqual([
+      'redis-2',
+      'redis-3',
+    ]),
+);
