@@ -213,8 +213,15 @@ async function sixPhases(
   if (!steady.steady && act === undefined) return [];
 
   enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
+  let injectedAt = Number.NEGATIVE_INFINITY;
   const striking = {
     ...acting,
+    recorder: {
+      record: (event) => {
+        if (event.type === 'injected') injectedAt = clock.now();
+        recorder.record(event);
+      },
+    } satisfies Recorder,
     expectedServices: roll,
     random: seededRandom(seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
@@ -245,7 +252,13 @@ async function sixPhases(
   const withinMs = Math.max(0, timing.recoverWithinMs - calmForMs);
   const settle = () => awaitHealthy({ ...witnesses, signal }, { forMs, withinMs });
   const calling = { clock, timeline, observers, fencing };
-  const settled = await settle();
+  let settled = await settle();
+  // The cluster may not have noticed a short last fault or step yet.
+  const unobservedMs = injectedAt + forMs - clock.now();
+  if (settled.steady && unobservedMs > 0) {
+    await clock.sleep(unobservedMs, signal);
+    settled = await settle();
+  }
   let down = await downAmong(roll, calling);
   if (settled.steady && down.length > 0) {
     // It went down so recently that clients and observers have not noticed yet.

@@ -128,3 +128,11 @@ test('a password in a command is in no event', async () => {
   expect(recorded).toContain('mariadb -p***');
   expect(recorded).not.toContain('Tr0ub4dor');
 });
+
+test('a short last step is observed for long enough to show that it caused no outage', async () => {
+  const run = await runInMemory({
+    schedule: [at(seconds(1), exit(0), machine(3))],
+    expect: [rto.all.atMost(0)],
+  });
+  expect(run.verdict).toMatchObject({ kind: 'pass', doubts: [] });
+});

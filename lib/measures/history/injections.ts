@@ -28,19 +28,22 @@ export interface InjectedFault {
  * The injected faults and the steps, in time order. Faults that were only planned are not included,
  * and neither are waits, which cause nothing.
  */
-export function injectedFaults({ events }: History): readonly InjectedFault[] {
+export function injectedFaults({ events, header }: History): readonly InjectedFault[] {
   const kinds = new Map(events.of('blow').map(({ index, fault }) => [index, fault]));
   const injected = events
     .recorded('injected')
     .filter(({ event }) => kinds.get(event.index) !== 'wait')
     .toSorted((one, other) => one.event.t - other.event.t);
   const isAStep = ({ index }: EventOf<'injected'>): boolean => isStep(kinds.get(index) ?? '');
-  // An outage that begins while a fault is active may be due to it, whichever steps ran meanwhile.
+  // An outage that begins while a fault is active may be due to it, whichever steps ran meanwhile. The
+  // same holds for a fault that follows too soon to tell the two apart.
   const nextAfter = (own: EventOf<'injected'>, order: number): EventOf<'injected'> | undefined => {
     const later = injected.slice(order + 1).map(({ event }) => event);
-    if (later[0] === undefined || !isAStep(later[0])) return later[0];
+    const overlaps = (one: EventOf<'injected'>): boolean =>
+      isAStep(one) || (one.index !== own.index && one.t < own.t + header.stabilityMs);
+    if (later[0] === undefined || !overlaps(later[0])) return later[0];
     const end = events.of('healed').find((one) => one.index === own.index && one.step === own.step);
-    return later.find((one) => !isAStep(one) || (end !== undefined && one.t >= end.t));
+    return later.find((one) => !overlaps(one) || (end !== undefined && one.t >= end.t));
   };
   return injected.map(({ event, position }, order) => ({
     index: event.index,

@@ -172,3 +172,10 @@ test('rto.any waits for the first client, and rto.all for every client', () => {
 test('a history without a fault has no findings', () => {
   expect(rtoAll.of(literalHistory(probeEvents(goodProbes(0, 1_000))))).toEqual([]);
 });
+
+test('an outage right after two overlapping faults counts for both', () => {
+  const outage = [1_500, 1_600].map((due) => ({ due, after: 20, type: 'fail' as const }));
+  const probes = [...goodProbes(0, 1_500), ...outage, ...goodProbes(1_700, 6_000)];
+  const history = literalHistory([faultAt(F), faultAt(1_400, 1), ...probeEvents(probes)]);
+  expect(rtoAll.of(history)).toMatchObject([{ value: 705 }, { value: 305 }]);
+});

@@ -27,7 +27,9 @@ function timeOf({ from, to }: FaultFacts, start: number): string {
 function describe({ fault, settings, machines, target }: FaultFacts): string {
   const detail = settings['command'] ?? settings['until'] ?? settings['arguments'];
   const head = `${fault} ${machines.join(', ') || target}`;
-  return detail === undefined ? head : `${head}: ${printable(String(detail))}`;
+  if (detail === undefined) return head;
+  const [first = '', ...more] = String(detail).trim().split('\n');
+  return `${head}: ${printable(first)}${more.length === 0 ? '' : ` (and ${more.length} more lines)`}`;
 }
 
 function failureLines(result: StepResult): readonly string[] {
