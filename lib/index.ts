@@ -62,6 +62,7 @@ export { startService } from './faults/steps/start-service.ts';
 export { stopService } from './faults/steps/stop-service.ts';
 export { wait } from './faults/steps/wait.ts';
 export {
+  asyncFallback,
   availability,
   cacheMisses,
   deaf,
@@ -116,6 +117,7 @@ export { galera } from './systems/galera/topology.ts';
 export { predictKeystoneSilence } from './systems/keystone/predict.ts';
 export { type KeystoneOptions, keystone } from './systems/keystone/topology.ts';
 export { ledger } from './systems/ledger/topology.ts';
+export { mariadb } from './systems/mariadb/topology.ts';
 export {
   hashClient,
   type MemcachedClient,
@@ -124,6 +126,8 @@ export {
 export { predictMemcachedLoss } from './systems/memcached/predict.ts';
 export { type MemcachedOptions, memcached } from './systems/memcached/topology.ts';
 export { type MessagingOptions, messaging } from './systems/messaging/topology.ts';
+export { mongodb } from './systems/mongodb/topology.ts';
+export { mysql } from './systems/mysql/topology.ts';
 export { type PacemakerLoss, predictPacemakerLoss } from './systems/pacemaker/predict.ts';
 export { type PacemakerOptions, pacemaker } from './systems/pacemaker/topology.ts';
 export {

@@ -45,11 +45,15 @@ const layers: Readonly<Record<string, readonly string[]>> = {
   ],
   advice: ['core', 'config-files', 'systems', 'predictions', 'scenarios', 'reporters'],
   sweep: ['core', 'statistics', 'predictions', 'reporters', 'runner'],
+  compare: [
+    ...['core', 'statistics', 'engine', 'workloads', 'measures', 'systems', 'scenarios'],
+    ...['reporters', 'runner'],
+  ],
   mcp: ['core'],
   cli: [
     ...['core', 'config-files', 'phases', 'engine', 'faults', 'workloads', 'live', 'measures'],
     ...['systems', 'scenarios', 'reporters', 'runner', 'by-hand', 'replay', 'search', 'gate'],
-    ...['compose', 'configuration', 'advice', 'sweep', 'mcp'],
+    ...['compose', 'configuration', 'advice', 'sweep', 'compare', 'mcp'],
   ],
 };
 
@@ -63,7 +67,7 @@ const subLayers: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Features beyond a single run. Only the command line imports them. */
-const features = ['gate', 'search', 'replay', 'advice', 'sweep', 'mcp'];
+const features = ['gate', 'search', 'replay', 'advice', 'sweep', 'compare', 'mcp'];
 
 /** Packages that only one folder may import. */
 const owners: Readonly<Record<string, string>> = {
@@ -75,6 +79,7 @@ const owners: Readonly<Record<string, string>> = {
   'restore-cursor': 'cli',
   amqplib: 'systems',
   ioredis: 'systems',
+  mongodb: 'systems',
   mysql2: 'systems',
   uplot: 'reporters',
   'tar-stream': 'replay',

@@ -30,4 +30,6 @@ schedule:
     target: { named: [rabbitmq-2] }
 expect:
   - no-phantoms
+  # B is gone, and A has no role without the queue.
+  - { measure: nodes-down, atMost: 2 }
 timing: { recoverWithinMs: 1s }

@@ -70,6 +70,11 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
       description: 'suggest settings that would shorten the outages of a run, and test them',
       load: async () => (await import('./commands/compare/advise.ts')).adviseCommand(),
     },
+    compare: {
+      description:
+        'run the same faults on several topologies, and make one table (docs/compare.md)',
+      load: async (exit) => (await import('./commands/compare/compare.ts')).compareCommand(exit),
+    },
     trial: {
       load: async () => (await import('./commands/compare/trial.ts')).trialCommand(),
     },

@@ -88,6 +88,9 @@ export const twoPrimaries = {
   never: { measure: 'two-primaries', atMost: 0 } satisfies Assertion,
 };
 
+/** A limit in ms on how long a semi-synchronous primary does not wait for a replica. */
+export const asyncFallback = limitOn('async-fallback');
+
 /** No machine that mounts a shared disk finds it damaged. */
 export const noDamagedDisks: Assertion = { measure: 'damaged-disks', atMost: 0 };
 

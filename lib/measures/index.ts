@@ -15,6 +15,7 @@ import { linearizability } from './consistency/linearizability.ts';
 import { outOfOrder } from './consistency/out-of-order.ts';
 import { staleReads } from './consistency/stale-reads.ts';
 import { transactionAnomalies } from './consistency/transaction-anomalies.ts';
+import { asyncFallback } from './durability/async-fallback.ts';
 import { corruptObjects } from './durability/corrupt-objects.ts';
 import { divergence } from './durability/divergence.ts';
 import { duplicates } from './durability/duplicates.ts';
@@ -46,6 +47,7 @@ export const measures: readonly Measure[] = [
   failedSteps,
   lostWrites,
   rpo,
+  asyncFallback,
   phantoms,
   divergence,
   vanishedMessages,

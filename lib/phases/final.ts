@@ -3,7 +3,7 @@ import type { Clock } from '../core/async/clock.ts';
 import type { Progress } from '../core/async/progress.ts';
 import type { ServiceState } from '../core/cluster/service.ts';
 import { HarnessError, messageOf } from '../core/errors/errors.ts';
-import { HARNESS_LOG_SERVICE } from '../core/history/harness-log.ts';
+import { HARNESS_LOG_SERVICE, NEEDED_OPERATOR } from '../core/history/harness-log.ts';
 import type { DownService, EventOf, Recorder } from '../core/history/history.ts';
 import type { Timeline } from '../core/history/timeline.ts';
 import { type DownCheckOptions, downAmong, type RunningServices } from './down-services.ts';
@@ -105,6 +105,19 @@ export async function startDownServices(
         note(placed, 'did not come back from a manual start', error, options),
       ),
   );
+}
+
+/** Does an operator's work on the systems that did not recover by themselves. It is not measured. */
+export async function repairSystems(options: FinalOptions): Promise<void> {
+  const { systems, progress, clock, signal, isHostBusy } = options;
+  const activity = 'repairing the cluster as an operator would, to read its data';
+  const how = { clock, signal, isHostBusy, progress: (step: string) => progress(activity, step) };
+  for (const placed of systems) {
+    const actions = await placed.system.repair?.(placed.machines, how).catch((error: unknown) => {
+      note(placed, 'could not be repaired', error, options);
+    });
+    for (const action of actions ?? []) note(placed, NEEDED_OPERATOR, action, options);
+  }
 }
 
 /** A service that keeps exiting needs no start: its restart policy has been trying. */

@@ -22,7 +22,7 @@ import { capabilitiesFor, checkSchedule, checkSetup } from './chaos/check-schedu
 import { runSchedule } from './chaos/run-schedule.ts';
 import { runSetup } from './chaos/run-setup.ts';
 import { downAmong, runningServicesOf } from './down-services.ts';
-import { readEveryNode, restartEverything, startDownServices } from './final.ts';
+import { readEveryNode, repairSystems, restartEverything, startDownServices } from './final.ts';
 import { awaitHealthy, healthyForMs, steadyAtMostMs } from './health.ts';
 import { startLoadController } from './load/controller.ts';
 import { asLoaded, loadsOf, type PlacedSystem } from './load/loads.ts';
@@ -279,6 +279,7 @@ async function sixPhases(
   // Without final reads, a restart would show nothing.
   const isRead = settling.loads.some(({ vocabulary }) => vocabulary.readAll !== undefined);
   if (topology.compose !== undefined && isRead) await startDownServices(roll, settling);
+  if (isRead && !settled.steady) await repairSystems(settling);
   await readEveryNode('live', settling);
   if (cluster.borrowed === true || topology.compose !== undefined || !isRead) return [];
   const notRestarted = await restartEverything(roll, { ...settling, ...calling });

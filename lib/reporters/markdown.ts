@@ -2,7 +2,7 @@ import { formatValue } from '../core/verdict/format-value.ts';
 import type { Report } from '../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict/verdict.ts';
 import { runNotes } from './facts/faults.ts';
-import { finalRestartProblems } from './facts/final-restart.ts';
+import { finalRestartProblems, repairsOf } from './facts/final-restart.ts';
 import { ignoredSettings } from './facts/ignored-settings.ts';
 import { type ServiceCell, type ServiceRow, servicesOf } from './facts/services.ts';
 import { downLines } from './text/down-nodes.ts';
@@ -39,6 +39,7 @@ export function markdownReport(report: Report): string {
     `### ${mark(verdict.kind)}: ${escapeMarkdown(header.title)} (${escapeMarkdown(header.scenario)})`,
     ...(wasRun ? [escapeMarkdown(summaryOf(report))] : []),
     ...runNotes(history).map((note) => `**Note:** ${escapeMarkdown(note)}`),
+    ...repairsOf(history).map((repair) => `**Repair:** ${escapeMarkdown(repair)}`),
     ...because(report),
     ...(wasRun ? table(report) : []),
     ...reasons(report),

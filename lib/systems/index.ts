@@ -10,8 +10,11 @@ import { galeraProduct } from './galera/product.ts';
 import { galera } from './galera/topology.ts';
 import { keystoneProduct } from './keystone/product.ts';
 import { ledgerProduct } from './ledger/product.ts';
+import { mariadbProduct } from './mariadb/product.ts';
 import { memcachedProduct } from './memcached/product.ts';
 import { messagingProduct } from './messaging/product.ts';
+import { mongodbProduct } from './mongodb/product.ts';
+import { mysqlProduct } from './mysql/product.ts';
 import { pacemakerProduct } from './pacemaker/product.ts';
 import { rabbitmqProduct } from './rabbitmq/product.ts';
 import { redisProduct } from './redis/product.ts';
@@ -27,8 +30,11 @@ export let products: readonly Product[] = [
   galeraProduct,
   keystoneProduct,
   ledgerProduct,
+  mariadbProduct,
   memcachedProduct,
   messagingProduct,
+  mongodbProduct,
+  mysqlProduct,
   pacemakerProduct,
   rabbitmqProduct,
   redisProduct,
@@ -71,12 +77,13 @@ export function addProduct(product: Product): void {
   const namesakes = products.filter(
     ({ name, topology }) => name === product.name || topology.recipe.word === word,
   );
-  if (namesakes.some((one) => ours.has(one))) {
+  const rivals = namesakes.filter(({ yieldsName }) => yieldsName !== true);
+  if (rivals.some((one) => ours.has(one))) {
     throw new UsageError(`expected a unique product name, found '${product.name}'`, {
       hint: `These names are taken: ${[...ours].map(({ name }) => name).join(', ')}.`,
     });
   }
-  const [other] = namesakes.filter(({ definedAt }) => definedAt !== product.definedAt);
+  const [other] = rivals.filter(({ definedAt }) => definedAt !== product.definedAt);
   if (other !== undefined) {
     throw new UsageError(
       `expected a unique product name, found '${product.name}' at ${product.definedAt}: the name is taken by the product at ${other.definedAt}`,

@@ -21,6 +21,12 @@ export const loadOptions = z.strictObject({
     .positive()
     .exactOptional()
     .describe('Operations per second, for all clients together. Default: 100 for most workloads.'),
+  closedLoop: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Each client sends its next operation when it has a response, up to ratePerSecond. This measures throughput. Recovery times are then known only to within timeoutMs. Default: false.',
+    ),
   clients: z
     .int()
     .positive()
@@ -69,10 +75,12 @@ export function load(
     name = asked.vocabulary,
     on = usually,
     ratePerSecond = 100,
+    closedLoop = false,
     clients = 6,
     deadlineMs = 1_000,
     timeoutMs = deadlineMs,
   }: LoadOptions,
 ): Workload {
-  return { ...asked, name, system: on, ratePerSecond, lanes: clients, deadlineMs, timeoutMs };
+  const pace = { ratePerSecond, ...(closedLoop && { closedLoop }) };
+  return { ...asked, name, system: on, ...pace, lanes: clients, deadlineMs, timeoutMs };
 }

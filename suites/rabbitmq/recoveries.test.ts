@@ -9,7 +9,7 @@ import {
   rabbitmqPairDiskLeft,
   rabbitmqPairDiskLeftRenamed,
   rabbitmqPairFirstGone,
-  rabbitmqPairFirstGoneNotForgotten,
+  rabbitmqPairFirstGoneReturns,
   rabbitmqPairLastGone,
   rabbitmqPairLastGoneForced,
   rabbitmqPairNothingLeft,
@@ -40,8 +40,9 @@ test(
 );
 
 test(
-  'a new node cannot join under a name that was not forgotten',
-  fails(rabbitmqPairFirstGoneNotForgotten, ['failed-steps']),
+  'a node that was forgotten does not start with its old disk',
+  fails(rabbitmqPairFirstGoneReturns, ['failed-steps', 'nodes-down']),
+  (report) => expect(loggedBy(report, /inconsistent_cluster/)).toContain('rabbitmq-2'),
 );
 
 test(
@@ -56,7 +57,7 @@ test('the last node’s disk has everything, under the old node name', passes(ra
 
 test(
   'a node with a new name ignores the old disk',
-  fails(rabbitmqPairDiskLeftRenamed, ['lost-writes']),
+  fails(rabbitmqPairDiskLeftRenamed, ['lost-writes', 'nodes-down']),
 );
 
 test(

@@ -33,6 +33,10 @@ const workload = z.object({
     ),
   lanes: z.int().positive(),
   intervalMs: z.number().positive().describe('The probe interval d, across all clients.'),
+  closedLoop: z
+    .literal(true)
+    .optional()
+    .describe('Set if clients wait for each response. intervalMs is then the longest interval.'),
   deadlineMs: z
     .number()
     .positive()

@@ -122,6 +122,14 @@ export interface System {
   readonly after?: readonly string[];
   /** Starts every service that is not running and waits until redundancy is full. */
   form(machines: readonly Machine[], options: FormOptions): Promise<void>;
+  /**
+   * For a product that may need an operator after a fault: does what its manual says, so that every
+   * node can be read. It runs after the load has stopped, and returns one sentence for each action.
+   */
+  readonly repair?: (
+    machines: readonly Machine[],
+    options: FormOptions,
+  ) => Promise<readonly string[]>;
   /** Fills the formed cluster with data, once, so that a resynchronisation takes real time. */
   readonly preload?: (machines: readonly Machine[], options: FormOptions) => Promise<void>;
   /** Stops every service cleanly, in the order that lets `form` start them again. */

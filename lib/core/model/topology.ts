@@ -37,6 +37,8 @@ export interface ServicePlan {
   readonly sysctls?: Readonly<Record<string, string>>;
   /** Folders that are stored on the machine's disk. They start with the content from the image. */
   readonly data: readonly string[];
+  /** The name of another service on its machine, whose data it sees too. Its topology needs `disks`. */
+  readonly seesDataOf?: string;
   /**
    * A folder that is shared by all services that set this, like a disk array. A power cut loses
    * nothing in it.

@@ -11,6 +11,8 @@ export interface Workload {
   /** What the measures need to know about it, for example the total of all accounts. */
   readonly settings?: Readonly<Record<string, Fact>>;
   readonly ratePerSecond: number;
+  /** Set if each client waits for a response before its next operation. The rate is then a limit. */
+  readonly closedLoop?: true;
   /** How many clients share the rate. */
   readonly lanes: number;
   /** A probe is good if it succeeds within this time after it was due. */

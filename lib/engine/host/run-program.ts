@@ -1,6 +1,6 @@
 import type { Options, Result } from 'execa';
 
-type Given = Pick<Options, 'env' | 'reject' | 'input' | 'cancelSignal'>;
+type Given = Pick<Options, 'env' | 'reject' | 'input' | 'cancelSignal' | 'forceKillAfterDelay'>;
 
 /**
  * Runs a program on this host until it exits. execa is loaded lazily, because most commands run

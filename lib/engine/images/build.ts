@@ -16,6 +16,7 @@ import { BUILD_SHARES } from '../machines/cpu-shares.ts';
 import { type PlannedBuild, planBuilds } from './build-plan.ts';
 import { type BuildReport, reportBuilds } from './build-report.ts';
 import { findImage, type ImageRef } from './find.ts';
+import { micromambaImage } from './micromamba.ts';
 import { buildOutputTail } from './output-tail.ts';
 import { withPackageIndex } from './package-index.ts';
 
@@ -118,7 +119,7 @@ async function build(
       { context, src: [...filesOf(context)] },
       {
         t: tag,
-        buildargs: { BASE: on.tag },
+        buildargs: { BASE: on.tag, ...(await condaArguments(context, docker)) },
         labels: { 'org.blackstart.image': imageName(name) },
         rm: true,
         forcerm: true,
@@ -145,6 +146,11 @@ async function build(
       },
     );
   }
+}
+
+async function condaArguments(context: string, docker: Docker): Promise<Record<string, string>> {
+  const isWanted = /^ARG MICROMAMBA\b/m.test(readFileSync(join(context, 'Dockerfile'), 'utf8'));
+  return isWanted ? { MICROMAMBA: await micromambaImage(docker, process.env) } : {};
 }
 
 /** Longer than a run needs between finding its images and creating its last container. */

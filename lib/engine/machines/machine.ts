@@ -234,6 +234,12 @@ function servicesOf(
   { netns, disk, marked, clock }: Parts,
 ): readonly DockerService[] {
   const volumes = [...disk.volumes];
+  const dataBinds = new Map(
+    plan.services.map(({ name, data }) => [
+      name,
+      volumes.splice(0, data.length).map((volume, index) => `${volume}:${data[index]}`),
+    ]),
+  );
   return plan.services.map((service) =>
     dockerService({
       docker,
@@ -251,10 +257,7 @@ function servicesOf(
       binds: [
         ...clock.binds,
         ...bindsOf(shared, service.sharedFolder),
-        ...service.data.flatMap((folder) => {
-          const volume = volumes.shift();
-          return volume === undefined ? [] : [`${volume}:${folder}`];
-        }),
+        ...[service.name, service.seesDataOf ?? ''].flatMap((owner) => dataBinds.get(owner) ?? []),
       ],
       onLog,
       onContainer: (id) => onContainer(service.name, id),

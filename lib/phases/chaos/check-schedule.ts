@@ -80,12 +80,14 @@ function bind(fault: AnyFault, { kind, settings }: FaultSpec, name: string): Con
 
 /** The capabilities that a scenario's topology, steps and faults need. Rejects invalid ones. */
 export function capabilitiesFor(
-  scenario: ScheduleAndTopology & Pick<Scenario, 'setup'>,
+  scenario: ScheduleAndTopology & Partial<Pick<Scenario, 'setup' | 'workloads'>>,
   faults: readonly AnyFault[],
 ): ReadonlySet<Capability> {
   const checked = [...checkSetup(scenario, faults), ...checkSchedule(scenario, faults)];
   return new Set([
     ...(scenario.topology.needs ?? []),
     ...checked.flatMap(({ fault }) => fault.needs),
+    // Throughputs are comparable only on the same kind of disk.
+    ...(scenario.workloads?.some(({ closedLoop }) => closedLoop) ? (['disks'] as const) : []),
   ]);
 }

@@ -47,7 +47,7 @@ export interface LoadGenerator extends AsyncDisposable {
 
 /**
  * Generates open-loop load. Operations start when they are due, whether or not earlier ones have
- * completed, so an outage is probed for as long as it lasts.
+ * completed, so an outage is probed for as long as it lasts. A closed loop is the exception.
  */
 export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator {
   const { clock, timeline, recorder, workload, vocabulary, machines, firstId = 0 } = options;
@@ -64,16 +64,15 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
   const errors = new Map<'info' | 'fail', { readonly at: number; readonly message: string }>();
   let next = firstId;
 
-  const act = async (id: number, due: number, client: Client): Promise<void> => {
+  const act = async (id: number, due: number, lane: number, client: Client): Promise<void> => {
     const operation = workload.operation(id);
     latenessMs = Math.max(latenessMs, clock.now() - due);
-    const clientIndex = id % lanes;
     recorder.record({
       t: timeline.now(),
       type: 'invoke',
       workload: name,
       id,
-      lane: clientIndex,
+      lane,
       due: timeline.at(due),
       ...operation,
     });
@@ -87,6 +86,12 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
     if (outcome.type !== 'ok' || settledAt - due > deadlineMs) notGoodAt = settledAt;
   };
 
+  const begin = (id: number, due: number, lane: number, client: Client): Promise<void> => {
+    const done = act(id, due, lane, client).finally(() => underWay.delete(id));
+    underWay.set(id, { due, done });
+    return done;
+  };
+
   const issue = async (): Promise<void> => {
     for (; !stopping.signal.aborted; next += 1) {
       const id = next;
@@ -94,11 +99,20 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
       await sleepUntil(due, clock, stopping.signal);
       const client = clients[id % lanes];
       if (stopping.signal.aborted || client === undefined) return;
-      underWay.set(id, { due, done: act(id, due, client).finally(() => underWay.delete(id)) });
+      void begin(id, due, id % lanes, client);
     }
   };
 
-  const issuing = issue();
+  const loop = async (client: Client, lane: number): Promise<void> => {
+    while (!stopping.signal.aborted) {
+      const due = clock.now();
+      next += 1;
+      await begin(next - 1, due, lane, client);
+      await sleepUntil(due + lanes * intervalMs, clock, stopping.signal);
+    }
+  };
+
+  const issuing = workload.closedLoop ? Promise.all(clients.map(loop)) : issue();
   const stop = async (): Promise<void> => {
     stopping.abort();
     await issuing;

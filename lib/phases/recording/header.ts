@@ -102,7 +102,12 @@ export const factsOf = (workload: Workload, { machines, systems }: Topology): Wo
     .map(({ name }) => name)
     .filter(keepsOf(workload, systems)),
   lanes: workload.lanes,
-  intervalMs: 1_000 / workload.ratePerSecond,
+  // In a closed loop, a client that gets no response probes again only after its timeout.
+  intervalMs: Math.max(
+    1_000 / workload.ratePerSecond,
+    workload.closedLoop ? workload.timeoutMs : 0,
+  ),
+  ...(workload.closedLoop && { closedLoop: true }),
   deadlineMs: workload.deadlineMs,
 });
 

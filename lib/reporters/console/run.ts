@@ -3,7 +3,7 @@ import { shortLine } from '../../core/text/short-line.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../../core/verdict/verdict.ts';
 import { runNotes } from '../facts/faults.ts';
-import { finalRestartProblems } from '../facts/final-restart.ts';
+import { finalRestartProblems, repairsOf } from '../facts/final-restart.ts';
 import { ignoredSettings } from '../facts/ignored-settings.ts';
 import { logsAround } from '../facts/logs-around.ts';
 import { describeEvent } from '../text/describe-event.ts';
@@ -58,6 +58,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     ...downLines(history).map((line) => `  ${line}`),
     ...inconclusive.map((reason) => `  inconclusive: ${reason}`),
     ...firstOf('settings', ignoredSettings(history)),
+    ...firstOf('repair', repairsOf(history)),
     ...firstOf('restart', finalRestartProblems(history)),
     ...(wasJudged ? verdict.judgements.flatMap((judgement) => evidence(report, judgement)) : []),
     ...(verdict.hint === undefined ? [] : [`  next:   ${verdict.hint}`]),

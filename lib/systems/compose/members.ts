@@ -1,6 +1,6 @@
 import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
 import { UsageError } from '../../core/errors/errors.ts';
-import { SQL_PORT } from '../clients/mariadb.ts';
+import { SQL_PORT } from '../clients/sql/connection.ts';
 import { MEMCACHED_PORT } from '../memcached/names.ts';
 import { AMQP_PORT } from '../rabbitmq/constants.ts';
 import { REDIS_PORT, SENTINEL_PORT } from '../redis/constants.ts';

@@ -10,7 +10,7 @@ import type { Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/setup/set-up.ts';
-import { connectSql, type Sql } from '../clients/mariadb.ts';
+import { connectSql, type Sql } from '../clients/sql/connection.ts';
 import { GALERA } from './constants.ts';
 import { mariadbPlan } from './plan.ts';
 

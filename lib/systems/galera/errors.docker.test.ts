@@ -8,8 +8,8 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/setup/set-up.ts';
-import { connectSql, type Sql } from '../clients/mariadb.ts';
-import { classify } from '../clients/mariadb-errors.ts';
+import { connectSql, type Sql } from '../clients/sql/connection.ts';
+import { classify } from '../clients/sql/errors.ts';
 import { account, GALERA, SQL_PORT } from './constants.ts';
 import { mariadbPlan } from './plan.ts';
 

@@ -11,7 +11,7 @@ import type { LogLine } from '../../core/model/platform.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
 import { setUp } from '../../engine/setup/set-up.ts';
-import { connectSql } from '../clients/mariadb.ts';
+import { connectSql } from '../clients/sql/connection.ts';
 import { galeraEffective } from './config/effective.ts';
 import { GALERA } from './constants.ts';
 import { formGalera, stopGalera } from './form.ts';

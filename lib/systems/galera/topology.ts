@@ -7,11 +7,9 @@ import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
 import { recipe } from '../../core/schema/recipe.ts';
+import { sqlDataModels } from '../clients/sql/data-models.ts';
+import { type ClientProxy, galeraAccess } from './access.ts';
 import { arbitrator, arbitratorPlan } from './arbitrator.ts';
-import { galeraBank } from './clients/bank.ts';
-import { galeraListAppend } from './clients/list-append.ts';
-import { type ClientProxy, galeraAccess } from './clients/session.ts';
-import { galeraSet } from './clients/set.ts';
 import { clustercheckPlan } from './clustercheck.ts';
 import { ARBITRATOR, GALERA } from './constants.ts';
 import { formGalera, stopGalera } from './form.ts';
@@ -79,11 +77,7 @@ function galeraCluster({
     stop: stopGalera,
     watch: watchGalera,
     redundancy: galeraRedundancy(nodes + voters.length),
-    vocabularies: {
-      set: galeraSet(access),
-      bank: galeraBank(access),
-      'list-append': galeraListAppend(access),
-    },
+    vocabularies: sqlDataModels(access),
   };
   return {
     name: GALERA,

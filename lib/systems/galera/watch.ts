@@ -1,11 +1,6 @@
-import { monotonicClock } from '../../core/async/clock.ts';
-import { within } from '../../core/async/within.ts';
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
-import { connectSql, type Sql } from '../clients/mariadb.ts';
-
-/** A node that does not report its status within this time counts as unreachable. */
-const POLL_TIMEOUT_MS = 500;
+import { watchSql } from '../clients/sql/watch.ts';
 
 const statusVariables = [
   'wsrep_ready',
@@ -27,31 +22,12 @@ type Status = Readonly<Record<string, string>>;
  * Polls a node's wsrep status. A node is primary while it is synced in the primary component. It
  * then accepts writes on behalf of all members of that component.
  */
-export function watchGalera(machine: Machine, all: readonly Machine[]): Watcher {
-  let sql: Sql | undefined;
-  const drop = () => {
-    sql?.destroy();
-    sql = undefined;
-  };
-  const ask = async (): Promise<Status> => {
-    if (sql === undefined || sql.lost) sql = await connectSql(machine, POLL_TIMEOUT_MS);
+export const watchGalera = (machine: Machine, all: readonly Machine[]): Watcher =>
+  watchSql(machine, async (sql) => {
     const rows = await sql.query(QUERY);
-    return Object.fromEntries(rows.map(([name, value]) => [String(name), String(value)]));
-  };
-  return {
-    observe: async () => {
-      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
-        () => 'late' as const,
-      );
-      if (answer !== 'late') return observationOf(answer.value, all);
-      drop();
-      return unreachable;
-    },
-    [Symbol.asyncDispose]: async () => drop(),
-  };
-}
-
-const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
+    const status = rows.map(([name, value]) => [String(name), String(value)]);
+    return observationOf(Object.fromEntries(status), all);
+  });
 
 /**
  * Converts a node's status to an observation. The provider lists the members of a new view

@@ -14,8 +14,8 @@ export function planReport(plan: RunPlan): string {
   const { topology, workloads, expect } = header;
   const { leastMs, mostMs, because } = estimateOf(plan);
   const asked = workloads.map(
-    ({ name, system, lanes, intervalMs }) =>
-      `${name} on ${system}: ${rate(intervalMs)} operations/s from ${lanes} ${lanes === 1 ? 'client' : 'clients'}`,
+    ({ name, system, lanes, intervalMs, closedLoop }) =>
+      `${name} on ${system}: ${closedLoop ? 'a closed loop' : `${rate(intervalMs)} operations/s`} from ${lanes} ${lanes === 1 ? 'client' : 'clients'}`,
   );
   return [
     `${header.scenario}: ${shortLine(header.title)}`,

@@ -69,7 +69,7 @@ function configurationOf({ header }: History, subject: Subject): Html | undefine
   const workload = header.workloads.find(({ name }) => name === subject.workload);
   const system = subject.system ?? workload?.system;
   const load = workload && {
-    load: `${workload.lanes} clients, one operation every ${formatMs(workload.intervalMs)}`,
+    load: `${workload.lanes} clients, ${workload.closedLoop ? 'in a closed loop' : `one operation every ${formatMs(workload.intervalMs)}`}`,
     deadline: formatMs(workload.deadlineMs),
     ...workload.settings,
   };

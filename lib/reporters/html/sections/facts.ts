@@ -17,7 +17,7 @@ ${header.workloads.map((workload) =>
     system: workload.system,
     'data model': workload.vocabulary,
     clients: workload.lanes,
-    'one operation every': formatMs(workload.intervalMs),
+    'one operation every': workload.closedLoop ? 'response' : formatMs(workload.intervalMs),
     deadline: formatMs(workload.deadlineMs),
   }),
 )}

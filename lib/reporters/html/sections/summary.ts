@@ -2,7 +2,7 @@ import { formatMs } from '../../../core/text/duration.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { clusterNotes } from '../../facts/faults.ts';
-import { finalRestartProblems } from '../../facts/final-restart.ts';
+import { finalRestartProblems, repairsOf } from '../../facts/final-restart.ts';
 import { ignoredSettings } from '../../facts/ignored-settings.ts';
 import { symbols } from '../../text/format.ts';
 import { summaryOf } from '../../text/summary.ts';
@@ -21,7 +21,7 @@ ${incompleteness(report)}
 <p class="sentence">${verdict.kind === 'skipped' ? 'This host lacks something that the scenario needs, so nothing was tested.' : summaryOf(report)}</p>
 ${reasons(report)}${downNodes(report)}
 ${listed('Notes:', clusterNotes(history))}${listed('Settings not in effect:', ignoredSettings(history))}
-${listed('Problems in the final restart:', finalRestartProblems(history))}
+${listed('Repairs before the final reads:', repairsOf(history))}${listed('Problems in the final restart:', finalRestartProblems(history))}
 <ul class="meta"><li><b>${header.scenario}</b></li><li>run ${header.run}</li><li>seed ${header.seed}</li><li><time datetime="${header.startedAt}">${header.startedAt.replace('T', ' ').replace(/\.\d+Z$/, ' UTC')}</time></li><li>${formatMs(endMs)} long</li></ul>
 </div>
 </header>`;

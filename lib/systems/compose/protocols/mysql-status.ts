@@ -1,6 +1,6 @@
 import { codeOf } from '../../../core/errors/errors.ts';
 import type { Observation, Redundancy } from '../../../core/model/system.ts';
-import type { SqlConnection } from '../../clients/mariadb.ts';
+import type { SqlConnection } from '../../clients/sql/connection.ts';
 import { allUp } from '../polling.ts';
 
 /** A Galera node's view. Reading it needs no privilege. */

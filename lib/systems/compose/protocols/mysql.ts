@@ -6,11 +6,12 @@ import { within } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import { codeOf, messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { openFailoverClient } from '../../clients/failover-client.ts';
-import { connectSql, type Sql, type SqlConnection } from '../../clients/mariadb.ts';
-import { galeraBank } from '../../galera/clients/bank.ts';
-import { galeraListAppend } from '../../galera/clients/list-append.ts';
-import { CAUGHT_UP, type SqlAccess, sessionOn } from '../../galera/clients/session.ts';
-import { galeraSet } from '../../galera/clients/set.ts';
+import { type SqlAccess, sessionOn } from '../../clients/sql/access.ts';
+import { sqlBank } from '../../clients/sql/bank.ts';
+import { connectSql, type Sql, type SqlConnection } from '../../clients/sql/connection.ts';
+import { sqlListAppend } from '../../clients/sql/list-append.ts';
+import { sqlSet } from '../../clients/sql/set.ts';
+import { CAUGHT_UP } from '../../galera/access.ts';
 import { firstOf, rotated, type Server, serverAt, serverOn } from '../directory.ts';
 import type { OptionsOf } from '../options.ts';
 import { pollOver } from '../polling.ts';
@@ -59,9 +60,9 @@ export function mysqlProtocol(members: Members, options: OptionsOf<'mysql'>): Pr
       ),
     redundancy: view.redundancy,
     vocabularies: {
-      set: galeraSet(access),
-      bank: galeraBank(access),
-      'list-append': galeraListAppend(access),
+      set: sqlSet(access),
+      bank: sqlBank(access),
+      'list-append': sqlListAppend(access),
     },
   };
 }

@@ -3,8 +3,8 @@ import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel } from '../../../core/model/system.ts';
 import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
-import { connectSql, type Sql } from '../../clients/mariadb.ts';
-import { classify } from '../../clients/mariadb-errors.ts';
+import { connectSql, type Sql } from '../../clients/sql/connection.ts';
+import { classify } from '../../clients/sql/errors.ts';
 import { virtualIp } from '../names.ts';
 import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
 

@@ -1,5 +1,5 @@
-import type { Sql } from '../../clients/mariadb.ts';
-import { Definite } from '../../clients/mariadb-errors.ts';
+import type { Sql } from './connection.ts';
+import { Definite } from './errors.ts';
 
 /** Deadlocks are normal and are retried, as in oslo.db (wrap_db_retry, max_retries 5). */
 const ATTEMPTS = 6;

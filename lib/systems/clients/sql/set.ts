@@ -1,9 +1,9 @@
 import type { DataModel } from '../../../core/model/system.ts';
-import type { Sql } from '../../clients/mariadb.ts';
-import type { SqlAccess } from './session.ts';
+import type { SqlAccess } from './access.ts';
+import type { Sql } from './connection.ts';
 
 /** The `set` data model: a table, in which each add is an autocommitted INSERT. */
-export const galeraSet = (access: SqlAccess): DataModel => ({
+export const sqlSet = (access: SqlAccess): DataModel => ({
   notApplicable: { duplicates: 'the primary key rejects a duplicate element' },
   prepare: async (machines) => {
     await access.onWriter(machines, (sql) =>

@@ -4,13 +4,18 @@ import mysql, {
   type QueryOptions,
   type RowDataPacket,
 } from 'mysql2';
-import type { Host } from '../../core/cluster/machine.ts';
+import type { Host } from '../../../core/cluster/machine.ts';
 
 /** MariaDB's client port. */
 export const SQL_PORT = 3306;
 
 /** The account that the images create. */
 export const account = { user: 'blackstart', password: 'blackstart', database: 'blackstart' };
+
+/** The administrator in the images of replication and of MySQL. Unlike `account`, it may write to a read-only server. */
+export const admin = { user: 'admin', password: 'admin', database: account.database };
+
+export type Login = ConnectionOptions;
 
 /** A connection to one MariaDB server. It rejects with the driver's own errors. */
 export interface Sql {
@@ -31,7 +36,7 @@ export interface SqlConnection extends Sql {
 export function connectSql(
   host: Host,
   withinMs: number,
-  login: ConnectionOptions = account,
+  login: Login = account,
 ): Promise<SqlConnection> {
   const connection = mysql.createConnection({
     host: host.address,

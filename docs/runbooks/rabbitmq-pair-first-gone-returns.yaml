@@ -1,6 +1,7 @@
-# The wrong way for recovery 3, expected to fail: the new node starts while B still counts the old one as a member.
-name: rabbitmq-pair-first-gone-not-forgotten
-title: The node of a mirrored pair that stopped first is replaced, and not forgotten
+# The wrong way for recovery 3, expected to fail: B forgets A, and then A is started with its old disk after all.
+# A must be reset first. It believes that it is still a member, and ends with inconsistent_cluster.
+name: rabbitmq-pair-first-gone-returns
+title: The node of a mirrored pair that stopped first is forgotten, and returns with its old disk
 topology:
   rabbitmq: { nodes: 2, partitionHandling: ignore }
 workloads:
@@ -14,19 +15,19 @@ schedule:
     step: stop-service
     target: { named: [rabbitmq-1] }
   - at: after previous
-    fault: { replace: { offFor: 1s } }
-    target: { named: [rabbitmq-2] }
-  - at: after previous
     step: start-service
     target: { named: [rabbitmq-1] }
   - at: after previous
     step: wait
     target: { named: [rabbitmq-1] }
   - at: after previous
+    step: { exec: { command: [rabbitmqctl, forget_cluster_node, rabbit@rabbitmq-2] } }
+    target: { named: [rabbitmq-1] }
+  - at: after previous
     step: start-service
     target: { named: [rabbitmq-2] }
   - at: after previous
-    step: { wait: { until: replica, withinMs: 30s } }
+    step: { wait: { until: replica, withinMs: 20s } }
     target: { named: [rabbitmq-2] }
 expect:
   - no-phantoms

@@ -2,8 +2,8 @@ import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { DataModel, WorkloadSettings } from '../../../core/model/system.ts';
-import type { Sql } from '../../clients/mariadb.ts';
-import type { SqlAccess } from './session.ts';
+import type { SqlAccess } from './access.ts';
+import type { Sql } from './connection.ts';
 import { inTransaction } from './transaction.ts';
 
 const settingsSchema = z.object({
@@ -20,7 +20,7 @@ const transferSchema = z.tuple([z.int(), z.int(), z.number()]);
  * values. With `locks: 'none'` it reads with a plain SELECT, as many applications do. With
  * `for-update` it locks the rows, which is correct.
  */
-export const galeraBank = (access: SqlAccess): DataModel => ({
+export const sqlBank = (access: SqlAccess): DataModel => ({
   prepare: async (machines, settings) => {
     const { accounts, total } = parse(settings);
     if (total % accounts !== 0) {

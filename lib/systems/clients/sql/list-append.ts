@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { Json } from '../../../core/history/history.ts';
 import type { DataModel, WorkloadSettings } from '../../../core/model/system.ts';
-import type { Sql } from '../../clients/mariadb.ts';
-import type { SqlAccess } from './session.ts';
+import type { SqlAccess } from './access.ts';
+import type { Sql } from './connection.ts';
 import { inTransaction } from './transaction.ts';
 
 const transactionSchema = z.array(
@@ -28,7 +28,7 @@ const levels: Readonly<Record<string, string>> = {
  * The `list-append` data model: lists stored as text in a table. An append is a single statement
  * that creates the list if it does not exist.
  */
-export const galeraListAppend = (access: SqlAccess): DataModel => ({
+export const sqlListAppend = (access: SqlAccess): DataModel => ({
   prepare: (machines) =>
     access.onWriter(machines, async (sql) => {
       await sql.query('CREATE TABLE lists (k INT NOT NULL PRIMARY KEY, v TEXT NOT NULL)');

@@ -1,0 +1,43 @@
+import type { Host } from '../../core/cluster/machine.ts';
+import { onConnection, openSqlClient, readFrom, type SqlAccess } from '../clients/sql/access.ts';
+import { admin, type SqlConnection } from '../clients/sql/connection.ts';
+import { NAME_QUERY, serversOf, virtualIpOf } from './names.ts';
+import type { Deployment } from './options.ts';
+
+const CATCH_UP_SECONDS = 30;
+
+/** Clients use the virtual IP. Without one, they try each server until one accepts their writes. */
+export function mariadbAccess({ failover }: Pick<Deployment, 'failover'>): SqlAccess {
+  const hostsOf = (all: readonly Host[]): readonly Host[] =>
+    failover === 'none' ? serversOf(all) : [virtualIpOf(all)];
+  return {
+    open: (machines, options, client) =>
+      openSqlClient(hostsOf(machines), options, { ...client, nameQuery: NAME_QUERY }),
+    onWriter: async (machines, work) => {
+      const [writer] = hostsOf(machines);
+      if (writer === undefined) throw new RangeError('mariadb runs on no machine');
+      return onConnection(writer, work);
+    },
+    onCaughtUp: (machine, work) =>
+      readFrom(machine, (sql) => untilCaughtUp(sql).then(() => work(sql)), admin),
+  };
+}
+
+/** Waits until a server has applied its source's binary log. What a replica has not got yet is not lost. */
+async function untilCaughtUp(sql: SqlConnection): Promise<void> {
+  const [replica] = await sql.records('SHOW SLAVE STATUS');
+  if (replica === undefined) {
+    const [[readOnly] = []] = await sql.query('SELECT @@read_only');
+    if (Number(readOnly) === 0) return;
+    throw new Error('it is neither a primary nor a replica');
+  }
+  const address = String(replica['Master_Host']);
+  const [[file, position] = []] = await onConnection(
+    { name: address, address },
+    (source) => source.query('SHOW MASTER STATUS'),
+    admin,
+  );
+  const values = [String(file), Number(position), CATCH_UP_SECONDS];
+  const [[events] = []] = await sql.query('SELECT MASTER_POS_WAIT(?, ?, ?)', values);
+  if (events === null || Number(events) < 0) throw new Error('it lags behind its source');
+}

@@ -1,0 +1,36 @@
+import type { Topology } from '../../core/model/topology.ts';
+import { settingsOf } from '../../core/model/topology-settings.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { sqlDataModels } from '../clients/sql/data-models.ts';
+import { mariadbAccess } from './access.ts';
+import { formMariadb, formReplication, stopMariadb } from './form.ts';
+import { isServer, MARIADB } from './names.ts';
+import { deploymentOf, type MariadbOptions, mariadbOptions } from './options.ts';
+import { machinesOf } from './plan.ts';
+import { mariadbRedundancy, watchMariadb } from './watch.ts';
+
+/** MariaDB with asynchronous or semi-synchronous replication, and optionally a failover manager. */
+export const mariadb = recipe({ word: MARIADB, options: mariadbOptions, make: replicated });
+
+function replicated(options: MariadbOptions): Topology {
+  const deployment = deploymentOf(options);
+  return {
+    name: MARIADB,
+    settings: settingsOf(deployment),
+    machines: machinesOf(deployment),
+    // sshd sees the server's logs only if they are on a disk.
+    ...(deployment.failover === 'mha' && { needs: ['disks'] }),
+    systems: [
+      {
+        name: MARIADB,
+        form: (machines, how) => formMariadb({ ...how, deployment, machines }),
+        repair: async (machines, how) =>
+          (await formReplication({ ...how, deployment, machines })).actions,
+        stop: stopMariadb,
+        watch: watchMariadb,
+        redundancy: mariadbRedundancy(deployment),
+        vocabularies: sqlDataModels(mariadbAccess(deployment), isServer),
+      },
+    ],
+  };
+}

@@ -1,0 +1,15 @@
+/** The name of the system, and the prefix of the machines of its replica set. */
+export const MONGODB = 'mongodb';
+
+export const PORT = 27017;
+
+/** The further machines of a sharded cluster: mongos, the config server, and a second shard. */
+export const ROUTER = 'router';
+export const CONFIG_SERVER = 'config-server';
+export const SECOND_SHARD = 'second-shard';
+
+/** The name of a machine's replica set. The config server and the second shard are sets of one member. */
+export const replicaSetOf = (machine: string): string =>
+  machine.startsWith(`${MONGODB}-`) ? 'main' : machine;
+
+export const DATABASE = 'blackstart';

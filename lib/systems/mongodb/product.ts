@@ -1,0 +1,9 @@
+import type { Product } from '../../core/product/product.ts';
+import { MONGODB } from './names.ts';
+import { mongodb } from './topology.ts';
+
+export const mongodbProduct: Product = {
+  name: MONGODB,
+  topology: mongodb,
+  yieldsName: true,
+};

@@ -1,0 +1,89 @@
+import { z } from 'zod';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { MachinePlan, Topology } from '../../core/model/topology.ts';
+import { settingsOf } from '../../core/model/topology-settings.ts';
+import { fixtureFolder } from '../../core/package-folder.ts';
+import { folder, folders } from '../../core/schema/folder.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { endpointOf } from './connect.ts';
+import { formMongodb, stopMongodb } from './form.ts';
+import { CONFIG_SERVER, MONGODB, PORT, ROUTER, replicaSetOf, SECOND_SHARD } from './names.ts';
+import { mongodbSet } from './set.ts';
+import { mongodbRedundancy, watchMongodb } from './watch.ts';
+
+const optionsSchema = z.strictObject({
+  w: z
+    .union([z.literal('majority'), z.literal(1)], { error: 'expected majority or 1' })
+    .exactOptional()
+    .describe('The write concern of the clients. Default: majority.'),
+  sharded: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Whether the replica set is one of two shards behind mongos. The second shard and the config server have one member each. Default: false.',
+    ),
+  config: folder
+    .optional()
+    .describe("Folder with the operator's mongod.conf. Default: fixtures/mongodb."),
+  overlays: folders
+    .exactOptional()
+    .describe('Folders whose mongod.conf replaces that of config. Default: no overlays.'),
+});
+
+type MongodbOptions = z.output<typeof optionsSchema>;
+
+/** A MongoDB replica set of three members, alone or as a shard. */
+export const mongodb = recipe({ word: MONGODB, options: optionsSchema, make: cluster });
+
+const DATA = '/var/lib/mongodb';
+const LISTENS = ['--bind_ip', '0.0.0.0', '--port', `${PORT}`];
+
+function cluster(options: MongodbOptions): Topology {
+  const { w = 'majority', sharded = false } = options;
+  const main = [1, 2, 3].map((number) => `${MONGODB}-${number}`);
+  const names = sharded ? [...main, SECOND_SHARD, CONFIG_SERVER] : main;
+  return {
+    name: MONGODB,
+    settings: settingsOf({ ...options, w, sharded }),
+    machines: [...names.map((name) => memberPlan(name, options)), ...(sharded ? [routerPlan] : [])],
+    systems: [
+      {
+        ...{ name: MONGODB, form: formMongodb, stop: stopMongodb },
+        ...{ watch: watchMongodb, redundancy: mongodbRedundancy },
+        vocabularies: { set: mongodbSet(w, sharded) },
+      },
+    ],
+  };
+}
+
+const common = { system: MONGODB, image: MONGODB, port: PORT, environment: () => ({}) };
+
+function memberPlan(name: string, options: MongodbOptions): MachinePlan {
+  const { config = fixtureFolder(MONGODB), overlays = [], sharded } = options;
+  const role = name === CONFIG_SERVER ? '--configsvr' : '--shardsvr';
+  const service = {
+    ...{ ...common, name: 'mongod', data: [DATA], memoryMiB: 260 },
+    config: {
+      ...{ folder: config, overlays, target: '/etc/mongodb' },
+      reads: { paths: /^mongod\.conf$/, inWords: 'mongod.conf' },
+    },
+    arguments: () => [
+      ...['mongod', '--config', '/etc/mongodb/mongod.conf', '--dbpath', DATA, ...LISTENS],
+      ...['--replSet', replicaSetOf(name), ...(sharded === true ? [role] : [])],
+    ],
+  };
+  return { name, services: [service] };
+}
+
+const routerPlan: MachinePlan = {
+  name: ROUTER,
+  services: [
+    {
+      ...{ ...common, name: 'mongos', data: [], memoryMiB: 100 },
+      arguments: (_: Host, all: readonly Host[]) => {
+        const servers = all.filter(({ name }) => name === CONFIG_SERVER).map(endpointOf);
+        return ['mongos', '--quiet', '--configdb', `${CONFIG_SERVER}/${servers}`, ...LISTENS];
+      },
+    },
+  ],
+};

@@ -1,0 +1,9 @@
+import type { Product } from '../../core/product/product.ts';
+import { MYSQL } from './names.ts';
+import { mysql } from './topology.ts';
+
+export const mysqlProduct: Product = {
+  name: MYSQL,
+  topology: mysql,
+  yieldsName: true,
+};
