@@ -139,7 +139,7 @@ function replicationRedundancy(observations: ReadonlyMap<string, Observation>): 
   if (seen.some(({ state }) => state['link'] === 'forbidden')) return allUp(observations);
   const primaries = seen.filter(({ role }) => role === 'primary').length;
   const following = seen.filter(
-    ({ role, state }) => role === 'replica' && state['link'] !== 'down',
+    ({ role, state }) => role === 'replica' && state['link'] === 'up',
   ).length;
   const writable = seen.some(({ state }) => state['readOnly'] === false);
   return {
