@@ -3,10 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { leftBehind } from '../cli/testing/left-behind.ts';
+import { runInProcess } from '../cli/testing/run-in-process.ts';
 import { spawnBlackstart } from '../cli/testing/spawn-blackstart.ts';
 import { connectDocker } from '../engine/docker/client.ts';
 import { resolveEndpoint } from '../engine/docker/endpoint.ts';
 import { judgeFile } from '../runner/reports/judge-file.ts';
+import { readScenario } from '../scenarios/read-scenario.ts';
 import { clusters } from './clusters.ts';
 
 let home = '';
@@ -90,4 +92,28 @@ test('after the daemon is killed, down writes a report and removes everything el
   expect(await leftBehind(connectDocker(resolveEndpoint(process.env)))).toEqual([]);
   const { verdict } = await historyOf('killed');
   expect(verdict).toMatchObject({ kind: 'unknown', because: expect.stringContaining('truncated') });
+});
+
+test('steps by hand are recorded, and saved as a runbook', async () => {
+  const name = ['--name', 'steps'];
+  expect(await up('steps')).toMatchObject({ code: 0 });
+  const step = (...words: readonly string[]) => blackstart('step', ...name, ...words);
+  expect(await step('stop-service', 'ledger-1')).toMatchObject({ code: 0 });
+  expect(await step('exec', 'ledger-1', 'offline=true', '--', 'echo', '$HOME; x')).toMatchObject({
+    code: 0,
+    output: expect.stringContaining('$HOME; x'),
+  });
+  expect(await step('start-service', 'ledger-1')).toMatchObject({ code: 0 });
+  expect(await step('exec', 'ledger-1', '--', 'false')).toMatchObject({ code: 1 });
+  await blackstart('down', ...name);
+  await runInProcess(['scenario', 'save', 'steps', '--from', join(reports(), 'latest')], {
+    cwd: home,
+  });
+  const { schedule } = readScenario(join(home, 'steps.yaml'));
+  expect(schedule.map(({ fault }) => fault.kind)).toEqual([
+    'stop-service',
+    'exec',
+    'start-service',
+    'exec',
+  ]);
 });

@@ -339,7 +339,7 @@ test('--help groups the commands by task, each on one line of at most 100 column
   const nameIn = (line: string) => /^ {2}(\S+) {2,}\S/.exec(line)?.[1] ?? 'wrapped';
   expect(groups.map(([heading, ...lines]) => [heading, lines.map(nameIn).join(' ')])).toEqual([
     ['Run scenarios:', 'init list run scenario'],
-    ['Check a configuration:', 'gate advise'],
+    ['Check a configuration:', 'gate advise compare'],
     ['Inject faults by hand:', 'up attach status fault heal step load shell logs capture down'],
     ['Find and reproduce failures:', 'explore shrink sweep replay'],
     ['Work with results:', 'report judge trend bundle'],

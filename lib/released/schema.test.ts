@@ -55,6 +55,10 @@ function narrowings(then: Schema, today: Schema, path = ''): readonly string[] {
     const each = today.anyOf.map((one) => narrowings(then, one, path));
     return each.toSorted((one, other) => one.length - other.length)[0] ?? [path];
   }
+  if (Number.isInteger(then['const']) && today['type'] === 'integer') {
+    const only = { type: 'integer', minimum: then['const'], maximum: then['const'] };
+    return narrowings(only, today, path);
+  }
   const properties = Object.entries(then.properties ?? {}).flatMap(([key, inner]) => {
     const now = today.properties?.[key];
     return now === undefined

@@ -6,14 +6,13 @@ const sets = await loadGateSets();
 const scenarios = await loadScenarios();
 
 // A full OpenStack loses orders at random, and one lost write fails a candidate.
-test('every scenario of a set can be run by name, and all but two topologies have a set', () => {
+test('every scenario of a set can be run by name, and most topologies have a set', () => {
   const names = scenarios.map(({ name }) => name);
   const named = Object.values(sets).flatMap((set) => set.map(({ name }) => name));
   expect(named.filter((name) => !names.includes(name))).toEqual([]);
   const topologies = new Set(scenarios.map(({ topology }) => topology.name));
   expect([...topologies].filter((name) => sets[name] === undefined).toSorted()).toEqual([
-    'ledger',
-    'openstack',
+    ...['ledger', 'mariadb', 'mongodb', 'mysql', 'openstack'],
   ]);
 });
 

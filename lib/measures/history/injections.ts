@@ -36,7 +36,7 @@ export function injectedFaults({ events, header }: History): readonly InjectedFa
     .toSorted((one, other) => one.event.t - other.event.t);
   const isAStep = ({ index }: EventOf<'injected'>): boolean => isStep(kinds.get(index) ?? '');
   // An outage that begins while a fault is active may be due to it, whichever steps ran meanwhile. The
-  // same holds for a fault that follows too soon to tell the two apart.
+  // same holds for a fault that follows too soon to distinguish the two.
   const nextAfter = (own: EventOf<'injected'>, order: number): EventOf<'injected'> | undefined => {
     const later = injected.slice(order + 1).map(({ event }) => event);
     const overlaps = (one: EventOf<'injected'>): boolean =>

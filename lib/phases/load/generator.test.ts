@@ -64,3 +64,21 @@ test('the gap between two infrequent failed probes does not count as healthy tim
     expect(operator.goodForMs()).toBe(5_000);
   });
 });
+
+test('in a closed loop, each client sends as fast as it gets responses', async () => {
+  const clock = virtualClock();
+  const client = {
+    invoke: (): Promise<Outcome> => clock.sleep(4).then(() => ({ type: 'ok', machine: 'a' })),
+    [Symbol.asyncDispose]: async () => undefined,
+  };
+  await clock.run(async () => {
+    await using operator = startLoadGenerator({
+      ...{ clock, timeline: startTimeline(clock), machines: [] },
+      vocabulary: { prepare: async () => undefined, open: () => client },
+      recorder: { record: () => undefined },
+      workload: set({ on: 'toy', closedLoop: true, clients: 2, ratePerSecond: 10_000 }),
+    });
+    await clock.sleep(999);
+    expect(operator.nextId()).toBe(500);
+  });
+});

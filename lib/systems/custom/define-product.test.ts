@@ -217,3 +217,8 @@ test.each([
 ])('redundancy with %s', (_, observations, full) => {
   expect(defaultRedundancy(observations).full).toBe(full);
 });
+
+test('a name that was free in a release stays free, although it is built in now', () => {
+  defineProduct({ ...least, name: 'mongodb', nodes: 1 });
+  expect(parseTopology('mongodb').machines).toHaveLength(1);
+});

@@ -4,7 +4,7 @@ import { sqlBank } from './bank.ts';
 import { sqlListAppend } from './list-append.ts';
 import { sqlSet } from './set.ts';
 
-/** The data models of a MariaDB or MySQL cluster. `keeps` tells its servers from its other machines. */
+/** The data models of a MariaDB or MySQL cluster. `keeps` distinguishes its servers from its other machines. */
 export function sqlDataModels(
   access: SqlAccess,
   keeps?: (machine: string) => boolean,
