@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { Report } from '../../lib/index.ts';
+import { loggedBy } from '../support/logs.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
   mariadbAfterCommitPromoted,
@@ -22,7 +23,12 @@ function readAndGone({ history: { events } }: Report) {
 
 test('a primary that returns has lost nothing', passes(mariadbRestart));
 
-test('an asynchronous replica lacks the last writes', fails(mariadbAsyncPromoted, ['lost-writes']));
+test(
+  'an asynchronous replica lacks the last writes',
+  fails(mariadbAsyncPromoted, ['lost-writes']),
+  (report) =>
+    expect(loggedBy(report, /rebuilt mariadb-1 from a dump of mariadb-2/)).toHaveLength(1),
+);
 
 test(
   'a semi-synchronous replica has every write, and with after-sync all that was read',

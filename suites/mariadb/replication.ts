@@ -53,7 +53,8 @@ export const mariadbSemiSyncPromoted = chaos('mariadb-semi-sync-promoted', {
   title: 'A semi-synchronous replica that was cut off for 3 s is promoted',
   topology: mariadb(semiSync),
   workloads: [set({ on: 'mariadb', ratePerSecond: 50, readEvery: 5, timeoutMs: 300 })],
-  timing,
+  // The new primary waits 10 s for a replica, and must then acknowledge writes too.
+  timing: { recoverWithinMs: seconds(12) },
   schedule: loseAfterCut(seconds(3)),
   expect: dataIntact,
 });

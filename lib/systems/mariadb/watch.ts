@@ -11,6 +11,9 @@ import type { Deployment } from './options.ts';
 const STATUS_QUERY = `SELECT @@read_only, @@rpl_semi_sync_master_enabled, variable_value
   FROM information_schema.global_status WHERE variable_name = 'RPL_SEMI_SYNC_MASTER_STATUS'`;
 
+/** The servers that were writable when they last responded. One that restarts as writable is not promoted by that. */
+const writable = new WeakSet<Machine>();
+
 /** The clock time at which each server last became writable. */
 const promotedAt = new WeakMap<Machine, number>();
 
@@ -23,11 +26,13 @@ export const lastPromoted = (servers: readonly Machine[]): Machine | undefined =
 /** A server is primary while it is writable, and a replica while it is read-only and has a source. */
 export function watchMariadb(machine: Machine, all: readonly Machine[]): Watcher {
   if (!isServer(machine.name)) return watchHelper(machine);
-  let wasWritable = false;
   const observe = async (sql: SqlConnection): Promise<Observation> => {
     const seen = await observeServer(sql, machine.name, all);
-    if (seen.role === 'primary' && !wasWritable) promotedAt.set(machine, monotonicClock.now());
-    wasWritable = seen.role === 'primary';
+    if (seen.role !== 'primary') writable.delete(machine);
+    else if (!writable.has(machine)) {
+      writable.add(machine);
+      promotedAt.set(machine, monotonicClock.now());
+    }
     return seen;
   };
   return watchSql(machine, observe, admin);
