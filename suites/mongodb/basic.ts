@@ -18,8 +18,11 @@ import { consistent, dataIntact } from '../support/assertions.ts';
 
 const workloads = [set({ on: 'mongodb', ratePerSecond: 50 })];
 
-/** Two elections of 10 s each. The fault lasts longer, so a return cannot pass. */
-const FAILOVER_MS = seconds(24);
+/**
+ * 10 s each for the election, for the new primary to stop reading from the old one, and for mongos to
+ * notice. The fault lasts longer, so a return cannot pass.
+ */
+const FAILOVER_MS = seconds(35);
 const lasts = FAILOVER_MS + seconds(2);
 
 /** The clients still reach the old primary, which steps down only after 10 s. */
@@ -34,7 +37,7 @@ export const mongodbMajority = chaos('mongodb-majority', {
     afterRecovery(kill({ downFor: lasts }), role('primary')),
     afterRecovery(powerCycle({ offFor: seconds(1) }), all()),
   ],
-  expect: [rto.all.atMost(FAILOVER_MS + seconds(10)), ...consistent],
+  expect: [rto.all.atMost(FAILOVER_MS), ...consistent],
 });
 
 export const mongodbRollback = chaos('mongodb-rollback', {
