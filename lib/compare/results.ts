@@ -1,9 +1,9 @@
+import { repairsOf } from '../core/history/harness-log.ts';
 import { busyHostIn } from '../core/verdict/host-overload.ts';
 import type { Finding } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
 import type { VerdictKind } from '../core/verdict/verdict.ts';
 import { probesOf } from '../measures/history/probes.ts';
-import { repairsOf } from '../reporters/facts/final-restart.ts';
 import { summarizeLatency } from '../statistics/latency-histogram.ts';
 
 /** A run that gave no result. */

@@ -1,8 +1,8 @@
+import { finalRestartProblems, repairsOf } from '../core/history/harness-log.ts';
 import { formatValue } from '../core/verdict/format-value.ts';
 import type { Report } from '../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict/verdict.ts';
 import { runNotes } from './facts/faults.ts';
-import { finalRestartProblems, repairsOf } from './facts/final-restart.ts';
 import { ignoredSettings } from './facts/ignored-settings.ts';
 import { type ServiceCell, type ServiceRow, servicesOf } from './facts/services.ts';
 import { downLines } from './text/down-nodes.ts';

@@ -16,7 +16,8 @@ type Run = Awaited<ReturnType<typeof runInMemory>>;
 
 const failedMeasures = ({ verdict }: Run) =>
   verdict.judgements.filter((one) => one.verdict === 'fail').map(({ measure }) => measure.name);
-const resultsOf = ({ history }: Run) => history.events.of('healed').flatMap(({ results = [] }) => results);
+const resultsOf = ({ history }: Run) =>
+  history.events.of('healed').flatMap(({ results = [] }) => results);
 const exit = (code: number, more = {}) => exec({ command: ['exit', `${code}`], ...more });
 
 test('each step of a runbook begins when the previous one has ended, and its output is in the history', async () => {
@@ -32,19 +33,36 @@ test('each step of a runbook begins when the previous one has ended, and its out
   expect(run.verdict).toMatchObject({ kind: 'pass', doubts: [] });
   const [stop = 0, command = 0, start = 0] = run.history.events.of('injected').map(({ t }) => t);
   expect([command - stop, start - command].map(Math.round)).toEqual([0, 5_000]);
-  expect(resultsOf(run)[1]).toEqual({ machine: 'toy-2', service: 'toyd', exitCode: 0, output: 'sleep 3000' });
+  expect(resultsOf(run)[1]).toEqual({
+    machine: 'toy-2',
+    service: 'toyd',
+    exitCode: 0,
+    output: 'sleep 3000',
+  });
 });
 
 test.each([
   ['an unexpected exit code', exit(3), 'exit code 3, expected 0'],
   ['a success that was not expected', exit(0, { exitCode: 1 }), 'exit code 0, expected 1'],
-  ['a time limit', exec({ command: 'sleep 9000', withinMs: 500 }), 'killed at its time limit of 500 ms'],
+  [
+    'a time limit',
+    exec({ command: 'sleep 9000', withinMs: 500 }),
+    'killed at its time limit of 500 ms',
+  ],
   ['an offline command in a running service', exit(0, { offline: true }), 'the service is running'],
-  ['a condition that never holds', wait({ until: 'stopped', withinMs: 900 }), 'it was not stopped within'],
+  [
+    'a condition that never holds',
+    wait({ until: 'stopped', withinMs: 900 }),
+    'it was not stopped within',
+  ],
   ['a command that never succeeds', wait({ command: 'exit 1', withinMs: 3_000 }), 'exit code 1'],
 ])('%s fails the run, and the rest of the runbook is skipped', async (_, step, words) => {
   const run = await runInMemory({
-    schedule: [at(0, step, machine(1)), afterPrevious(exit(0), all()), afterPrevious(kill({ downFor: 1 }), all())],
+    schedule: [
+      at(0, step, machine(1)),
+      afterPrevious(exit(0), all()),
+      afterPrevious(kill({ downFor: 1 }), all()),
+    ],
     expect: [nothingLost],
   });
   expect([run.verdict.kind, failedMeasures(run)]).toEqual(['fail', ['failed-steps']]);
@@ -56,18 +74,27 @@ test.each([
 });
 
 test.each([3, 'any'] as const)('the expected exit code %s passes', async (exitCode) => {
-  const run = await runInMemory({ schedule: [at(0, exit(3, { exitCode }), all())], expect: [nothingLost] });
+  const run = await runInMemory({
+    schedule: [at(0, exit(3, { exitCode }), all())],
+    expect: [nothingLost],
+  });
   expect(run.verdict.kind).toBe('pass');
 });
 
 test('a program that does not exist says nothing about the product', async () => {
   const schedule = [at(0, exec({ command: ['exi', '0'] }), machine(1))];
   const { verdict } = await runInMemory({ schedule, expect: [nothingLost] });
-  expect(verdict).toMatchObject({ kind: 'unknown', because: expect.stringContaining('could not be run') });
+  expect(verdict).toMatchObject({
+    kind: 'unknown',
+    because: expect.stringContaining('could not be run'),
+  });
 });
 
 test('a rolling step ends at the first machine on which it fails', async () => {
-  const run = await runInMemory({ schedule: [at(0, exit(1), rolling(all()))], expect: [nothingLost] });
+  const run = await runInMemory({
+    schedule: [at(0, exit(1), rolling(all()))],
+    expect: [nothingLost],
+  });
   expect(resultsOf(run).map(({ machine }) => machine)).toEqual(['toy-1']);
 });
 
@@ -81,8 +108,15 @@ test('an outage is attributed to the step that caused it, and never to a wait', 
     ],
     expect: [rto.all.atMost(0)],
   });
-  const found = run.verdict.judgements.map(({ finding, verdict }) => [finding.subject.blow, verdict]);
-  expect(found).toEqual([[0, 'pass'], [1, 'fail'], [3, 'pass']]);
+  const found = run.verdict.judgements.map(({ finding, verdict }) => [
+    finding.subject.blow,
+    verdict,
+  ]);
+  expect(found).toEqual([
+    [0, 'pass'],
+    [1, 'fail'],
+    [3, 'pass'],
+  ]);
 });
 
 test('a harmless step during a fault does not take the fault’s outage', async () => {
@@ -124,7 +158,11 @@ test('a setup step that fails ends the run with its output', async () => {
 test('a password in a command is in no event', async () => {
   const command = ['exit', '0', 'mariadb', '-pTr0ub4dor', '--password=Tr0ub4dor'];
   const { history } = await runInMemory({ schedule: [at(0, exec({ command }), machine(1))] });
-  const recorded = JSON.stringify([history.header, history.events.of('blow'), history.events.of('healed')]);
+  const recorded = JSON.stringify([
+    history.header,
+    history.events.of('blow'),
+    history.events.of('healed'),
+  ]);
   expect(recorded).toContain('mariadb -p***');
   expect(recorded).not.toContain('Tr0ub4dor');
 });

@@ -14,11 +14,18 @@ const operations = operationEvents([
 ]);
 
 const delayWith = (left: readonly number[]) =>
-  deliveryDelay.of(historyOfLoad('queue', [...operations, ...finalReadEvents({ a: left }, { workload: 'load' })]));
+  deliveryDelay.of(
+    historyOfLoad('queue', [...operations, ...finalReadEvents({ a: left }, { workload: 'load' })]),
+  );
 
 test('the delay ends with the first delivery, and a lost message has none', () => {
   expect(delayWith([])).toMatchObject([
-    { status: 'known', value: 4_000, resolution: 200, note: '1 of 2 messages took longer than the deadline' },
+    {
+      status: 'known',
+      value: 4_000,
+      resolution: 200,
+      note: '1 of 2 messages took longer than the deadline',
+    },
   ]);
 });
 

@@ -1,5 +1,5 @@
-import { anyFailed } from '../../core/history/step-result.ts';
 import type { Recorder } from '../../core/history/history.ts';
+import { anyFailed } from '../../core/history/step-result.ts';
 import { entryName } from '../../core/model/step.ts';
 import type { Health } from '../health.ts';
 import type { CheckedFault } from './check-schedule.ts';
@@ -43,7 +43,8 @@ export async function runSchedule(
   const recorder: Recorder = {
     record: (event) => {
       options.recorder.record(event);
-      if (event.type === 'healed' && anyFailed(event.results)) stoppedBy.set(event.index, event.index);
+      if (event.type === 'healed' && anyFailed(event.results))
+        stoppedBy.set(event.index, event.index);
       if (event.type === 'blow' && event.machines.length === 0)
         stoppedBy.set(event.index, event.index);
     },

@@ -1,9 +1,9 @@
 import { styleText } from 'node:util';
+import { finalRestartProblems, repairsOf } from '../../core/history/harness-log.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../../core/verdict/verdict.ts';
 import { runNotes } from '../facts/faults.ts';
-import { finalRestartProblems, repairsOf } from '../facts/final-restart.ts';
 import { ignoredSettings } from '../facts/ignored-settings.ts';
 import { logsAround } from '../facts/logs-around.ts';
 import { describeEvent } from '../text/describe-event.ts';

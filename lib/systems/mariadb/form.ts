@@ -3,6 +3,7 @@ import type { PollResult } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
+import { REBUILT } from '../../core/history/harness-log.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -112,7 +113,7 @@ async function follow(server: Machine, primary: Machine, forming: Forming): Prom
   await run(server, MARIADB, ['follow', primary.address, '--rebuild']);
   if (isMutual) await run(primary, MARIADB, ['follow', server.address]);
   if (isMutual && failover === 'none') await run(server, MARIADB, ['promote']);
-  return [`rebuilt ${server.name} from a dump of ${primary.name}`];
+  return [`${REBUILT} ${server.name} from a dump of ${primary.name}`];
 }
 
 /** The primary's keepalived starts first, so that it becomes the VRRP master. */

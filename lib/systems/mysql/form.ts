@@ -2,6 +2,7 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { codeOf } from '../../core/errors/errors.ts';
+import { REBUILT } from '../../core/history/harness-log.ts';
 import {
   startUnlessRunning,
   stopIfRunning,
@@ -96,7 +97,7 @@ async function join(member: Machine, donor: Machine, options: FormOptions): Prom
   await until(member, 'is online', isOnline, options);
   return [
     hasErrant
-      ? `rebuilt ${member.name}, which had transactions that the group lacks`
+      ? `${REBUILT} ${member.name}, which had transactions that the group lacks`
       : `made ${member.name} join the group`,
   ];
 }

@@ -1,8 +1,8 @@
+import { finalRestartProblems, repairsOf } from '../../../core/history/harness-log.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { clusterNotes } from '../../facts/faults.ts';
-import { finalRestartProblems, repairsOf } from '../../facts/final-restart.ts';
 import { ignoredSettings } from '../../facts/ignored-settings.ts';
 import { symbols } from '../../text/format.ts';
 import { summaryOf } from '../../text/summary.ts';
