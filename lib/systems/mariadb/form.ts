@@ -161,9 +161,10 @@ const start = (machines: readonly Machine[], names: readonly string[]): Promise<
 
 async function run(machine: Machine, name: string, command: readonly string[]): Promise<void> {
   const [service]: readonly Service[] = servicesOf([machine], MARIADB, [name]);
-  const { exitCode, output } = (await service?.exec(command)) ?? {};
-  if (exitCode === 0) return;
-  throw new HarnessError('FORM', `${machine.name}: ${command.join(' ')}: ${output?.trim()}`, {
+  const result = await service?.run({ argv: command }, { withinMs: WITHIN_MS });
+  if (result?.exitCode === 0) return;
+  const cause = result?.exitCode === undefined ? 'it did not end in time' : result.output.trim();
+  throw new HarnessError('FORM', `${machine.name}: ${command.join(' ')}: ${cause}`, {
     hint: `See ${machine.name}-${MARIADB}.log in the folder of this run.`,
   });
 }
