@@ -85,7 +85,10 @@ test.each([
   ['topologies: { a: {} }', /expected either topology or from/],
   ['topologies: { a: { topology: edge } }', /supports the workload set, found edge/],
   ['topologies: { a: { topology: { mariadb: { nodes: 4 } } } }', /nodes: expected 2 or 3/],
-  ['topologies: { a: { topology: galera, service: nginx } }', /for a: .*nginx/],
+  [
+    'topologies: { a: { topology: galera, service: nginx } }',
+    /:1:\d+: topologies.a.service: expected one of .*, found 'nginx'/,
+  ],
   ['topologies: {}', /expected at least one topology/],
   ['', /topologies/],
 ])('the file `%s` is refused with its cause', (text, words) => {

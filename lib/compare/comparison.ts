@@ -72,7 +72,9 @@ const comparisonSchema = () =>
     faults: named(
       'fault',
       z.strictObject({
-        schedule: z.array(scheduleEntrySchema).length(1, { error: 'expected one fault' }),
+        schedule: z
+          .array(scheduleEntrySchema)
+          .refine(({ length }) => length === 1, { error: 'expected one fault in each column' }),
         recoverWithinMs: duration.optional(),
       }),
     ),
@@ -151,6 +153,12 @@ function candidateOf(name: string, document: Document, problems: Problem[]): rea
   if (on === undefined) {
     const message = `expected a topology that supports the workload ${load.vocabulary}, found ${built.name}`;
     problems.push({ path: at, message });
+    return [];
+  }
+  const services = built.machines.flatMap((one) => one.services.map((service) => service.name));
+  if (entry.service !== undefined && !services.includes(entry.service)) {
+    const message = `expected one of ${[...new Set(services)].join(', ')}, found '${entry.service}'`;
+    problems.push({ path: [...at, 'service'], message });
     return [];
   }
   const { recipe, given } = chosen(document.workload, workloads);

@@ -69,6 +69,12 @@ export function deploymentOf(options: MariadbOptions): Deployment {
   const refuse = (message: string, hint: string): never => {
     throw new UsageError(`mariadb ${message}`, { hint });
   };
+  if (mode === 'primary-primary' && failover === 'mha') {
+    refuse(
+      'failover: expected none or keepalived for primary-primary, found mha',
+      'Use keepalived.',
+    );
+  }
   if (nodes !== 2 && nodes !== 3) {
     refuse(`nodes: expected 2 or 3, found ${nodes}`, 'A Compose project can have more.');
   }
@@ -79,12 +85,6 @@ export function deploymentOf(options: MariadbOptions): Deployment {
     refuse(
       `nodes: expected 2 for keepalived, found ${nodes}`,
       'keepalived cannot choose the most advanced of two replicas. MHA can.',
-    );
-  }
-  if (mode === 'primary-primary' && failover === 'mha') {
-    refuse(
-      'failover: expected none or keepalived for primary-primary, found mha',
-      'Use keepalived.',
     );
   }
   if (secondCheck !== undefined && failover !== 'mha') {
