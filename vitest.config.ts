@@ -3,7 +3,8 @@ import { defineConfig } from 'vitest/config';
 
 /** Suites that need the whole host. */
 const ALONE = [
-  'suites/{control-plane,keystone,openstack}/*.test.ts',
+  'suites/{control-plane,keystone,neutron,openstack,swift}/*.test.ts',
+  'suites/ceph/openstack.test.ts',
   // These clients collide on purpose. If a node waits for a CPU, they use up their attempts, and the load is never steady.
   'suites/galera/unlocked.test.ts',
   // A schema change keeps a CPU busy on each node.

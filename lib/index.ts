@@ -128,8 +128,10 @@ export { type MemcachedOptions, memcached } from './systems/memcached/topology.t
 export { type MessagingOptions, messaging } from './systems/messaging/topology.ts';
 export { mongodb } from './systems/mongodb/topology.ts';
 export { mysql } from './systems/mysql/topology.ts';
+export { neutron } from './systems/neutron/topology.ts';
 export { type PacemakerLoss, predictPacemakerLoss } from './systems/pacemaker/predict.ts';
 export { type PacemakerOptions, pacemaker } from './systems/pacemaker/topology.ts';
+export { prometheus } from './systems/prometheus/topology.ts';
 export {
   predictRabbitmqKill,
   predictRabbitmqPause,
@@ -140,15 +142,19 @@ export {
 export { rabbitmq } from './systems/rabbitmq/topology.ts';
 export { predictRedisLoss, predictRedisLossWindow } from './systems/redis/predict.ts';
 export { type RedisSentinelOptions, redisSentinel } from './systems/redis/topology.ts';
+export { swift } from './systems/swift/topology.ts';
+export { twemproxy } from './systems/twemproxy/topology.ts';
 export { bank } from './workloads/bank.ts';
 export { block } from './workloads/block.ts';
 export { cache } from './workloads/cache.ts';
 export { guests } from './workloads/guests.ts';
 export { heldTokens } from './workloads/held-tokens.ts';
+export { leases } from './workloads/leases.ts';
 export { listAppend } from './workloads/list-append.ts';
 export { logins } from './workloads/logins.ts';
+export { alerts, samples } from './workloads/monitoring.ts';
 export { objects } from './workloads/objects.ts';
-export { images, ports, servers, volumes } from './workloads/orders.ts';
+export { backups, images, ports, servers, volumes } from './workloads/orders.ts';
 export { projects } from './workloads/projects.ts';
 export { queue } from './workloads/queue.ts';
 export { register } from './workloads/register.ts';

@@ -8,6 +8,7 @@ import { workloads } from '../workloads/index.ts';
 const DEFAULT_WORKLOADS = [
   ...['set', 'queue', 'objects', 'cache', 'projects', 'requests', 'rpc'],
   ...['servers', 'volumes', 'ports', 'images', 'guests'],
+  ...['backups', 'alerts', 'leases'],
   ...['register', 'list-append', 'bank'],
 ];
 
@@ -43,6 +44,7 @@ function loadFor({ name, vocabularies }: System) {
   const other = usual.find(({ made }) => vocabularies[made.vocabulary] !== undefined);
   const found = own ?? other;
   if (found === undefined) return undefined;
-  const settings = own === undefined ? { on: name } : {};
-  return { ...found, system: name, options: settings };
+  const usualLoad = vocabularies[found.made.vocabulary]?.usualLoad;
+  const options = { ...(own === undefined && { on: name }), ...usualLoad };
+  return { ...found, made: { ...found.made, ...usualLoad }, system: name, options };
 }

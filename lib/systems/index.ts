@@ -15,9 +15,13 @@ import { memcachedProduct } from './memcached/product.ts';
 import { messagingProduct } from './messaging/product.ts';
 import { mongodbProduct } from './mongodb/product.ts';
 import { mysqlProduct } from './mysql/product.ts';
+import { neutronProduct } from './neutron/product.ts';
 import { pacemakerProduct } from './pacemaker/product.ts';
+import { prometheusProduct } from './prometheus/product.ts';
 import { rabbitmqProduct } from './rabbitmq/product.ts';
 import { redisProduct } from './redis/product.ts';
+import { swiftProduct } from './swift/product.ts';
+import { twemproxyProduct } from './twemproxy/product.ts';
 
 export { defaultsOf } from './defaults.ts';
 
@@ -35,9 +39,13 @@ export let products: readonly Product[] = [
   messagingProduct,
   mongodbProduct,
   mysqlProduct,
+  neutronProduct,
   pacemakerProduct,
+  prometheusProduct,
   rabbitmqProduct,
   redisProduct,
+  swiftProduct,
+  twemproxyProduct,
 ];
 
 /**

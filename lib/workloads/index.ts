@@ -5,10 +5,12 @@ import { block } from './block.ts';
 import { cache } from './cache.ts';
 import { guests } from './guests.ts';
 import { heldTokens } from './held-tokens.ts';
+import { leases } from './leases.ts';
 import { listAppend } from './list-append.ts';
 import { logins } from './logins.ts';
+import { alerts, samples } from './monitoring.ts';
 import { objects } from './objects.ts';
-import { images, ports, servers, volumes } from './orders.ts';
+import { backups, images, ports, servers, volumes } from './orders.ts';
 import { projects } from './projects.ts';
 import { queue } from './queue.ts';
 import { register } from './register.ts';
@@ -21,12 +23,15 @@ import { tokens } from './tokens.ts';
 
 /** Every workload that a scenario file can name. */
 export const workloads: readonly Recipe<Workload>[] = [
+  alerts,
+  backups,
   bank,
   block,
   cache,
   guests,
   heldTokens,
   images,
+  leases,
   listAppend,
   logins,
   objects,
@@ -37,6 +42,7 @@ export const workloads: readonly Recipe<Workload>[] = [
   requests,
   routing,
   rpc,
+  samples,
   servers,
   set,
   tcp,

@@ -30,6 +30,20 @@ export const images = workloadRecipe({
 });
 
 /**
+ * Uploads an image to Glance, clones a volume and a server's disk from it, takes a snapshot, backs the
+ * volume up and restores it. An operation is good when all of them have the right content.
+ */
+export const backups = workloadRecipe({
+  word: 'backups',
+  options: loadOptions,
+  make: (options: LoadOptions): Workload =>
+    orders(
+      'backups',
+      'cinder',
+    )({ ratePerSecond: 0.1, deadlineMs: 30_000, timeoutMs: 90_000, ...options }),
+});
+
+/**
  * Simulates users who create numbered resources through an OpenStack API and wait until they are
  * ready. Every accepted request must be completed by the end.
  *

@@ -88,6 +88,10 @@ async function runOrSkip(
     progress: console.error,
     ...(folder === 'suites/smoke' && { suites: folder }),
   });
+  // Many kernels lack IPVS. Any other missing capability fails the test, because a fault needs it.
+  if (report.verdict.kind === 'skipped' && scenario.topology.needs?.includes('ipvs')) {
+    context.skip(`skipped: ${scenario.name}: ${report.verdict.because}`);
+  }
   const why = heldUpByHost(report, failsBy);
   if (why !== undefined) context.skip(`not shown: ${scenario.name}: ${why}`);
   return report;
@@ -107,3 +111,13 @@ export function firstValue({ measurements }: Report, name: string): number | und
   const found = measurements.find(({ measure }) => measure.name === name)?.findings[0];
   return found?.status === 'known' ? found.value : undefined;
 }
+
+/** The note of a measure's first finding about a workload. */
+export const noteOf = (
+  { measurements }: Report,
+  name: string,
+  workload: string,
+): string | undefined =>
+  measurements
+    .find(({ measure }) => measure.name === name)
+    ?.findings.find(({ subject }) => subject.workload === workload)?.note;

@@ -6,7 +6,8 @@ export type Capability =
   | 'faulty-disks'
   | 'skewable-clock'
   | 'own-network'
-  | 'name-server';
+  | 'name-server'
+  | 'ipvs';
 
 export const capabilities: Readonly<
   Record<Capability, { readonly needs: string; readonly cure: string }>
@@ -36,5 +37,9 @@ export const capabilities: Readonly<
   'name-server': {
     needs: 'dnsmasq in the image of the machine',
     cure: 'Rebuild the images: blackstart prepare.',
+  },
+  ipvs: {
+    needs: 'IPVS, the load balancer of LVS',
+    cure: 'modprobe ip_vs, or use a kernel with CONFIG_IP_VS.',
   },
 };

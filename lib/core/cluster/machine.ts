@@ -140,3 +140,9 @@ export function serviceOf(machine: Machine, system: string): Service {
   }
   return service;
 }
+
+export function machineNamed(machines: readonly Machine[], name: string): Machine {
+  const machine = machines.find((candidate) => candidate.name === name);
+  if (machine === undefined) throw new RangeError(`the topology has no machine ${name}`);
+  return machine;
+}

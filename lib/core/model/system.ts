@@ -94,6 +94,8 @@ export interface DataModel {
    * that a server allows.
    */
   readonly disconnectsAfterLoad?: true;
+  /** The rate of its workload if the user names none, for a system that cannot serve the usual one. */
+  readonly usualLoad?: Readonly<Record<string, number>>;
   /** Creates what the operations need (a table, a queue), once, on the formed cluster. */
   prepare(machines: readonly Machine[], settings: WorkloadSettings): Promise<void>;
   open(machines: readonly Machine[], options: WorkloadClientOptions): Client;

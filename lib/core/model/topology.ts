@@ -48,6 +48,8 @@ export interface ServicePlan {
    * Set if it may mount FUSE file systems. It gets no block device, and /proc/sys stays read-only.
    */
   readonly mountsFuse?: true;
+  /** Set if it creates network namespaces, for which it must mount file systems. */
+  readonly makesNamespaces?: true;
   /** The size of /dev/shm, if Docker's default of 64 MiB is too small. */
   readonly sharedMemoryMiB?: number;
   /** Command-line arguments with values that only the harness knows. They override any file. */

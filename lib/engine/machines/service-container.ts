@@ -43,7 +43,8 @@ export async function startServiceContainer(
     binds.map((bind) => `${bind}:${disk === 'empty' ? 'nocopy' : 'rw'}`),
   );
   if (plan.seesProcesses === true) service.withProcessesOf(netns);
-  if (plan.mountsFuse === true) service.withFuse();
+  if (plan.mountsFuse === true) service.withFuse().withMounts();
+  if (plan.makesNamespaces === true) service.withMounts();
   if (plan.sharedMemoryMiB !== undefined)
     service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
   if (idle) service.withEntrypoint(['sleep']);
@@ -81,6 +82,10 @@ class ServiceContainer extends GenericContainer {
     this.hostConfig.Devices = [
       { PathOnHost: FUSE, PathInContainer: FUSE, CgroupPermissions: 'rwm' },
     ];
+    return this;
+  }
+
+  withMounts(): this {
     // Docker's default AppArmor profile forbids all mounts.
     this.hostConfig.SecurityOpt = ['apparmor=unconfined'];
     return this.withAddedCapabilities('SYS_ADMIN');

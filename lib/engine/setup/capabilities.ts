@@ -70,7 +70,15 @@ export function parseTrials(output: string): readonly Trial[] {
   );
 }
 
-const TRIALS = ['network-rules', 'netem', 'wire', 'disks', 'faulty-disks', 'skewable-clock'];
+const TRIALS = [
+  'network-rules',
+  'netem',
+  'wire',
+  'disks',
+  'faulty-disks',
+  'skewable-clock',
+  'ipvs',
+];
 
 /** `without` disables capabilities, to test the behaviour on a kernel that lacks them. */
 export function capabilitiesOf(trials: readonly Trial[], without: readonly string[]): Capabilities {
@@ -80,7 +88,7 @@ export function capabilitiesOf(trials: readonly Trial[], without: readonly strin
     return trial === undefined ? 'not tried' : trial.missing;
   };
   const lacking = new Map<Capability, string>();
-  const plain = ['network-rules', 'disks', 'faulty-disks', 'skewable-clock'] as const;
+  const plain = ['network-rules', 'disks', 'faulty-disks', 'skewable-clock', 'ipvs'] as const;
   for (const name of plain) {
     const why = missing(name);
     if (why !== undefined) lacking.set(name, why);

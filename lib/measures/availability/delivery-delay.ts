@@ -1,6 +1,7 @@
 import type { History } from '../../core/history/events.ts';
 import type { WorkloadFacts } from '../../core/history/history.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
+import { notificationsOf, parseAlerts, rangesOf } from '../data-models/monitoring.ts';
 import { parseQueue } from '../data-models/queue-records.ts';
 
 /**
@@ -12,20 +13,42 @@ export const deliveryDelay: Measure = {
   unit: 'ms',
   kind: 'timing',
   stalls: 'blur',
-  meaning: 'longest time from the confirm of a message to its first delivery to a consumer',
+  meaning:
+    'longest time from the confirm of a message to its delivery, or from an alert to its notification',
   of: (history) =>
-    history.header.workloads
-      .filter(({ vocabulary }) => vocabulary === 'queue')
-      .map((workload) => delayOf(history, workload)),
+    history.header.workloads.flatMap((workload) => {
+      if (workload.vocabulary === 'alerts') return notificationDelayOf(history, workload);
+      return workload.vocabulary === 'queue' ? delayOf(history, workload) : [];
+    }),
 };
+
+const unknownFor = ({ name: workload }: WorkloadFacts, reason: string): Finding => ({
+  ...{ status: 'unknown', subject: { workload }, evidence: [], note: '', reason },
+});
+
+/** An alert without a notification is lost, and not late. */
+function notificationDelayOf(history: History, workload: WorkloadFacts): Finding {
+  const records = parseAlerts(history, workload);
+  if (typeof records === 'string') return unknownFor(workload, records);
+  const notified = notificationsOf(records);
+  const delays = records.exposed.flatMap((probe) => {
+    const [first] = notified.get(probe.value) ?? [];
+    return first === undefined ? [] : [{ probe, ms: first[1] }];
+  });
+  const [worst] = delays.toSorted((one, other) => other.ms - one.ms);
+  if (worst === undefined) return unknownFor(workload, records.missing ?? 'no alert was notified');
+  const late = delays.filter(({ ms }) => ms > workload.deadlineMs).map(({ probe }) => probe);
+  return {
+    ...{ status: 'known', subject: { workload: workload.name }, value: worst.ms, resolution: 1 },
+    evidence: [worst.probe.settled],
+    note: `${late.length} of ${delays.length} notifications took longer than the deadline${late.length === 0 ? '' : `: ${rangesOf(late)}`}`,
+  };
+}
 
 function delayOf(history: History, workload: WorkloadFacts): Finding {
   const subject = { workload: workload.name };
-  const unknown = (reason: string): Finding => ({
-    ...{ status: 'unknown', subject, evidence: [], note: '', reason },
-  });
   const records = parseQueue(history, workload);
-  if (typeof records === 'string') return unknown(records);
+  if (typeof records === 'string') return unknownFor(workload, records);
   const { sends, receives, deliveredAt, reads, missing } = records;
   const lastPoll = receives.reduce((last, { probe }) => Math.max(last, probe.settledAt), 0);
   const queued = new Set(reads.flatMap(({ elements }) => elements));
@@ -39,7 +62,7 @@ function delayOf(history: History, workload: WorkloadFacts): Finding {
   });
   const [first] = delays;
   if (first === undefined || receives.length === 0)
-    return unknown('no message was confirmed, or no client consumed');
+    return unknownFor(workload, 'no message was confirmed, or no client consumed');
   const { ms, settled, position } = delays.reduce((one, other) =>
     other.ms > one.ms ? other : one,
   );

@@ -3,6 +3,7 @@ import type { WorkloadFacts } from '../../core/history/history.ts';
 import { block } from './block.ts';
 import { cache } from './cache.ts';
 import type { CheckName, Count, DataModelChecks } from './checks.ts';
+import { alerts, samples } from './monitoring.ts';
 import { objects } from './objects.ts';
 import { orders } from './orders.ts';
 import { queue } from './queue.ts';
@@ -26,6 +27,8 @@ const dataModels: readonly DataModelChecks[] = [
   tcp,
   rpc,
   orders,
+  alerts,
+  samples,
 ];
 
 /** Runs a check on each workload whose data model supports it. */

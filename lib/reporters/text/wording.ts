@@ -82,6 +82,9 @@ const dataModels: Readonly<Record<string, string>> = {
   register: 'register operations',
   'list-append': 'transactions',
   orders: 'orders',
+  alerts: 'alerts',
+  samples: 'samples',
+  leases: 'leases',
   guests: 'guests',
   'held-tokens': 'token checks',
 };

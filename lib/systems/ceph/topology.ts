@@ -10,6 +10,7 @@ import { cephBlocks } from './clients/block.ts';
 import { cephObjects } from './clients/objects.ts';
 import { CEPH, CLIENT_MACHINE } from './constants.ts';
 import { formCeph, preloadCeph, stopCeph } from './form.ts';
+import { withOpenstack } from './openstack/topology.ts';
 import { assertConfiguration, gatewayPlan, nodePlan } from './plan.ts';
 import { cephRedundancy, watchCeph } from './watch.ts';
 
@@ -41,6 +42,12 @@ const optionsSchema = z.strictObject({
     .int()
     .exactOptional()
     .describe('The fewest copies with which a placement group still serves I/O. Default: 2.'),
+  openstack: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Adds Glance and Cinder, the pools images, volumes and vms, and one more host for the pool backups. Default: false.',
+    ),
   config: folder
     .optional()
     .describe("Folder with the operator's ceph.conf. Default: fixtures/ceph."),
@@ -62,7 +69,7 @@ function cephCluster(options: CephOptions): Topology {
   assertCopies(size, minSize);
   const files = config ?? fixtureFolder(CEPH);
   assertConfiguration(files);
-  return {
+  const cluster: Topology = {
     name: CEPH,
     settings: {
       ...{ size, minSize, config: config ?? 'fixtures/ceph' },
@@ -88,6 +95,8 @@ function cephCluster(options: CephOptions): Topology {
       },
     ],
   };
+  if (options.openstack !== true) return cluster;
+  return withOpenstack(cluster, { hosts, osds: hosts * osdsPerHost, size, minSize, config: files });
 }
 
 function assertCopies(size: number, minSize: number): void {

@@ -1,4 +1,5 @@
 import type { Host } from '../../core/cluster/machine.ts';
+import { codeOf, messageOf } from '../../core/errors/errors.ts';
 import type { Json, OperationError } from '../../core/history/history.ts';
 import type { Client, Operation, WorkloadClientOptions } from '../../core/model/system.ts';
 import { openFailoverClient, type Session } from './failover-client.ts';
@@ -14,6 +15,12 @@ export type GatewayOperation = (
   conversation: JsonConnection,
   operation: Operation,
 ) => Promise<Json | undefined>;
+
+/** For a product whose errors leave open whether an operation took effect. */
+export const asUnknownOutcome: GatewayClientOptions['classify'] = (thrown) => ({
+  type: 'info',
+  error: { code: codeOf(thrown), message: messageOf(thrown) },
+});
 
 export interface GatewayClientOptions extends Pick<WorkloadClientOptions, 'clock' | 'timeoutMs'> {
   readonly gateway: Host;

@@ -1,4 +1,6 @@
 import { Agent, type IncomingHttpHeaders, request } from 'node:http';
+import type { z } from 'zod';
+import { shortLine } from '../../core/text/short-line.ts';
 
 /** An HTTP request. The default method is GET. */
 export interface HttpRequest {
@@ -18,6 +20,26 @@ export interface HttpResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: string;
+}
+
+/**
+ * Sends a request on a connection of its own, and parses the response as JSON, or as null if it is empty.
+ * Rejects unless the status is 2xx.
+ */
+export async function requestJson<T>(
+  { json, ...asked }: AddressedHttpRequest & { readonly json?: object | undefined },
+  schema: z.ZodType<T>,
+  withinMs: number,
+): Promise<T> {
+  const payload = json && {
+    ...{ method: asked.method ?? 'POST', body: JSON.stringify(json) },
+    headers: { ...asked.headers, 'content-type': 'application/json' },
+  };
+  const how = { agent: new Agent(), withinMs };
+  const { status, body } = await requestHttp({ ...asked, ...payload }, how);
+  if (status >= 200 && status < 300) return schema.parse(body === '' ? null : JSON.parse(body));
+  const message = `${asked.path} returned ${status}: ${shortLine(body.replaceAll(/\s+/g, ' '))}`;
+  throw Object.assign(new Error(message), { code: `HTTP_${status}` });
 }
 
 /** An agent with one connection, which stays open until the server closes it. */

@@ -10,6 +10,7 @@ import { folder, folders } from '../../core/schema/folder.ts';
 import { recipe } from '../../core/schema/recipe.ts';
 import { edgeRequests } from './clients/requests.ts';
 import { formEdge, stopEdge } from './form.ts';
+import { lvs } from './lvs.ts';
 import { EDGE, FILES } from './names.ts';
 import { edgePlans } from './plan.ts';
 import { edgeRedundancy } from './redundancy.ts';
@@ -23,9 +24,11 @@ const optionsSchema = z.strictObject({
       '2 or 3 machines, each with keepalived, HAProxy and nginx. 2 needs a config folder with two servers. Default: 3.',
     ),
   balance: z
-    .enum(['http', 'tcp'])
+    .enum(['http', 'tcp', 'lvs'])
     .exactOptional()
-    .describe('Whether HAProxy balances at layer 7 (http) or layer 4 (tcp). Default: http.'),
+    .describe(
+      'Whether HAProxy balances at layer 7 (http) or layer 4 (tcp). With lvs, two directors balance in the kernel instead, and the system is called lvs. Default: http.',
+    ),
   preempt: z
     .boolean()
     .exactOptional()
@@ -73,8 +76,19 @@ export const edge = recipe({
   word: 'edge',
   options: optionsSchema,
   make: ({ synRetries, tcpRetries2, ...options }: EdgeOptions) =>
-    withRetries(edgeMachines(options), { tcp_syn_retries: synRetries, tcp_retries2: tcpRetries2 }),
+    withRetries(options.balance === 'lvs' ? directors(options) : edgeMachines(options), {
+      tcp_syn_retries: synRetries,
+      tcp_retries2: tcpRetries2,
+    }),
 });
+
+function directors(options: EdgeOptions): Topology {
+  const unused = ['machines', 'addresses', 'resolvers'].find((name) => name in options);
+  if (unused === undefined) return lvs(options);
+  throw new UsageError(`edge ${unused}: expected balance: http or tcp, found lvs`, {
+    hint: 'LVS has two directors, two real servers and one virtual IP.',
+  });
+}
 
 function edgeMachines({
   machines = SERVERS_OF_FIXTURES,

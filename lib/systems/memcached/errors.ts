@@ -1,6 +1,6 @@
 import { messageOf } from '../../core/errors/errors.ts';
 import type { OperationError } from '../../core/history/history.ts';
-import { Refused } from './clients/protocol.ts';
+import { Refused } from '../clients/memcached-protocol.ts';
 
 /**
  * Errors that guarantee that nothing was stored; errors.docker.test.ts provokes each. After any

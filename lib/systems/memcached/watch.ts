@@ -2,8 +2,8 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Observation, Watcher } from '../../core/model/system.ts';
 import { connectLines, type LineConnection } from '../clients/line-connection.ts';
+import { stats } from '../clients/memcached-protocol.ts';
 import type { Server } from './clients/connections.ts';
-import { stats } from './clients/protocol.ts';
 import { MEMCACHED_PORT } from './names.ts';
 
 /** A server that has not responded within this time counts as unreachable. */

@@ -1,16 +1,13 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
 import type { Host, Machine } from '../../core/cluster/machine.ts';
-import type { Service } from '../../core/cluster/service.ts';
-import { assertRunning, logName } from '../../core/cluster/service-startup.ts';
-import { HarnessError } from '../../core/errors/errors.ts';
-import { lastException } from '../../core/errors/python-traceback.ts';
 import {
   servicesOf,
   startUnlessRunning,
   stopIfRunning,
   whileRunning,
 } from '../../core/model/forming.ts';
+import { assertAlive } from '../../core/model/plain-system.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 import type { Daemon } from './daemons.ts';
 import { listsVersions } from './watch/api.ts';
@@ -62,19 +59,6 @@ const waitOptions = (options: FormOptions) => ({
   ...options,
   ...{ withinMs: FORM_WITHIN_MS, everyMs: 500, assertAlive },
 });
-
-/** Throws if the service has exited. Python prints the cause last. */
-async function assertAlive(service: Service): Promise<void> {
-  const { running, exitCode } = await service.state();
-  if (running) return;
-  const cause = lastException(await service.lastLines());
-  if (cause === undefined) return assertRunning(service);
-  throw new HarnessError(
-    'SERVICE_ENDED',
-    `${service.machine}/${service.name} ended with code ${exitCode}: ${cause}`,
-    { hint: `See the end of ${logName(service)} in the folder of this run.` },
-  );
-}
 
 export async function stopDaemon(
   name: string,

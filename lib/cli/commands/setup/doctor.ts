@@ -55,6 +55,8 @@ async function capabilityChecks(
     const why = [...lacking].find(([one]) => one === name)?.[1];
     const found = name === 'link-quality' ? `by ${degrader}${how}` : needs;
     if (why === undefined) return { name, status: 'ok', found };
+    // No fault needs it, so a host without it still passes.
+    if (name === 'ipvs') return { name, status: 'ok', found: `absent (${why}); only LVS needs it` };
     const disables = `scenario with a fault that needs ${name}: it is skipped`;
     return { name, status: 'missing', found: why, disables, cure };
   });

@@ -1,8 +1,8 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { connectLines } from '../../clients/line-connection.ts';
+import { get } from '../../clients/memcached-protocol.ts';
 import { memcachedCache } from '../../memcached/clients/cache.ts';
-import { get } from '../../memcached/clients/protocol.ts';
 import { hashClient } from '../../memcached/clients/settings.ts';
 import { memcachedRedundancy } from '../../memcached/redundancy.ts';
 import { watchMemcached } from '../../memcached/watch.ts';

@@ -7,11 +7,11 @@ import type {
   WorkloadClientOptions,
 } from '../../../core/model/system.ts';
 import type { LineConnection } from '../../clients/line-connection.ts';
+import { Refused } from '../../clients/memcached-protocol.ts';
 import { classify } from '../errors.ts';
 import type { Server } from './connections.ts';
 import { openConnections } from './connections.ts';
 import { hostsFor } from './dead-hosts.ts';
-import { Refused } from './protocol.ts';
 import type { MemcachedClient } from './settings.ts';
 
 /** One operation: its key, and the commands for the host that owns the key. */

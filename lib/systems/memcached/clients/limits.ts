@@ -1,6 +1,6 @@
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { LineConnection } from '../../clients/line-connection.ts';
-import { remove, set, stats } from './protocol.ts';
+import { remove, set, stats } from '../../clients/memcached-protocol.ts';
 
 /** The protocol's KEY_MAX_LENGTH, which is not configurable. */
 export const KEY_BYTES = 250;

@@ -2,7 +2,7 @@ import { responseWithin } from '../../../core/async/response-within.ts';
 import type { EffectiveSettingsSource } from '../../../core/product/effective-settings.ts';
 import type { ConfigTexts } from '../../../core/product/parsed-setting.ts';
 import { connectLines } from '../../clients/line-connection.ts';
-import { stats } from '../clients/protocol.ts';
+import { stats } from '../../clients/memcached-protocol.ts';
 import { MEMCACHED_PORT } from '../names.ts';
 
 /** Every server has the same files, so only the first is queried. */

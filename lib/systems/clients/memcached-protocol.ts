@@ -1,4 +1,4 @@
-import type { LineConnection } from '../../clients/line-connection.ts';
+import type { LineConnection } from './line-connection.ts';
 
 /** An error line from the server. The connection is unusable afterwards. */
 export class Refused extends Error {

@@ -1,0 +1,82 @@
+import { z } from 'zod';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { eventually } from '../../core/async/eventually.ts';
+import { type Machine, machineNamed } from '../../core/cluster/machine.ts';
+import { type StartupWaitOptions, whileRunning } from '../../core/model/forming.ts';
+import type { DataModel } from '../../core/model/system.ts';
+import { requestGateway, requestOnce } from '../clients/gateway.ts';
+import {
+  asUnknownOutcome,
+  type GatewayOperation,
+  openGatewayClient,
+} from '../clients/gateway-client.ts';
+import { CLIENT_MACHINE, CLIENT_PORT, INVENTORY_PORT, NODES } from './names.ts';
+import { inventoriesOf, lagBetween } from './watch.ts';
+
+const REQUEST_WITHIN_MS = 10_000;
+const AGREE_WITHIN_MS = 60_000;
+
+/** One container for each data model. Creating one that exists changes nothing. */
+export async function createContainers(
+  machines: readonly Machine[],
+  options: StartupWaitOptions,
+): Promise<void> {
+  const client = machineNamed(machines, CLIENT_MACHINE);
+  const how = { port: CLIENT_PORT, withinMs: REQUEST_WITHIN_MS };
+  for (const container of ['objects', 'set']) {
+    const create = async () => ({
+      done: await requestOnce(client, { do: 'create', container }, z.null(), how),
+    });
+    await whileRunning(`the container ${container} is created`, create, options);
+  }
+}
+
+/** The data model `objects`. A read does not send X-Newest, so any one replica may answer it. */
+export const swiftObjects = (): DataModel =>
+  dataModel('objects', async (connection, { f, value }) => {
+    const [name, version] = z.array(z.int()).parse(value);
+    const found = await requestGateway(connection, { do: f, name, version }, z.int().nullable());
+    return f === 'read' ? found : undefined;
+  });
+
+/** The data model `set`: each add creates an empty object, and a read lists their container. */
+export const swiftListing = (): DataModel => ({
+  ...dataModel('listing', async (connection, { f, value: name }) => {
+    if (f === 'read') return requestGateway(connection, { do: 'listing' }, z.array(z.int()));
+    await requestGateway(connection, { do: 'add', name }, z.null());
+    return undefined;
+  }),
+  notApplicable: { duplicates: 'a listing has one row for each name' },
+});
+
+/** A write that reached too few replicas fails, but is not undone. So no error is definite. */
+function dataModel(contents: 'objects' | 'listing', carryOut: GatewayOperation): DataModel {
+  let cluster: readonly Machine[] = [];
+  return {
+    usualLoad: { ratePerSecond: 8, clients: 16, deadlineMs: 2_000 },
+    keeps: (machine) => NODES.includes(machine),
+    prepare: async (machines) => {
+      cluster = machines;
+    },
+    open: (machines, { clock, timeoutMs }) =>
+      openGatewayClient({
+        ...{ clock, timeoutMs, carryOut, classify: asUnknownOutcome },
+        ...{ gateway: machineNamed(machines, CLIENT_MACHINE), port: CLIENT_PORT },
+      }),
+    readAll: async (node) => {
+      await untilReplicasAgree(cluster);
+      const how = { port: INVENTORY_PORT, withinMs: REQUEST_WITHIN_MS };
+      return requestOnce(node, { do: contents }, z.array(z.json()), how);
+    },
+  };
+}
+
+async function untilReplicasAgree(machines: readonly Machine[]): Promise<void> {
+  const poll = async () => {
+    const inventories = await inventoriesOf(machines);
+    const state = lagBetween(inventories, inventories);
+    return state === undefined ? { done: true } : { state };
+  };
+  const patience = { clock: monotonicClock, withinMs: AGREE_WITHIN_MS, everyMs: 1_000 };
+  await eventually('the replicas agree', poll, patience);
+}

@@ -1,0 +1,9 @@
+import type { Product } from '../../core/product/product.ts';
+import { SWIFT } from './names.ts';
+import { swift } from './topology.ts';
+
+export const swiftProduct: Product = {
+  name: SWIFT,
+  topology: swift,
+  yieldsName: true,
+};

@@ -1,0 +1,48 @@
+import { z } from 'zod';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Status } from '../../core/model/plain-system.ts';
+import { requestOnce } from '../clients/gateway.ts';
+import { CLIENT_MACHINE, INVENTORY_PORT, NODES } from './names.ts';
+
+const POLL_WITHIN_MS = 2_000;
+
+/** For objects and for rows of listings: the timestamp of each. */
+const inventorySchema = z.record(z.string(), z.record(z.string(), z.number()));
+
+type Inventories = ReadonlyMap<string, z.infer<typeof inventorySchema>>;
+
+/** The client machine reports whether the replicas agree. No node has a role. */
+export function statusOf({ name }: Machine, all: readonly Machine[]): () => Promise<Status> {
+  let before: Inventories | undefined;
+  return async () => {
+    if (name !== CLIENT_MACHINE) return {};
+    const now = await inventoriesOf(all);
+    const problem = lagBetween(before ?? now, now);
+    before = now;
+    return { problem };
+  };
+}
+
+export async function inventoriesOf(machines: readonly Machine[]): Promise<Inventories> {
+  const how = { port: INVENTORY_PORT, withinMs: POLL_WITHIN_MS };
+  const ask = async (node: Machine) =>
+    [node.name, await requestOnce(node, { do: 'timestamps' }, inventorySchema, how)] as const;
+  return new Map(await Promise.all(machines.filter(({ name }) => NODES.includes(name)).map(ask)));
+}
+
+/**
+ * What each node still lacks of the versions that any node had earlier. Undefined if nothing. Under load,
+ * the nodes never agree at one instant.
+ */
+export function lagBetween(earlier: Inventories, now: Inventories): string | undefined {
+  const lags = [...now].flatMap(([node, inventory]) =>
+    Object.entries(inventory).flatMap(([kind, own]) => {
+      const lacking = [...earlier.values()]
+        .flatMap((other) => Object.entries(other[kind] ?? {}))
+        .filter(([key, timestamp]) => (own[key] ?? 0) < timestamp);
+      const { size } = new Map(lacking);
+      return size === 0 ? [] : `${node} lacks ${size} ${kind}`;
+    }),
+  );
+  return lags.join(', ') || undefined;
+}

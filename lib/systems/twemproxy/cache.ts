@@ -1,0 +1,74 @@
+import { Redis } from 'ioredis';
+import { type Host, machineNamed } from '../../core/cluster/machine.ts';
+import { messageOf } from '../../core/errors/errors.ts';
+import type { DataModel, WorkloadSettings } from '../../core/model/system.ts';
+import { type CacheCommands, cacheTask } from '../clients/cache-entries.ts';
+import { openFailoverClient, type Session } from '../clients/failover-client.ts';
+import { connectLines } from '../clients/line-connection.ts';
+import { get, set } from '../clients/memcached-protocol.ts';
+import { type Backend, PORTS, TWEMPROXY } from './names.ts';
+
+interface Connection extends CacheCommands {
+  isClosed(): boolean;
+  close(): void;
+}
+
+/** The data model `cache`, for clients that know only the proxy. They do not retry. */
+export const proxiedCache = (backend: Backend): DataModel => ({
+  prepare: async () => undefined,
+  open: (machines, { clock, timeoutMs, settings }) =>
+    openFailoverClient({
+      ...{ clock, timeoutMs, backOffMs: 50, machines: [machineNamed(machines, TWEMPROXY)] },
+      connect: async (proxy, withinMs) =>
+        sessionOn(await connectors[backend](proxy, withinMs), settings),
+    }),
+});
+
+/** After an error of the proxy, a server may still have stored the value. */
+const sessionOn = (connection: Connection, settings: WorkloadSettings): Session => ({
+  get broken() {
+    return connection.isClosed();
+  },
+  destroy: () => connection.close(),
+  execute: async (operation) => {
+    try {
+      const value = await cacheTask(operation, settings).run(connection);
+      return { type: 'ok', machine: TWEMPROXY, ...(value !== undefined && { value }) };
+    } catch (thrown) {
+      const error = { code: 'PROXY_ERROR', message: messageOf(thrown) };
+      return { type: 'info', machine: TWEMPROXY, error };
+    }
+  },
+});
+
+const connectors: Record<Backend, (proxy: Host, withinMs: number) => Promise<Connection>> = {
+  memcached: async (proxy, withinMs) => {
+    const lines = await connectLines(proxy, PORTS.proxy, withinMs);
+    return {
+      get: (key) => get(lines, key),
+      set: (key, value) => set(lines, key, value),
+      isClosed: () => lines.closed,
+      close: () => lines.close(),
+    };
+  },
+  redis: async ({ address }, connectTimeout) => {
+    const redis = new Redis(PORTS.proxy, address, {
+      ...{
+        connectTimeout,
+        lazyConnect: true,
+        retryStrategy: () => null,
+        enableOfflineQueue: false,
+      },
+      // twemproxy closes a connection that sends HELLO, INFO or CLIENT.
+      ...{ protocol: 2, enableReadyCheck: false, disableClientInfo: true },
+    });
+    redis.on('error', () => 'the operation in flight reports it');
+    await redis.connect();
+    return {
+      get: async (key) => (await redis.get(key)) ?? undefined,
+      set: (key, value) => redis.set(key, value),
+      isClosed: () => redis.status !== 'ready',
+      close: () => redis.disconnect(),
+    };
+  },
+};

@@ -1,0 +1,66 @@
+import {
+  afterRecovery,
+  at,
+  chaos,
+  diskWipe,
+  named,
+  noPhantoms,
+  noStaleReads,
+  nothingCorrupt,
+  nothingDiverged,
+  nothingLost,
+  objects,
+  ofFault,
+  partition,
+  powerCycle,
+  rto,
+  seconds,
+  set,
+  swift,
+} from '../../lib/index.ts';
+
+/** Each write takes a second longer while a node is silent, so there are enough clients to wait for that. */
+const load = { on: 'swift', clients: 16, deadlineMs: seconds(3) };
+const intact = [nothingLost, nothingCorrupt, noPhantoms, nothingDiverged];
+
+/** A proxy ignores a node for 10 s, and then the replicators need a pass or two. */
+const AGREE_WITHIN_MS = seconds(45);
+
+export const swiftLosses = chaos('swift-losses', {
+  title: 'A Swift node loses power, another loses its disk, and then all lose power',
+  topology: swift(),
+  // No object is overwritten, which would hide its loss.
+  workloads: [objects({ ...load, ratePerSecond: 8, names: 10_000 })],
+  schedule: [
+    at(0, powerCycle({ offFor: seconds(10) }), named('swift-1')),
+    afterRecovery(diskWipe({ offFor: seconds(1) }), named('swift-2')),
+    afterRecovery(powerCycle({ offFor: seconds(1) }), named('swift-1', 'swift-2', 'swift-3')),
+  ],
+  expect: [
+    ofFault(1, rto.all.atMost(seconds(5))),
+    rto.redundancy.atMost(seconds(10) + AGREE_WITHIN_MS),
+    ...intact,
+  ],
+});
+
+/** Expected to fail: the node's own proxy passes HAProxy's check, and serves what that node has. */
+export const swiftPartition = chaos('swift-partition', {
+  title: 'A Swift node is cut off from the other two, while HAProxy reaches all three',
+  topology: swift(),
+  workloads: [
+    objects({ ...load, ratePerSecond: 6, names: 5 }),
+    set({ ...load, ratePerSecond: 4, readEvery: 2 }),
+  ],
+  schedule: [
+    at(
+      0,
+      partition({
+        lasts: seconds(15),
+        shape: 'custom',
+        cuts: 'swift-1 <> swift-2; swift-1 <> swift-3',
+      }),
+      named('swift-1'),
+    ),
+  ],
+  expect: [noStaleReads, rto.redundancy.atMost(seconds(15) + AGREE_WITHIN_MS), ...intact],
+});
