@@ -4,5 +4,5 @@ export const API_MACHINE = 'openstack';
 
 export const PORTS = { glance: 9_292, cinder: 8_776, hypervisor: 7_100 };
 
-/** The CRUSH root, and the rule, that keep backups away from the OSDs of the other pools. */
+/** The CRUSH root, and the rule, that separate backups from the OSDs of the other pools. */
 export const BACKUP_ROOT = 'backup';
