@@ -7,7 +7,7 @@ FROM ${BASE}
 
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-      glance-common cinder-common neutron-common python3-pymysql mariadb-server rabbitmq-server \
+      glance-common cinder-common neutron-common python3-pymysql mariadb-server dmidecode \
       ceph-common python3-rbd qemu-utils keepalived dnsmasq-base dnsmasq-utils conntrack iptables \
       iproute2 iputils-arping busybox procps tini \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
@@ -21,7 +21,6 @@ RUN echo 'import gc; gc.set_threshold(50_000)' > /etc/python3.11/sitecustomize.p
 COPY make-databases /usr/local/bin/
 RUN make-databases
 
-RUN apt-get update && apt-get install -y --no-install-recommends dmidecode
 COPY etc/ /etc/
 COPY standalone-service wire *.py /usr/local/bin/
 
