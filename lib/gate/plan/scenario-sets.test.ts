@@ -12,7 +12,7 @@ test('every scenario of a set can be run by name, and most topologies have a set
   expect(named.filter((name) => !names.includes(name))).toEqual([]);
   const topologies = new Set(scenarios.map(({ topology }) => topology.name));
   expect([...topologies].filter((name) => sets[name] === undefined).toSorted()).toEqual([
-    ...['ledger', 'lvs', 'mariadb', 'mongodb', 'mysql', 'neutron', 'openstack'],
+    ...['ceph-openstack', 'ledger', 'lvs', 'mariadb', 'mongodb', 'mysql', 'neutron', 'openstack'],
     ...['prometheus', 'swift', 'twemproxy'],
   ]);
 });

@@ -1,3 +1,4 @@
+import { CEPH_OPENSTACK } from './openstack/names.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { withEnvironment, withServices } from '../../core/model/with-services.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
@@ -22,6 +23,8 @@ export const cephProduct: Product = {
   recovery: cephRecovery,
   promise: cephGuarantees,
   cpu: { underLoadPercent: 58 },
+  // 150 % on a host that takes 2.2 times as long as the reference.
+  cpuOfLarger: { [CEPH_OPENSTACK]: { underLoadPercent: 68 } },
   plainStart: {
     what: 'a mini Ceph',
     way: 'mkfs of monitors and OSDs, then the pool',

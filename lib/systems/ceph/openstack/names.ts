@@ -1,3 +1,6 @@
+/** The name of the topology. */
+export const CEPH_OPENSTACK = 'ceph-openstack';
+
 /** The system of Glance and Cinder, and their machine. */
 export const CINDER = 'cinder';
 export const API_MACHINE = 'openstack';

@@ -8,7 +8,7 @@ import { CEPH, CLIENT_MACHINE, hasMonitor, MON_PORT } from '../constants.ts';
 import { nodePlan } from '../plan.ts';
 import { askCinder, askGlance } from './apis.ts';
 import { cinderBackups } from './backups.ts';
-import { API_MACHINE, BACKUP_ROOT, CINDER, PORTS } from './names.ts';
+import { API_MACHINE, BACKUP_ROOT, CEPH_OPENSTACK, CINDER, PORTS } from './names.ts';
 import { createPools, keyring, type PoolOptions } from './pools.ts';
 
 /** The system and the machine of the database and the broker. It starts at the same time as Ceph. */
@@ -49,6 +49,7 @@ export function withOpenstack(cluster: Topology, options: OpenstackOptions): Top
   );
   return {
     ...cluster,
+    name: CEPH_OPENSTACK,
     settings: { ...cluster.settings, openstack: true },
     machines: [
       ...cluster.machines.toSpliced(hosts, 0, backupHost),
