@@ -10,7 +10,7 @@ import { demultiplex } from '../docker/demultiplex.ts';
 
 /** The timeout for every response of the agent. */
 const RESPONSE_WITHIN_MS = 40_000;
-const START_WITHIN_MS = 10_000;
+const START_WITHIN_MS = 40_000;
 
 /** The result of a program that the agent ran. */
 export interface ProgramResult {
