@@ -20,6 +20,7 @@ import { edge } from '../../systems/edge/topology.ts';
 import { galera } from '../../systems/galera/topology.ts';
 import { readSentinelFiles } from '../../systems/redis/config/parse.ts';
 import { redisSentinel } from '../../systems/redis/topology.ts';
+import { twemproxy } from '../../systems/twemproxy/topology.ts';
 import { ownFiles } from '../files.ts';
 import { translatedIn, withOperatorsFiles } from './user-files.ts';
 
@@ -196,6 +197,13 @@ test('OpenStack services get the files that they read as plain text, and the oth
 test('a folder without any file that they read is rejected', () => {
   expect(() => withOperatorsFiles(cloud(), { openstack: own({ 'mine.conf': '' }) })).toThrow(
     /expected a file that it reads in .*, found mine.conf/,
+  );
+});
+
+test('that also holds if the first service of the system has no files', () => {
+  const scenario = { ...cloud(), topology: twemproxy() };
+  expect(() => withOperatorsFiles(scenario, { twemproxy: own({ 'nutcracker.yaml': '' }) })).toThrow(
+    /expected a file that it reads in .*, found nutcracker.yaml/,
   );
 });
 

@@ -56,7 +56,8 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
   const notes = new Map<string, string>();
   const configured = withConfig(scenario, configs, (system, folder) => {
     const services = scenario.topology.machines.flatMap((machine) => machine.services);
-    const reads = services.find((one) => configuredAs(one) === system)?.config?.reads;
+    const reads = services.find((one) => one.config !== undefined && configuredAs(one) === system)
+      ?.config?.reads;
     if (reads !== undefined) {
       const { texts, passedOver } = readByName(system, folder, reads);
       const lines = passedOver.map((file) =>

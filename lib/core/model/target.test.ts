@@ -4,6 +4,7 @@ import type { Observation } from './system.ts';
 import {
   all,
   describeTarget,
+  machinesFor,
   minority,
   type Observations,
   one,
@@ -66,4 +67,13 @@ test('a target is described in words', () => {
   expect(describeTarget(service('redis', role('primary', { of: 'redis' })))).toBe(
     'redis of role primary of redis',
   );
+});
+
+test('a random choice is among the machines that run the service', () => {
+  const placed = [
+    { name: 'network-1', services: [{ name: 'dhcp-agent' }] },
+    { name: 'guest', services: [{ name: 'guest' }] },
+  ];
+  expect(machinesFor(service('dhcp-agent', one()), placed)).toEqual(['network-1']);
+  expect(machinesFor(one(), placed)).toEqual(['network-1', 'guest']);
 });

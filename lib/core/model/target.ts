@@ -135,7 +135,7 @@ export interface Candidates {
 
 /**
  * The names of the machines that a target chooses from. An out-of-band machine is included only if
- * the target names it, its system or its service.
+ * the target names it, its system or its service. A random choice is among the machines with its service.
  */
 export function machinesFor(
   { selection, system, service: only }: Target,
@@ -146,11 +146,14 @@ export function machinesFor(
   }[],
 ): readonly string[] {
   const isNamed = system !== undefined || ['named', 'machine'].includes(selection.select);
+  const isAnyOne =
+    selection.select === 'some' || (selection.select === 'role' && selection.role === 'any');
   return machines
-    .filter(
-      ({ outOfBand, services }) =>
-        isNamed || !outOfBand || services.some(({ name }) => name === only),
-    )
+    .filter(({ outOfBand, services }) => {
+      const hasService = services.some(({ name }) => name === only);
+      if (isAnyOne && only !== undefined) return hasService;
+      return isNamed || !outOfBand || hasService;
+    })
     .map(({ name }) => name);
 }
 

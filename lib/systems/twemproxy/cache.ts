@@ -1,12 +1,17 @@
 import { Redis } from 'ioredis';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
 import { type Host, machineNamed } from '../../core/cluster/machine.ts';
-import { messageOf } from '../../core/errors/errors.ts';
+import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import type { DataModel, WorkloadSettings } from '../../core/model/system.ts';
-import { type CacheCommands, cacheTask } from '../clients/cache-entries.ts';
+import { type CacheCommands, cacheKey, cacheTask } from '../clients/cache-entries.ts';
 import { openFailoverClient, type Session } from '../clients/failover-client.ts';
 import { connectLines } from '../clients/line-connection.ts';
 import { get, set } from '../clients/memcached-protocol.ts';
 import { type Backend, PORTS, TWEMPROXY } from './names.ts';
+import { assertEveryServerUsed } from './spread.ts';
+
+const REQUEST_WITHIN_MS = 5_000;
 
 interface Connection extends CacheCommands {
   isClosed(): boolean;
@@ -15,7 +20,10 @@ interface Connection extends CacheCommands {
 
 /** The data model `cache`, for clients that know only the proxy. They do not retry. */
 export const proxiedCache = (backend: Backend): DataModel => ({
-  prepare: async () => undefined,
+  prepare: async (machines, settings) => {
+    const proxy = machineNamed(machines, TWEMPROXY);
+    await assertEveryServerUsed(proxy, await fetchEveryKey(proxy, backend, settings));
+  },
   open: (machines, { clock, timeoutMs, settings }) =>
     openFailoverClient({
       ...{ clock, timeoutMs, backOffMs: 50, machines: [machineNamed(machines, TWEMPROXY)] },
@@ -23,6 +31,36 @@ export const proxiedCache = (backend: Backend): DataModel => ({
         sessionOn(await connectors[backend](proxy, withinMs), settings),
     }),
 });
+
+/** Returns the number of keys. */
+async function fetchEveryKey(
+  proxy: Host,
+  backend: Backend,
+  settings: WorkloadSettings,
+): Promise<number> {
+  const keys = Array.from({ length: Number(settings['keys']) }, (_, key) =>
+    cacheKey(settings, key),
+  );
+  const connection = await connectors[backend](proxy, REQUEST_WITHIN_MS);
+  try {
+    for (const key of keys) {
+      const found = await within(monotonicClock, REQUEST_WITHIN_MS, connection.get(key));
+      if (found === 'late') throw new Error('no response');
+    }
+    return keys.length;
+  } catch (cause) {
+    throw new HarnessError(
+      'PREPARE',
+      `twemproxy does not serve its first requests: ${messageOf(cause)}`,
+      {
+        hint: `Its pool must name the servers as cache-1:${PORTS[backend]} and so on, and be one for ${backend}.`,
+        cause,
+      },
+    );
+  } finally {
+    connection.close();
+  }
+}
 
 /** After an error of the proxy, a server may still have stored the value. */
 const sessionOn = (connection: Connection, settings: WorkloadSettings): Session => ({
