@@ -52,6 +52,7 @@ export const swiftListing = (): DataModel => ({
 /** A write that reached too few replicas fails, but is not undone. So no error is definite. */
 function dataModel(contents: 'objects' | 'listing', carryOut: GatewayOperation): DataModel {
   let cluster: readonly Machine[] = [];
+  let agreeWithinMs = AGREE_WITHIN_MS;
   return {
     usualLoad: { ratePerSecond: 8, clients: 16, deadlineMs: 2_000 },
     keeps: (machine) => NODES.includes(machine),
@@ -64,19 +65,23 @@ function dataModel(contents: 'objects' | 'listing', carryOut: GatewayOperation):
         ...{ gateway: machineNamed(machines, CLIENT_MACHINE), port: CLIENT_PORT },
       }),
     readAll: async (node) => {
-      await untilReplicasAgree(cluster);
+      await untilReplicasAgree(cluster, agreeWithinMs).catch((error: unknown) => {
+        // The other reads do not wait as long again.
+        agreeWithinMs = 0;
+        throw error;
+      });
       const how = { port: INVENTORY_PORT, withinMs: REQUEST_WITHIN_MS };
       return requestOnce(node, { do: contents }, z.array(z.json()), how);
     },
   };
 }
 
-async function untilReplicasAgree(machines: readonly Machine[]): Promise<void> {
+async function untilReplicasAgree(machines: readonly Machine[], withinMs: number): Promise<void> {
   const poll = async () => {
     const inventories = await inventoriesOf(machines);
     const state = lagBetween(inventories, inventories);
     return state === undefined ? { done: true } : { state };
   };
-  const patience = { clock: monotonicClock, withinMs: AGREE_WITHIN_MS, everyMs: 1_000 };
+  const patience = { clock: monotonicClock, withinMs, everyMs: 1_000 };
   await eventually('the replicas agree', poll, patience);
 }
