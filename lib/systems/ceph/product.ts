@@ -1,4 +1,3 @@
-import { CEPH_OPENSTACK } from './openstack/names.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { withEnvironment, withServices } from '../../core/model/with-services.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
@@ -9,6 +8,7 @@ import { cephFiles } from './config/file-kinds.ts';
 import { CEPH } from './constants.ts';
 import { cephCosts } from './costs.ts';
 import { cephGuarantees } from './guarantees.ts';
+import { CEPH_OPENSTACK } from './openstack/names.ts';
 import { cephRecovery } from './recovery.ts';
 import { ceph } from './topology.ts';
 
