@@ -52,12 +52,12 @@ test('the check lists the topologies that have enough CPU, and gives a remedy if
     name: 'processors',
     status: 'ok',
     found:
-      '2; other programs now use 4 % of 200 %, and new programs would get about 180 %: enough for ceph, control-plane, openstack, galera, messaging, rabbitmq (the needs of other topologies are not known)',
+      '2; other programs now use 4 % of 200 %, and new programs would get about 180 %: enough for ceph, ceph-openstack, control-plane, openstack, galera, messaging, rabbitmq (the needs of other topologies are not known)',
   });
   expect(checkCpus(busy)).toMatchObject({
     status: 'ok',
     found: expect.stringContaining(
-      'too little for ceph (58 %), control-plane (55 %), openstack (88 %), messaging (63 %), rabbitmq (56 %), so their verdicts may be unknown',
+      'too little for ceph (58 %), ceph-openstack (68 %), control-plane (55 %), openstack (88 %), messaging (63 %), rabbitmq (56 %), so their verdicts may be unknown',
     ),
     cure: expect.stringContaining('Stop other programs'),
   });
