@@ -17,8 +17,9 @@ const read = (...path: string[]): Schema => JSON.parse(readFileSync(join(...path
 const released = fixtureFolder('released');
 const schemas = globSync('*/scenario.schema.json', { cwd: released });
 
-test('the second release has a schema', () => {
-  expect(schemas).toContain('60cb6c9/scenario.schema.json');
+test('the second and the third release have a schema', () => {
+  for (const name of ['60cb6c9', 'f013e36'])
+    expect(schemas).toContain(`${name}/scenario.schema.json`);
 });
 
 // lib/scenarios/schema.test.ts keeps the file in docs equal to what the reader of scenarios accepts.

@@ -37,8 +37,8 @@ const withoutWording = (json: string) =>
     return ['because', 'note'].includes(key) ? value.match(/\d[\d.,]*\d|\d/g) : value;
   });
 
-test('both releases are tested', () => {
-  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9']));
+test('every release is tested', () => {
+  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36']));
 });
 
 describe.each(releases)('%s', (name) => {
@@ -57,7 +57,7 @@ describe.each(releases)('%s', (name) => {
     const { run, title, verdict } = readJson(release, 'run', 'results.json');
     const { html, report } = await regenerateReports(folder);
     expect(report?.verdict.kind).toBe(verdict);
-    for (const words of [run, title, 'was killed for'])
+    for (const words of [run, title, name === 'f013e36' ? 'was cut off for' : 'was killed for'])
       expect(readFileSync(html, 'utf8')).toContain(words);
   });
 
@@ -117,6 +117,8 @@ function gateWithEveryField() {
     loses,
   });
   return literalGate({
+    settings: [{ where: 'galera: a', byDefault: 'before', before: '1', after: '2' }],
+    syntax: [{ checker: 'mariadbd --help --verbose', status: 'valid', errors: [] }],
     plan: { ...plan, outOfSight: ['flush 1 -> 0: no run has shown it'] },
     durability: [
       { system: 'galera', knob: 'flush', before: flush('1', 'nothing'), after: flush('0', '1 s') },

@@ -13,12 +13,16 @@ const releasesWith = (file: string) => globSync(`*/${file}`, { cwd: released }).
 const releases = releasesWith('exports.json');
 const program = join(packageFolder, 'bin', 'blackstart.js');
 
-test('both releases are tested', () => {
-  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9']));
+test('every release is tested', () => {
+  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36']));
+  expect(releasesWith('scenarios.txt')).toContain('f013e36');
   for (const file of ['scenarios.txt', 'etcd']) expect(releasesWith(file)).toContain('60cb6c9');
 });
 
 const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
+
+/** Scenarios that their own release could load, but not plan. This one passes a delay as the fault of `afterPrevious`. */
+const NEVER_PLANNED: Record<string, readonly string[]> = { f013e36: ['third-names'] };
 
 describe.each(releases)('%s', (name) => {
   const release = join(released, name);
@@ -44,7 +48,12 @@ describe.each(releases)('%s', (name) => {
   test('its program loads, and each scenario does the same to the same machines', async () => {
     const then = readJson(release, 'program', 'plans.json');
     const scenarios = await loadScenarios(join(release, 'program'));
-    expect(scenarios).toHaveLength(then.length);
+    expect(scenarios.map((one) => one.name).toSorted()).toEqual(
+      [
+        ...then.map((plan: { scenario: string }) => plan.scenario),
+        ...(NEVER_PLANNED[name] ?? []),
+      ].toSorted(),
+    );
     const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
     for (const plan of then) {
       const [scenario] = chooseScenarios(scenarios, [plan.scenario]);
