@@ -370,6 +370,33 @@ test('list shows every scenario with its faults', async () => {
   );
 });
 
+test('list marks what is expected to fail, and shows fixtures only with --all or --json', async () => {
+  const { stdout } = await blackstart(['list']);
+  expect(stdout).toMatch(/^ {2}galera-kill {2,}A/m);
+  expect(stdout).toMatch(/^ {2}redis-black-start \[fails\] {2}/m);
+  expect(stdout).not.toMatch(/ledger-kill|galera-gate|control-plane-gate|redis-all-power/);
+  const all = (await blackstart(['list', '--all'])).stdout;
+  expect(all).toContain('  ledger-power-cut [fails] [self-test] ');
+  expect(all).toContain('  control-plane-gate [gate] ');
+  const json = JSON.parse((await blackstart(['list', '--json'])).stdout);
+  expect(json).toHaveLength(all.match(/^ {2}\S/gm)?.length ?? 0);
+  expect(json).toContainEqual(
+    expect.objectContaining({
+      name: 'ledger-power-cut',
+      purpose: 'self-test',
+      expectedToFail: ['lost-writes'],
+    }),
+  );
+  expect((await blackstart(['list', 'galera-gate'])).stdout).toContain('galera-gate [gate]');
+});
+
+test('list does not mark a user’s scenario that has the name of a built-in one', async () => {
+  const text =
+    'name: redis-black-start\ntitle: Ours\ntopology: galera\nworkloads: [set]\nschedule: []\nexpect: []';
+  const { stdout } = await blackstart(['list', 'galera-kill', historyFile('same.yaml', [text])]);
+  expect(stdout).toMatch(/redis-black-start +Ours/);
+});
+
 describe('a scenario in a file', () => {
   const text = `name: my-incident
 title: A process is killed

@@ -258,38 +258,26 @@ export const controlPlaneBlackStart = chaos('control-plane-black-start', {
   timing,
 });
 
-/**
- * The black start for the gate, where one lost write fails a candidate. The Redis primary returns
- * before two sentinels do, so they never replace it, however slow the host is.
- */
-export const controlPlaneAllPower = chaos('control-plane-all-power', {
-  ...controlPlaneBlackStart,
-  title: 'All controllers of a control plane lose power at once, and come back one by one in order',
-  schedule: [
-    at(0, powerCycle({ offFor: seconds(5), backEveryMs: seconds(2) }), all({ of: 'edge' })),
-  ],
-});
+/** The Redis primary returns before two sentinels do, so they never replace it, however slow the host is. */
+export const powerCutBackInOrder = at(
+  0,
+  powerCycle({ offFor: seconds(5), backEveryMs: seconds(2) }),
+  all({ of: 'edge' }),
+);
 
-/**
- * For the gate. Only the first power cut hits the Redis primary, and a cache that Keystone still
- * uses. Their recovery times have no limit here, because each sample would need a new control
- * plane.
- */
-export const controlPlaneGate = chaos('control-plane-gate', {
-  ...controlPlaneAllPower,
-  title:
-    'The controller with the virtual IPs loses power, the active HAProxy is killed, and all controllers lose power',
+/** For the gate: the faults that can be repeated on one control plane, with their limits. */
+export const repeatable = {
   schedule: [
     ...controlPlanePower.schedule,
     afterRecovery(kill({ downFor: seconds(6) }), killed('haproxy', 'edge')),
-    ...controlPlaneAllPower.schedule.map(({ fault, target }) => afterRecovery(fault, target)),
+    afterRecovery(powerCutBackInOrder.fault, powerCutBackInOrder.target),
   ],
   expect: [
     ...inTime({ database, web: masterLossMs }).map((limit) => ofFault(1, limit)),
     ...inTime({ web: loss('haproxy-killed') }).map((limit) => ofFault(2, limit)),
     ...dataIntact,
   ],
-});
+};
 
 /**
  * Expected to fail: acknowledged rows are lost. The black start with Kolla-Ansible's configuration
@@ -316,7 +304,7 @@ export const controlPlaneKollaBlackStart = chaos('control-plane-kolla-black-star
 export const controlPlaneKolla2026BlackStart = chaos('control-plane-kolla-2026-black-start', {
   ...controlPlaneKollaBlackStart,
   title: 'All controllers of a Kolla-Ansible 2026.1 control plane lose power at once',
-  schedule: controlPlaneAllPower.schedule,
+  schedule: [powerCutBackInOrder],
   topology: controlPlane({ profile: 'kolla-2026.1' }),
   workloads: [
     ...controlPlaneKollaBlackStart.workloads,

@@ -42,11 +42,7 @@ import {
   twoPrimaries,
 } from '../../lib/index.ts';
 import { cephCrash } from '../ceph/basic.ts';
-import {
-  controlPlaneAllPower,
-  controlPlaneGate,
-  controlPlanePower,
-} from '../control-plane/basic.ts';
+import { controlPlanePower } from '../control-plane/basic.ts';
 import { memcachedLosses } from '../memcached/basic.ts';
 import { messagingSynRetries } from '../messaging/basic.ts';
 import { pacemakerCrash, pacemakerCut, pacemakerPower } from '../pacemaker/basic.ts';
@@ -56,6 +52,7 @@ import { redisMinReplicas } from '../redis/basic.ts';
 import { consistent } from '../support/assertions.ts';
 import { stall } from '../support/grey-failures.ts';
 import { load, messagesIntact } from '../support/rabbitmq.ts';
+import { controlPlaneAllPower, controlPlaneGate } from './control-plane.ts';
 
 // The faults of the default gate. A failover has a time limit, so the gate must show that it is no
 // slower. Its duration depends on timers, which a configuration change can affect. A black start, a

@@ -34,13 +34,17 @@ describe('a run that cannot start, on a pseudo-terminal', () => {
     );
 
   /** Runs Node on a terminal of 80 columns, with additional environment variables. */
-  function onTerminal(words: readonly string[], env: Readonly<Record<string, string>> = {}) {
+  function onTerminal(
+    words: readonly string[],
+    env: Readonly<Record<string, string>> = {},
+    input = '',
+  ) {
     const quoted = [process.execPath, ...words].map((word) => `'${word}'`).join(' ');
     const { CI: _, NO_COLOR: __, ...here } = process.env;
     const { stdout, status } = spawnSync(
       'script',
       ['-qec', `stty cols 80 rows 24; ${quoted}`, '/dev/null'],
-      { encoding: 'utf8', env: { ...here, TERM: 'xterm', ...env } },
+      { encoding: 'utf8', input, env: { ...here, TERM: 'xterm', ...env } },
     );
     return { stdout, status };
   }
@@ -51,6 +55,23 @@ describe('a run that cannot start, on a pseudo-terminal', () => {
       DOCKER_HOST: 'unix:///nonexistent/docker.sock',
       ...env,
     });
+
+  test.for([
+    ['\n', 64, 'no scenario was run'],
+    ['y\n', 3, 'no Docker Engine'],
+  ] as const)(
+    'a bare run outside a project asks first, and gets the answer %j',
+    ([answer, code, text]) => {
+      const words = [join(packageFolder, 'bin', 'blackstart.js'), 'run'];
+      const { stdout, status } = onTerminal(
+        words,
+        { DOCKER_HOST: 'unix:///nonexistent/docker.sock' },
+        answer,
+      );
+      expect(stdout).toMatch(/Run all \d+ built-in scenarios\?/);
+      expect([status, stdout]).toEqual([code, expect.stringContaining(text)]);
+    },
+  );
 
   test('shows the live view, then restores the cursor and prints the reason', () => {
     const { stdout, status } = runOn({});

@@ -1,15 +1,29 @@
 import { createInterface } from 'node:readline/promises';
+import { codeOf } from '../../core/errors/errors.ts';
 
 /** Asks the user for permission to run commands. */
 export type Confirm = (question: string, commands: readonly string[]) => Promise<boolean>;
 
 /** Prompts on the terminal. Pressing only Enter means yes. */
 export const ask: Confirm = async (question, commands) => {
-  const terminal = createInterface({ input: process.stdin, output: process.stderr });
   const lines = [question, ...commands.map((command) => `    ${command}`), '[Y/n] '];
+  return /^(y|yes)?$/i.test(await answerTo(lines.join('\n')));
+};
+
+/** Prompts on the terminal. Pressing only Enter means no. */
+export const askExplicitly = async (question: string): Promise<boolean> =>
+  /^(y|yes)$/i.test(await answerTo(`${question} [y/N] `));
+
+/** Ctrl-C and Ctrl-D are the answer `no`. */
+async function answerTo(prompt: string): Promise<string> {
+  const terminal = createInterface({ input: process.stdin, output: process.stderr });
   try {
-    return /^(y|yes)?$/i.test((await terminal.question(lines.join('\n'))).trim());
+    return (await terminal.question(prompt)).trim();
+  } catch (error) {
+    if (codeOf(error) !== 'ABORT_ERR') throw error;
+    process.stderr.write('\n');
+    return 'no';
   } finally {
     terminal.close();
   }
-};
+}

@@ -25,6 +25,10 @@ export async function namedScenarios(
   });
 }
 
+/** Whether a command line without a scenario means every built-in one. */
+export const meansAllBuiltIn = (names: readonly string[], suites: string | undefined): boolean =>
+  names.length === 0 && suites === undefined && !existsSync(PROJECT_FILE);
+
 /** Reads each argument, and reports the problems of all of them in one error. */
 function eachOf(
   names: readonly string[],

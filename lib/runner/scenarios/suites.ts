@@ -17,6 +17,10 @@ export async function loadScenarios(folder: string = ownSuites): Promise<readonl
   return scenarios;
 }
 
+/** The scenarios of one folder of the built-in suites. */
+export const scenariosOfSuite = (name: string): Promise<readonly Scenario[]> =>
+  loadScenarios(join(ownSuites, name));
+
 /** Imports the suite files of a folder, sorted by name. */
 export const importSuites = (folder: string): Promise<readonly Record<string, unknown>[]> =>
   Promise.all(suiteFiles(folder).map((file) => importUserFile(join(folder, file))));
@@ -43,7 +47,7 @@ export function chooseScenarios(
     throw new UsageError(
       `expected the name of a scenario, found '${name}'; ${suggestion(name, known)}`,
       {
-        hint: '`blackstart list` shows all scenarios.',
+        hint: '`blackstart list --all` shows all scenarios.',
       },
     );
   });

@@ -1,10 +1,12 @@
 import { Command } from 'commander';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
-import { namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
+import { meansAllBuiltIn, namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
+import { builtInPurposes, type Purpose } from '../../../runner/scenarios/purposes.ts';
 
 interface ListFlags {
   readonly suites?: string;
+  readonly all?: true;
   readonly json?: true;
 }
 
@@ -13,41 +15,82 @@ export function listCommand(): Command {
   return new Command('list')
     .argument(
       '[scenario...]',
-      'scenario names, YAML or JSON files, or folders (default: all scenarios)',
+      'scenario names, YAML or JSON files, or folders (default: blackstart.yaml, or else the built-in ones)',
     )
     .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
-    .option('--json', 'print the scenarios as JSON')
+    .option('--all', 'also show the fixtures of the gate, and the tests of Blackstart itself')
+    .option('--json', 'print the scenarios as JSON, including those of --all')
     .addHelpText('after', EXAMPLES)
-    .action(async (names: readonly string[], { suites, json }: ListFlags) => {
+    .action(async (names: readonly string[], { suites, all, json }: ListFlags) => {
       const scenarios = await namedScenarios(names, suites);
-      if (json === true) {
-        const values = scenarios.map(({ name, title, topology, expect, file }) => ({
-          name,
-          title,
-          topology: topology.name,
-          expect,
-          ...(file === undefined ? {} : { file }),
-        }));
-        console.log(JSON.stringify(values, null, 2));
-        return;
-      }
-      for (const line of groupedLines(scenarios)) console.log(line);
+      const purposes = scenarios.every(({ file }) => file !== undefined)
+        ? new Map<Scenario, Purpose>()
+        : await builtInPurposes();
+      const entries = scenarios.map((scenario): Entry => ({ scenario, ...purposes.get(scenario) }));
+      if (json === true) return console.log(JSON.stringify(entries.map(asJson), null, 2));
+      const hidesFixtures = all !== true && meansAllBuiltIn(names, suites);
+      const shown = entries.filter(({ purpose }) => !hidesFixtures || purpose === 'product');
+      for (const line of [...groupedLines(shown), ...legend(shown)]) console.log(line);
+      const hidden = entries.length - shown.length;
+      if (hidden > 0)
+        console.log(
+          `${hidden} fixtures of the gate and of Blackstart itself are not shown: blackstart list --all`,
+        );
       const isOfFiles = scenarios.some(({ file }) => file !== undefined);
       console.log(`Run one with: blackstart run ${isOfFiles ? '<file>' : '<name>'}`);
     });
 }
 
-/** The scenarios under one heading for each system, in alphabetical order of the headings. */
-function groupedLines(scenarios: readonly Scenario[]): readonly string[] {
-  const width = Math.max(...scenarios.map(({ name }) => name.length));
-  return [...Map.groupBy(scenarios, systemOf)]
-    .toSorted(([one], [other]) => one.localeCompare(other, 'en'))
-    .flatMap(([system, own]) => [
-      `${shortLine(system)}:`,
-      ...own.map(({ name, title }) => `  ${name.padEnd(width)}  ${shortLine(title)}`),
-      '',
-    ]);
+/** Only a built-in scenario has a purpose. */
+interface Entry extends Partial<Purpose> {
+  readonly scenario: Scenario;
 }
+
+const asJson = ({
+  scenario: { name, title, topology, expect, file },
+  ...purpose
+}: Entry): object => ({
+  name,
+  title,
+  topology: topology.name,
+  expect,
+  file,
+  ...purpose,
+});
+
+/** The scenarios under one heading for each system, in alphabetical order of the headings. */
+function groupedLines(entries: readonly Entry[]): readonly string[] {
+  const label = (entry: Entry): string =>
+    [entry.scenario.name, ...marksOf(entry).map((mark) => `[${mark}]`)].join(' ');
+  return [...Map.groupBy(entries, ({ scenario }) => systemOf(scenario))]
+    .toSorted(([one], [other]) => one.localeCompare(other, 'en'))
+    .flatMap(([system, own]) => {
+      const width = Math.max(...own.map((entry) => label(entry).length));
+      return [
+        `${shortLine(system)}:`,
+        ...own.map(
+          (entry) => `  ${label(entry).padEnd(width)}  ${shortLine(entry.scenario.title)}`,
+        ),
+        '',
+      ];
+    });
+}
+
+const MARKS = {
+  fails: 'is expected to fail: it demonstrates a loss or an outage that its configuration allows',
+  gate: 'is a fixture that `blackstart gate` runs',
+  'self-test': 'tests Blackstart itself',
+};
+
+const marksOf = ({ purpose = 'product', expectedToFail = [] }: Entry): readonly string[] => [
+  ...(expectedToFail.length > 0 ? ['fails'] : []),
+  ...(purpose === 'product' ? [] : [purpose]),
+];
+
+const legend = (entries: readonly Entry[]): readonly string[] =>
+  Object.entries(MARKS)
+    .filter(([mark]) => entries.some((entry) => marksOf(entry).includes(mark)))
+    .map(([mark, meaning]) => `[${mark}] ${meaning}.`);
 
 /** The system that a scenario tests. A topology of several systems is listed under its own name. */
 function systemOf({ topology }: Scenario): string {
@@ -58,5 +101,6 @@ function systemOf({ topology }: Scenario): string {
 const EXAMPLES = `
 Examples:
   blackstart list
+  blackstart list --all             also the fixtures
   blackstart list incident.yaml     show the scenario in a file
   blackstart list --json`;

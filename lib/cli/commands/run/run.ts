@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import { Command } from 'commander';
 import { assertConfigurable, parseConfig } from '../../../config-files/with-config.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { consoleReport } from '../../../reporters/console/run.ts';
@@ -8,7 +9,7 @@ import { concludeTrials, trialsReport } from '../../../reporters/console/trials.
 import { jsonReport } from '../../../reporters/json.ts';
 import { configured } from '../../../runner/prepare-run.ts';
 import { type RunResult, runScenario } from '../../../runner/run-scenario.ts';
-import { namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
+import { meansAllBuiltIn, namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
 import {
   assertVersioned,
   withUpgrades,
@@ -22,6 +23,7 @@ import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
 import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
 import { choicesOf, withVersionOptions } from '../../options/versions.ts';
 import { useColour } from '../../terminal/colour.ts';
+import { askExplicitly } from '../../terminal/prompt.ts';
 import { type ShownTrial, showTrial } from '../../terminal/show-trial.ts';
 import { type DryRunFlags, dryRun } from './dry-run.ts';
 
@@ -71,6 +73,7 @@ export function runCommand(exit: (code: number) => void): Command {
       const versions = choicesOf(flags);
       assertVersioned(chosen, versions);
       for (const scenario of chosen) withUpgrades(withVersions(scenario, versions));
+      if (flags.dryRun !== true && meansAllBuiltIn(names, flags.suites)) await confirmAll(chosen);
       if (flags.on !== undefined) return exit(await runOn(own, chosen.length * flags.trials));
       if (flags.dryRun === true) return dryRun(chosen, flags);
       using runner = trialRunner(flags);
@@ -91,6 +94,16 @@ export function runCommand(exit: (code: number) => void): Command {
       exit(await runShardTrials(open, { shard, trials, run: runner.run }));
     });
   return withShardOptions(withVersionOptions(command));
+}
+
+/** On a terminal, a bare `run` is more often typed in the wrong folder than meant to take hours. */
+async function confirmAll({ length }: readonly Scenario[]): Promise<void> {
+  if (process.stdin.isTTY !== true || process.stderr.isTTY !== true) return;
+  const question = `This folder has no blackstart.yaml. Run all ${length} built-in scenarios?\nThat takes hours, and many of them are expected to fail.`;
+  if (await askExplicitly(question)) return;
+  throw new UsageError('no scenario was run', {
+    hint: 'Name a scenario from `blackstart list`, or write blackstart.yaml for a Compose project with `blackstart init`.',
+  });
 }
 
 interface TrialRunner extends Disposable {

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { packageFolder } from '../../core/package-folder.ts';
+import { loadScenarios, scenariosOfSuite } from './suites.ts';
+
+/** What a built-in scenario is for. */
+export interface Purpose {
+  /** It tests a product, is a fixture of the gate, or tests Blackstart itself. */
+  readonly purpose: 'product' | 'gate' | 'self-test';
+  /** The measures on which it must fail, because it demonstrates a failure. Empty for other scenarios. */
+  readonly expectedToFail: readonly string[];
+}
+
+/** Generated from the tests of the suites, which the package does not contain. */
+export const EXPECTED_FAILURES: string = join(packageFolder, 'fixtures', 'expected-failures.json');
+
+/** The purpose of each built-in scenario. A user's scenario has none, even if it has the same name. */
+export async function builtInPurposes(): Promise<ReadonlyMap<Scenario, Purpose>> {
+  const failures: Record<string, readonly string[]> = JSON.parse(
+    readFileSync(EXPECTED_FAILURES, 'utf8'),
+  );
+  const ofGate = await scenariosOfSuite('gate');
+  const ofLedger = await scenariosOfSuite('ledger');
+  return new Map(
+    (await loadScenarios()).map((scenario): [Scenario, Purpose] => [
+      scenario,
+      {
+        purpose: ofGate.includes(scenario)
+          ? 'gate'
+          : ofLedger.includes(scenario)
+            ? 'self-test'
+            : 'product',
+        expectedToFail: failures[scenario.name] ?? [],
+      },
+    ]),
+  );
+}
