@@ -110,8 +110,8 @@ export async function prepareRun(
   const offered = await hostCapabilities(helpers, needs, env);
   const skipped = offer === undefined ? reasonToSkip(needs, offered) : undefined;
   const isOurs = attached === undefined && skipped === undefined;
-  const { ready = helpers, images } = isOurs ? await prepareProducts(scenario, surroundings) : {};
   if (isOurs) await warnOfCpuShortage(scenario.topology, note);
+  const { ready = helpers, images } = isOurs ? await prepareProducts(scenario, surroundings) : {};
   return {
     ...{
       wanted: withVersions(wanted, versions),

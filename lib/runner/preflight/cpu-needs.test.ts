@@ -38,9 +38,11 @@ test('the warning compares the CPU that a topology would get with what it needs,
   expect(shortageOf(busy, { name: 'galera' })).toBeUndefined();
 });
 
-test('on a slower host, a topology needs a larger share of a CPU', () => {
+test('if a topology needs more CPUs than the host has, the warning has both numbers', () => {
   const slow = { ...calm, pieceMs: 4 * REFERENCE_PIECE_MS };
-  expect(shortageOf(slow, plane)).toContain('needs about 220 % of one CPU');
+  expect(shortageOf(slow, plane)).toBe(
+    'this host has too few CPUs: at their speed, control-plane needs about 2.2, and the host has 2',
+  );
 });
 
 test('there is no warning for a topology whose needs were not measured', () => {

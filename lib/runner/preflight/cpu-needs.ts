@@ -19,6 +19,8 @@ export function shortageOf(
   const { processors, takenPercent, givenPercent } = work;
   const needed = neededOn(work, name);
   if (givenPercent >= needed) return undefined;
+  if (needed > processors * 100)
+    return `this host has too few CPUs: at their speed, ${name} needs about ${(Math.ceil(needed / 10) / 10).toFixed(1)}, and the host has ${processors}`;
   return `this host may be too slow: ${name} needs about ${needed} % of one CPU, but new programs get about ${givenPercent} % now, because others use ${takenPercent} % of the host's ${processors * 100} %${busiestPrograms(work)}`;
 }
 
