@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
+import { InTurnSequencer } from './suites/runner/sequencer.ts';
 
 /** Suites that need the whole host. */
 const ALONE = [
@@ -41,6 +42,7 @@ export default defineConfig({
   test: {
     // What a test logs is printed only if it fails.
     silent: 'passed-only',
+    sequence: { sequencer: InTurnSequencer },
     coverage: {
       provider: 'v8',
       include: ['lib/**/*.ts'],
@@ -54,7 +56,9 @@ export default defineConfig({
           name: 'unit',
           ...native,
           include: ['lib/**/*.test.ts', 'suites/{advice,bench,runner}/**/*.test.ts'],
-          exclude: ['docker', 'browser', 'page', 'vm'].map((kind) => `lib/**/*.${kind}.test.ts`),
+          exclude: ['docker', 'browser', 'page', 'smoke', 'vm'].map(
+            (kind) => `lib/**/*.${kind}.test.ts`,
+          ),
           testTimeout: 30_000,
           setupFiles: 'suites/runner/seed-properties.ts',
           // Files share their worker's modules, because loading takes longer than most tests. A test must undo its
@@ -85,7 +89,8 @@ export default defineConfig({
         test: {
           name: 'smoke',
           ...scenarios,
-          include: ['suites/smoke/*.test.ts'],
+          globalSetup: [scenarios.globalSetup, 'suites/runner/prepare-compose.ts'],
+          include: ['suites/smoke/*.test.ts', 'lib/**/*.smoke.test.ts'],
           maxWorkers: 2,
           sequence: { groupOrder: 3 },
         },

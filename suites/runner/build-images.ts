@@ -1,6 +1,7 @@
 import type { TestProject } from 'vitest/node';
 import { showActivity } from '../../lib/cli/terminal/activity.ts';
 import { setUpFor } from '../../lib/runner/preflight/set-up-docker.ts';
+import { ownSuites } from '../../lib/runner/scenarios/suites.ts';
 import { withUpgrades } from '../../lib/runner/scenarios/with-versions.ts';
 import { readExpectedResults } from '../support/scenario-test.ts';
 
@@ -9,7 +10,9 @@ import { readExpectedResults } from '../support/scenario-test.ts';
  * A build beside a running cluster would distort that cluster's recovery times.
  */
 export async function setup(project: TestProject): Promise<void> {
-  const files = project.vitest.state.getPaths().filter((file) => project.matchesTestGlob(file));
+  const files = project.vitest.state
+    .getPaths()
+    .filter((file) => file.startsWith(ownSuites) && project.matchesTestGlob(file));
   const topologies = (await readExpectedResults(files)).map(
     ({ scenario }) => withUpgrades(scenario).topology,
   );

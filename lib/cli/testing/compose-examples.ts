@@ -1,12 +1,14 @@
-import { cpSync, existsSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, renameSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { delimiter, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { findCompose } from '../../compose/program.ts';
 import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
 import { silent } from '../../core/async/progress.ts';
 import { packageFolder } from '../../core/package-folder.ts';
+import { helperRun } from '../../engine/docker/labels.ts';
 import { runProgram } from '../../engine/host/run-program.ts';
-import type { Ready } from '../../engine/setup/set-up.ts';
+import { IMAGES_FOLDER, RUNNER } from '../../engine/images/built-in.ts';
+import { type Ready, setUp } from '../../engine/setup/set-up.ts';
 import { setUpFor } from '../../runner/preflight/set-up-docker.ts';
 import { runInProcess } from './run-in-process.ts';
 
@@ -14,24 +16,44 @@ export const EXAMPLES = join(packageFolder, 'examples', 'compose');
 
 /**
  * Sets up Docker, the base image of the examples, and Compose. Debian 12 has only Compose 1, so a host
- * without a later one gets it from conda-forge, if it has micromamba.
+ * without a later one gets the program of the runner image.
  */
 export async function setUpCompose(): Promise<Ready> {
   const ready = await setUpFor([], { env: process.env, progress: silent });
   process.env['BLACKSTART_BASE_IMAGE'] = ready.base.tag;
   if (findCompose() !== undefined) return ready;
-  const prefix = join(homedir(), '.cache', 'blackstart', 'compose');
-  if (!existsSync(join(prefix, 'bin', 'docker-compose'))) {
-    // From version 5, it needs buildx as a plugin of the Docker command.
-    await runProgram(
-      'micromamba',
-      ['create', '-y', '-q', '-p', prefix, '-c', 'conda-forge', 'docker-compose>=2.20,<3'],
-      { reject: false },
-    );
-  }
-  process.env['PATH'] = `${join(prefix, 'bin')}${delimiter}${process.env['PATH']}`;
+  const program = join(homedir(), '.cache', 'blackstart', 'compose', 'bin', 'docker-compose');
+  if (!existsSync(program)) await copyComposeTo(program);
+  process.env['PATH'] = `${dirname(program)}${delimiter}${process.env['PATH']}`;
   if (findCompose() !== undefined) return ready;
-  throw new Error('these tests need Docker Compose 2.20 or later, or micromamba to install it');
+  throw new Error(`${program} does not run on this host; install Docker Compose 2.20 or later`);
+}
+
+async function copyComposeTo(program: string): Promise<void> {
+  const surroundings = { env: process.env, progress: console.error };
+  const { docker, images } = await setUp({
+    ...surroundings,
+    images: [RUNNER],
+    folder: IMAGES_FOLDER,
+  });
+  const container = await docker.createContainer({
+    Image: images.get(RUNNER),
+    Cmd: ['true'],
+    Labels: helperRun('compose').labels,
+  });
+  const partial = `${program}.${process.pid}`;
+  try {
+    mkdirSync(dirname(program), { recursive: true });
+    await runProgram('docker', [
+      'cp',
+      '--follow-link',
+      `${container.id}:/opt/tools/bin/docker-compose`,
+      partial,
+    ]);
+    renameSync(partial, program);
+  } finally {
+    await container.remove({ v: true });
+  }
 }
 
 /** The result of a gate, with the reason for its verdict. */

@@ -1,0 +1,56 @@
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { differences } from '../../suites/support/outcome.ts';
+import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
+import { judgeFile } from '../runner/reports/judge-file.ts';
+import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
+import { yamlExamples } from './testing/manual-examples.ts';
+import { runInProcess } from './testing/run-in-process.ts';
+
+beforeAll(async () => void (await setUpCompose()));
+
+/** A copy of an example, as its owner has it before the first `init`. */
+function project(name: string): string {
+  const top = temporaryFolder();
+  cpSync(EXAMPLES, top, { recursive: true });
+  rmSync(join(top, name, 'blackstart.yaml'));
+  return join(top, name);
+}
+
+/** Runs `init`, and then its power cut of all machines, without editing the file. */
+async function blackout(cwd: string) {
+  const init = await runInProcess(['init'], { cwd });
+  expect(init.status, init.stderr).toBe(0);
+  const { status, stdout, stderr } = await runInProcess(['run', 'blackout'], { cwd });
+  expect(status, stdout + stderr).toBeLessThan(3);
+  const { verdict } = await judgeFile(join(cwd, 'reports', 'latest', 'history.jsonl'));
+  return { status, verdict, output: stdout + stderr };
+}
+
+test('a Compose project that flushes every write goes from init to a pass in a power cut', async () => {
+  const { status, verdict, output } = await blackout(project('redis'));
+  expect(differences(verdict, { failsBy: [] }), output).toEqual([]);
+  expect(verdict.judgements.map(({ measure }) => measure.name)).toContain('lost-writes');
+  expect(status).toBe(0);
+});
+
+test('the same project loses acknowledged writes if it does not flush', async () => {
+  const cwd = project('redis');
+  const file = join(cwd, 'config', 'redis.conf');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('appendfsync always', 'appendfsync no'));
+  const { status, verdict, output } = await blackout(cwd);
+  expect(differences(verdict, { failsBy: ['lost-writes'] }), output).toEqual([]);
+  expect(status).toBe(1);
+});
+
+// lib/manual.test.ts has the other examples, which need no Compose.
+test.for(yamlExamples().filter(({ kind }) => kind === 'project'))(
+  'the example at $place passes a dry run',
+  async ({ text }) => {
+    const cwd = project('galera');
+    writeFileSync(join(cwd, 'blackstart.yaml'), text);
+    const { status, stderr } = await runInProcess(['run', '--dry-run'], { cwd });
+    expect(status, stderr).toBe(0);
+  },
+);

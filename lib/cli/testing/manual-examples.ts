@@ -1,0 +1,33 @@
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { packageFolder } from '../../core/package-folder.ts';
+
+/** A block of YAML in a page of the manual. */
+export interface YamlExample {
+  /** The page and the line. */
+  readonly place: string;
+  readonly page: string;
+  readonly text: string;
+  /** A `project` is a scenario file for a Compose project. A `fragment` is not a whole file of Blackstart's. */
+  readonly kind: 'scenario' | 'project' | 'comparison' | 'fragment';
+}
+
+/** Every YAML block of the manual, and every YAML file that a page writes with `cat`. */
+export function yamlExamples(): readonly YamlExample[] {
+  const pages = globSync('{*,{docs,examples,fixtures}/**/*}.md', { cwd: packageFolder });
+  return pages.toSorted().flatMap((page) => {
+    const whole = readFileSync(join(packageFolder, page), 'utf8');
+    const blocks = /^```ya?ml\n(.*?)^```|^cat > \S+\.yaml <<'EOF'\n(.*?)^EOF/gms;
+    return [...whole.matchAll(blocks)].map(({ 1: fenced, 2: written, index }) => {
+      const text = fenced ?? written ?? '';
+      const line = whole.slice(0, index).split('\n').length;
+      return { place: `${page}:${line}`, page, text, kind: kindOf(text) };
+    });
+  });
+}
+
+function kindOf(text: string): YamlExample['kind'] {
+  if (/^topologies:/m.test(text)) return 'comparison';
+  if (!/^(name|title|schedule|scenarios):/m.test(text)) return 'fragment';
+  return /^topology:[\s{]*compose:/m.test(text) ? 'project' : 'scenario';
+}
