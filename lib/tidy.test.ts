@@ -108,12 +108,12 @@ const sources = globSync('**/*.ts', { cwd: join(packageFolder, 'lib') })
   .toSorted();
 
 const imports = sources.flatMap((file) =>
-  [...read(file).matchAll(/^(?:import|export)(\s+type)?[^'";]*?from '([^']+)'/gm)].map(
-    ([, type, from = '']) => ({
-      ...{ file, from, folder: file.split('/')[0] ?? '', isType: type !== undefined },
-      target: from.startsWith('.') ? join(file, '..', from) : undefined,
-    }),
-  ),
+  [
+    ...read(file).matchAll(/(?:^(?:import|export)(\s+type)?[^'";]*?from |\bimport\()'([^']+)'/gm),
+  ].map(([, type, from = '']) => ({
+    ...{ file, from, folder: file.split('/')[0] ?? '', isType: type !== undefined },
+    target: from.startsWith('.') ? join(file, '..', from) : undefined,
+  })),
 );
 
 const named = (some: typeof imports) => some.map(({ file, from }) => `${file} imports ${from}`);

@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import type { Command } from 'commander';
 import { stringify } from 'yaml';
 import { HarnessError, UsageError } from '../core/errors/errors.ts';
+import type { Shard } from '../core/model/shard.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { shellQuote } from '../core/text/shell-quote.ts';
 import { newRunId } from '../runner/run-id.ts';
@@ -23,9 +24,16 @@ import { runOverSsh } from '../shards/remote/ssh.ts';
 import { shardFoldersIn } from '../shards/shard-file.ts';
 import { type MergeFlags, printMerged } from './commands/results/merge.ts';
 import { onInterruption } from './interruption.ts';
-import type { ShardFlags } from './options/shards.ts';
 import { showActivity } from './terminal/activity.ts';
 import { versionOf } from './version.ts';
+
+export interface ShardFlags {
+  readonly shard?: Shard;
+  readonly on?: string;
+  readonly shards?: number;
+  readonly runner?: string;
+  readonly podSpec?: string;
+}
 
 type Flags = ShardFlags & MergeFlags & { readonly on: string; readonly dryRun?: true };
 

@@ -1,15 +1,10 @@
 import { type Command, Option } from 'commander';
 import { UsageError } from '../../core/errors/errors.ts';
-import { MAX_SHARDS, parseShard, type Shard } from '../../core/model/shard.ts';
+import { MAX_SHARDS, parseShard } from '../../core/model/shard.ts';
+import type { ShardFlags } from '../on-other-hosts.ts';
 import { atLeastOne } from './numbers.ts';
 
-export interface ShardFlags {
-  readonly shard?: Shard;
-  readonly on?: string;
-  readonly shards?: number;
-  readonly runner?: string;
-  readonly podSpec?: string;
-}
+export type { ShardFlags };
 
 /** Adds the options that divide a command's work among hosts. */
 export const withShardOptions = (command: Command): Command =>

@@ -98,7 +98,8 @@ function formatExpectedTime({ plan, budgetMs = Number.POSITIVE_INFINITY }: GateP
   if (plan.pairs < MIN_SAMPLES) return `the gate cannot pass with --trials below ${MIN_SAMPLES}`;
   const ms = expectedMs(plan);
   const short = ms > budgetMs ? '; --budget is too short for that' : '';
-  return `expected time to a pass: about ${formatMinutes(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
+  const until = plan.outOfSight?.length ? 'if no run shows a regression' : 'to a pass';
+  return `expected time ${until}: about ${formatMinutes(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
 }
 
 const lineOfDurability = (one: DurabilityChange): string =>

@@ -210,6 +210,13 @@ test('every report names a pair that was discarded after running side by side, w
   ]);
 });
 
+test('a dry run of a change that cannot pass gives no time to a pass', () => {
+  const plan = { ...literalGate().plan, outOfSight: ['no run shows a'] };
+  const preview = previewReport(literalGate({ plan }), plain);
+  expect(preview).toContain('this change cannot pass');
+  expect(preview).toContain('expected time if no run shows a regression: about 2 min');
+});
+
 test('a dry run shows how long a pass should take, and whether the budget is enough', () => {
   const expected = 'expected time to a pass: about 2 min on two fast cores';
   expect(previewReport(literalGate(), plain)).toContain(expected);

@@ -52,5 +52,9 @@ A result is kept as long as its files and its scenario are unchanged, **even if 
 mutation counts as inconclusive again. To measure all mutations again, give \`--results\` a new file. That takes hours on
 two cores.
 
+**The totals below are not those of today's gate.** Only the 7 results from 2026-12-29 on were measured with repeated
+faults on one cluster. The other 91 are from an earlier gate, which could fail a change after one or two pairs of runs,
+and did so 42 times. Today's gate needs four pairs to show a loss. Its times are in [the gate's page](gate.md).
+
 In the tables, the name of each mutation is followed by its category and its scenario.
 `;
