@@ -11,7 +11,8 @@ import { spawnBlackstart } from './testing/spawn-blackstart.ts';
 /** Opt-in, for a dedicated Docker daemon only: the test kills it and everything that runs in it. */
 const mayKill = process.env['BLACKSTART_TEST_KILLS_ENGINE'] === '1';
 
-test.runIf(mayKill)('clean removes what a run left in a killed Docker daemon', async () => {
+test('clean removes what a run left in a killed Docker daemon', async ({ skip }) => {
+  skip(!mayKill, 'may not kill Docker: set BLACKSTART_TEST_KILLS_ENGINE=1 on a dedicated daemon');
   const home = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   const env = { XDG_STATE_HOME: home };
   const folder = join(packageFolder, 'images');

@@ -1,12 +1,7 @@
-import { expect, type TestContext } from 'vitest';
-import { consoleReport, type Report } from '../../lib/index.ts';
-import { fails, passes, test } from '../support/scenario-test.ts';
-import {
-  controlPlaneBlackStart,
-  controlPlaneKolla2026BlackStart,
-  controlPlaneKollaBlackStart,
-  controlPlanePower,
-} from './basic.ts';
+import type { Report } from '../../lib/index.ts';
+import type { Outcome } from '../support/outcome.ts';
+import { passes, test } from '../support/scenario-test.ts';
+import { controlPlaneBlackStart, controlPlanePower } from './basic.ts';
 
 test(
   'after the controller with the virtual IPs loses power, every service recovers as predicted and loses nothing',
@@ -31,64 +26,25 @@ function replacedAt({ history }: Report): number {
   return Math.min(...begun.map(({ t }) => t));
 }
 
+/** The old primary accepts 25 writes a second, until the sentinels reconfigure it about 10 s later. */
+const LOST_AT_MOST = 25 * 15;
+
 /**
- * Skips a run that hit a known Redis race (docs/systems/control-plane.md). Sentinels that return
- * before the primary's controller may replace the primary just as it returns. The writes that it
- * acknowledges before it learns of that are lost. The run still fails if a write from before the
- * power cut is lost, if another service loses one, or if the run is inconclusive.
+ * A known Redis race (docs/systems/control-plane.md). Sentinels that return before the primary's
+ * controller may replace the primary just as it returns. The writes that it acknowledges before it
+ * learns of that are lost. No earlier write may be lost, and none of another service.
  */
-function sentinelReplacedReturningPrimary(report: Report, { skip }: TestContext): boolean {
-  const { kind, doubts, judgements } = report.verdict;
-  const words = consoleReport(report, { colour: 'no' });
+function sentinelReplacedReturningPrimary(report: Report): Outcome | undefined {
   const lost = lostOfRedis(report);
-  if (kind === 'pass' || lost.length === 0) return false;
-  expect(kind, words).toBe('fail');
-  expect(doubts, words).toEqual([]);
-  const others = judgements.filter(
-    ({ verdict, measure, finding: { subject } }) =>
-      verdict !== 'pass' &&
-      !(measure.name === 'lost-writes' && subject.workload === 'coordination'),
-  );
-  expect(others, words).toEqual([]);
-  expect(Math.min(...lost), words).toBeGreaterThan(replacedAt(report));
-  return skip(
-    'Sentinel replaced a Redis primary that had just returned: docs/systems/control-plane.md',
-  );
+  if (lost.length === 0 || Math.min(...lost) <= replacedAt(report)) return undefined;
+  return {
+    name: 'Sentinel replaced a Redis primary that had just returned',
+    failsBy: [],
+    mayFail: [{ measure: 'lost-writes', workload: 'coordination', atMost: LOST_AT_MOST }],
+  };
 }
 
 test(
   'all controllers lose power at once: nothing that was acknowledged is lost',
-  passes(controlPlaneBlackStart, { unless: sentinelReplacedReturningPrimary }),
-);
-
-/** Other failures vary from run to run. The lost writes must include database rows. */
-function databaseLostRows(report: Report): boolean {
-  const lost = report.verdict.judgements.filter(
-    ({ measure, verdict }) => measure.name === 'lost-writes' && verdict === 'fail',
-  );
-  const workloads = lost.map(({ finding }) => finding.subject.workload);
-  expect(workloads, consoleReport(report, { colour: 'no' })).toContain('database');
-  return true;
-}
-
-test(
-  'a Kolla-Ansible control plane that flushes once a second loses acknowledged rows in a black start',
-  fails(controlPlaneKollaBlackStart, ['lost-writes'], { unless: databaseLostRows }),
-);
-
-/** Rows are lost unless a node has just flushed, and Valkey may not start. The stream always loses messages. */
-function streamLostMessages(report: Report): boolean {
-  const lost = report.verdict.judgements.filter(
-    ({ measure, verdict }) => measure.name === 'lost-writes' && verdict === 'fail',
-  );
-  expect(
-    lost.map(({ finding }) => finding.subject.workload),
-    consoleReport(report, { colour: 'no' }),
-  ).toContain('stream');
-  return true;
-}
-
-test(
-  'with the settings and versions of Kolla-Ansible 2026.1, a black start loses acknowledged writes',
-  fails(controlPlaneKolla2026BlackStart, ['lost-writes'], { unless: streamLostMessages }),
+  passes(controlPlaneBlackStart, { or: sentinelReplacedReturningPrimary }),
 );

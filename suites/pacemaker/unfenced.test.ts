@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import type { Report } from '../../lib/index.ts';
+import type { Outcome } from '../support/outcome.ts';
 import { fails, firstValue, test } from '../support/scenario-test.ts';
 import { pacemakerMountedTwice, pacemakerThaws } from './unfenced.ts';
 
@@ -14,15 +15,26 @@ const expectMountedTwice = (report: Report) =>
  * The order of the last writes decides whether rows are lost, the disk is damaged, or both. One of
  * them is enough.
  */
-function showsOneKindOfDamage(report: Report): boolean {
-  expect(report.verdict.doubts).toEqual([]);
-  return ['lost-writes', 'damaged-disks'].filter((name) => firstValue(report, name)).length === 1;
+function showsOneKindOfDamage(report: Report): Outcome | undefined {
+  const [damage, more] = ['lost-writes', 'damaged-disks'].filter((name) =>
+    firstValue(report, name),
+  );
+  if (damage === undefined || more !== undefined) return undefined;
+  return {
+    name: `the only damage is ${damage}`,
+    failsBy: ['two-primaries', damage],
+    // A database on a damaged disk may not start, so it may stay down and be unreadable.
+    ...(damage === 'damaged-disks' && {
+      mayFail: [{ measure: 'nodes-down', atMost: 2 }],
+      mayBeUnknown: /^lost-writes: no final read|^(phantoms|duplicates): no final read/,
+    }),
+  };
 }
 
 test(
   'without fencing, a partition mounts the disk twice and destroys its data',
   fails(pacemakerMountedTwice, ['two-primaries', 'lost-writes', 'damaged-disks'], {
-    unless: showsOneKindOfDamage,
+    or: showsOneKindOfDamage,
   }),
   expectMountedTwice,
 );

@@ -1,5 +1,6 @@
-import { expect, type TestContext } from 'vitest';
+import { expect } from 'vitest';
 import { predictRabbitmqKill, type Report } from '../../lib/index.ts';
+import type { Outcome } from '../support/outcome.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   rabbitmqMirrored,
@@ -16,7 +17,7 @@ const BLACKOUT = rabbitmqMirrored.schedule.length - 1;
 
 test(
   'every way of losing nodes causes a mirrored queue at most the predicted downtime, and loses no message',
-  passes(rabbitmqMirrored, { unless: startsSlowlyHere }),
+  passes(rabbitmqMirrored, { or: startsSlowlyHere }),
   (report) => expect(returnOf(report).clientsMs).toBeLessThanOrEqual(killed.maxMs),
 );
 
@@ -31,23 +32,27 @@ test(
 );
 
 /**
- * Skips the test if only a slow host broke the limit, which includes the start of three nodes. That
- * is the case if the start was no slower than the clean restart at the end of the same run, clients
- * recovered with the nodes, and every other assertion passed.
+ * The limit for the last fault includes the start of three nodes, which depends on the host's CPUs.
+ * On a slow host, that start may take as long as the clean restart at the end of the same run.
  */
-function startsSlowlyHere(report: Report, { skip }: TestContext): boolean {
-  const { doubts, judgements } = report.verdict;
-  const [late, ...others] = judgements.filter(({ verdict }) => verdict !== 'pass');
-  const isLate = late?.measure.name === 'rto.all' && late.finding.subject.blow === BLACKOUT;
-  if (!isLate || others.length > 0 || doubts.length > 0) return false;
-  const { startMs, restartMs, clientsMs } = returnOf(report);
-  if (!(startMs <= restartMs && clientsMs <= killed.maxMs)) return false;
-  return skip(`not shown: rabbitmq-mirrored: ${late.because}, and three nodes start slowly here`);
+function startsSlowlyHere(report: Report): Outcome | undefined {
+  const isLate = report.verdict.judgements.some(
+    ({ verdict, finding }) => verdict === 'fail' && finding.subject.blow === BLACKOUT,
+  );
+  if (!isLate) return undefined;
+  const { offMs, restartMs } = returnOf(report);
+  return {
+    name: 'three nodes start more slowly on this host than the limit assumes',
+    failsBy: [],
+    mayFail: [
+      { measure: 'rto.all', fault: BLACKOUT + 1, atMost: offMs + restartMs + killed.maxMs },
+    ],
+  };
 }
 
 /**
- * The time from power-on to a full cluster, the extra time until clients recovered, and the time of
- * a clean restart.
+ * The time without power, the time of a clean restart, and how long after the full cluster the
+ * clients recovered.
  */
 function returnOf({ history: { events }, measurements }: Report) {
   const timeOf = (type: 'injected' | 'healed') =>
@@ -63,7 +68,7 @@ function returnOf({ history: { events }, measurements }: Report) {
   const live = reads.findLast(({ pass }) => pass === 'live')?.t ?? Number.NaN;
   const restarted = reads.find(({ pass }) => pass === 'restarted')?.t ?? Number.NaN;
   return {
-    startMs: wholeAt - timeOf('healed'),
+    offMs: timeOf('healed') - timeOf('injected'),
     restartMs: restarted - live,
     clientsMs: timeOf('injected') + downtimeMs - wholeAt,
   };

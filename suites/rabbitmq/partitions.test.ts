@@ -1,9 +1,13 @@
-import { expect, type TestContext } from 'vitest';
-import { consoleReport, type Report } from '../../lib/index.ts';
-import { aNodeStayedDown } from '../support/rabbitmq-defects.ts';
-import { fails, passes, test } from '../support/scenario-test.ts';
+import { expect } from 'vitest';
+import type { Report } from '../../lib/index.ts';
+import { loggedBy } from '../support/logs.ts';
+import type { Outcome } from '../support/outcome.ts';
+import { load } from '../support/rabbitmq.ts';
+import { aNodeStayedDown, PAUSES } from '../support/rabbitmq-defects.ts';
+import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
   CUT_MS,
+  FROZEN_MS,
   PAUSED_MS,
   rabbitmqAutoheal,
   rabbitmqFrozen,
@@ -11,6 +15,10 @@ import {
   rabbitmqMirroredCuts,
   rabbitmqQuorumCuts,
 } from './partitions.ts';
+
+/** False only after a node has stayed down. Any other run with a missing fault has the wrong verdict. */
+const wasInjected = ({ history }: Report, fault: number): boolean =>
+  history.events.of('injected').some(({ index }) => index === fault - 1);
 
 /** The time until all clients were served again after a fault, which is numbered from 1. */
 function allServed({ measurements }: Report, injection: number): number | undefined {
@@ -36,20 +44,20 @@ function servedByBridge({ history }: Report): number {
 
 test(
   'a mirrored queue loses no message in any partition',
-  passes(rabbitmqMirroredCuts, { unless: aNodeStayedDown }),
+  passes(rabbitmqMirroredCuts, { or: aNodeStayedDown }),
   (report) => {
     // The leader has paused, and its clients reach no other node.
-    expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
-    expect(servedByBridge(report)).toBeGreaterThan(0);
+    if (wasInjected(report, 3)) expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
+    if (wasInjected(report, 4)) expect(servedByBridge(report)).toBeGreaterThan(0);
   },
 );
 
 test(
   'a quorum queue loses no message in any partition, but is unavailable during a bridge',
-  passes(rabbitmqQuorumCuts, { unless: aNodeStayedDown }),
+  passes(rabbitmqQuorumCuts, { or: aNodeStayedDown }),
   (report) => {
-    expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
-    expect(servedByBridge(report)).toBe(0);
+    if (wasInjected(report, 3)) expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
+    if (wasInjected(report, 4)) expect(servedByBridge(report)).toBe(0);
   },
 );
 
@@ -64,35 +72,23 @@ test(
 );
 
 /**
- * The log lines with which RabbitMQ pauses: its peers had disconnected from it, or it sees too few
- * of them.
+ * A resumed node finds its peers gone and pings them. Whether it pauses depends on which replies
+ * first (docs/systems/rabbitmq.md). If it pauses in time, there is no split brain, and it can lose only
+ * what it confirmed before it paused: at most the messages that waited for it.
  */
-const PAUSES =
-  /We will therefore pause until the \*entire\* cluster recovers|Cluster minority\/secondary status detected/;
-
-/**
- * Skips the test if the frozen node paused itself, because there is then no split brain to see. A
- * resumed node finds its peers gone and pings them. Whether it pauses depends on which replies
- * first (docs/systems/rabbitmq.md). The only failure allowed in such a run is the loss of messages
- * that it confirmed before it paused.
- */
-function theFrozenNodePaused(report: Report, { skip }: TestContext): boolean {
-  const { doubts, judgements } = report.verdict;
-  const failed = judgements.filter(({ verdict }) => verdict === 'fail');
-  const names = failed.map(({ measure }) => measure.name);
-  const paused = report.history.events.of('log').some(({ line }) => PAUSES.test(line));
-  if (!paused || names.includes('two-primaries')) return false;
-  const words = consoleReport(report, { colour: 'no' });
-  expect(
-    names.filter((name) => name !== 'lost-writes'),
-    words,
-  ).toEqual([]);
-  expect(report.verdict.kind, words).not.toBe('error');
-  expect(doubts, words).toEqual([]);
-  return skip('the frozen node paused itself in this run: docs/systems/rabbitmq.md');
+function theFrozenNodePaused(report: Report): Outcome | undefined {
+  if (loggedBy(report, PAUSES).length === 0 || firstValue(report, 'two-primaries') !== 0)
+    return undefined;
+  const atMost = (load.ratePerSecond * (FROZEN_MS + PAUSED_MS)) / 1_000;
+  return {
+    name: 'the frozen node paused itself',
+    failsBy: [],
+    mayFail: [{ measure: 'lost-writes', atMost }],
+    mayBeUnknown: /no final read of [^,]* \(live\)/,
+  };
 }
 
 test(
   'with pause_minority, a node that was frozen resumes as a second leader, and messages are lost',
-  fails(rabbitmqFrozen, ['two-primaries', 'lost-writes'], { unless: theFrozenNodePaused }),
+  fails(rabbitmqFrozen, ['two-primaries', 'lost-writes'], { or: theFrozenNodePaused }),
 );

@@ -88,7 +88,7 @@ export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
 });
 
 /** Longer than it takes to detect and replace a silent leader. */
-const FROZEN_MS = seconds(12);
+export const FROZEN_MS = seconds(12);
 
 /**
  * The leader's side first waits for a connection to the other (net_setuptime, 7 s). After that,

@@ -19,7 +19,7 @@ const named = ({ history }: Report): ReadonlySet<unknown> =>
 
 test(
   'a primary that is killed, stopped or hangs is replaced in time, and no element is lost',
-  passes(redisProcess, { unless: lostAnElection }),
+  passes(redisProcess, { or: lostAnElection }),
   (report) => {
     // A frozen primary resumes as a primary, and is reconfigured only 8 s later.
     expect(firstValue(report, 'two-primaries')).toBeGreaterThan(1_000);
@@ -28,7 +28,7 @@ test(
 
 test(
   'machines that flush every write lose nothing, even in a full power cut',
-  passes(redisPower, { unless: lostAnElection }),
+  passes(redisPower, { or: lostAnElection }),
 );
 
 test(

@@ -18,6 +18,7 @@ export default class ResultsReporter implements Reporter {
       ...named(test),
       state: result.state,
       note: result.state === 'skipped' ? result.note : undefined,
+      outcome: test.meta().outcome,
       errors: (result.errors ?? []).map(formatError),
     });
   }

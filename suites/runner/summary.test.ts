@@ -44,35 +44,52 @@ test('a run in which no test passed or failed does not succeed', () => {
   });
 });
 
-test('the smoke suite fails if the host could not show one of its seven tests', () => {
-  const file = 'suites/smoke/ceph.test.ts';
-  const notShown = result('b', { file, state: 'skipped', note: 'not shown: busy CPUs' });
-  const shown = passing(6).map((one) => ({ ...one, file }));
-  const unit = passing(20).map((one) => ({ ...one, file: 'suites/runner/steps.test.ts' }));
-  const { paragraphs } = summarize([outcome(...unit), outcome(...shown, notShown)]);
-  expect(paragraphs[0]).toContain('this host could not show 1 of 7 scenarios');
+const skip = (note: string | undefined, file = 'suites/galera/basic.test.ts') =>
+  result('b', { state: 'skipped', note, file });
+const unit = passing(100).map((one) => ({ ...one, file: 'suites/runner/steps.test.ts' }));
+
+test.for(['suites/smoke/ceph.test.ts', 'lib/cli/own-project.smoke.test.ts'])(
+  'a skip in %s fails the run, even for a missing program',
+  (file) => {
+    const { failures } = summarize([outcome(...passing(20), skip('missing Compose: none', file))]);
+    expect(failures).toEqual(['the smoke suite may skip no test, and skipped 1']);
+  },
+);
+
+test.for(['slow host: CPUs were busy', 'the product did something else', undefined])(
+  'one scenario test in ten may be skipped with the note %s; with more, the run fails',
+  (note) => {
+    expect(summarize([outcome(...unit, ...passing(9), skip(note))]).succeeded).toBe(true);
+    expect(summarize([outcome(...unit, ...passing(8), skip(note))])).toMatchObject({
+      failures: ['1 of 9 scenario tests were skipped, which is more than one in ten'],
+      succeeded: false,
+    });
+  },
+);
+
+test('the cap also holds for tests without a scenario', () => {
+  const skips = Array(12).fill(skip('not now', 'lib/cli/killed.docker.test.ts'));
+  expect(summarize([outcome(...unit, ...skips)]).failures).toEqual([
+    '12 of 112 tests without a scenario were skipped, which is more than one in ten',
+  ]);
 });
 
-test('one scenario in ten may be not shown; with more, the run fails', () => {
-  const note = 'not shown: CPUs were busy for 94 % of the time';
-  const notShownTest = result('b', { state: 'skipped', note });
-  expect(summarize([outcome(...passing(9), notShownTest)])).toMatchObject({
-    paragraphs: [`${note}\n  suites/galera/basic.test.ts: b`, '9 passed, 0 failed, 1 skipped'],
-    succeeded: true,
-  });
-  const { paragraphs, succeeded } = summarize([outcome(...passing(8), notShownTest)]);
-  expect(paragraphs[0]).toContain('this host could not show 1 of 9 scenarios');
-  expect(paragraphs.at(-1)).toBe('8 passed, 1 failed, 1 skipped');
-  expect(succeeded).toBe(false);
+test('a missing kernel feature or program is exempt from the cap, and the last line has every reason', () => {
+  const named = result('a (skipped: missing Chromium: install it) > c', { state: 'skipped' });
+  const skips = [named, named, skip('missing IPVS: none'), skip('slow host: busy')];
+  const { paragraphs, succeeded } = summarize([outcome(...passing(9), ...skips)]);
+  expect(paragraphs.slice(1)).toEqual([
+    'skipped: missing IPVS: none\n  suites/galera/basic.test.ts: b',
+    'skipped: slow host: busy\n  suites/galera/basic.test.ts: b',
+    '9 passed, 0 failed, 4 skipped (2 missing Chromium, 1 missing IPVS, 1 slow host)',
+  ]);
+  expect(succeeded).toBe(true);
 });
 
-test('a skip reason is reported once, whether it is in a name or a note', () => {
-  const named = result('in Chromium (skipped: no Chromium) > a', { state: 'skipped' });
-  const noted = result('b', { state: 'skipped', note: 'no netem' });
-  expect(summarize([outcome(result('a'), named, named, noted)]).paragraphs).toEqual([
-    'skipped: no Chromium',
-    'skipped: no netem',
-    '1 passed, 0 failed, 3 skipped',
+test('a test whose product did not behave as usual is named', () => {
+  expect(summarize([outcome(result('a', { outcome: 'split votes' }))]).paragraphs).toEqual([
+    'other outcome: split votes\n  suites/galera/basic.test.ts: a',
+    '1 passed, 0 failed',
   ]);
 });
 

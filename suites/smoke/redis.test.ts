@@ -5,7 +5,7 @@ import { smokeRedis, smokeRedisCutOff } from './scenarios.ts';
 
 test(
   'Sentinel replaces a primary in time after a kill, a power cut and a partition, and no write is lost',
-  passes(smokeRedis, { unless: lostAnElection }),
+  passes(smokeRedis, { or: lostAnElection }),
 );
 
 test(

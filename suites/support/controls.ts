@@ -134,7 +134,7 @@ export const controls: readonly Control[] = [
       cell('rabbitmq/partitions', 'rabbitmq-quorum-cuts'),
       cell('rabbitmq/partitions', 'rabbitmq-mirrored-cuts'),
     ],
-    open: 'RabbitMQ 3.10 sometimes leaves a node down after a partition, without losing a message (docs/systems/rabbitmq.md). A frozen node occasionally detects the partition and pauses itself. In both cases, the test is skipped.',
+    open: 'RabbitMQ 3.10 sometimes leaves a node down after a partition, without losing a message (docs/systems/rabbitmq.md). A frozen node occasionally detects the partition and pauses itself. The tests name both outcomes, with their limits.',
   },
   {
     truth: 'A queue on a single node is unavailable when that node is lost',
@@ -170,7 +170,7 @@ export const controls: readonly Control[] = [
       'A silent partition from its broker node makes nova-compute unresponsive, while the service list still shows "up"',
     source:
       'Nova 26.2.2, service_down_time: the list is based on state reports, not on RPC replies',
-    red: [cell('openstack/connections', 'openstack-deaf')],
+    red: [cell('openstack/deaf', 'openstack-deaf')],
     green: [cell('messaging/basic', 'messaging-syn-retries')],
   },
   {

@@ -1,20 +1,32 @@
 import { expect } from 'vitest';
-import { consoleReport, type Report } from '../../lib/index.ts';
+import type { Variation } from './outcome.ts';
 
 /**
- * Judges a run in which a fault hit an order in flight, which is random. A service acknowledges a
- * message before it processes it, so such servers and volumes may never complete. Their rows must
- * exist, and every other assertion must pass.
+ * At 0.15 orders a second, two of a kind are in flight during their 12 s. That happens twice: when a
+ * fault begins, and when its node returns.
  */
-export function ordersWereInFlight(report: Report): boolean {
-  const words = consoleReport(report, { colour: 'no', verbose: true });
-  const { kind, doubts, judgements } = report.verdict;
-  if (kind !== 'fail') return false;
-  expect(doubts, words).toEqual([]);
-  for (const { measure, finding } of judgements.filter(({ verdict }) => verdict !== 'pass')) {
-    expect([measure.name, finding.status], words).toEqual(['lost-writes', 'known']);
-    expect(['servers', 'volumes'], words).toContain(finding.subject.workload);
-    expect(finding.note, words).not.toContain('not listed');
-  }
-  return true;
-}
+const LOST_AT_MOST = 4;
+
+const KINDS: readonly (string | undefined)[] = ['servers', 'volumes'];
+
+/**
+ * Whether a fault hits an order in flight is random. A service acknowledges a message before it
+ * processes it, so such a server or volume may never complete. Its row must still exist.
+ */
+export const ordersWereInFlight: Variation = ({ verdict }) => {
+  const lost = verdict.judgements
+    .filter(({ verdict, measure }) => verdict === 'fail' && measure.name === 'lost-writes')
+    .map(({ finding }) => finding)
+    .filter(({ subject }) => KINDS.includes(subject.workload));
+  if (lost.length === 0) return undefined;
+  for (const { note } of lost) expect(note).not.toContain('not listed');
+  return {
+    name: `orders in flight were lost (${lost.map(({ subject, note }) => `${subject.workload}: ${note}`).join('; ')})`,
+    failsBy: [],
+    mayFail: ['servers', 'volumes'].map((workload) => ({
+      measure: 'lost-writes',
+      workload,
+      atMost: LOST_AT_MOST,
+    })),
+  };
+};

@@ -1,41 +1,38 @@
-import { expect, type TestContext } from 'vitest';
-import { consoleReport, type Report } from '../../lib/index.ts';
+import { loggedBy } from './logs.ts';
+import type { Variation } from './outcome.ts';
 
 /**
  * Log lines of defects in RabbitMQ 3.10.8 on Erlang 25. They occur at random, and keep a node that
  * paused down until it is restarted (docs/systems/rabbitmq.md).
  */
-const defects = {
-  'failed_to_start_child,rabbit_mgmt_external_stats': 'its management agent could not start',
-  'Global hang workaround: global state on': 'its start hangs in Erlang’s global',
-};
-
-const defectIn = ({ history }: Report): string | undefined =>
-  Object.entries(defects).find(([sign]) =>
-    history.events.of('log').some(({ line }) => line.includes(sign)),
-  )?.[1];
-
-/** The next fault is not injected while a node is still down. */
-const NOT_INJECTED = /\bfault \d+ was not injected, because the cluster had not recovered/;
+const DEFECTS =
+  /failed_to_start_child,rabbit_mgmt_external_stats|Global hang workaround: global state on/;
 
 /**
- * Skips the test, with the reason, if one of these defects kept a node down after a partition.
- * The test still fails on any other failed assertion, on any other inconclusive result, and on an error.
+ * If a node logs such a defect and does not come back, the run must fail for that. The other nodes
+ * must still serve in time, and no message may be lost. The next fault is not injected while a node is down.
  */
-export function aNodeStayedDown(report: Report, { skip }: TestContext): boolean {
-  const { kind, doubts, judgements } = report.verdict;
-  const defect = defectIn(report);
-  if (kind === 'pass' || defect === undefined) return false;
-  const words = consoleReport(report, { colour: 'no', verbose: true });
-  expect(['fail', 'unknown'], words).toContain(kind);
-  expect(
-    doubts.filter((reason) => !NOT_INJECTED.test(reason)),
-    words,
-  ).toEqual([]);
-  const failed = judgements.filter(({ verdict }) => verdict === 'fail');
-  const elsewhere = failed.filter(
-    ({ measure }) => !['rto.redundancy', 'nodes-down'].includes(measure.name),
+export const aNodeStayedDown: Variation = (report) => {
+  const machines = loggedBy(report, DEFECTS);
+  const down = report.history.events.of('phase').flatMap((phase) => phase.down ?? []);
+  if (!down.some(({ machine }) => machines.includes(machine))) return undefined;
+  const asserted = report.verdict.judgements.filter(
+    ({ measure }) => measure.name === 'rto.redundancy',
   );
-  expect(elsewhere, words).toEqual([]);
-  return skip(`a node of RabbitMQ 3.10 stayed down (${defect}): docs/systems/rabbitmq.md`);
-}
+  const neverReturned = asserted.some(({ verdict }) => verdict === 'fail')
+    ? ['rto.redundancy']
+    : [];
+  return {
+    name: `a defect of RabbitMQ 3.10 kept ${machines.join(' and ')} down`,
+    failsBy: ['nodes-down', ...neverReturned],
+    mayBeUnknown: /no final read of [^,]* \(live\)/,
+    mayBeInconclusive: /\bfault \d+ was not injected, because the cluster had not recovered/,
+  };
+};
+
+/**
+ * The log lines with which RabbitMQ pauses: its peers had disconnected from it, or it sees too few
+ * of them.
+ */
+export const PAUSES =
+  /We will therefore pause until the \*entire\* cluster recovers|Cluster minority\/secondary status detected/;

@@ -8,7 +8,9 @@ import {
   runScenario,
   type Scenario,
 } from '../../lib/index.ts';
+import { skipNotes } from '../runner/test-result.ts';
 import { outageLogs } from './outage-logs.ts';
+import { differences, type Outcome, type Variation } from './outcome.ts';
 
 /**
  * The expected result of a scenario, as data. The control matrix uses it too (suites/support/controls.ts).
@@ -17,29 +19,21 @@ export interface ExpectedResult {
   readonly scenario: Scenario;
   /** The exact set of measures that must fail. If it is empty, every assertion must pass. */
   readonly failsBy: readonly string[];
-  readonly unless?: Exception;
+  /** Another way in which the product may behave, with the verdict that the run must then have. */
+  readonly or?: Variation;
 }
-
-/**
- * Handles a run with a known random variation. Returns true if it has judged or skipped the run
- * itself.
- */
-type Exception = (report: Report, context: TestContext) => boolean;
 
 /** Expects every assertion to pass, with a conclusive run. */
 export const passes = (
   scenario: Scenario,
-  more: Pick<ExpectedResult, 'unless'> = {},
-): ExpectedResult => ({
-  ...{ scenario, failsBy: [] },
-  ...more,
-});
+  more: Pick<ExpectedResult, 'or'> = {},
+): ExpectedResult => ({ scenario, failsBy: [], ...more });
 
 /** Expects a known bad configuration to fail on exactly these measures, with a conclusive run. */
 export const fails = (
   scenario: Scenario,
   failsBy: readonly [string, ...string[]],
-  more: Pick<ExpectedResult, 'unless'> = {},
+  more: Pick<ExpectedResult, 'or'> = {},
 ): ExpectedResult => ({ scenario, failsBy, ...more });
 
 const expectedResults: ExpectedResult[] = [];
@@ -69,7 +63,10 @@ export function test(
   if (!registersTests) return;
   register(sentence, async (context) => {
     const report = await runOrSkip(expected, context);
-    if (expected.unless?.(report, context) !== true) expectVerdict(report, expected.failsBy);
+    const other = expected.or?.(report);
+    if (other !== undefined)
+      context.task.meta.outcome = `${report.history.header.scenario}: ${other.name}`;
+    expectVerdict(report, other ?? usualOutcome(expected));
     check?.(report);
   });
 }
@@ -90,20 +87,20 @@ async function runOrSkip(
   });
   // Many kernels lack IPVS. Any other missing capability fails the test, because a fault needs it.
   if (report.verdict.kind === 'skipped' && scenario.topology.needs?.includes('ipvs')) {
-    context.skip(`skipped: ${scenario.name}: ${report.verdict.because}`);
+    context.skip(skipNotes.missing('IPVS in the kernel', report.verdict.because));
   }
   const why = heldUpByHost(report, failsBy);
-  if (why !== undefined) context.skip(`not shown: ${scenario.name}: ${why}`);
+  if (why !== undefined) context.skip(skipNotes.slowHost(`${scenario.name}: ${why}`));
   return report;
 }
 
-function expectVerdict(report: Report, failsBy: readonly string[]): void {
-  const words = consoleReport(report, { colour: 'no', verbose: true }) + outageLogs(report);
-  const { kind, doubts, judgements } = report.verdict;
-  expect(kind, words).toBe(failsBy.length === 0 ? 'pass' : 'fail');
-  expect(doubts, words).toEqual([]);
-  const failed = judgements.filter(({ verdict }) => verdict === 'fail');
-  expect(new Set(failed.map(({ measure }) => measure.name)), words).toEqual(new Set(failsBy));
+/** A failure often leaves other assertions unknown. For example, a node that stays down cannot be read. */
+const usualOutcome = ({ failsBy }: ExpectedResult): Omit<Outcome, 'name'> =>
+  failsBy.length === 0 ? { failsBy } : { failsBy, mayBeUnknown: /./ };
+
+function expectVerdict(report: Report, outcome: Omit<Outcome, 'name'>): void {
+  const shown = consoleReport(report, { colour: 'no', verbose: true }) + outageLogs(report);
+  expect(differences(report.verdict, outcome), shown).toEqual([]);
 }
 
 /** The first value of a measure. Undefined if it is not known. */

@@ -26,8 +26,8 @@ const edgeNewest = chaos('edge-newest', {
 for (const [product, version, expected] of [
   ['MariaDB', '11.8', passes(galeraNewest)],
   ['RabbitMQ', '4.2', passes(rabbitmqNewest)],
-  ['Redis', '8', passes(redisNewest, { unless: lostAnElection })],
-  ['Valkey', '9', passes(valkeyNewest, { unless: lostAnElection })],
+  ['Redis', '8', passes(redisNewest, { or: lostAnElection })],
+  ['Valkey', '9', passes(valkeyNewest, { or: lostAnElection })],
   ['HAProxy', '3.0', passes(edgeNewest)],
   ['Ceph', '18', passes(cephNewest)],
   ['Pacemaker', '3.0', passes(pacemakerNewest)],

@@ -117,7 +117,7 @@ test('a user’s Dockerfile may use BuildKit', async ({ skip }) => {
     env,
     reject: false,
   });
-  if (failed) skip('this Docker has no BuildKit');
+  if (failed) skip('missing BuildKit: this Docker client cannot build with it');
   await expect(build(lines, env)).resolves.toBeDefined();
 });
 

@@ -34,7 +34,7 @@ export async function ensureCompose({
     terminal: false,
   });
   if (plan.kind === 'refuse') {
-    return { lacking: `Compose is not installed: ${plan.why}; next: apt-get install ${PACKAGE}` };
+    return { lacking: `missing Compose: ${plan.why}; next: apt-get install ${PACKAGE}` };
   }
   await aptInstall([PACKAGE], 'Compose is not installed', progress);
   return { words: [PACKAGE] };

@@ -115,9 +115,8 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     expect(await dataModel.readAll?.(second())).toEqual([]);
   });
 
-  test.runIf(keptPolicy)(
-    'a mirroring policy is rejected, and an existing one has no effect',
-    async () => {
+  if (keptPolicy !== undefined)
+    test('a mirroring policy is rejected, and an existing one has no effect', async () => {
       const refused = managementRequest(second(), 'policies/%2f/mirrored', {
         withinMs: WITHIN_MS,
         method: 'PUT',
@@ -135,8 +134,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
       expect(await fetchQueueStatus(managementApi(second(), machines))).toMatchObject({
         copies: ['rabbitmq-1'],
       });
-    },
-  );
+    });
 
   test('a queue whose node is down neither accepts nor delivers messages', async () => {
     await send(4);

@@ -10,7 +10,7 @@ export const HEADLESS = 'chromium-headless-shell';
 const names = [HEADLESS, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
 /** Why a test of the report page was skipped, and how to fix that. */
-export const NO_CHROMIUM = `Chromium was not found; install it, or set BLACKSTART_CHROMIUM`;
+export const NO_CHROMIUM = 'missing Chromium: install it, or set BLACKSTART_CHROMIUM';
 
 /**
  * The path of Chromium on this host, or undefined. Throws if BLACKSTART_CHROMIUM names a missing

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import type { Judgement, Verdict } from '../../lib/core/verdict/verdict.ts';
+import { differences } from '../support/outcome.ts';
+
+const judged = (verdict: string, name: string, finding: object = {}) =>
+  ({
+    verdict,
+    because: name,
+    measure: { name },
+    finding: { status: 'known', value: 2, subject: { workload: 'servers', blow: 0 }, ...finding },
+  }) as Judgement;
+
+const verdictOf = (kind: Verdict['kind'], judgements: Judgement[], doubts: string[] = []) => ({
+  kind,
+  because: 'why',
+  judgements,
+  doubts,
+});
+
+const lost = judged('fail', 'lost-writes');
+
+test('a pass is expected unless the outcome names a failure', () => {
+  const passed = verdictOf('pass', [judged('pass', 'lost-writes')]);
+  expect(differences(passed, { failsBy: [] })).toEqual([]);
+  expect(differences(passed, { failsBy: ['lost-writes'] })).toEqual(['lost-writes did not fail']);
+  expect(differences(verdictOf('fail', [lost]), { failsBy: [] })).toEqual(['failed: lost-writes']);
+});
+
+test('a failure for another reason is not the expected failure', () => {
+  const verdict = verdictOf('fail', [lost, judged('fail', 'rto.all')]);
+  expect(differences(verdict, { failsBy: ['lost-writes'] })).toEqual(['failed: rto.all']);
+});
+
+test.for([
+  ['within its limit', {}, true],
+  ['above its limit', { value: 3 }, false],
+  ['only a lower bound', { status: 'censored' }, false],
+  ['of another workload', { subject: { workload: 'ports', blow: 0 } }, false],
+  ['of another fault', { subject: { workload: 'servers', blow: 1 } }, false],
+] as const)('a failure that may occur, and is %s', ([, finding, isAccepted]) => {
+  const mayFail = [{ measure: 'lost-writes', workload: 'servers', fault: 1, atMost: 2 }];
+  const verdict = verdictOf('fail', [judged('fail', 'lost-writes', finding)]);
+  expect(differences(verdict, { failsBy: [], mayFail })).toHaveLength(isAccepted ? 0 : 1);
+});
+
+test('an unknown assertion and an inconclusive run each need a reason that the outcome names', () => {
+  const unknown = verdictOf('fail', [lost, judged('unknown', 'phantoms')]);
+  const failsBy = ['lost-writes'];
+  expect(differences(unknown, { failsBy })).toEqual(['unknown: phantoms']);
+  expect(differences(unknown, { failsBy, mayBeUnknown: /phantoms/ })).toEqual([]);
+  const inconclusive = { ...unknown, doubts: ['not proven'] };
+  expect(differences(inconclusive, { failsBy, mayBeUnknown: /./ })).toEqual([
+    'inconclusive: not proven',
+  ]);
+  expect(differences(inconclusive, { failsBy, mayBeInconclusive: /proven/ })).toEqual([]);
+});
+
+test.for(['error', 'skipped', 'unknown'] as const)('no outcome accepts a bare %s', (kind) => {
+  const anything = { failsBy: [], mayBeUnknown: /./, mayBeInconclusive: /./ };
+  expect(differences(verdictOf(kind, []), anything)).toEqual([`the verdict is ${kind}: why`]);
+});

@@ -1,0 +1,64 @@
+import type { Report } from '../../lib/index.ts';
+
+type Verdict = Report['verdict'];
+type Judgement = Verdict['judgements'][number];
+
+/** The verdict that a run must have. An assertion that it does not name must pass. */
+export interface Outcome {
+  /** What the product did. `npm test` prints it. */
+  readonly name: string;
+  /** The measures that must fail. */
+  readonly failsBy: readonly string[];
+  readonly mayFail?: readonly Limit[];
+  /** The reasons for which an assertion may be unknown. */
+  readonly mayBeUnknown?: RegExp;
+  /** The reasons for which the whole run may be inconclusive. */
+  readonly mayBeInconclusive?: RegExp;
+}
+
+/** How far an assertion may be exceeded. A value that is only a lower bound is never within it. */
+export interface Limit {
+  readonly measure: string;
+  readonly workload?: string;
+  /** Counted from 1. */
+  readonly fault?: number;
+  readonly atMost: number;
+}
+
+/**
+ * For a product that behaves in more than one way. It returns the outcome that a run must have if
+ * the run shows this behaviour, and undefined if it does not. It cannot skip the check of the verdict.
+ */
+export type Variation = (report: Report) => Outcome | undefined;
+
+/** Everything in which a verdict differs from an outcome, as sentences. */
+export function differences(verdict: Verdict, outcome: Omit<Outcome, 'name'>): readonly string[] {
+  const { kind, because, doubts, judgements } = verdict;
+  const { failsBy, mayFail = [], mayBeUnknown, mayBeInconclusive } = outcome;
+  const failed = judgements.filter((one) => one.verdict === 'fail');
+  const unknown = judgements.filter((one) => one.verdict === 'unknown');
+  const isOpen = doubts.length > 0 || unknown.length > 0;
+  if (kind !== (failed.length > 0 ? 'fail' : isOpen ? 'unknown' : 'pass'))
+    return [`the verdict is ${kind}: ${because}`];
+  return [
+    ...doubts.filter((why) => !mayBeInconclusive?.test(why)).map((why) => `inconclusive: ${why}`),
+    ...failsBy
+      .filter((name) => !failed.some(({ measure }) => measure.name === name))
+      .map((name) => `${name} did not fail`),
+    ...failed
+      .filter((one) => !failsBy.includes(one.measure.name))
+      .filter((one) => !mayFail.some((limit) => isWithin(one, limit)))
+      .map((one) => `failed: ${one.because}`),
+    // In an inconclusive run, every assertion that does not fail is unknown.
+    ...(doubts.length > 0 ? [] : unknown)
+      .filter((one) => !mayBeUnknown?.test(one.because))
+      .map((one) => `unknown: ${one.because}`),
+  ];
+}
+
+const isWithin = ({ measure, finding }: Judgement, limit: Limit): boolean =>
+  measure.name === limit.measure &&
+  (limit.workload === undefined || finding.subject.workload === limit.workload) &&
+  (limit.fault === undefined || finding.subject.blow === limit.fault - 1) &&
+  finding.status === 'known' &&
+  finding.value <= limit.atMost;
