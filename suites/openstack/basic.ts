@@ -7,11 +7,9 @@ import {
   images,
   logins,
   longestOutage,
-  named,
   noDuplicates,
   noPhantoms,
   nothingLost,
-  pause,
   ports,
   powerCycle,
   restart,
@@ -54,7 +52,7 @@ export const cloud = { services: 'all', profile: 'hardened' } as const;
  * With kernels that time out a silent peer quickly: a new connection after 3 s, an open one after
  * 13 s.
  */
-const prompt = controlPlane({ ...cloud, synRetries: 1, tcpRetries2: 5 });
+export const prompt = controlPlane({ ...cloud, synRetries: 1, tcpRetries2: 5 });
 
 /**
  * A silent connection is closed after 10 to 25 s, and the next broker node is reached a few seconds
@@ -66,7 +64,7 @@ export const DEAF_MS = seconds(45);
  * After that, a lost call waits 60 s for its reply (rpc_response_timeout), and blocks the request
  * that made it.
  */
-const DOWN_MS = DEAF_MS + seconds(60);
+export const DOWN_MS = DEAF_MS + seconds(60);
 
 export const noExtraResources = [noPhantoms, noDuplicates];
 
@@ -74,7 +72,7 @@ export const noExtraResources = [noPhantoms, noDuplicates];
  * What users expect of a cloud. OpenStack does not meet this for orders whose messages are lost
  * with a node.
  */
-const cloudAssertions = [
+export const cloudAssertions = [
   rto.all.atMost(DOWN_MS),
   longestOutage.atMost(DOWN_MS),
   deaf.atMost(DEAF_MS),
@@ -90,24 +88,6 @@ export const controlPlanePowerServices = chaos('control-plane-power-services', {
   title: 'The controller that owns the virtual IPs of a full OpenStack loses power for 20 s',
   topology: prompt,
   schedule: [at(0, powerCycle({ offFor: seconds(20) }), vrrpMaster)],
-  expect: cloudAssertions,
-});
-
-const itsBroker = named('compute-1.broker');
-
-export const openstackBrokerSilent = chaos('openstack-broker-silent', {
-  ...users,
-  title: 'The broker node that a compute host uses hangs for 30 s',
-  topology: prompt,
-  schedule: [at(0, pause({ lasts: seconds(30) }), service('rabbitmq', itsBroker))],
-  expect: cloudAssertions,
-});
-
-export const openstackBrokerRestart = chaos('openstack-broker-restart', {
-  ...users,
-  title: 'All broker nodes are restarted at once',
-  topology: prompt,
-  schedule: [at(0, restart(), service('rabbitmq', all({ of: 'rabbitmq' })))],
   expect: cloudAssertions,
 });
 

@@ -3,39 +3,14 @@ import {
   type ControlPlaneOptions,
   chaos,
   controlPlane,
-  deaf,
   fixtureFolder,
-  named,
   ofSystem,
-  partition,
   rto,
   seconds,
-  servers,
   service,
   stop,
 } from '../../lib/index.ts';
-import { cloud, DEAF_MS, noExtraResources, users, vrrpMaster } from './basic.ts';
-
-/** Expected to fail: `messaging-deaf` with nova-compute. */
-export const openstackDeaf = chaos('openstack-deaf', {
-  ...users,
-  title: 'A compute host is silently partitioned from its broker node for 70 s',
-  topology: controlPlane(cloud),
-  workloads: [servers()],
-  schedule: [
-    at(
-      0,
-      partition({
-        lasts: seconds(70),
-        shape: 'custom',
-        cuts: 'compute-1 <> compute-1.broker',
-        arp: 'passes',
-      }),
-      named('compute-1'),
-    ),
-  ],
-  expect: [ofSystem('nova-compute', deaf.atMost(DEAF_MS)), ...noExtraResources],
-});
+import { noExtraResources, users, vrrpMaster } from './basic.ts';
 
 const withOldConnections = {
   services: 'all',

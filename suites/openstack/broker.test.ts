@@ -1,0 +1,34 @@
+import { expect } from 'vitest';
+import type { Report } from '../../lib/index.ts';
+import { loggedBy } from '../support/logs.ts';
+import { ordersWereInFlight } from '../support/orders.ts';
+import type { Outcome } from '../support/outcome.ts';
+import { PAUSES } from '../support/rabbitmq-defects.ts';
+import { fails, passes, test } from '../support/scenario-test.ts';
+import { openstackBrokerRestart, openstackBrokerSilent } from './broker.ts';
+
+/** The resumed node may pause itself and rejoin, as in rabbitmq-frozen. Orders may be lost either way. */
+function rejoinedOrLostOrders(report: Report): Outcome | undefined {
+  const orders = ordersWereInFlight(report);
+  const inTime = report.verdict.judgements.some(
+    ({ measure, verdict }) => measure.name === 'rto.redundancy' && verdict === 'pass',
+  );
+  if (inTime && loggedBy(report, PAUSES).length > 0)
+    return { ...orders, name: 'the node paused itself and rejoined', failsBy: [] };
+  return orders && { ...orders, failsBy: ['rto.redundancy'] };
+}
+
+test(
+  'a broker node that hung stays partitioned, and OpenStack recovers when that node is restarted',
+  fails(openstackBrokerSilent, ['rto.redundancy'], { or: rejoinedOrLostOrders }),
+  (report) =>
+    expect([
+      ...loggedBy(report, /running_partitioned_network/),
+      ...loggedBy(report, PAUSES),
+    ]).toContain('controller-2'),
+);
+
+test(
+  'OpenStack recovers from a restart of the whole broker',
+  passes(openstackBrokerRestart, { or: ordersWereInFlight }),
+);
