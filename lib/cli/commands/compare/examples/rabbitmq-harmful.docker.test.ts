@@ -9,10 +9,3 @@ test('removing the mirroring policy fails', GATE_WITHIN, async () => {
     because: expect.stringMatching(/rto\.|recover/),
   });
 });
-
-test('a renewed certificate passes', GATE_WITHIN, async () => {
-  expect(await gateExample('rabbitmq', 'harmless')).toEqual({
-    verdict: 'pass',
-    because: expect.stringMatching(/^no regression in \d+ samples/),
-  });
-});

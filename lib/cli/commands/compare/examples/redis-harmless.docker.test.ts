@@ -3,13 +3,6 @@ import { GATE_WITHIN, gateExample, setUpCompose } from '../../../testing/compose
 
 beforeAll(async () => void (await setUpCompose()));
 
-test('data on a tmpfs fails', GATE_WITHIN, async () => {
-  expect(await gateExample('redis', 'harmful', '--scenario', 'blackout')).toEqual({
-    verdict: 'fail',
-    because: expect.stringMatching(/acknowledged writes are lost/),
-  });
-});
-
 test('another log level passes', GATE_WITHIN, async () => {
   expect(await gateExample('redis', 'harmless')).toEqual({
     verdict: 'pass',

@@ -3,13 +3,6 @@ import { GATE_WITHIN, gateExample, setUpCompose } from '../../../testing/compose
 
 beforeAll(async () => void (await setUpCompose()));
 
-test('a health check with the wrong user fails', GATE_WITHIN, async () => {
-  expect(await gateExample('kolla', 'harmful')).toEqual({
-    verdict: 'fail',
-    because: expect.stringMatching(/did not form.*192\.0\.2\.250:3306/),
-  });
-});
-
 test('a comment in a start script is run, and passes', GATE_WITHIN, async () => {
   expect(await gateExample('kolla', 'harmless')).toEqual({
     verdict: 'pass',

@@ -9,10 +9,3 @@ test('restart: "no" fails', GATE_WITHIN, async () => {
     because: expect.stringMatching(/did not (fully )?recover/),
   });
 });
-
-test('a new variable passes', GATE_WITHIN, async () => {
-  expect(await gateExample('patroni', 'harmless', '--scenario', 'store-failover')).toEqual({
-    verdict: 'pass',
-    because: expect.stringMatching(/^no regression in \d+ samples/),
-  });
-});

@@ -3,16 +3,6 @@ import { GATE_WITHIN, gateExample, setUpCompose } from '../../../testing/compose
 
 beforeAll(async () => void (await setUpCompose()));
 
-test('a start script that always bootstraps fails', GATE_WITHIN, async () => {
-  expect(await gateExample('galera', 'harmful', '--scenario', 'db-failover')).toEqual({
-    verdict: 'fail',
-    // Two clusters lose writes, and never have full redundancy. Either may be decided first.
-    because: expect.stringMatching(
-      /writes are lost|rto\.redundancy of db|did not (fully )?recover/,
-    ),
-  });
-});
-
 test('a higher max_connections passes', GATE_WITHIN, async () => {
   expect(await gateExample('galera', 'harmless')).toEqual({
     verdict: 'pass',

@@ -1,0 +1,11 @@
+import { beforeAll, expect, test } from 'vitest';
+import { GATE_WITHIN, gateExample, setUpCompose } from '../../../testing/compose-examples.ts';
+
+beforeAll(async () => void (await setUpCompose()));
+
+test('data on a tmpfs fails', GATE_WITHIN, async () => {
+  expect(await gateExample('redis', 'harmful', '--scenario', 'blackout')).toEqual({
+    verdict: 'fail',
+    because: expect.stringMatching(/acknowledged writes are lost/),
+  });
+});
