@@ -47,7 +47,7 @@ export function chooseScenarios(
     throw new UsageError(
       `expected the name of a scenario, found '${name}'; ${suggestion(name, known)}`,
       {
-        hint: '`blackstart list --all` shows all scenarios.',
+        hint: '`blackstart list` shows the scenarios.',
       },
     );
   });

@@ -36,7 +36,8 @@ export function listCommand(): Command {
         console.log(
           `${hidden} fixtures of the gate and of Blackstart itself are not shown: blackstart list --all`,
         );
-      const isOfFiles = scenarios.some(({ file }) => file !== undefined);
+      // The scenarios of blackstart.yaml are run by their names.
+      const isOfFiles = names.length > 0 && scenarios.some(({ file }) => file !== undefined);
       console.log(`Run one with: blackstart run ${isOfFiles ? '<file>' : '<name>'}`);
     });
 }

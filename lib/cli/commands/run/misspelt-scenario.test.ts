@@ -28,7 +28,7 @@ test.each([
   ['losses-memcached', /did you mean 'memcached-losses'\?/],
   ['galera', /similar names: (galera-[\w-]+, ){4}galera-[\w-]+ and \d+ more\n/],
   ['redis-explodes', /similar names: redis-/],
-  ['zzz', /known names: .* and \d+ more\n.*`blackstart list` shows all/],
+  ['zzz', /known names: .* and \d+ more\n.*`blackstart list` shows the scenarios/],
 ])('the hint for %s is short', async (name, hint) => {
   expect(await refusal(['run', name])).toMatch(hint);
 });
