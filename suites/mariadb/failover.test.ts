@@ -1,8 +1,10 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
+import { type Report, seconds } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
+import type { Outcome } from '../support/outcome.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
+  MHA_MS,
   mariadbKeepalivedPartition,
   mariadbKeepalivedPower,
   mariadbKeepalivedTwoPrimaries,
@@ -22,7 +24,25 @@ test(
   failedOver,
 );
 
-test('MHA loses nothing with semi-synchronous replication', passes(mariadbMhaPower), failedOver);
+/**
+ * If a replica lacks the last transaction, MHA applies it there as a client. That commit waits for a
+ * replica of its own, until rpl_semi_sync_master_timeout ends after 10 s (docs/systems/mariadb.md).
+ */
+function aReplicaWasBehind(report: Report): Outcome | undefined {
+  const signs = [/Need to get diffs from the latest slave/, /Timeout waiting for reply of binlog/];
+  if (signs.some((sign) => loggedBy(report, sign).length === 0)) return undefined;
+  return {
+    name: 'a replica was behind, and its recovery waited for the semi-synchronous timeout',
+    failsBy: [],
+    mayFail: [{ measure: 'rto.all', atMost: MHA_MS + seconds(10) }],
+  };
+}
+
+test(
+  'MHA loses nothing with semi-synchronous replication',
+  passes(mariadbMhaPower, { or: aReplicaWasBehind }),
+  failedOver,
+);
 
 test(
   'MHA loses the writes of an asynchronous primary that is cut off',

@@ -26,7 +26,7 @@ const primary = role('primary');
 const semiSync = { replication: 'semi-sync', waitPoint: 'after-sync' } as const;
 
 /** Four pings, 3 s apart, and the failover itself. The fault lasts longer, so a return cannot pass. */
-const MHA_MS = seconds(30);
+export const MHA_MS = seconds(30);
 const lasts = MHA_MS + seconds(2);
 
 export const mariadbMhaKill = chaos('mariadb-mha-kill', {
