@@ -9,7 +9,13 @@ import { EXAMPLES, setUpCompose } from '../../lib/cli/testing/compose-examples.t
  */
 export async function setup(project: TestProject): Promise<void> {
   if (!project.vitest.state.getPaths().some((file) => file.endsWith('.smoke.test.ts'))) return;
+  const before = { ...process.env };
   await setUpCompose();
   const status = await commandLine(['prepare', join(EXAMPLES, 'redis', 'blackstart.yaml')]);
+  // The workers of every project inherit this process's variables.
+  for (const name of ['PATH', 'BLACKSTART_BASE_IMAGE']) {
+    if (before[name] === undefined) delete process.env[name];
+    else process.env[name] = before[name];
+  }
   if (status !== 0) throw new Error('the images of examples/compose/redis were not built');
 }
