@@ -1,13 +1,11 @@
-import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { silent } from '../../core/async/progress.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { serviceOf } from '../../core/cluster/machine.ts';
 import type { Client } from '../../core/model/system.ts';
-import { packageFolder } from '../../core/package-folder.ts';
 import { dockerPlatform } from '../../engine/docker-platform.ts';
-import { setUp } from '../../engine/setup/set-up.ts';
+import { setUpFor } from '../../runner/preflight/set-up-docker.ts';
 import { type Amqp, connectAmqp } from './clients/amqp.ts';
 import { rabbitmqQueue } from './clients/queue.ts';
 import { QUEUE, RABBITMQ } from './constants.ts';
@@ -59,12 +57,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
   beforeEach(({ onTestFailed }) => onTestFailed(() => console.error(complaints.join('\n'))));
   beforeAll(async () => {
     const topology = rabbitmq({ version, queue: 'plain' });
-    const ready = await setUp({
-      images: ['machine', topology.name],
-      folder: join(packageFolder, 'images'),
-      env: process.env,
-      progress: silent,
-    });
+    const ready = await setUpFor([topology], { env: process.env, progress: silent });
     const cluster = kept.use(
       await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {
         run: `test-${topology.name}-errors-${process.pid}`,
