@@ -7,6 +7,7 @@ import { parse, stringify } from 'yaml';
 import { z } from 'zod';
 import { allAfterSettled } from '../core/async/all-after-settled.ts';
 import { monotonicClock } from '../core/async/clock.ts';
+import { imageName } from '../core/cluster/image-name.ts';
 import type { Machine } from '../core/cluster/machine.ts';
 import type { MachinePlan, Topology } from '../core/model/topology.ts';
 import { packageFolder } from '../core/package-folder.ts';
@@ -87,7 +88,7 @@ beforeAll(async () => {
   for (const image of ofEach.keys()) {
     if ((await findImage(docker, image)) !== undefined) continue;
     made.push(image);
-    const own = ready.images.get(image.split('/').at(-1) ?? '');
+    const [, own] = [...ready.images].find(([name]) => image.endsWith(`/${imageName(name)}`)) ?? [];
     if (own !== undefined) await docker.getImage(own).tag({ repo: image });
   }
   // The others are the same, made from the same folders in the same way.
