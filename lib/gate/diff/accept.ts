@@ -4,10 +4,10 @@ import { shellQuote } from '../../core/text/shell-quote.ts';
 
 /**
  * Accepts a `not judged` difference if an `--accept` pattern matches it. Otherwise adds a hint on
- * how to accept it.
+ * how to accept it. A difference that already has another next step cannot be accepted.
  */
 export function withAccepted(difference: Difference, patterns: readonly string[]): Difference {
-  if (difference.status !== 'not judged') return difference;
+  if (difference.status !== 'not judged' || difference.next !== undefined) return difference;
   const { file, setting } = difference;
   const pattern = patterns.find((one) => namesFile(one, file) || namesSetting(one, setting));
   if (pattern !== undefined) {
@@ -31,7 +31,7 @@ function namesFile(pattern: string, file: string): boolean {
  * Whether a pattern matches a setting, with or without its section. Dashes and underscores are
  * equivalent.
  */
-function namesSetting(pattern: string, setting: string | undefined): boolean {
+export function namesSetting(pattern: string, setting: string | undefined): boolean {
   if (setting === undefined) return false;
   const plain = (text: string): string => text.replaceAll('-', '_');
   return [setting, setting.split(': ').at(-1) ?? ''].some((name) =>

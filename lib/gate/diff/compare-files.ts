@@ -22,6 +22,7 @@ import type { Baseline } from './baseline.ts';
 import { differencesOf } from './differences.ts';
 import { hasDifferentOrder } from './line-order.ts';
 import { changesBetween } from './patches.ts';
+import { withoutVariants } from './user-files.ts';
 import { resultWithoutScenarios } from './verdict-without-runs.ts';
 
 /**
@@ -149,23 +150,6 @@ const put = (
 ): Stack => overlay({ files, whole, order }, below);
 
 const pathOf = ({ system, name }: LayerFile): string => `${system}/${name}`;
-
-/**
- * A scenario's files with its own overrides emptied, for each kind of file for which the user gave
- * a complete configuration.
- */
-const withoutVariants = (own: Files, whole: readonly LayerFile[]): Files =>
-  new Map(
-    [...own].map(([path, text]) => {
-      const [system = '', ...rest] = path.split('/');
-      const name = rest.join('/');
-      const isVariant = whole.some(
-        ({ kind }) =>
-          kind.system === system && kind.inFolder.test(name) && !kind.isWhole?.(name, text),
-      );
-      return [path, isVariant ? '' : text];
-    }),
-  );
 
 /**
  * Stacks the files of both arms. If the scenario's own overrides would hide a setting that the

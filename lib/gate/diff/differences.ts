@@ -1,13 +1,19 @@
 import type { Difference, DifferenceStatus } from '../../configuration/compare/difference.ts';
-import { systemsOf } from '../../configuration/files.ts';
+import { type Files, systemsOf } from '../../configuration/files.ts';
 import type { Layer } from '../../configuration/read/layer.ts';
 import { withAccepted } from './accept.ts';
 import type { Arms, ArmsOptions } from './arms.ts';
 import { fileDifferences } from './file-differences.ts';
 import { newRisks } from './new-risks.ts';
+import { withPredictedLosses } from './predicted-losses.ts';
 import { orderDifferences, settingDifferences } from './setting-differences.ts';
 import { unparsedLines } from './unparsed-lines.ts';
-import { type WrittenPair, writtenInFolders, writtenOnScenario } from './user-files.ts';
+import {
+  type WrittenPair,
+  withoutVariants,
+  writtenInFolders,
+  writtenOnScenario,
+} from './user-files.ts';
 
 /** Differences that need attention come first. */
 const ORDER: readonly DifferenceStatus[] = [
@@ -49,12 +55,42 @@ export function differencesOf(
 function fromScenarios(candidate: Layer, arms: readonly Arms[]): readonly Difference[] {
   return arms.flatMap(({ files: { baseline: own } }) => {
     const files = candidate.files.filter(({ system }) => systemsOf(own).includes(system));
-    return differencesIn(writtenOnScenario({ ...candidate, files }, own), arms);
+    const layer = { ...candidate, files };
+    const pair = writtenOnScenario(layer, own);
+    const listed = differencesIn(pair, arms);
+    const hidden = overriddenDifferences(layer, { own, pair, arms });
+    return [...listed, ...hidden.filter((one) => !listed.some(isSameSetting(one)))];
   });
 }
 
+interface OnScenario {
+  readonly own: Files;
+  /** The candidate on top of `own`. */
+  readonly pair: WrittenPair;
+  readonly arms: readonly Arms[];
+}
+
+/** The changes of the candidate's main files that the scenario's other files override. */
+function overriddenDifferences(
+  candidate: Layer,
+  { own, pair, arms }: OnScenario,
+): readonly Difference[] {
+  const mains = candidate.files.filter(({ kind, name, text }) => kind.isWhole?.(name, text));
+  const plain = writtenOnScenario(candidate, withoutVariants(own, mains));
+  const overridden = settingDifferences({ before: pair.after, after: plain.after }, []);
+  const hidden = settingDifferences(plain, arms).filter((one) =>
+    overridden.some(isSameSetting(one)),
+  );
+  return hidden.length === 0 ? [] : withPredictedLosses(hidden, plain, arms);
+}
+
+const isSameSetting =
+  (one: Difference) =>
+  ({ setting }: Difference): boolean =>
+    setting !== undefined && setting === one.setting;
+
 const differencesIn = (pair: WrittenPair, arms: readonly Arms[]): readonly Difference[] => [
-  ...settingDifferences(pair, arms),
+  ...withPredictedLosses(settingDifferences(pair, arms), pair, arms),
   ...orderDifferences(pair, arms),
   ...unparsedLines(pair),
 ];

@@ -1,3 +1,4 @@
+import { type Files, filesOf, systemsOf } from '../../configuration/files.ts';
 import {
   type DurabilitySetting,
   NOTHING_LOST,
@@ -5,6 +6,7 @@ import {
 } from '../../core/product/durability.ts';
 import { durabilityOf } from '../../predictions/durability.ts';
 import type { FolderOf } from '../../predictions/predict-fault.ts';
+import { productNamed } from '../../systems/index.ts';
 import type { Arm } from './arms.ts';
 
 /** A changed setting that determines which writes can be lost. */
@@ -23,13 +25,28 @@ export function durabilityChanges(
   systems: readonly string[],
   folders: Readonly<Record<Arm, FolderOf>>,
 ): readonly DurabilityChange[] {
-  return systems.flatMap((system) => {
-    const after = durabilityOf(system, folders.candidate(system));
-    return durabilityOf(system, folders.baseline(system)).flatMap((before, index) => {
-      const late = after[index];
-      if (late === undefined || late.value === before.value) return [];
-      return [{ system, knob: before.knob, before, after: late }];
-    });
+  return systems.flatMap((system) =>
+    changesOf(system, (arm) => durabilityOf(system, folders[arm](system))),
+  );
+}
+
+/** The same for files that are not on disk. */
+export const durabilityChangesIn = (
+  files: Readonly<Record<Arm, Files>>,
+): readonly DurabilityChange[] =>
+  [...new Set(Object.values(files).flatMap(systemsOf))].flatMap((system) =>
+    changesOf(system, (arm) => productNamed(system)?.losses?.(filesOf(files[arm], system)) ?? []),
+  );
+
+function changesOf(
+  system: string,
+  settingsOf: (arm: Arm) => readonly DurabilitySetting[],
+): readonly DurabilityChange[] {
+  const after = settingsOf('candidate');
+  return settingsOf('baseline').flatMap((before, index) => {
+    const late = after[index];
+    if (late === undefined || late.value === before.value) return [];
+    return [{ system, knob: before.knob, before, after: late }];
   });
 }
 
@@ -46,6 +63,12 @@ export function losesMore({ before, after }: DurabilityChange): boolean {
   const [was, is] = [rankOf(before.loses), rankOf(after.loses)];
   return was !== undefined && is !== undefined && is > was;
 }
+
+/** Whether the candidate is predicted to lose writes, and not known to lose at most what the baseline does. */
+export const mayLoseMore = ({ before, after, ...setting }: DurabilityChange): boolean =>
+  after.loses !== before.loses &&
+  !losesMore({ ...setting, before: after, after: before }) &&
+  (rankOf(after.loses) !== 0 || losesMore({ ...setting, before, after }));
 
 function rankOf(loses: string): number | undefined {
   if (loses === UNKNOWN_LOSS) return undefined;

@@ -55,6 +55,23 @@ export function writtenOnScenario(candidate: Layer, own: Files): WrittenPair {
   };
 }
 
+/**
+ * A scenario's files with its own overrides emptied, for each kind of file for which the user gave
+ * a complete configuration.
+ */
+export const withoutVariants = (own: Files, whole: readonly LayerFile[]): Files =>
+  new Map(
+    [...own].map(([path, text]) => {
+      const [system = '', ...rest] = path.split('/');
+      const name = rest.join('/');
+      const isVariant = whole.some(
+        ({ kind }) =>
+          kind.system === system && kind.inFolder.test(name) && !kind.isWhole?.(name, text),
+      );
+      return [path, isVariant ? '' : text];
+    }),
+  );
+
 /** The paths in a folder of the file with this system and name: one for each machine. */
 export const copiesOf = (
   { folder, files }: Layer,
