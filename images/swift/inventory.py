@@ -1,24 +1,29 @@
 #!/usr/bin/python3
-"""Reports what is on this node's disk, as JSON Lines on port 6300.
+"""Reports what this node holds, as JSON Lines on port 6300.
 
-It only reads. A request to the container server would commit pending rows, and so protect them from a power cut.
+A poll reads only the disk. A request to the container server would commit pending rows, and so protect them from a
+power cut. A final read asks the node's servers, because a file that its server cannot find is no replica.
 """
 
 import base64
+import json
 import os
 import pickle
 import signal
 import sqlite3
 from contextlib import closing, suppress
 from glob import glob
+from http.client import HTTPConnection
 from pathlib import Path
 
+from swift.common.ring import Ring
 from swift.obj.diskfile import read_metadata
 
-from contents import version_in
+from contents import DAMAGED, version_in
 from lines import serve
 
 DEVICE = '/srv/node/d1'
+ACCOUNT = 'AUTH_blackstart'
 
 
 def newest_files() -> dict[str, str]:
@@ -53,18 +58,45 @@ def timestamps() -> dict:
 
 
 def objects() -> list:
-    found = []
+    """The name and the version of each object that this node's object server returns."""
+    on_disk = {}
     for path in newest_files().values():
         if path.endswith('.data'):
             container, name = read_metadata(path)['name'].split('/')[-2:]
             if container == 'objects':
-                found.append([int(name), version_in(int(name), Path(path).read_bytes())])
-    return sorted(found)
+                on_disk.setdefault(int(name), []).append(version_in(int(name), Path(path).read_bytes()))
+    ring = Ring('/etc/swift', ring_name='object')
+    found = []
+    for name, versions in sorted(on_disk.items()):
+        # The server would quarantine a damaged file, and the replicators would then replace it.
+        if DAMAGED in versions:
+            found.append([name, DAMAGED])
+        elif (body := get(ring, ['objects', str(name)])) is not None:
+            found.append([name, version_in(name, body)])
+    return found
 
 
 def listing() -> list[int]:
-    deleted = {name: flag for container, name, _, flag in rows() if container == 'set'}
-    return sorted(int(name) for name, flag in deleted.items() if not flag)
+    """The names that this node's container server lists."""
+    ring = Ring('/etc/swift', ring_name='container')
+    names = []
+    while page := json.loads(get(ring, ['set'], f'?format=json&marker={names[-1] if names else ""}') or '[]'):
+        names += [entry['name'] for entry in page]
+    return sorted(map(int, names))
+
+
+def get(ring: Ring, names: list[str], query: str = '') -> bytes | None:
+    """Asks this node's server as a proxy would. None if it has no such object or container."""
+    partition, (node, *_) = ring.get_nodes(ACCOUNT, *names)
+    path = '/'.join(['', node['device'], str(partition), ACCOUNT, *names])
+    with closing(HTTPConnection('127.0.0.1', node['port'], timeout=10)) as connection:
+        connection.request('GET', path + query)
+        response = connection.getresponse()
+        if response.status == 404:
+            return None
+        if response.status >= 300:
+            raise OSError(f'GET {path}: {response.status} {response.reason}')
+        return response.read()
 
 
 serve(6300, timestamps=timestamps, objects=objects, listing=listing)

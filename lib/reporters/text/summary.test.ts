@@ -84,6 +84,14 @@ test('a service that never recovered has no recovery time', () => {
   );
 });
 
+test('redundancy that was not restored is reported with what was missing', () => {
+  const note = 'last report: toy-2 lacks 10 objects';
+  const findings = { 'rto.redundancy': [{ ...censored, subject: { system: 'toy' }, note }] };
+  expect(summaryOf(literalReport({ events: oneKill, findings }))).toContain(
+    `Full redundancy of toy was not restored (${note}).`,
+  );
+});
+
 test('an unknown value is reported as unknown', () => {
   const findings = { 'rto.all': [known(10), unknown], 'lost-writes': [unknown] };
   expect(summaryOf(literalReport({ events: oneKill.slice(0, 2), findings }))).toBe(

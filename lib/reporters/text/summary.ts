@@ -1,5 +1,6 @@
 import { isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
+import { shortLine } from '../../core/text/short-line.ts';
 import { formatValue } from '../../core/verdict/format-value.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { type FaultFacts, faultsOf } from '../facts/faults.ts';
@@ -64,13 +65,14 @@ function lasted({ fault, from = 0, to, lastsMs }: FaultFacts): string {
   return ms === 0 ? '' : ` ${preposition} ${formatMs(ms)}`;
 }
 
-/** Redundancy is mentioned only if it did not come back. The details have its times. */
+/** Redundancy is mentioned only if it did not come back, with what was missing. The details have its times. */
 function redundancySentences(report: Report): readonly string[] {
-  const systems = findingsOf(report, 'rto.redundancy').flatMap(({ status, subject }) =>
-    status === 'censored' ? (subject.system ?? []) : [],
-  );
+  const open = findingsOf(report, 'rto.redundancy').filter(({ status }) => status === 'censored');
+  const systems = [...new Set(open.flatMap(({ subject }) => subject.system ?? []))];
   if (systems.length === 0) return [];
-  return [`Full redundancy of ${listed([...new Set(systems)])} was not restored`];
+  const lastReports = shortLine([...new Set(open.map(({ note }) => note))].join('; '));
+  const why = lastReports === '' ? '' : ` (${lastReports})`;
+  return [`Full redundancy of ${listed(systems)} was not restored${why}`];
 }
 
 /** Measures that have sentences of their own in the summary. */

@@ -15,6 +15,8 @@ import { inventoriesOf, lagBetween } from './watch.ts';
 
 const REQUEST_WITHIN_MS = 10_000;
 const AGREE_WITHIN_MS = 60_000;
+/** A final read makes one request for each object. */
+const READ_WITHIN_MS = 120_000;
 
 /** One container for each data model. Creating one that exists changes nothing. */
 export async function createContainers(
@@ -70,7 +72,7 @@ function dataModel(contents: 'objects' | 'listing', carryOut: GatewayOperation):
         agreeWithinMs = 0;
         throw error;
       });
-      const how = { port: INVENTORY_PORT, withinMs: REQUEST_WITHIN_MS };
+      const how = { port: INVENTORY_PORT, withinMs: READ_WITHIN_MS };
       return requestOnce(node, { do: contents }, z.array(z.json()), how);
     },
   };
