@@ -1,13 +1,15 @@
 import { allAfterSettled } from '../core/async/all-after-settled.ts';
 import type { Clock } from '../core/async/clock.ts';
 import type { Progress } from '../core/async/progress.ts';
+import type { Machine } from '../core/cluster/machine.ts';
 import type { ServiceState } from '../core/cluster/service.ts';
 import { HarnessError, messageOf } from '../core/errors/errors.ts';
-import { HARNESS_LOG_SERVICE, NEEDED_OPERATOR } from '../core/history/harness-log.ts';
+import { HARNESS_LOG_SERVICE, NEEDED_OPERATOR, REBUILT } from '../core/history/harness-log.ts';
 import type { DownService, EventOf, Recorder } from '../core/history/history.ts';
 import type { Timeline } from '../core/history/timeline.ts';
+import type { DataModel, FormOptions } from '../core/model/system.ts';
 import { type DownCheckOptions, downAmong, type RunningServices } from './down-services.ts';
-import type { Loads, PlacedSystem } from './load/loads.ts';
+import type { Load, Loads, PlacedSystem } from './load/loads.ts';
 import { inStartOrder, inStopOrder } from './start-order.ts';
 
 export interface FinalOptions extends Loads {
@@ -17,6 +19,18 @@ export interface FinalOptions extends Loads {
   readonly progress: Progress;
   readonly signal?: AbortSignal | undefined;
   readonly isHostBusy?: (() => boolean) | undefined;
+  /** Filled by each rebuild, and emptied by the next pass of final reads. */
+  readonly rebuilt: ReadBeforeRebuild[];
+}
+
+/** The data of one workload on one node, or why it could not be read. */
+type Contents = Pick<EventOf<'final-read'>, 'elements' | 'error'>;
+
+/** What a node held before it was rebuilt. It is recorded with the node's next final read. */
+export interface ReadBeforeRebuild {
+  readonly load: Load;
+  readonly machine: Machine;
+  readonly contents: Contents;
 }
 
 /**
@@ -25,28 +39,40 @@ export interface FinalOptions extends Loads {
  */
 export async function readEveryNode(
   pass: EventOf<'final-read'>['pass'],
-  { loads, timeline, recorder, progress, signal }: FinalOptions,
+  { loads, timeline, recorder, progress, signal, rebuilt }: FinalOptions,
 ): Promise<void> {
   progress(`reading the data of every node${pass === 'live' ? '' : ' again'}`);
+  const earlier = rebuilt.splice(0);
   for (const machine of new Set(loads.flatMap(({ machines }) => machines))) {
-    for (const { workload, vocabulary, machines } of loads) {
-      const { readAll, keeps = () => true } = vocabulary;
-      if (readAll === undefined || !machines.includes(machine) || !keeps(machine.name)) continue;
+    for (const load of loads.filter((one) => isStoredOn(machine, one))) {
       signal?.throwIfAborted();
-      const read = await readAll(machine).then(
-        (elements) => ({ elements: [...elements] }),
-        (error: unknown) => ({ error: { code: 'UNREADABLE', message: messageOf(error) } }),
-      );
+      const contents = await contentsOf(machine, load.vocabulary.readAll);
+      const before = earlier.find((one) => one.load === load && one.machine === machine);
       recorder.record({
         t: timeline.now(),
         type: 'final-read',
-        workload: workload.name,
+        workload: load.workload.name,
         machine: machine.name,
         pass,
-        ...read,
+        ...contents,
+        ...(before && { beforeRebuild: before.contents }),
       });
     }
   }
+}
+
+const isStoredOn = (machine: Machine, { vocabulary, machines }: Load): boolean =>
+  vocabulary.readAll !== undefined &&
+  machines.includes(machine) &&
+  (vocabulary.keeps?.(machine.name) ?? true);
+
+async function contentsOf(machine: Machine, read: DataModel['readAll']): Promise<Contents> {
+  const unreadable = (message: string): Contents => ({ error: { code: 'UNREADABLE', message } });
+  if (read === undefined) return unreadable('its data model has no such read');
+  return read(machine).then(
+    (elements) => ({ elements: [...elements] }),
+    (error: unknown) => unreadable(messageOf(error)),
+  );
 }
 
 /**
@@ -58,26 +84,26 @@ export async function restartEverything(
   roll: RunningServices,
   options: FinalOptions & DownCheckOptions,
 ): Promise<readonly DownService[]> {
-  const { systems, progress, clock, signal, isHostBusy } = options;
+  const { systems, progress, clock } = options;
   const activity = 'restarting every service, to check that the data is on disk';
   progress(activity);
-  // The steps of each system are details: there is one for every container.
-  const how = { clock, signal, isHostBusy, progress: (step: string) => progress(activity, step) };
   await inStopOrder(systems, (placed) =>
     placed.system
-      .stop(placed.machines, how)
+      .stop(placed.machines, formOptions(placed, activity, options))
       .catch((error: unknown) => note(placed, 'did not end cleanly', error, options)),
   );
   const stoppedAt = clock.wallTime();
   const down: DownService[] = [];
   await inStartOrder(systems, (placed) =>
-    placed.system.form(placed.machines, how).catch(async (error: unknown) => {
-      note(placed, 'did not come back from a clean restart', error, options);
-      const found = await downAmong(await startedSince(stoppedAt, placed, roll), options);
-      // Unless the wait timed out, a running process may still have been starting.
-      const isOverdue = error instanceof HarnessError && error.code === 'TIMEOUT';
-      down.push(...found.filter(({ state }) => isOverdue || state === 'exited'));
-    }),
+    placed.system
+      .form(placed.machines, formOptions(placed, activity, options))
+      .catch(async (error: unknown) => {
+        note(placed, 'did not come back from a clean restart', error, options);
+        const found = await downAmong(await startedSince(stoppedAt, placed, roll), options);
+        // Unless the wait timed out, a running process may still have been starting.
+        const isOverdue = error instanceof HarnessError && error.code === 'TIMEOUT';
+        down.push(...found.filter(({ state }) => isOverdue || state === 'exited'));
+      }),
   );
   return down;
 }
@@ -90,17 +116,21 @@ export async function startDownServices(
   roll: RunningServices,
   options: FinalOptions,
 ): Promise<void> {
-  const { systems, progress, clock, signal, isHostBusy } = options;
+  const { systems, progress } = options;
   const states = await allAfterSettled([...roll.keys()].map((service) => service.state()));
   const down = [...roll.keys()].filter((_, index) => isStopped(states[index]));
   if (down.length === 0) return;
   const activity = 'starting the services that stayed down, to read their data';
   progress(activity);
   await allAfterSettled(down.map((service) => service.start()));
-  const how = { clock, signal, isHostBusy, progress: (step: string) => progress(activity, step) };
+  for (const { system, machine, name } of down) {
+    const placed = systems.find((one) => one.system.name === system);
+    const action = `started ${machine}/${name}, which had stayed down`;
+    if (placed !== undefined) note(placed, NEEDED_OPERATOR, action, options);
+  }
   await inStartOrder(systems, (placed) =>
     placed.system
-      .form(placed.machines, how)
+      .form(placed.machines, formOptions(placed, activity, options))
       .catch((error: unknown) =>
         note(placed, 'did not come back from a manual start', error, options),
       ),
@@ -109,15 +139,31 @@ export async function startDownServices(
 
 /** Does an operator's work on the systems that did not recover by themselves. It is not measured. */
 export async function repairSystems(options: FinalOptions): Promise<void> {
-  const { systems, progress, clock, signal, isHostBusy } = options;
   const activity = 'repairing the cluster as an operator would, to read its data';
-  const how = { clock, signal, isHostBusy, progress: (step: string) => progress(activity, step) };
-  for (const placed of systems) {
+  for (const placed of options.systems) {
+    const how = formOptions(placed, activity, options);
     const actions = await placed.system.repair?.(placed.machines, how).catch((error: unknown) => {
       note(placed, 'could not be repaired', error, options);
     });
     for (const action of actions ?? []) note(placed, NEEDED_OPERATOR, action, options);
   }
+}
+
+/** Every call of a system after the load gets these options, so no rebuild goes unread or unnamed. */
+function formOptions(placed: PlacedSystem, activity: string, options: FinalOptions): FormOptions {
+  const { clock, signal, isHostBusy, progress, loads, rebuilt } = options;
+  return {
+    ...{ clock, signal, isHostBusy },
+    // The steps of each system are details: there is one for every container.
+    progress: (step) => progress(activity, step),
+    beforeRebuild: async (machine, how) => {
+      for (const load of loads.filter((one) => isStoredOn(machine, one))) {
+        const contents = await contentsOf(machine, load.vocabulary.readAsItIs);
+        rebuilt.push({ load, machine, contents });
+      }
+      note(placed, NEEDED_OPERATOR, `${REBUILT} ${machine.name} ${how}`, options);
+    },
+  };
 }
 
 /** A service that keeps exiting needs no start: its restart policy has been trying. */

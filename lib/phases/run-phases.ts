@@ -286,6 +286,7 @@ async function sixPhases(
   await giveWay();
   const settling = {
     ...{ clock, timeline, recorder, progress, signal, systems, loads: loading.loads },
+    rebuilt: [],
     // If no service came back, the cluster gets no extra time on a busy host.
     isHostBusy: down.length < roll.size ? platform.isBusy : undefined,
   };

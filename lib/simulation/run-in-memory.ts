@@ -42,6 +42,8 @@ export interface MemoryRunOptions {
   readonly journal?: Journal;
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
+  /** Changes the toy system. */
+  readonly system?: (toy: System) => System;
   readonly paths?: readonly RecoveryPath[];
   readonly timers?: readonly SystemTimer[];
   /** Turns the toy scenario into a run that chooses its own faults. */
@@ -73,6 +75,7 @@ export async function runInMemory({
   journal,
   askSettings,
   fencing,
+  system = (toy) => toy,
   paths,
   timers,
   sampler,
@@ -84,7 +87,7 @@ export async function runInMemory({
   });
   const platform = toyPlatform({ cluster, clock, ...(journal === undefined ? {} : { journal }) });
   const topology = toyTopology(cluster);
-  const systems = topology.systems.map((system) => ({ ...system, ...(fencing && { fencing }) }));
+  const systems = topology.systems.map((toy) => ({ ...system(toy), ...(fencing && { fencing }) }));
   const planned: Scenario = {
     name: 'toy-kill',
     title: 'A toy cluster loses a node',

@@ -8,7 +8,7 @@ export const NEEDED_OPERATOR = 'needed an operator';
 
 const REPAIR = ` ${NEEDED_OPERATOR}: `;
 
-/** The first word of a repair that replaced the data of a node. */
+/** The first word of a repair that replaced the data of a node. The node's name follows. */
 export const REBUILT = 'rebuilt';
 
 const harnessLines = ({ events }: History): readonly string[] =>
@@ -24,3 +24,10 @@ export const finalRestartProblems = (history: History): readonly string[] =>
 /** What Blackstart did in an operator's place before the final reads, each as a sentence without a subject. */
 export const repairsOf = (history: History): readonly string[] =>
   harnessLines(history).flatMap((line) => line.split(REPAIR).slice(1));
+
+/** The machines whose data a repair has replaced. */
+export const rebuiltMachinesOf = (history: History): readonly string[] =>
+  repairsOf(history).flatMap((repair) => {
+    const [verb, machine] = repair.split(/,? /);
+    return verb === REBUILT ? (machine ?? []) : [];
+  });

@@ -464,6 +464,12 @@ const finalRead = z.object({
       'The data that was read: numbers for a set, a bank or a queue, and [name, version] for objects.',
     ),
   error: error.optional(),
+  beforeRebuild: z
+    .object({ elements: z.array(json).optional(), error: error.optional() })
+    .optional()
+    .describe(
+      'If Blackstart replaced the data of this node before this read: what the node held until then, or why that could not be read.',
+    ),
 });
 
 const end = z.object({

@@ -104,6 +104,11 @@ export interface DataModel {
    * data model stores nothing for a final read.
    */
   readonly readAll?: (machine: Machine) => Promise<readonly Json[]>;
+  /**
+   * Like `readAll`, but does not wait for the peers. It reads a node that is about to be rebuilt.
+   * Without it, the assertions on such a node's data are unknown.
+   */
+  readonly readAsItIs?: (machine: Machine) => Promise<readonly Json[]>;
 }
 
 export interface FormOptions {
@@ -112,6 +117,11 @@ export interface FormOptions {
   readonly signal?: AbortSignal | undefined;
   /** Whether this host is overloaded. If so, the cluster gets more time to form. */
   readonly isHostBusy?: (() => boolean) | undefined;
+  /**
+   * Must be awaited before a node's data is replaced. It reads that data, and records the repair as
+   * `rebuilt <machine> <how>`. Absent before the load, when a node has nothing to lose.
+   */
+  readonly beforeRebuild?: (machine: Machine, how: string) => Promise<void>;
 }
 
 /** How to run one product: form a cluster, poll the state of its nodes, and send it operations. */
@@ -126,7 +136,8 @@ export interface System {
   form(machines: readonly Machine[], options: FormOptions): Promise<void>;
   /**
    * For a product that may need an operator after a fault: does what its manual says, so that every
-   * node can be read. It runs after the load has stopped, and returns one sentence for each action.
+   * node can be read. It runs after the load has stopped. It returns one sentence for each action,
+   * except for the rebuilds, which `beforeRebuild` has recorded.
    */
   readonly repair?: (
     machines: readonly Machine[],

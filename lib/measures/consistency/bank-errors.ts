@@ -40,7 +40,9 @@ export const bankErrors: Measure = {
       if (settings === undefined) {
         return { status: 'unknown', reason: 'the workload does not record its accounts and total' };
       }
-      const { reads, missing } = finalReads(history, workload, isBalance);
+      const { missing, ...atEnd } = finalReads(history, workload, isBalance);
+      // A transfer is one transaction, so the total is right on a node that lags, too.
+      const reads = [...atEnd.beforeRebuild, ...atEnd.reads];
       const { findings, explanation } = checkBank({
         ...settings,
         reads: spoken.flatMap(({ probe: { id, settledAt, outcome }, operation }) =>

@@ -2,13 +2,14 @@ import { z } from 'zod';
 import { checkSet } from '../../checkers/set/check.ts';
 import type { History } from '../../core/history/events.ts';
 import type { WorkloadFacts } from '../../core/history/history.ts';
+import { shortList } from '../../core/text/short-list.ts';
 import { type FinalRead, finalReads, isNumber, placeOf } from '../history/final-reads.ts';
 import { parseOperations } from '../history/parse-operations.ts';
-import type { Probe } from '../history/probes.ts';
 import { type Count, defineChecks } from './checks.ts';
 import { differing, whyNeverDiffering } from './differing.ts';
-import { lossAmong, whyNeverLost } from './loss.ts';
+import { lossAmong, type Place, whyNeverLost } from './loss.ts';
 import { duplicatesOf, flickerOf, type SetRecords, staleReadsOf } from './set-reads.ts';
+import { type Added, type RebuiltNode, rebuiltNodes } from './set-rebuilds.ts';
 
 /** The data model `set`: `add` adds a number, and `read` returns all numbers. */
 export const setSchema = z.discriminatedUnion('f', [
@@ -21,20 +22,15 @@ const elementsSchema = z.array(z.number());
 interface Records extends SetRecords {
   readonly adds: readonly Added[];
   readonly finals: readonly FinalRead<number>[];
+  readonly rebuilt: readonly RebuiltNode[];
 }
-
-type Added = Probe & { readonly value: number };
 
 /** The checks for a set. Each node must have all elements. */
 export const set = defineChecks<Records>({
   vocabulary: 'set',
   open,
   answers: {
-    lost: ({ adds, finals, missing }) => ({
-      ...lossAmong(adds.filter(isAcknowledged), finals.map(placeIn)),
-      missing,
-      notApplicable: whyNeverLost(adds),
-    }),
+    lost: lostOf,
     phantoms: phantomsOf,
     divergence: divergenceOf,
     duplicates: duplicatesOf,
@@ -46,7 +42,8 @@ export const set = defineChecks<Records>({
 function open(history: History, workload: WorkloadFacts): Records | string {
   const spoken = parseOperations(history, workload, setSchema);
   if (typeof spoken === 'string') return spoken;
-  const { reads: finals, missing } = finalReads(history, workload, isNumber);
+  const atEnd = finalReads(history, workload, isNumber);
+  const { reads: finals, missing } = atEnd;
   const adds = spoken.flatMap(({ probe, operation }) =>
     operation.f === 'add' ? [{ ...probe, value: operation.value }] : [],
   );
@@ -58,6 +55,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   return {
     adds,
     finals,
+    rebuilt: rebuiltNodes(adds, atEnd),
     missing,
     reads: reads.length,
     strange: answered.length - reads.length,
@@ -66,18 +64,32 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   };
 }
 
-const isAcknowledged = ({ outcome }: Probe): boolean => outcome === 'ok';
+function lostOf({ adds, finals, rebuilt, missing }: Records): Count {
+  const acknowledged = adds.filter(({ outcome }) => outcome === 'ok');
+  const withGaps = rebuilt.filter(({ lacking }) => lacking.size > 0);
+  return {
+    ...lossAmong(acknowledged, [...withGaps.map(placeOfRebuilt), ...finals.map(placeIn)]),
+    missing,
+    notApplicable: whyNeverLost(adds),
+  };
+}
 
-function placeIn(read: FinalRead<number>) {
+const placeOfRebuilt = ({ place, read, lacking }: RebuiltNode): Place => ({
+  name: place,
+  evidence: [read.evidence],
+  lacks: ({ value }) => typeof value === 'number' && lacking.has(value),
+});
+
+function placeIn(read: FinalRead<number>): Place {
   const held = new Set<unknown>(read.elements);
   return {
     name: placeOf(read),
     evidence: [read.evidence],
-    lacks: ({ value }: Probe) => !held.has(value),
+    lacks: ({ value }) => !held.has(value),
   };
 }
 
-function phantomsOf({ adds, finals, missing }: Records): Count {
+function phantomsOf({ adds, finals, rebuilt, missing }: Records): Count {
   const possible = new Set(
     adds.filter(({ outcome }) => outcome !== 'fail').map(({ value }) => value),
   );
@@ -86,29 +98,54 @@ function phantomsOf({ adds, finals, missing }: Records): Count {
       .filter(({ outcome }) => outcome === 'info' || outcome === 'open')
       .map(({ value }) => value),
   );
+  const all = [...rebuilt, ...finals.map((read) => ({ read, place: placeOf(read) }))];
+  const isPhantom = (element: number): boolean => !possible.has(element);
+  const found = [...new Set(all.flatMap(({ read }) => read.elements.filter(isPhantom)))];
+  const holders = all.filter(({ read }) => read.elements.some(isPhantom));
+  const where =
+    holders.length < all.length ? ` on ${shortList(holders.map(({ place }) => place))}` : '';
   const present = new Set(finals.flatMap(({ elements }) => elements));
-  const found = [...present].filter((element) => !possible.has(element));
   const recovered = [...present].filter((element) => indeterminate.has(element));
   return {
     value: found.length,
-    evidence: finals
-      .filter(({ elements }) => elements.some((element) => !possible.has(element)))
-      .map(({ evidence }) => evidence),
+    evidence: [...new Set(holders.map(({ read }) => read.evidence))],
     note:
       found.length > 0
-        ? `for example ${found.slice(0, 5).join(', ')}`
+        ? `${examplesOf(found)}${where}`
         : `${recovered.length} of ${indeterminate.size} writes with an unknown outcome were applied`,
     missing,
   };
 }
 
-function divergenceOf({ finals, missing }: Records): Count {
-  const found = differing(finals, (element) => element);
+function divergenceOf({ finals, rebuilt, missing }: Records): Count {
+  const atEnd = differing(finals, (element) => element);
+  const diverged = rebuilt.filter(({ own, lacking }) => own.length + lacking.size > 0);
+  const found = [
+    ...new Set([...atEnd, ...diverged.flatMap(({ own, lacking }) => [...own, ...lacking])]),
+  ];
+  const reads = [...diverged.map(({ read }) => read), ...(atEnd.length > 0 ? finals : [])];
   return {
     value: found.length,
-    evidence: found.length > 0 ? finals.map(({ evidence }) => evidence) : [],
-    note: found.length > 0 ? `for example ${found.slice(0, 5).join(', ')}` : '',
+    evidence: [...new Set(reads.map(({ evidence }) => evidence))],
+    note: [
+      ...(found.length > 0 ? [examplesOf(found)] : []),
+      ...rebuilt.flatMap(differencesOf),
+    ].join('; '),
     missing,
     notApplicable: whyNeverDiffering(finals),
   };
+}
+
+const examplesOf = (elements: readonly number[]): string =>
+  `for example ${elements.slice(0, 5).join(', ')}`;
+
+function differencesOf({ place, own, lacking, undecided }: RebuiltNode): readonly string[] {
+  const parts = [
+    ...(own.length > 0 ? [`had ${own.length} that no other node has`] : []),
+    ...(lacking.size > 0 ? [`lacked ${lacking.size}`] : []),
+    ...(undecided.length > 0
+      ? [`had ${undecided.length} with an unknown outcome, which do not count`]
+      : []),
+  ];
+  return parts.length === 0 ? [] : [`${place} ${parts.join(' and ')}`];
 }

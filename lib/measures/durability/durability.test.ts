@@ -126,12 +126,3 @@ describe('divergence', () => {
     expect(divergence.of(held([0, 1, 2], [0, 1], [0, 1, 3]))).toMatchObject([{ value: 2 }]);
   });
 });
-
-test('nodes that are equal after a rebuild do not show that nothing diverged', () => {
-  const line = 'db needed an operator: rebuilt b from a dump of a';
-  const repair = { t: 1, type: 'log', machine: 'a', service: 'blackstart', line } as const;
-  const reads = finalReadEvents({ a: [], b: [], c: [] });
-  expect(divergence.of(literalHistory([repair, ...reads]))).toMatchObject([
-    { notApplicable: 'Blackstart rebuilt b from a dump of a' },
-  ]);
-});

@@ -58,7 +58,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     ...downLines(history).map((line) => `  ${line}`),
     ...inconclusive.map((reason) => `  inconclusive: ${reason}`),
     ...firstOf('settings', ignoredSettings(history)),
-    ...firstOf('repair', repairsOf(history)),
+    ...repairsOf(history).map((repair) => `  repair: ${shortened(repair)}`),
     ...firstOf('restart', finalRestartProblems(history)),
     ...(wasJudged ? verdict.judgements.flatMap((judgement) => evidence(report, judgement)) : []),
     ...(verdict.hint === undefined ? [] : [`  next:   ${verdict.hint}`]),

@@ -66,8 +66,11 @@ function completion(
   return `${name}, which ${meanings[type]}${by}${after}${why}`;
 }
 
-function finalRead({ workload, machine, pass, elements, error }: EventOf<'final-read'>): string {
+function finalRead(event: EventOf<'final-read'>): string {
+  const { workload, machine, pass, elements, error, beforeRebuild } = event;
+  const held = beforeRebuild?.elements?.length.toLocaleString('en');
+  const before = held === undefined ? '' : `, and ${held} before its rebuild`;
   const what = `final read of ${workload} on ${machine}${pass === 'live' ? '' : ', after the final restart'}`;
   if (error !== undefined) return `${what} failed: ${error.code} ${error.message}`;
-  return `${what}: ${(elements?.length ?? 0).toLocaleString('en')} values found`;
+  return `${what}: ${(elements?.length ?? 0).toLocaleString('en')} values found${before}`;
 }

@@ -20,6 +20,7 @@ export function mariadbAccess({ failover }: Pick<Deployment, 'failover'>): SqlAc
     },
     onCaughtUp: (machine, work) =>
       readFrom(machine, (sql) => untilCaughtUp(sql).then(() => work(sql)), admin),
+    onNode: (machine, work) => readFrom(machine, work, admin),
   };
 }
 

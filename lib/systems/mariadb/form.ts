@@ -3,7 +3,6 @@ import type { PollResult } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
-import { REBUILT } from '../../core/history/harness-log.ts';
 import {
   servicesOf,
   startUnlessRunning,
@@ -39,7 +38,7 @@ export async function formMariadb(forming: Forming): Promise<void> {
 
 /**
  * Starts the servers, and makes all of them follow one primary. A server that cannot follow it is rebuilt
- * from a dump, as an operator would. `actions` says what had to be done.
+ * from a dump, as an operator would. `actions` says what else had to be done.
  */
 export async function formReplication(
   forming: Forming,
@@ -53,13 +52,13 @@ export async function formReplication(
     return silent.length === 0 ? { done: all } : { state: `no answer from ${silent.join(', ')}` };
   });
   const primary = await choosePrimary(seen, forming);
-  const promoted =
+  const actions =
     seen.get(primary.name)?.role === 'primary' ? [] : [`made ${primary.name} writable`];
   await run(primary, MARIADB, ['promote']);
-  const rebuilt = await allAfterSettled(
+  await allAfterSettled(
     servers.filter((one) => one !== primary).map((one) => follow(one, primary, forming)),
   );
-  return { primary, actions: [...promoted, ...rebuilt.flat()] };
+  return { primary, actions };
 }
 
 /** Stops the failover first, so that it does not take the stop of the primary for a fault. */
@@ -96,7 +95,7 @@ async function ownerOfVirtualIp(machines: readonly Machine[]): Promise<string | 
 }
 
 /** Rebuilds a server from the primary, unless both already replicate as they should. */
-async function follow(server: Machine, primary: Machine, forming: Forming): Promise<string[]> {
+async function follow(server: Machine, primary: Machine, forming: Forming): Promise<void> {
   const { mode, failover } = forming.deployment;
   const isMutual = mode === 'primary-primary';
   const follows = await until(`${server.name} connects`, forming, [server, primary], (all) => {
@@ -109,11 +108,11 @@ async function follow(server: Machine, primary: Machine, forming: Forming): Prom
     if (links.includes('stopped') || (!isMutual && own.role === 'primary')) return { done: false };
     return links.includes('connecting') ? { state: 'connecting' } : { done: true };
   });
-  if (follows) return [];
+  if (follows) return;
+  await forming.beforeRebuild?.(server, `from a dump of ${primary.name}`);
   await run(server, MARIADB, ['follow', primary.address, '--rebuild']);
   if (isMutual) await run(primary, MARIADB, ['follow', server.address]);
   if (isMutual && failover === 'none') await run(server, MARIADB, ['promote']);
-  return [`${REBUILT} ${server.name} from a dump of ${primary.name}`];
 }
 
 /** The primary's keepalived starts first, so that it becomes the VRRP master. */

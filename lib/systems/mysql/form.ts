@@ -2,7 +2,6 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { codeOf } from '../../core/errors/errors.ts';
-import { REBUILT } from '../../core/history/harness-log.ts';
 import {
   startUnlessRunning,
   stopIfRunning,
@@ -19,7 +18,7 @@ const WITHIN_MS = 90_000;
 
 /**
  * Bootstraps a group if there is none with a majority, and makes every member join it. Returns what had
- * to be done.
+ * to be done, except for rebuilds.
  */
 export async function formGroup(
   machines: readonly Machine[],
@@ -87,6 +86,7 @@ async function join(member: Machine, donor: Machine, options: FormOptions): Prom
   const [[isSubset] = []] = await query(donor, 'SELECT GTID_SUBSET(?, ?)', [own, ofGroup]);
   const hasErrant = Number(isSubset) !== 1;
   if (hasErrant) {
+    await options.beforeRebuild?.(member, 'because it had transactions that the group lacks');
     await serviceOf(member, MYSQL).kill();
     await member.data.erase();
     await startOutsideGroup(member, options);
@@ -95,11 +95,7 @@ async function join(member: Machine, donor: Machine, options: FormOptions): Prom
     if (codeOf(error) !== IS_STARTING) throw error;
   });
   await until(member, 'is online', isOnline, options);
-  return [
-    hasErrant
-      ? `${REBUILT} ${member.name}, which had transactions that the group lacks`
-      : `made ${member.name} join the group`,
-  ];
+  return hasErrant ? [] : [`made ${member.name} join the group`];
 }
 
 /** The error for a member that is already trying to join. */

@@ -132,4 +132,5 @@ const access: SqlAccess = {
       },
       admin,
     ),
+  onNode: (machine, work) => readFrom(machine, work, admin),
 };

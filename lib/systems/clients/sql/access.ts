@@ -3,7 +3,12 @@ import { eventually } from '../../../core/async/eventually.ts';
 import { within } from '../../../core/async/within.ts';
 import type { Host, Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/history.ts';
-import type { Client, Operation, WorkloadClientOptions } from '../../../core/model/system.ts';
+import type {
+  Client,
+  DataModel,
+  Operation,
+  WorkloadClientOptions,
+} from '../../../core/model/system.ts';
 import { openFailoverClient, type Session } from '../failover-client.ts';
 import { account, connectSql, type Login, type Sql, type SqlConnection } from './connection.ts';
 import { classify } from './errors.ts';
@@ -30,7 +35,21 @@ export interface SqlAccess {
   onWriter<T>(machines: readonly Machine[], work: (sql: Sql) => Promise<T>): Promise<T>;
   /** Runs `work` on a node once it has caught up with its peers. */
   onCaughtUp<T>(machine: Machine, work: (sql: Sql) => Promise<T>): Promise<T>;
+  /** Runs `work` on a node whatever the state of its replication. For a system that rebuilds nodes. */
+  readonly onNode?: <T>(machine: Machine, work: (sql: Sql) => Promise<T>) => Promise<T>;
 }
+
+/** The final reads of a data model whose data `select` returns. */
+export const finalReadsBy = (
+  select: (sql: Sql) => Promise<readonly Json[]>,
+  access: SqlAccess,
+): Pick<DataModel, 'readAll' | 'readAsItIs'> => {
+  const { onNode } = access;
+  return {
+    readAll: (machine) => access.onCaughtUp(machine, select),
+    ...(onNode && { readAsItIs: (machine) => onNode(machine, select) }),
+  };
+};
 
 export interface SqlClientOptions extends ClientOptions {
   /** Behind a proxy or a virtual IP: the query for the name of the machine that responds. */

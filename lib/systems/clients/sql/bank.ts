@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { DataModel, WorkloadSettings } from '../../../core/model/system.ts';
-import type { SqlAccess } from './access.ts';
+import { finalReadsBy, type SqlAccess } from './access.ts';
 import type { Sql } from './connection.ts';
 import { inTransaction } from './transaction.ts';
 
@@ -48,7 +48,7 @@ export const sqlBank = (access: SqlAccess): DataModel => ({
         f === 'read' ? [...(await selectBalances(sql))] : transfer(sql, value, settings),
     });
   },
-  readAll: (machine) => access.onCaughtUp(machine, selectBalances),
+  ...finalReadsBy(selectBalances, access),
 });
 
 const parse = (settings: WorkloadSettings) => settingsSchema.parse(settings);

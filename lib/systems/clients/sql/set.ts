@@ -1,5 +1,5 @@
 import type { DataModel } from '../../../core/model/system.ts';
-import type { SqlAccess } from './access.ts';
+import { finalReadsBy, type SqlAccess } from './access.ts';
 import type { Sql } from './connection.ts';
 
 /** The `set` data model: a table, in which each add is an autocommitted INSERT. */
@@ -20,7 +20,7 @@ export const sqlSet = (access: SqlAccess): DataModel => ({
         return undefined;
       },
     }),
-  readAll: (machine) => access.onCaughtUp(machine, selectElements),
+  ...finalReadsBy(selectElements, access),
 });
 
 /** The elements on this node now. Without wsrep_sync_wait they may lag behind the other nodes. */
