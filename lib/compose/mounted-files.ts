@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync, readlinkSync, type Stats, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, extname, join } from 'node:path';
 import { codeOf, UsageError } from '../core/errors/errors.ts';
 import { hostPathsOf } from './host-access.ts';
 import type { Project } from './project.ts';
@@ -65,6 +65,45 @@ export function textOf({ path, stats }: MountedFile): string | undefined {
   if (!stats.isFile() || stats.size > MAX_TEXT_BYTES) return undefined;
   const text = unlessForbidden(() => readFileSync(path, 'utf8'));
   return text?.includes('\0') === false ? text : undefined;
+}
+
+const CONFIGURATION =
+  /\.(?:conf|config|cfg|cnf|ini|acl|env|sh|json|ya?ml|toml|template|tmpl|tpl)$|\/[^./]+$/;
+
+/**
+ * The texts of these files, in their order, up to a total size. A project may mount more text than fits in memory. The
+ * files that are left out are those least like a configuration: by their name, and by the bulk of their kind in their folder.
+ */
+export function configurationTexts(
+  files: readonly MountedFile[],
+  maxBytes: number,
+): readonly string[] {
+  const small = files.filter(({ stats }) => stats.isFile() && stats.size <= MAX_TEXT_BYTES);
+  const ranked = [
+    ...Map.groupBy(small, ({ path }) => `${dirname(path)}/*${extname(path)}`).values(),
+  ]
+    .flatMap((alike) => {
+      const bytes = alike.reduce((sum, { stats }) => sum + stats.size, 0);
+      return alike.map((file) => ({
+        file,
+        bytes,
+        isOther: Number(!CONFIGURATION.test(file.path)),
+      }));
+    })
+    .toSorted(
+      (one, other) =>
+        Number(one.bytes > maxBytes) - Number(other.bytes > maxBytes) ||
+        one.isOther - other.isOther ||
+        one.file.stats.size - other.file.stats.size,
+    );
+  const chosen = new Set<MountedFile>();
+  let leftBytes = maxBytes;
+  for (const { file } of ranked) {
+    if (file.stats.size > leftBytes) continue;
+    leftBytes -= file.stats.size;
+    chosen.add(file);
+  }
+  return small.flatMap((file) => (chosen.has(file) ? (textOf(file) ?? []) : []));
 }
 
 /** Equal for files with equal contents. An unreadable file equals only itself. */

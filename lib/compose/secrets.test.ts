@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { credentialOf, maskerOf } from './secrets.ts';
+import { maskerOf } from '../core/text/secrets.ts';
+import { secretsOf } from './masking.ts';
+import { credentialOf } from './secrets.ts';
 import { literalProject, literalRead } from './testing/literal-project.ts';
 import { temporaryFolder } from './testing/temporary-folder.ts';
 
@@ -39,7 +41,7 @@ test.for([
 });
 
 test('secrets are masked wherever they appear, and other words are kept', () => {
-  const mask = maskerOf(read(), ['given-1234']);
+  const mask = maskerOf(secretsOf(read(), ['given-1234']));
   expect(
     mask('xpa$word/1x pa$$word/1 pa%24word%2F1 from-a-file given-1234 tea steam yes shop'),
   ).toBe('x***x *** *** *** *** *** steam yes shop');

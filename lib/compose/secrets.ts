@@ -2,17 +2,10 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { ComposeSource } from '../core/cluster/compose-plan.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
-import {
-  isDistinctive,
-  MASK,
-  SECRET_NAME,
-  secretsIn,
-  withoutSecrets,
-} from '../core/text/secrets.ts';
 import { hostPathsOf } from './host-access.ts';
 import { type MountedFile, textOf } from './mounted-files.ts';
 import { projectFolder } from './program.ts';
-import { type ComposeService, escaped, type Project, serviceIn, unescaped } from './project.ts';
+import { type ComposeService, type Project, serviceIn, unescaped } from './project.ts';
 import { variablesOf } from './resolve.ts';
 
 /** Where a credential is in a project. A string is `$VARIABLE`, or else the value itself. */
@@ -103,71 +96,29 @@ export function optionOf(
     String.raw`(?:^[ \t]*|--)${RegExp.escape(name)}(?:[ \t]*=[ \t]*|[ \t]+)(?:"([^"\n]*)"|'([^'\n]*)'|([^\s"']+))`,
     'm',
   );
-  const matches = [...words, ...textsOf(service, read)].map((text) => pattern.exec(text));
-  return matches.find(Boolean)?.slice(1).find(Boolean);
+  const valueIn = (text = ''): string | undefined =>
+    text.includes(name) ? pattern.exec(text)?.slice(1).find(Boolean) : undefined;
+  const given = words.map(valueIn).find(Boolean);
+  if (given !== undefined) return given;
+  // One at a time, because a service may mount much data.
+  for (const file of filesOf(service, read)) {
+    const value = valueIn(textOf(file));
+    if (value !== undefined) return value;
+  }
+  return inlineConfigsOf(service, read.project).map(valueIn).find(Boolean);
 }
 
-/** The text files that a service mounts, and its inline configs. */
-export function textsOf(
+/** The files that a service mounts. */
+export function filesOf(
   service: ComposeService,
   { project, files }: ReadProject,
-): readonly string[] {
+): readonly MountedFile[] {
   const roots = hostPathsOf(service, project);
-  return [
-    ...files
-      .filter(({ path }) => roots.some((root) => path === root || path.startsWith(`${root}/`)))
-      .flatMap((file) => textOf(file) ?? []),
-    ...(service.configs ?? []).map(({ source }) =>
-      unescaped(project.configs[source]?.content ?? ''),
-    ),
-  ];
+  return files.filter(({ path }) =>
+    roots.some((root) => path === root || path.startsWith(`${root}/`)),
+  );
 }
 
-/** Values of switches such as `ALLOW_EMPTY_PASSWORD`. */
-const SWITCH = /^(yes|no|true|false|on|off)$/i;
-
-/** Masking a shorter text would destroy the logs. */
-const SHORTEST_SECRET = 3;
-
-/**
- * A function that masks a project's secrets: its `secrets`, variables with a name such as
- * `*_PASSWORD`, the given credentials, and whatever looks like a password.
- */
-export function maskerOf(
-  read: ReadProject,
-  credentials: readonly string[],
-): (text: string) => string {
-  const { project, source, files } = read;
-  const secrets = Object.values(project.secrets);
-  const secretFiles = secrets.flatMap(({ file }) => (file === undefined ? [] : unescaped(file)));
-  const known = [
-    ...credentials,
-    ...Object.values(project.services)
-      .flatMap(({ environment = {} }) => Object.entries(environment))
-      .flatMap(([name, value]) =>
-        value !== null && (SECRET_NAME.test(name) || /_(PWD|KEY|AUTH)$/i.test(name))
-          ? unescaped(value)
-          : [],
-      ),
-    ...variablesOf(
-      source,
-      secrets.flatMap(({ environment }) => environment ?? []),
-    ).values(),
-    ...files.flatMap((file) => {
-      const text = textOf(file) ?? '';
-      return secretFiles.includes(file.path) || /cookie$/.test(file.path)
-        ? text.split(/\r?\n/)
-        : secretsIn(text).filter((one) => !one.startsWith('$'));
-    }),
-  ]
-    .map((one) => one.trim())
-    .filter((one) => one.length >= SHORTEST_SECRET && !SWITCH.test(one));
-  const patterns = [...new Set(known)]
-    .toSorted((one, other) => other.length - one.length)
-    .flatMap((one) => [...new Set([one, escaped(one), encodeURIComponent(one)])])
-    .map((one) =>
-      isDistinctive(one) ? RegExp.escape(one) : `(?<![\\w-])${RegExp.escape(one)}(?![\\w-])`,
-    );
-  const any = patterns.length === 0 ? undefined : new RegExp(patterns.join('|'), 'g');
-  return (text) => withoutSecrets(any === undefined ? text : text.replace(any, MASK)).text;
-}
+/** The texts of a service's inline configs. */
+export const inlineConfigsOf = (service: ComposeService, project: Project): readonly string[] =>
+  (service.configs ?? []).map(({ source }) => unescaped(project.configs[source]?.content ?? ''));

@@ -67,7 +67,9 @@ export interface ComposePlan {
   readonly storesData: readonly string[];
   /** The time that the containers get to start and become healthy. */
   readonly startWithinMs: number;
-  /** Replaces the project's secrets in a text. */
+  /** The values that no report may show. */
+  readonly secrets: readonly string[];
+  /** Replaces them in a text, and whatever else looks like a password. */
   readonly mask: (text: string) => string;
 }
 

@@ -34,7 +34,7 @@ const VALUE = String.raw`(?:"[^"\n]*"?|'[^'\n]*'?|(?:\\[^\n]|\S)+)`;
 const SECRET_HEADER_NAMES = `(?:${NAMES}|key|auth|authorization)`;
 
 /** The start of a configuration line, also in a diff or after a file name prefix. */
-const BEGINS = String.raw`^[+-]?\s*(?:[^\s:]+: )?`;
+const BEGINS = String.raw`^[+-]?[ \t]*(?:[^\s:]+: )?`;
 
 /** Corosync's `token` is a timeout, so a short number under exactly that name is not a secret. */
 const NO_TIME = String.raw`(?!token[ \t]*[=:]?[ \t]*["']?\d{1,6}(?:m?s)?(?![\w.+/=-]))`;
@@ -43,11 +43,12 @@ const NO_TIME = String.raw`(?!token[ \t]*[=:]?[ \t]*["']?\d{1,6}(?:m?s)?(?![\w.+
 const assigned: Pattern = {
   what: 'a password',
   find: new RegExp(
-    String.raw`((?:\b${NO_TIME}[\w.-]*(?:${NAMES})|(?<![\w.-])pass)[ \t]*["']?[ \t]*[=:][ \t]*["']?)(?![{[]|\*\*\*)(?:(?<=")[^"\n]+|(?<=')[^'\n]+|[^\s"',;<>&\\]+)()`,
+    String.raw`((?:\b${NO_TIME}[\w.-]{0,80}(?:${NAMES})|(?<![\w.-])pass)[ \t]*["']?[ \t]*[=:][ \t]*["']?)(?![{[]|\*\*\*)(?:(?<=")[^"\n]+|(?<=')[^'\n]+|[^\s"',;<>&\\]+)()`,
     'gi',
   ),
 };
 
+/** Repetitions that can start anywhere in a line are bounded. A long line would otherwise take minutes. */
 const patterns: readonly Pattern[] = [
   {
     what: 'a private key',
@@ -74,10 +75,13 @@ const patterns: readonly Pattern[] = [
   },
   {
     what: 'a password',
-    find: /(^[+-]?\s*(?:[^\s:]+: )?(?:requirepass|masterauth|auth_pass|user_pass|tls-key-file-pass)[ \t]+)(?![=:])(?:"[^"\n]*"?|'[^'\n]*'?|\S+)()/gim,
+    find: /(^[+-]?[ \t]*(?:[^\s:]+: )?(?:requirepass|masterauth|auth_pass|user_pass|tls-key-file-pass)[ \t]+)(?![=:])(?:"[^"\n]*"?|'[^'\n]*'?|\S+)()/gim,
   },
   // Redis: user worker on >password #digest ~* +@all
-  { what: 'a password', find: /((?<=^[+-]?\s*user\s[^\n]*\s)[>#<!])(?:"[^"\n]*"|\S+)()/gim },
+  {
+    what: 'a password',
+    find: /((?<=^[+-]?[ \t]*user\s[^\n]{0,2000}\s)[>#<!])(?:"[^"\n]*"|\S+)()/gim,
+  },
   // HAProxy
   {
     what: 'a password',
@@ -126,7 +130,7 @@ const patterns: readonly Pattern[] = [
   {
     what: 'a password',
     find: new RegExp(
-      String.raw`(\b(?:mysql|mariadb)[\w-]*\b[^\n|;]*?\s-p|\bredis-cli\b[^\n|;]*?\s(?:-a|--pass)[ \t]+)(?!\*\*\*)(?=\S)${VALUE}()`,
+      String.raw`(\b(?:mysql|mariadb)[\w-]*\b[^\n|;]{0,2000}?\s-p|\bredis-cli\b[^\n|;]{0,2000}?\s(?:-a|--pass)[ \t]+)(?!\*\*\*)(?=\S)${VALUE}()`,
       'g',
     ),
   },
@@ -241,3 +245,22 @@ export function secretsIn(text: string): readonly string[] {
 /** Whether a secret differs enough from ordinary words to be searched for elsewhere. */
 export const isDistinctive = (secret: string): boolean =>
   secret.length >= 8 && !/^[a-z]+$/i.test(secret);
+
+/** A function that masks these values, also in the forms that they have in URLs, JSON, YAML and Compose's output. */
+export function maskerOf(secrets: readonly string[]): (text: string) => string {
+  const forms = secrets
+    .flatMap((one) => [one, one.replaceAll('$', () => '$$')])
+    .flatMap((one) => [
+      ...[one, encodeURIComponent(one.toWellFormed())],
+      ...[JSON.stringify(one).slice(1, -1), one.replaceAll("'", "''")],
+    ]);
+  const alternatives = [...new Set(forms)]
+    .toSorted((one, other) => other.length - one.length)
+    .map((one) => (isDistinctive(one) ? RegExp.escape(one) : asWord(RegExp.escape(one))));
+  const any = alternatives.length === 0 ? undefined : new RegExp(alternatives.join('|'), 'g');
+  return (text) => withoutSecrets(any === undefined ? text : text.replace(any, MASK)).text;
+}
+
+/** A word also begins after a short option, an escaped line break, or the `-` of a line in a diff. */
+const asWord = (pattern: string): string =>
+  String.raw`(?<=^|[^\w-]|\s-\w|\\n|\n-)${pattern}(?![\w-])`;

@@ -5,7 +5,7 @@ import { contentsDigest, type MountedFile, textOf } from '../../compose/mounted-
 import { projectOf, unescaped } from '../../compose/project.ts';
 import type { Difference } from '../../configuration/compare/difference.ts';
 import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
-import { type Change, patchOf } from './patches.ts';
+import { type Change, patchWriter } from './patches.ts';
 
 /** One arm of a gate on a Compose project. */
 export interface ProjectArm {
@@ -32,17 +32,15 @@ export function projectDifferences(
   candidate: ProjectArm,
 ): ProjectDifferences {
   const [before, after] = [fingerprintOf(baseline.plan), fingerprintOf(candidate.plan)];
-  const mask = (text: string) => baseline.plan.mask(candidate.plan.mask(text));
+  const patchOf = patchWriter([...baseline.plan.secrets, ...candidate.plan.secrets]);
   const changeOf = (path: string, old: string | undefined, now: string | undefined): Change => ({
     ...{ system: 'project', path },
-    patch: mask(
-      patchOf({
-        path,
-        from: old === undefined ? '/dev/null' : `baseline/${path}`,
-        before: old ?? '',
-        after: now ?? '',
-      }),
-    ),
+    patch: patchOf({
+      path,
+      from: old === undefined ? '/dev/null' : `baseline/${path}`,
+      before: old ?? '',
+      after: now ?? '',
+    }),
   });
   const inProject = changedKeys(before.project, after.project, 3).map(([setting, change]) =>
     exercised({ file: PROJECT, setting, change }),

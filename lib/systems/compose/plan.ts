@@ -1,12 +1,14 @@
 import { resolve } from 'node:path';
 import { isHostIn, toAddress } from '../../compose/addresses.ts';
+import { secretsOf } from '../../compose/masking.ts';
 import { planNamespaces } from '../../compose/namespaces.ts';
 import { placeContainers } from '../../compose/placement.ts';
 import { readProject } from '../../compose/read.ts';
-import { credentialOf, maskerOf, type Reference } from '../../compose/secrets.ts';
+import { credentialOf, type Reference } from '../../compose/secrets.ts';
 import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
+import { maskerOf } from '../../core/text/secrets.ts';
 import { endpoints, type Server } from './directory.ts';
 import { type SystemServers, serversOfSystem } from './members.ts';
 import { type ComposeOptions, type SystemOptions, whyNoReference } from './options.ts';
@@ -79,6 +81,10 @@ export function planProject(options: ComposeOptions): PlannedProject {
     }),
   );
   const firstAddresses = namespaces.flatMap(({ interfaces }) => interfaces[0]?.address ?? []);
+  const secrets = secretsOf(
+    read,
+    systems.flatMap((system) => system.secrets),
+  );
   const plan: ComposePlan = {
     ...{ source, project: read.project, namespaces, startWithinMs: startWithin },
     containers: placed.map((one) => ({
@@ -101,10 +107,7 @@ export function planProject(options: ComposeOptions): PlannedProject {
     storesData: systems
       .filter(({ own }) => !['http', 'memcached'].includes(own.protocol))
       .flatMap(({ servers }) => servers.nodes.map(({ id }) => id)),
-    mask: maskerOf(
-      read,
-      systems.flatMap(({ secrets }) => secrets),
-    ),
+    ...{ secrets, mask: maskerOf(secrets) },
   };
   return {
     plan,

@@ -1,4 +1,5 @@
 import { relative, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import {
   type CompareOptions,
@@ -109,8 +110,13 @@ const infinityAsNever = (_: string, value: unknown): unknown =>
 export async function withProgress<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
   using interruption = onInterruption((words) => console.error(`\n${words}`));
   using activity = showActivity();
-  // Without `await`, the `using` resources would be disposed of before the step ends.
-  return await step({ ...activity, signal: interruption.signal });
+  const { signal } = interruption;
+  const result = await step({ ...activity, signal });
+  if (signal.aborted) return result;
+  // A signal that came while the step was computing is handled only in the next turn of the event loop.
+  await setImmediate().then(() => setImmediate());
+  signal.throwIfAborted();
+  return result;
 }
 
 export const givenVersions = (flags: GateFlags): ArmVersions => ({

@@ -180,7 +180,7 @@ function redisCluster(
   sentinels: readonly Recognised[],
   { all, read }: Context,
 ): FoundCluster {
-  if (mentions(nodes, /^\s*cluster-enabled yes|--cluster-enabled\W+yes|redis-cluster/m))
+  if (mentions(nodes, /^[ \t]*cluster-enabled yes|--cluster-enabled\W+yes|redis-cluster/m))
     return { ...clientCluster(nodes), name: 'kv' };
   const { port, lines } = portOf(nodes, USUAL_PORTS.redis[0]);
   return {

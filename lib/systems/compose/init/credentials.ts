@@ -96,7 +96,7 @@ export function redisLogin(
   const hasOwnPassword = sentinels.some(({ command, texts }) =>
     [command, ...texts].some(
       (text) =>
-        /sentinel monitor/.test(text) && /^\s*(echo +["']?)?requirepass/m.test(unescaped(text)),
+        /sentinel monitor/.test(text) && /^[ \t]*(echo +["']?)?requirepass/m.test(unescaped(text)),
     ),
   );
   return present({

@@ -49,17 +49,19 @@ function haproxyBinds(text: string, port: number): readonly string[] {
   const sections = text.split(/^(?=[ \t]*(?:listen|frontend|backend)\s)/m).map((section) => ({
     section,
     name: /^\s*\w+\s+(\S+)/.exec(section)?.[1] ?? '',
-    serves: new RegExp(String.raw`^\s*server(-template)?\s.*:${port}\b`, 'm').test(section),
+    serves: new RegExp(String.raw`^[ \t]*server(-template)?\s.*:${port}\b`, 'm').test(section),
   }));
   const isForReads = ({ name }: { readonly name: string }) =>
     Number(/read(?![_-]?write)|slave|replica|\bro\b/i.test(name));
   return sections
     .filter(({ section, serves }) => {
-      const backend = /^\s*default_backend\s+(\S+)/m.exec(section)?.[1];
+      const backend = /^[ \t]*default_backend\s+(\S+)/m.exec(section)?.[1];
       return serves || sections.some((one) => one.serves && one.name === backend);
     })
     .toSorted((one, other) => isForReads(one) - isForReads(other))
-    .flatMap(({ section }) => /^\s*(?:bind|listen\s+\S+)[ \t]+(\S*:\d+)/m.exec(section)?.[1] ?? []);
+    .flatMap(
+      ({ section }) => /^[ \t]*(?:bind|listen\s+\S+)[ \t]+(\S*:\d+)/m.exec(section)?.[1] ?? [],
+    );
 }
 
 /** The port of an nginx that has an upstream with this port. */
@@ -67,7 +69,7 @@ function nginxListens(text: string, port: number): readonly string[] {
   const upstream = new RegExp(
     String.raw`upstream[^{]*\{[^}]*server\s+[\w.-]+${port === 80 ? '(:80)?' : `:${port}`}[\s;]`,
   );
-  const listens = [...text.matchAll(/^\s*listen\s+((?:[\d.]+:)?\d+)[\s;]/gm)].map(
+  const listens = [...text.matchAll(/^[ \t]*listen\s+((?:[\d.]+:)?\d+)[\s;]/gm)].map(
     ([, bind = '']) => bind,
   );
   return upstream.test(text)

@@ -1,12 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
+import { configurationTexts, textOf } from '../../../compose/mounted-files.ts';
 import {
   type ComposeService,
   declaredPorts,
   isAwaitedJob,
   unescaped,
 } from '../../../compose/project.ts';
-import { type ReadProject, textsOf } from '../../../compose/secrets.ts';
+import { filesOf, inlineConfigsOf, type ReadProject } from '../../../compose/secrets.ts';
 
 /** What a service runs. `database` is a product for which the user must supply a client. */
 export type Kind =
@@ -26,7 +27,7 @@ export interface Recognised {
   readonly kind: Kind;
   /** Its entry point and command. */
   readonly command: string;
-  /** The files that it mounts, and those that its Dockerfile copies. */
+  /** The configuration files that it mounts, and those that its Dockerfile copies. */
   readonly texts: readonly string[];
 }
 
@@ -70,6 +71,9 @@ const CLIENT =
 const SERVER = /(redis|valkey|keydb)-(server|sentinel)|mysqld|mariadbd|rabbitmq-server|entrypoint/;
 const JOB_NAME = /(^|[-_])(init|setup|config(ure|urator)?|migrat\w+|seed|cli|client)($|[-_\d])/;
 
+/** For each service. Anything beyond this is data. */
+const CONFIGURATION_BYTES = 2 * 2 ** 20;
+
 /** Recognises each service by its command, its image, its name and its ports, in this order. */
 export function recognise(read: ReadProject): readonly Recognised[] {
   const { project } = read;
@@ -89,7 +93,12 @@ export function recognise(read: ReadProject): readonly Recognised[] {
       TOOL.test(`${image} ${name}`) ||
       ((CLIENT.test(command) || JOB_NAME.test(name)) && !SERVER.test(command));
     const kind = isHelper ? 'other' : kindOf({ name, service, command, image });
-    return { name, service, kind, command, texts: [...textsOf(service, read), ...copied] };
+    const texts = [
+      ...configurationTexts(filesOf(service, read), CONFIGURATION_BYTES),
+      ...inlineConfigsOf(service, project),
+      ...copied,
+    ];
+    return { name, service, kind, command, texts };
   });
 }
 
@@ -124,11 +133,9 @@ function dockerfileOf(build: ComposeService['build']): {
   const textAt = (path: string): string => {
     const whole = resolve(unescaped(build?.context ?? ''), path);
     try {
-      return build !== undefined && existsSync(whole)
-        ? readFileSync(whole, 'utf8').slice(0, 2 ** 16)
-        : '';
+      return (build && textOf({ path: whole, stats: statSync(whole) })) ?? '';
     } catch {
-      // It is a folder, or cannot be read.
+      // It does not exist.
       return '';
     }
   };
