@@ -3,7 +3,8 @@ import type { Progress } from '../core/async/progress.ts';
 import { seededRandom } from '../core/async/random.ts';
 import { UndoStack } from '../core/async/undo.ts';
 import type { Capability } from '../core/cluster/capability.ts';
-import { HarnessError, messageOf } from '../core/errors/errors.ts';
+import { assertNoneExited } from '../core/cluster/service-startup.ts';
+import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
 import type {
   DownService,
   EffectiveSettings,
@@ -155,6 +156,8 @@ async function sixPhases(
   const undo = new UndoStack();
   cleanUp.defer(() => undo.unwind());
   const { systems, loads } = loadsOf(workloads, topology.systems, machines);
+  const assertProjectRuns = (): Promise<void> =>
+    assertNoneExited(topology.compose ? machines.flatMap(({ services }) => services) : []);
   await inStartOrder(systems, ({ system, machines: placed }, failing) =>
     system.form(placed, {
       clock,
@@ -162,7 +165,10 @@ async function sixPhases(
       isHostBusy: platform.isBusy,
       signal: AbortSignal.any([failing, ...(signal === undefined ? [] : [signal])]),
     }),
-  );
+  ).catch(async (error: unknown) => {
+    if (codeOf(error) === 'TIMEOUT') await assertProjectRuns();
+    throw error;
+  });
   for (const { system, machines: placed } of systems)
     await system.preload?.(placed, { clock, progress, signal, isHostBusy: platform.isBusy });
   const acting = {
@@ -214,7 +220,7 @@ async function sixPhases(
   );
   recorder.record({ t: timeline.now(), type: 'steadiness', ...steady });
   // No fault will be injected, so there is nothing to heal and no data loss to check.
-  if (!steady.steady && act === undefined) return [];
+  if (!steady.steady && act === undefined) return assertProjectRuns().then(() => []);
 
   enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
   let injectedAt = Number.NEGATIVE_INFINITY;

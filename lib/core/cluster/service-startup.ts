@@ -96,3 +96,15 @@ export function exitedError(
     hint: `See the end of ${logName(service)} in the folder of this run.`,
   });
 }
+
+/**
+ * Rejects if a container of a user's project has exited, or waits for a restart. It may have run when Compose looked,
+ * and is then the reason why a cluster does not form or is not steady.
+ */
+export async function assertNoneExited(services: readonly Service[]): Promise<void> {
+  for (const service of services) {
+    const { running, finished, exitCode } = await service.state();
+    if (running || finished) continue;
+    throw exitedError(service, `exited with code ${exitCode}`, await service.lastLines());
+  }
+}

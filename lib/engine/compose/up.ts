@@ -3,7 +3,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { ComposePlan, Definition } from '../../core/cluster/compose-plan.ts';
 import { CRASH_LOOP_RESTARTS, exitedError } from '../../core/cluster/service-startup.ts';
-import { HarnessError, UsageError } from '../../core/errors/errors.ts';
+import { codeOf, HarnessError, messageOf } from '../../core/errors/errors.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { statusOf } from '../docker/refusals.ts';
 import type { ContainerLog } from './container-log.ts';
@@ -32,7 +32,8 @@ export interface UpOptions {
  * Lets Compose start a project, and waits until every container runs and is healthy. `up --wait` would
  * do that too, but it takes a job that has finished for a failure.
  *
- * @throws HarnessError with the last lines of a container that exits, or is unhealthy
+ * @throws HarnessError `SERVICE_ENDED` or `NOT_STARTED` if the project does not start, and `TIMEOUT` if a slow host
+ * may be the cause
  */
 export async function composeUp({
   containers,
@@ -50,28 +51,34 @@ export async function composeUp({
   let checkedAt = monotonicClock.now();
   let healthyAt = checkedAt;
   let state = 'Compose is creating the containers';
+  let wasBusy = false;
+  let wasUnhealthy: string | undefined;
+  let all: readonly Waiting[] = [];
   const poll = async (): Promise<PollResult<true>> => {
     const ended = result;
+    wasBusy ||= isHostBusy?.() === true;
     // While Compose waits for dependencies, it asks Docker often enough itself.
     if (ended === undefined && monotonicClock.now() - checkedAt < CHECK_EVERY_MS) return { state };
     checkedAt = monotonicClock.now();
-    const all = (await Promise.all(containers.map((one) => waitsFor(one, call.plan)))).flat();
+    all = (await Promise.all(containers.map((one) => waitsFor(one, call.plan)))).flat();
+    const hasGivenUp = ended?.failure !== undefined;
+    // Compose calls a dependency unhealthy if it exits, even if Docker is about to start it again.
+    if (hasGivenUp) await assertNoneRestarted(all);
     const unhealthy = all.find(({ isUnhealthy }) => isUnhealthy);
-    if (unhealthy === undefined) healthyAt = checkedAt;
-    else if (ended?.failure !== undefined || checkedAt - healthyAt > UNHEALTHY_FOR_MS) {
-      throw new HarnessError('TIMEOUT', unhealthy.state, {
-        hint: 'Correct the health check, or give the service more time with its `start_period`.',
+    if (unhealthy !== undefined) {
+      wasUnhealthy = unhealthy.state;
+      const patienceMs = wasBusy ? UNHEALTHY_ON_BUSY_HOST_MS : hasGivenUp ? 0 : UNHEALTHY_FOR_MS;
+      if (checkedAt - healthyAt < patienceMs) return { state: unhealthy.state };
+      throw new HarnessError('NOT_STARTED', unhealthy.state, { hint: HEALTH_HINT });
+    }
+    healthyAt = checkedAt;
+    if (hasGivenUp && wasBusy && wasUnhealthy !== undefined) {
+      throw new HarnessError('TIMEOUT', `until Compose gave up, ${wasUnhealthy}`, {
+        hint: HEALTH_HINT,
       });
     }
     const waiting = all.map((one) => one.state);
-    if (ended?.failure !== undefined) {
-      throw new UsageError(
-        `Compose could not start the project: ${ended.failure.split('\n').at(-1)}`,
-        {
-          hint: 'Check that `docker compose up` starts it on this host.',
-        },
-      );
-    }
+    if (ended?.failure !== undefined) throw notStarted(ended.failure);
     state = waiting.join(', ') || 'Compose has not finished';
     return ended !== undefined && waiting.length === 0 ? { done: true } : { state };
   };
@@ -84,8 +91,13 @@ export async function composeUp({
         withinMs: call.plan.startWithinMs,
         everyMs: 250,
       },
-      hint: 'See the logs in the folder of this run. If the project needs more time, raise `startWithin`.',
+      hint: LATE_HINT,
     });
+  } catch (cause) {
+    const isOfProject = isHostBusy?.() !== true && all.some(({ hasStarted }) => hasStarted);
+    if (codeOf(cause) !== 'TIMEOUT' || result?.failure !== undefined || !isOfProject) throw cause;
+    await assertNoneRestarted(all);
+    throw new HarnessError('NOT_STARTED', messageOf(cause), { hint: LATE_HINT, cause });
   } finally {
     // It must not create containers after the clean-up.
     ending.abort();
@@ -93,14 +105,40 @@ export async function composeUp({
   }
 }
 
+const notStarted = (output: string): HarnessError =>
+  new HarnessError(
+    'NOT_STARTED',
+    `Compose could not start the project: ${output.split('\n').at(-1)}`,
+    { hint: 'Check that `docker compose up` starts it on this host.' },
+  );
+
+const HEALTH_HINT =
+  'Correct the health check, or give the service more time with its `start_period`.';
+const LATE_HINT =
+  'See the logs in the folder of this run. If the project needs more time, raise `startWithin`.';
+
 const CHECK_EVERY_MS = 3_000;
 
 /** A health check with few retries may fail for a while, until its service has started. */
 const UNHEALTHY_FOR_MS = 30_000;
 
+/** A slow host can explain a service that is healthy late, but not one that stays unhealthy. */
+const UNHEALTHY_ON_BUSY_HOST_MS = 90_000;
+
 interface Waiting {
   readonly state: string;
   readonly isUnhealthy?: true;
+  /** Whether Docker has started it, so that the wait is for the product. */
+  readonly hasStarted?: boolean;
+  /** Set if it has exited, and its restart policy has taken over. */
+  readonly restarted?: Awaited | undefined;
+}
+
+async function assertNoneRestarted(all: readonly Waiting[]): Promise<void> {
+  const awaited = all.find(({ restarted }) => restarted !== undefined)?.restarted;
+  if (awaited === undefined) return;
+  const lines = await awaited.log.lastLines('ended');
+  throw exitedError(awaited, 'exited, and is not ready after a restart', lines);
 }
 
 /** What a container is still waiting for. Rejects if waiting cannot help. */
@@ -118,16 +156,22 @@ async function waitsFor(awaited: Awaited, { mask }: ComposePlan): Promise<readon
   if (info.RestartCount >= CRASH_LOOP_RESTARTS) {
     throw exitedError(awaited, `exited ${info.RestartCount} times`, await log.lastLines('ended'));
   }
-  if (status !== 'running') return [{ state: `${name} is ${status}` }];
+  const progress = {
+    hasStarted: status !== 'created',
+    restarted: status === 'restarting' || info.RestartCount > 0 ? awaited : undefined,
+  };
+  if (status !== 'running') return [{ ...progress, state: `${name} is ${status}` }];
   if (health?.Status === 'unhealthy') {
     const { ExitCode: exitCode, Output: output = '' } = health.Log.at(-1) ?? {};
     const why = shortLine(mask(output.trim())) || 'no output';
     return [
       {
         state: `${name} is unhealthy: its health check exits with code ${exitCode}: ${why}`,
-        isUnhealthy: true,
+        ...{ ...progress, isUnhealthy: true },
       },
     ];
   }
-  return health?.Status === 'starting' ? [{ state: `${name} is not healthy yet` }] : [];
+  return health?.Status === 'starting'
+    ? [{ ...progress, state: `${name} is not healthy yet` }]
+    : [];
 }

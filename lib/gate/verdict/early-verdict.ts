@@ -25,9 +25,9 @@ export function earlyVerdict(
   );
 }
 
-/** The product rejected its files, their settings, or its clients' login. This is not a harness failure. */
+/** The product exited, stayed unhealthy, or rejected its clients' login. This is not a harness failure. */
 const isRefused = ({ error }: GateTrial): boolean =>
-  error?.code === 'SERVICE_ENDED' || error?.code === 'LOGIN_REFUSED';
+  ['SERVICE_ENDED', 'NOT_STARTED', 'LOGIN_REFUSED'].includes(error?.code ?? '');
 
 /** Whether the harness failed in a run, which then says nothing about its arm. */
 export const isHarnessError = (trial: GateTrial): boolean =>
