@@ -22,8 +22,8 @@ import {
   writeShard,
 } from './shard-file.ts';
 
-/** The folder of a shard that is running. */
-export interface OpenShard<Results> {
+/** The folder of a shard that is running. If it is disposed of before it has finished, its verdict is `error`. */
+export interface OpenShard<Results> extends Disposable {
   readonly folder: string;
   readonly host: string;
   /** What an earlier attempt found. Only its trials without a verdict may run again. */
@@ -55,7 +55,9 @@ export function openShard<Results>(options: OpenShardOptions): OpenShard<Results
   const host = process.env['BLACKSTART_HOST'] || hostname();
   const startedAt = before?.startedAt ?? new Date().toISOString();
   const beganAt = monotonicClock.now() - (before?.durationMs ?? 0);
-  const write = (results: unknown, verdict?: VerdictKind): void =>
+  let written: Pick<ShardFile, 'results' | 'verdict'> = {};
+  const write = (results: unknown, verdict?: VerdictKind): void => {
+    written = { results, verdict };
     writeShard(folder, {
       ...{ format: 'blackstart-shard', version: 1, command, shard, job, host, startedAt },
       ...(verdict && { products: productsIn(folder), files: evidenceIn(folder) }),
@@ -66,6 +68,7 @@ export function openShard<Results>(options: OpenShardOptions): OpenShard<Results
         results,
       },
     });
+  };
   if (before !== undefined) say(`continuing ${shown}: only its trials without a verdict are run`);
   makeFolder(folder);
   write(before?.results);
@@ -79,6 +82,9 @@ export function openShard<Results>(options: OpenShardOptions): OpenShard<Results
         `  folder: ${shown}\n  next: npx blackstart merge <the folders of all ${shard.count} shards>`,
       );
       return exitCodes[verdict];
+    },
+    [Symbol.dispose]: () => {
+      if (written.verdict === undefined) write(written.results, 'error');
     },
   };
 }

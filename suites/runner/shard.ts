@@ -2,10 +2,14 @@ import { existsSync, readFileSync } from 'node:fs';
 import { digest } from '../../lib/runner/recording/setup-versions.ts';
 import { RUN_LIST } from '../../lib/runner/reports/announce.ts';
 import type { ShardTests } from '../../lib/shards/commands/tests.ts';
+import { filesBelow, filesDigest } from '../../lib/shards/inputs/files.ts';
 import { jobOf } from '../../lib/shards/job.ts';
 import { linkRuns } from '../../lib/shards/link-runs.ts';
 import { openShard } from '../../lib/shards/open-shard.ts';
 import type { Selection } from './selection.ts';
+
+/** The tests, and what they read. */
+const TESTED = ['lib', 'suites', 'fixtures', 'examples', 'docs', 'bin', 'package-lock.json'];
 
 /**
  * With `--shard`: opens a folder for `blackstart merge`. The function that it returns puts the results of the tests
@@ -20,6 +24,9 @@ export function beginShard(
   if (selection.kind === 'quick' || selection.shard === undefined) return undefined;
   const job = jobOf({
     'selection of tests': selection.kind === 'all' ? 'all' : digest(selection.files),
+    ...Object.fromEntries(
+      TESTED.map((name) => [`version of ${name}`, filesDigest(filesBelow('.', name))]),
+    ),
   });
   const open = openShard<ShardTests>({
     command: 'test',

@@ -18,7 +18,13 @@ export type FilesVerdict = Readonly<Record<'console' | 'json' | 'markdown' | 'ht
  * finding.
  */
 export function filesVerdict(
-  { verdict, message, differences }: VerdictWithoutRuns,
+  {
+    verdict,
+    message,
+    differences,
+  }: Omit<VerdictWithoutRuns, 'name' | 'verdict'> & {
+    readonly verdict: keyof typeof gateExitCodes;
+  },
   syntax: readonly SyntaxCheck[] = [],
 ): FilesVerdict {
   const [sentence = '', ...findings] = message.split('\n').map((line) => line.trim());

@@ -1,12 +1,15 @@
 import type { VerdictKind } from '../../core/verdict/verdict.ts';
-import type { Html } from '../../reporters/html/markup.ts';
+import { type Html, html } from '../../reporters/html/markup.ts';
 import type { StoredShard } from '../shard-file.ts';
 
-/** What the results of one command's shards show together. */
-export interface Combined {
+export interface Conclusion {
   readonly verdict: VerdictKind;
   /** Why, in a sentence. */
   readonly because: string;
+}
+
+/** What the results of one command's shards show together. */
+export interface Combined extends Conclusion {
   /** The details, for the console and for the page. */
   readonly text: string;
   readonly body: Html;
@@ -29,6 +32,8 @@ export interface CombineOptions {
   readonly folder: string;
   /** Why the shards cannot give a pass; undefined if each is there once, and has finished. */
   readonly incomplete: string | undefined;
+  /** Makes the verdict of the merge, which no shard's own verdict is worse than. A command's reports show that one. */
+  readonly conclude: (together: Conclusion) => Conclusion;
 }
 
 /** Gets at most one shard for each index, in their order. */
@@ -37,13 +42,8 @@ export type Combine<Results> = (
   options: CombineOptions,
 ) => Combined;
 
-/** A failure that was observed stays a failure. Any other verdict needs all shards. */
-export function unlessIncomplete<Kind extends VerdictKind>(
-  { verdict, because }: { readonly verdict: Kind; readonly because: string },
-  incomplete: string | undefined,
-): { readonly verdict: Kind | 'unknown'; readonly because: string } {
-  if (incomplete === undefined) return { verdict, because };
-  return verdict === 'fail' || verdict === 'error'
-    ? { verdict, because: `${because}. Also, ${incomplete}` }
-    : { verdict: 'unknown', because: incomplete };
-}
+/** For shards of which none has a result. */
+export const nothingToCombine = ({ conclude }: CombineOptions): Combined => ({
+  ...conclude({ verdict: 'unknown', because: 'nothing was run' }),
+  ...{ text: '', body: html``, value: {} },
+});

@@ -13,7 +13,7 @@ import { isInShard, type Shard } from '../../core/model/shard.ts';
 import { html } from '../../reporters/html/markup.ts';
 import { linkRuns, runFoldersIn } from '../link-runs.ts';
 import type { OpenShard } from '../open-shard.ts';
-import { type Combine, unlessIncomplete } from './combined.ts';
+import { type Combine, nothingToCombine } from './combined.ts';
 
 /** The results of `compare --shard`. */
 export interface ShardComparison {
@@ -69,21 +69,14 @@ export async function runShardComparison(
   return open.finish(verdictOfRuns(cells.filter((run) => !isElsewhere(run))), { runs, table });
 }
 
-export const combineComparisons: Combine<ShardComparison> = (shards, { folder, incomplete }) => {
+export const combineComparisons: Combine<ShardComparison> = (shards, options) => {
+  const { folder, conclude } = options;
   const tables = shards.flatMap(({ results, folder: from }) => {
     linkRuns(runFoldersIn(join(from, 'runs')), join(folder, 'runs'));
     return results?.table ?? [];
   });
   const [first] = tables;
-  if (first === undefined) {
-    return {
-      verdict: 'unknown',
-      because: incomplete ?? 'nothing was run',
-      text: '',
-      body: html``,
-      value: {},
-    };
-  }
+  if (first === undefined) return nothingToCombine(options);
   const ranBy = <Cell extends Run<unknown>>(
     empty: Cell,
     cellOf: (table: ComparisonResults) => Cell | undefined,
@@ -104,7 +97,7 @@ export const combineComparisons: Combine<ShardComparison> = (shards, { folder, i
     kind === 'pass'
       ? 'every value was measured'
       : 'some values could not be measured; see the notes of the table';
-  const concluded = unlessIncomplete({ verdict: kind, because }, incomplete);
+  const concluded = conclude({ verdict: kind, because });
   writeComparison(results, { folder, verdict: concluded.verdict });
   const text = comparisonConsole(results);
   return {

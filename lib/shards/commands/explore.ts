@@ -12,7 +12,7 @@ import {
   exploreReport,
 } from '../../search/report/explore.ts';
 import { linkRuns, runFoldersIn } from '../link-runs.ts';
-import { type Combine, unlessIncomplete } from './combined.ts';
+import { type Combine, nothingToCombine } from './combined.ts';
 
 /** The results of `explore --shard`. */
 export interface ShardExploration {
@@ -30,24 +30,17 @@ export function explorationVerdict(
   return kinds.find((kind) => exitCodes[kind] === exploreExitCode(report)) ?? 'error';
 }
 
-export const combineExplorations: Combine<ShardExploration> = (shards, { folder, incomplete }) => {
+export const combineExplorations: Combine<ShardExploration> = (shards, options) => {
+  const { folder, conclude } = options;
   const parts = shards.flatMap(({ results, verdict, folder: from }) => {
     linkRuns(runFoldersIn(join(from, 'runs')), join(folder, 'runs'));
     return results === undefined ? [] : [{ ...results, verdict }];
   });
-  const kinds = parts.flatMap(({ verdict }) => verdict ?? []);
-  // A violation in one shard is the result, whatever happened on the other hosts.
+  const kinds = parts.flatMap(({ verdict, report }) => (report && verdict) ?? []);
+  // A violation in one shard is reported, whatever happened on the other hosts.
   const verdict = kinds.includes('fail') ? 'fail' : worst(kinds);
-  const deciding = parts.find((part) => part.verdict === verdict);
-  if (deciding?.report === undefined) {
-    return {
-      verdict: 'unknown',
-      because: incomplete ?? 'no schedule was run',
-      text: '',
-      body: html``,
-      value: {},
-    };
-  }
+  const deciding = parts.find((part) => part.report && part.verdict === verdict);
+  if (deciding?.report === undefined) return nothingToCombine(options);
   // The report takes the last run for the one that ended the search.
   const ordered = [...parts.filter((part) => part !== deciding), deciding];
   const runs = ordered.flatMap((part) => part.runs).map((run) => movedTo(folder, run));
@@ -65,13 +58,14 @@ export const combineExplorations: Combine<ShardExploration> = (shards, { folder,
     (verdict === 'pass'
       ? `no violation in ${runs.length} schedules`
       : (runs.at(-1)?.because ?? 'no schedule was run'));
+  const concluded = conclude({ verdict, because });
   // The other shards' summary must not begin like a pass.
   const text =
-    incomplete === undefined
+    concluded.verdict === verdict
       ? exploreReport(report)
       : exploreReport(report).replace(/^✓ /, 'So far: ');
   return {
-    ...unlessIncomplete({ verdict, because }, incomplete),
+    ...concluded,
     ...{
       text,
       body: html`<section><pre>${text}</pre></section>`,

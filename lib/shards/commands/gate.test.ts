@@ -113,7 +113,7 @@ test('hosts of different speed do not make a regression', async () => {
 
 test('a regression that one host shows is not outvoted', async () => {
   const { verdict } = await gateOn(4, (seed) => change({ seed, factor: seed === 2 ? 2 : 1 }));
-  expect(['fail', 'unknown']).toContain(verdict);
+  expect(verdict).toBe('fail');
 });
 
 test('the gate’s own report is unknown if a shard is missing', async () => {

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
 import type { Shard } from '../../core/model/shard.ts';
+import { type VerdictKind, worst } from '../../core/verdict/verdict.ts';
 import { gateReportOf } from '../../gate/execute.ts';
 import { planOfShare, shareOf } from '../../gate/plan/share.ts';
 import type { ReadyGate } from '../../gate/prepare/ready-gate.ts';
@@ -9,7 +10,11 @@ import { gateConsole } from '../../gate/report/console.ts';
 import { gateJson } from '../../gate/report/json.ts';
 import { type Display, showProgress } from '../../gate/report/progress.ts';
 import type { GatePreview } from '../../gate/report/report.ts';
-import { type FilesVerdict, writeFilesVerdict } from '../../gate/report/without-runs.ts';
+import {
+  type FilesVerdict,
+  filesVerdict,
+  writeFilesVerdict,
+} from '../../gate/report/without-runs.ts';
 import { writeGateReports } from '../../gate/report/write.ts';
 import { type GateResult, runGate } from '../../gate/run/run-gate.ts';
 import { isHarnessError } from '../../gate/verdict/early-verdict.ts';
@@ -24,8 +29,9 @@ import {
   type Combine,
   type Combined,
   type CombineOptions,
+  type Conclusion,
   type HostTime,
-  unlessIncomplete,
+  nothingToCombine,
 } from './combined.ts';
 
 /** The results of `gate --shard`. */
@@ -86,44 +92,50 @@ function withVerdict(trials: readonly GateTrial[]): readonly GateTrial[] {
 }
 
 export const combineGates: Combine<ShardGate> = (shards, options) => {
-  const decided = shards.find(({ results }) => results !== undefined && 'withoutRuns' in results);
-  if (decided?.results !== undefined && 'withoutRuns' in decided.results) {
-    return withoutRuns({ ...decided.results, verdict: decided.verdict ?? 'unknown' }, options);
-  }
-  const sampled = shards.filter(
-    (one): one is StoredShard<SampledGate> => one.results !== undefined,
+  const decided = shards.flatMap(({ results, verdict = 'unknown' }) =>
+    results !== undefined && 'withoutRuns' in results ? { ...results, verdict } : [],
   );
+  const sampled = shards.filter(
+    (one): one is StoredShard<SampledGate> => one.results !== undefined && 'trials' in one.results,
+  );
+  const kind = worst(decided.map(({ verdict }) => verdict));
+  const deciding = decided.find(({ verdict }) => verdict === kind);
   const outlook = sampled[0]?.results?.outlook;
-  if (outlook !== undefined) return ofSamples(outlook, sampled, options);
-  return {
-    verdict: 'unknown',
-    because: options.incomplete ?? 'nothing was run',
-    text: '',
-    body: html``,
-    value: {},
-  };
+  if (outlook !== undefined && kind !== 'fail') return ofSamples(outlook, sampled, options);
+  return deciding === undefined ? nothingToCombine(options) : withoutRuns(deciding, options);
 };
 
-/** Every shard has read the same files, so each has this verdict. */
+/** Whether more samples may turn a shard's `unknown` into a pass. */
+export const lacksSamples = ({ results }: StoredShard<ShardGate>): boolean =>
+  results !== undefined &&
+  'trials' in results &&
+  results.endedBy !== 'sure' &&
+  (results.outlook.plan.outOfSight ?? []).length === 0;
+
 function withoutRuns(
-  { withoutRuns: reports, ...concluded }: GateWithoutRuns & Pick<Combined, 'verdict'>,
-  { folder, incomplete }: CombineOptions,
+  { withoutRuns: own, ...decided }: GateWithoutRuns & Conclusion,
+  { folder, conclude }: CombineOptions,
 ): Combined {
+  const { verdict, because } = conclude(decided);
+  const { differences, syntax } = JSON.parse(own.json);
+  const reports =
+    verdict === decided.verdict
+      ? own
+      : filesVerdict({ verdict: gateKindOf(verdict), message: because, differences }, syntax);
   writeFilesVerdict(reports, folder);
   return {
-    ...unlessIncomplete(concluded, incomplete),
-    ...{
-      text: reports.console,
-      body: bodyOf(reports.console),
-      value: { gate: JSON.parse(reports.json) },
-    },
+    ...{ verdict, because, text: reports.console, body: bodyOf(reports.console) },
+    value: { gate: JSON.parse(reports.json) },
   };
 }
+
+const gateKindOf = (kind: VerdictKind): Exclude<VerdictKind, 'skipped'> =>
+  kind === 'skipped' ? 'unknown' : kind;
 
 function ofSamples(
   outlook: GatePreview,
   shards: readonly StoredShard<SampledGate>[],
-  { folder, incomplete }: CombineOptions,
+  { folder, conclude }: CombineOptions,
 ): Combined {
   const { plan, predictions } = outlook;
   for (const shard of shards) {
@@ -140,17 +152,19 @@ function ofSamples(
   const ranOutOf = shards.some(({ results }) => results?.endedBy === 'budget') ? 'budget' : 'pairs';
   const endedBy = judged.isSure ? 'sure' : ranOutOf;
   const advised = withNextStep(judged, { plan, predictions, trials, endedBy });
-  const { verdict, because } = unlessIncomplete(
-    { verdict: advised.kind, because: advised.because },
-    incomplete ?? (advised.kind === 'pass' ? disagreement(shards) : undefined),
-  );
+  const { verdict, because } = conclude({ verdict: advised.kind, because: advised.because });
   const next =
     verdict === advised.kind
       ? advised.next
-      : 'Run the shards that are named here, and merge again.';
+      : 'See the shards that are named here. Run those without a verdict, and merge again.';
   const report = gateReportOf(
     outlook,
-    { trials, setAside: [], endedBy, judgement: { ...advised, kind: verdict, because, next } },
+    {
+      trials,
+      setAside: [],
+      endedBy,
+      judgement: { ...advised, kind: gateKindOf(verdict), because, next },
+    },
     Math.max(...shards.map(({ durationMs }) => durationMs)),
   );
   writeGateReports(report, folder);
@@ -163,13 +177,6 @@ function ofSamples(
     value: { gate: gateJson(report) },
     times: shards.flatMap(baselineTimes),
   };
-}
-
-/** The samples of other hosts must not outvote a regression that one host has shown. */
-function disagreement(shards: readonly StoredShard<SampledGate>[]): string | undefined {
-  const failed = shards.find(({ verdict }) => verdict === 'fail');
-  if (failed === undefined) return undefined;
-  return `all samples together show no regression, but those of shard ${failed.shard.index} on ${failed.host} do: ${failed.results?.because}`;
 }
 
 /** Numbers the runs of each scenario and the samples of each fault through all shards, so that pairs stay pairs. */

@@ -14,7 +14,7 @@ import { symbols } from '../../reporters/text/format.ts';
 import { apartFromRates, judgeTrialResults } from '../../statistics/judge-trials.ts';
 import { type TrialResult, trialResultOf } from '../../statistics/trial-result.ts';
 import type { OpenShard } from '../open-shard.ts';
-import { type Combine, type HostTime, unlessIncomplete } from './combined.ts';
+import type { Combine, HostTime } from './combined.ts';
 
 /** One trial of `run --shard`. */
 export interface ShardTrial extends TrialResult {
@@ -77,7 +77,7 @@ function timesOf({ history, measurements }: Report): ShardTrial['times'] {
 /** The console lists this many of the trials that did not pass. The page lists all. */
 const LISTED = 10;
 
-export const combineTrials: Combine<readonly ShardTrial[]> = (shards, { incomplete }) => {
+export const combineTrials: Combine<readonly ShardTrial[]> = (shards, { incomplete, conclude }) => {
   // The job's digests have shown that a scenario is the same everywhere. A trial's own digest has its host's paths.
   const trials = shards
     .flatMap(({ results = [] }) => results)
@@ -99,7 +99,7 @@ export const combineTrials: Combine<readonly ShardTrial[]> = (shards, { incomple
         ];
   const because = [...ofTrials, ...ofRates].join('; ') || 'no trial was run';
   return {
-    ...unlessIncomplete({ verdict: kind, because }, incomplete),
+    ...conclude({ verdict: kind, because }),
     text: [
       ...scenarios.map(([name, own]) => `${name} (${countVerdicts(own)})\n${trialsTable(own)}`),
       ...notPassed.slice(0, LISTED).map(lineOf),

@@ -1,5 +1,5 @@
 import { html } from '../../reporters/html/markup.ts';
-import { type Combine, unlessIncomplete } from './combined.ts';
+import type { Combine } from './combined.ts';
 
 /** The results of `npm test -- --all --shard`. */
 export interface ShardTests {
@@ -11,7 +11,7 @@ export interface ShardTests {
   readonly failures: readonly string[];
 }
 
-export const combineTests: Combine<ShardTests> = (shards, { incomplete }) => {
+export const combineTests: Combine<ShardTests> = (shards, { conclude }) => {
   const all = shards.flatMap(({ results }) => results ?? []);
   const [passed = 0, skipped = 0] = (['passed', 'skipped'] as const).map((state) =>
     all.reduce((sum, one) => sum + one[state], 0),
@@ -24,7 +24,7 @@ export const combineTests: Combine<ShardTests> = (shards, { incomplete }) => {
   const because = countsLine(value);
   const text = failures.map((failure) => `failed: ${failure}`).join('\n\n');
   return {
-    ...unlessIncomplete({ verdict: failures.length > 0 ? 'fail' : 'pass', because }, incomplete),
+    ...conclude({ verdict: failures.length > 0 ? 'fail' : 'pass', because }),
     text,
     value,
     body: text === '' ? html`` : html`<section><h2>Failed tests</h2><pre>${text}</pre></section>`,

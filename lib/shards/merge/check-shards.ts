@@ -102,12 +102,18 @@ function assertSameJob(one: StoredShard, other: StoredShard): void {
       'number of shards': `${shard.count}`,
     }),
   );
-  const name = Object.keys({ ...ours, ...theirs }).find((key) => ours[key] !== theirs[key]);
+  const [name, ...more] = Object.keys({ ...ours, ...theirs }).filter(
+    (key) => ours[key] !== theirs[key],
+  );
   if (name !== undefined)
-    throw differing(name, [
-      [one, ours[name]],
-      [other, theirs[name]],
-    ]);
+    throw differing(
+      name,
+      [
+        [one, ours[name]],
+        [other, theirs[name]],
+      ],
+      more,
+    );
 }
 
 /** A shard of a gate that ended early may have run only one arm, and so only one of two versions. */
@@ -132,10 +138,11 @@ function assertSameProducts(shards: readonly StoredShard[]): void {
 const differing = (
   name: string,
   values: readonly (readonly [StoredShard, string | undefined])[],
+  more: readonly string[] = [],
 ): UsageError =>
   new UsageError(
-    `merge: expected shards of one job, found a different ${name}: ${values.map(([shard, value = 'none']) => `${value} in ${shown(shard)}`).join(', ')}`,
+    `merge: expected shards of one job, found a different ${name}: ${values.map(([shard, value = 'none']) => `${value} in ${shown(shard)}`).join(', ')}${more.length === 0 ? '' : `. These differ too: ${shortList(more, 10)}`}`,
     {
-      hint: 'Run all shards with the same command, files, images and version of Blackstart. Merge each job by itself.',
+      hint: 'Run all shards with the same command, files, images and version of Blackstart. Pull an image that the project does not build, or load one copy of it on all hosts. Merge each job by itself.',
     },
   );

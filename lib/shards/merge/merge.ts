@@ -4,17 +4,18 @@ import { makeFolder } from '../../runner/record-run.ts';
 import { readStore } from '../../runner/reports/run-store.ts';
 import { writeTrend } from '../../runner/reports/write-trend.ts';
 import { newRunId } from '../../runner/run-id.ts';
-import type { Combine } from '../commands/combined.ts';
+import type { Combine, Conclusion } from '../commands/combined.ts';
 import { combineComparisons } from '../commands/compare.ts';
 import { combineExplorations } from '../commands/explore.ts';
-import { combineGates } from '../commands/gate.ts';
+import { combineGates, lacksSamples } from '../commands/gate.ts';
 import { combineTrials } from '../commands/run.ts';
 import { combineTests } from '../commands/tests.ts';
 import { linkRuns, runFoldersIn } from '../link-runs.ts';
-import type { ShardFile } from '../shard-file.ts';
+import type { ShardFile, StoredShard } from '../shard-file.ts';
 import { checkShards } from './check-shards.ts';
 import { hostDifferences } from './host-times.ts';
 import { type MergeReport, mergeHtml, mergeJson, mergeMarkdown } from './report.ts';
+import { worstVerdict } from './worst-verdict.ts';
 
 const combiners: Readonly<Record<ShardFile['command'], Combine<never>>> = {
   run: combineTrials,
@@ -23,6 +24,11 @@ const combiners: Readonly<Record<ShardFile['command'], Combine<never>>> = {
   compare: combineComparisons,
   test: combineTests,
 };
+
+/** A rate and a gate need more samples than one shard has. In the other commands, a shard's `unknown` stands. */
+const lacksOnlySamples = (shard: StoredShard): boolean =>
+  shard.command === 'run' ||
+  (shard.command === 'gate' && lacksSamples(shard as StoredShard<never>));
 
 export interface Merged {
   readonly report: MergeReport;
@@ -40,7 +46,9 @@ export function mergeShards(folders: readonly string[], reports: string): Merged
   const folder = resolve(reports, `merge-${newRunId(new Date())}`);
   makeFolder(folder);
   const combine = combiners[shards[0].command] as Combine<unknown>;
-  const combined = combine(shards, { folder, incomplete });
+  const conclude = (together: Conclusion): Conclusion =>
+    worstVerdict(together, checked, lacksOnlySamples);
+  const combined = combine(shards, { folder, incomplete, conclude });
   const runs = shards.flatMap((shard) => runFoldersIn(shard.folder));
   linkRuns(runs, reports);
   if (runs.length > 0) writeTrend(reports, readStore(reports));

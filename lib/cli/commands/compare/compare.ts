@@ -21,7 +21,8 @@ import {
   type ShardComparison,
   scenariosOfShard,
 } from '../../../shards/commands/compare.ts';
-import { jobOf, scenarioParts } from '../../../shards/job.ts';
+import { scenarioParts } from '../../../shards/inputs/scenarios.ts';
+import { jobOf } from '../../../shards/job.ts';
 import { openShard } from '../../../shards/open-shard.ts';
 import { onInterruption } from '../../interruption.ts';
 import { atLeastOne } from '../../options/numbers.ts';
@@ -63,11 +64,11 @@ export function compareCommand(exit: (code: number) => void): Command {
       if (flags.dryRun) return console.log(planOf(comparison, flags));
       const { shard, reports } = flags;
       if (shard !== undefined) {
-        const open = openShard<ShardComparison>({
+        using open = openShard<ShardComparison>({
           command: 'compare',
           shard,
           reports,
-          job: jobOf(scenarioParts(scenarios)),
+          job: jobOf(await scenarioParts(scenarios)),
         });
         const names = scenariosOfShard(comparison, shard);
         const share = scenarios.filter(({ name }) => names.includes(name));

@@ -38,8 +38,12 @@ import {
 import { filesParts, inShard } from './gate-shard.ts';
 
 /** The gate on configuration files, which are applied to our own clusters. Resolves to the exit code. */
-export const gateFiles = async (flags: CandidateFlags): Promise<number> =>
-  flags.dryRun === true ? dryRun(flags) : gate(await inShard(flags, () => filesParts(flags)));
+export async function gateFiles(given: CandidateFlags): Promise<number> {
+  if (given.dryRun === true) return dryRun(given);
+  const flags = await inShard(given, () => filesParts(given));
+  using _shard = flags.open;
+  return await gate(flags);
+}
 
 /** Compares the files and runs the products' own syntax checks. */
 async function prepareAndCheck(

@@ -46,6 +46,7 @@ export async function gateProject(
   }
   const arms = projectArms(scenarios, { ...given, baseline, candidate });
   const flags = await inShard(given, () => projectParts(arms));
+  using _shard = flags.open;
   using cleanUp = new DisposableStack();
   const reports =
     dryRun === true

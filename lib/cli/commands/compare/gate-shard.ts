@@ -1,11 +1,15 @@
 import type { Layer } from '../../../configuration/read/layer.ts';
+import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { formatMargin } from '../../../gate/plan/margin.ts';
 import { gateScenarios } from '../../../gate/plan/scenario-sets.ts';
 import type { ScenarioArms } from '../../../gate/prepare/project-arms.ts';
 import { readFolders } from '../../../gate/prepare/read-folders.ts';
 import { digest } from '../../../runner/recording/setup-versions.ts';
 import type { ShardGate } from '../../../shards/commands/gate.ts';
-import { type Job, jobOf, scenarioDigest, scenarioParts } from '../../../shards/job.ts';
+import { fileParts, filesBelow } from '../../../shards/inputs/files.ts';
+import { dockerImages } from '../../../shards/inputs/images.ts';
+import { scenarioParts, suffixed } from '../../../shards/inputs/scenarios.ts';
+import { type Job, jobOf } from '../../../shards/job.ts';
 import { openShard } from '../../../shards/open-shard.ts';
 import { type CandidateFlags, foldersOptions, givenVersions } from './gate-output.ts';
 
@@ -18,7 +22,11 @@ export async function inShard(
   if (shard === undefined) return flags;
   const job = jobOf({
     ...{ ...(await partsOf()), seed, 'number of trials': trials, 'time budget': budget },
-    ...{ margin: formatMargin(flags.margin), '--accept': accept?.join(' ') },
+    ...{
+      margin: formatMargin(flags.margin),
+      '--accept': accept?.join(' '),
+      topology: flags.topology,
+    },
   });
   const open = openShard<ShardGate>({ command: 'gate', shard, job, reports });
   return { ...flags, reports: open.folder, open };
@@ -28,26 +36,46 @@ export async function inShard(
 export async function filesParts(flags: CandidateFlags): Promise<Job> {
   const { candidate, baseline } = await readFolders(foldersOptions(flags));
   const today = baseline.kind === 'folder' ? baseline.layer : undefined;
-  return {
-    baseline: today === undefined ? JSON.stringify(baseline) : layerDigest(today),
-    candidate: layerDigest(candidate),
-    'choice of versions': JSON.stringify(givenVersions(flags)),
-    ...scenarioParts(await gateScenarios(candidate, foldersOptions(flags), today)),
+  const versions = givenVersions(flags);
+  const identify = dockerImages();
+  const parts: Record<string, string> = {
+    baseline: today === undefined ? JSON.stringify(baseline) : 'a folder',
+    ...suffixed(layerParts(today), ' of the baseline'),
+    ...layerParts(candidate),
+    'choice of versions': JSON.stringify(versions),
+    ...(await scenarioParts(await gateScenarios(candidate, foldersOptions(flags), today), flags)),
   };
+  for (const version of Object.values(versions).flatMap((choices) =>
+    Object.values<string>(choices),
+  )) {
+    const image = version.slice(OWN_IMAGE.length);
+    if (version.startsWith(OWN_IMAGE)) parts[`image ${image}`] = await identify(image);
+  }
+  return parts;
 }
 
-const layerDigest = ({ files }: Layer): string =>
-  digest(
-    files.map(({ system, name, text, machines }) => [
-      system,
-      name,
-      text,
-      machines?.map((one) => one.text),
-    ]),
-  );
+/** The gate also compares the files that no product reads. */
+const layerParts = (layer: Layer | undefined): Job =>
+  layer === undefined
+    ? {}
+    : {
+        ...fileParts(
+          [...layer.read, ...layer.passedOver].flatMap((name) => filesBelow(layer.folder, name)),
+        ),
+        configuration: digest(
+          layer.files.map(({ system, name, text, machines }) => [
+            ...[system, name, text, machines?.map((one) => one.text)],
+          ]),
+        ),
+      };
 
 /** The same for a gate on a Compose project. */
-export const projectParts = (arms: readonly ScenarioArms[]): Job => ({
-  ...scenarioParts(arms.map(({ candidate }) => candidate)),
-  baseline: digest(arms.map(({ baseline }) => scenarioDigest(baseline))),
-});
+export async function projectParts(arms: readonly ScenarioArms[]): Promise<Job> {
+  const identify = dockerImages();
+  const of = (arm: 'baseline' | 'candidate'): Promise<Job> =>
+    scenarioParts(
+      arms.map((one) => one[arm]),
+      { identify },
+    );
+  return { ...(await of('candidate')), ...suffixed(await of('baseline'), ' of the baseline') };
+}

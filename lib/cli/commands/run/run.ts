@@ -16,7 +16,8 @@ import {
   withVersions,
 } from '../../../runner/scenarios/with-versions.ts';
 import { runShardTrials, type ShardTrial } from '../../../shards/commands/run.ts';
-import { jobOf, scenarioParts } from '../../../shards/job.ts';
+import { scenarioParts } from '../../../shards/inputs/scenarios.ts';
+import { jobOf } from '../../../shards/job.ts';
 import { openShard } from '../../../shards/open-shard.ts';
 import { onInterruption } from '../../interruption.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
@@ -81,11 +82,14 @@ export function runCommand(exit: (code: number) => void): Command {
       const { shard } = flags;
       if (shard === undefined) return exit(await runAll(trials, runner, flags));
       const job = jobOf({
-        ...scenarioParts(chosen.map((one) => configured(one, { ...flags, versions }))),
+        ...(await scenarioParts(
+          chosen.map((one) => configured(one, { ...flags, versions })),
+          flags,
+        )),
         'number of trials': flags.trials,
         seed: flags.seed,
       });
-      const open = openShard<readonly ShardTrial[]>({
+      using open = openShard<readonly ShardTrial[]>({
         command: 'run',
         shard,
         job,

@@ -26,7 +26,8 @@ import { exploreOn, searchFolder } from '../../../search/runs.ts';
 import { searchSubject } from '../../../search/subject.ts';
 import { withUnpromisedMoves } from '../../../search/unpromised-moves.ts';
 import { explorationVerdict, type ShardExploration } from '../../../shards/commands/explore.ts';
-import { jobOf, scenarioParts } from '../../../shards/job.ts';
+import { scenarioParts } from '../../../shards/inputs/scenarios.ts';
+import { jobOf } from '../../../shards/job.ts';
 import { openShard } from '../../../shards/open-shard.ts';
 import { onInterruption } from '../../interruption.ts';
 import { wholeNumber } from '../../options/numbers.ts';
@@ -159,12 +160,12 @@ async function exploreShard(
   const { shard, reports, seed } = flags;
   const { moves } = subject.promise;
   const job = jobOf({
-    ...scenarioParts([subject.scenario]),
+    ...(await scenarioParts([subject.scenario], flags)),
     seed,
     'time budget': flags.for,
     '--beyond': flags.beyond && 'given',
   });
-  const open = openShard<ShardExploration>({ command: 'explore', shard, job, reports });
+  using open = openShard<ShardExploration>({ command: 'explore', shard, job, reports });
   const earlier = open.earlier?.runs.filter(({ verdict }) => verdict !== 'error') ?? [];
   const [runs, tried] = [[...earlier], [...(open.earlier?.tried ?? [])]];
   const {

@@ -1,0 +1,88 @@
+import { isAbsolute } from 'node:path';
+import { type Project, unescaped } from '../../compose/project.ts';
+import { imageName, ownImageOf } from '../../core/cluster/image-name.ts';
+import { imagesOf, type Topology } from '../../core/model/topology.ts';
+import { statusOf } from '../../engine/docker/refusals.ts';
+import { pullImage } from '../../engine/images/pull.ts';
+import { ensureDocker } from '../../engine/setup/ensure-docker.ts';
+import { digest } from '../../runner/recording/setup-versions.ts';
+import { buildInputs } from './build.ts';
+import { filesBelow, filesDigest } from './files.ts';
+
+type Parts = Readonly<Record<string, string>>;
+
+/** Resolves to a text that is equal for equal images. With `never`, an image that this host lacks is not pulled. */
+export type IdentifyImage = (name: string, pull?: string | undefined) => Promise<string>;
+
+/** The parts of a job for a Compose project's images. A built image is identified by its inputs, and is not built here. */
+export async function projectImageParts(
+  { services }: Project,
+  identify: IdentifyImage,
+): Promise<Parts> {
+  const tagged = (name: string): string => name.replace(/:latest$/, '');
+  const built = Object.values(services).flatMap(({ build, image }) =>
+    build === undefined || image === undefined ? [] : tagged(unescaped(image)),
+  );
+  const isBuilt = (name: string): boolean => built.includes(tagged(name));
+  const parts: Record<string, string> = {};
+  for (const [service, { build, image = '', pull_policy: pull }] of Object.entries(services)) {
+    if (build !== undefined) {
+      const { files, bases } = buildInputs(build);
+      parts[`Dockerfile or build context of ${service}`] = files;
+      for (const base of bases.filter((name) => !isBuilt(name)))
+        parts[`base image ${base}`] = await identify(base);
+    } else if (!isBuilt(unescaped(image)))
+      parts[`image ${unescaped(image)}`] ??= await identify(unescaped(image), pull);
+  }
+  return parts;
+}
+
+/** The same for the user's own images and image folders. Blackstart's version covers the built-in ones. */
+export async function ownImageParts(topology: Topology, identify: IdentifyImage): Promise<Parts> {
+  const parts: Record<string, string> = {};
+  for (const image of imagesOf(topology)) {
+    const own = ownImageOf(image);
+    if (own !== undefined) parts[`image ${own}`] = await identify(own);
+    else if (isAbsolute(image))
+      parts[`image folder ${imageName(image)}`] = filesDigest(filesBelow(image));
+  }
+  return parts;
+}
+
+/**
+ * Identifies an image by the digests of its layers and by its settings. Its id would not do, because Docker's two image
+ * stores give one image different ids. An image that cannot be pulled is reported by the run that needs it.
+ */
+export function dockerImages(): IdentifyImage {
+  const surroundings = { env: process.env, progress: () => {} };
+  const known = new Map<string, string>();
+  const identify: IdentifyImage = async (name, pull) => {
+    const { docker } = await ensureDocker(surroundings);
+    const inspect = () =>
+      docker
+        .getImage(name)
+        .inspect()
+        .catch((error: unknown) => {
+          if (statusOf(error) !== 404 && statusOf(error) !== 400) throw error;
+        });
+    if ((await inspect()) === undefined && pull !== 'never')
+      await pullImage(name, { ...surroundings, docker });
+    const info = await inspect();
+    if (info === undefined) return 'missing';
+    const settings = Object.entries(info.Config ?? {}).filter(
+      ([key, value]) => SETTINGS.includes(key) && Object.keys(value ?? {}).length > 0,
+    );
+    return digest([info.RootFS.Layers, Object.fromEntries(settings)]);
+  };
+  return async (name, pull) => {
+    const identity = known.get(name) ?? (await identify(name, pull));
+    known.set(name, identity);
+    return identity;
+  };
+}
+
+/** Versions of Docker differ in the other keys, and in how they print empty ones. */
+const SETTINGS: readonly string[] = [
+  ...['Env', 'Cmd', 'Entrypoint', 'User', 'WorkingDir', 'Volumes', 'ExposedPorts', 'Labels'],
+  ...['Healthcheck', 'StopSignal', 'OnBuild', 'Shell'],
+];
