@@ -62,7 +62,7 @@ test.for([
   ['--user', 'admin', 'on', '>swordfish'],
   ['redis-cli', '-a', 'swordfish'],
   ['mariadb', '-pswordfish'],
-])('an ordinary word is masked if it stands in the place of a password: %s', (command) => {
+])('an ordinary word is masked if it is in the place of a password: %s', (command) => {
   const mask = maskerFor({ '.env': 'ADMIN=swordfish' }, { command });
   expect(mask(stringify(command))).not.toContain('swordfish');
 });

@@ -127,7 +127,7 @@ const namesIn = ({ name, services, networks, volumes }: Project): readonly strin
   ]),
 ];
 
-/** The strings of a project. A list of words is one command line, and a key stands before its value. */
+/** The strings of a project. A list of words is one command line, and a key comes before its value. */
 function textsIn(value: unknown, key = ''): readonly string[] {
   if (typeof value === 'string') return [`${key}=${value}`];
   if (Array.isArray(value) && value.every((word) => typeof word === 'string'))
@@ -135,7 +135,7 @@ function textsIn(value: unknown, key = ''): readonly string[] {
   return Object.entries(Object(value)).flatMap(([name, inner]) => textsIn(inner, name));
 }
 
-/** Whether a value stands in the place of a password, so that it is one even if it is an ordinary word. */
+/** Whether a value is in the place of a password, so that it is one even if it is an ordinary word. */
 function isPasswordIn(text: string, value: string): boolean {
   const [first = '', ...rest] = text.split(escaped(value));
   if (rest.length === 0 || /^\d{1,5}$/.test(value)) return false;

@@ -25,7 +25,7 @@ const combiners: Readonly<Record<ShardFile['command'], Combine<never>>> = {
   test: combineTests,
 };
 
-/** A rate and a gate need more samples than one shard has. In the other commands, a shard's `unknown` stands. */
+/** A rate and a gate need more samples than one shard has. In the other commands, a shard's `unknown` is final. */
 const lacksOnlySamples = (shard: StoredShard): boolean =>
   shard.command === 'run' ||
   (shard.command === 'gate' && lacksSamples(shard as StoredShard<never>));

@@ -52,7 +52,7 @@ test.for(['run', 'gate', 'explore', 'compare', 'test'] as const)(
 );
 
 test.for(['fail', 'unknown', 'error'] as const)(
-  'the verdict %s of a shard stands even if its results do not show why',
+  'the verdict %s of a shard is kept even if its results do not show why',
   (verdict) => {
     expect(merged('test', passingTests, [verdict, passingTests[1]]).report.verdict).toBe(verdict);
   },
