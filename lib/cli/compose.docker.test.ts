@@ -67,8 +67,8 @@ describe('a power cut', () => {
       .join(', '),
   });
 
-  test('loses unflushed writes on every kind of mount, and no report has the password', async () => {
-    const { systems, workloads } = names(['flushed', 'named', 'image', 'bound']);
+  test('loses unflushed writes on every kind of mount and in the container itself, and no report has the password', async () => {
+    const { systems, workloads } = names(['flushed', 'named', 'image', 'bound', 'layer', 'memory']);
     const result = await run({
       'data/.keep': '',
       'compose.yaml': `
@@ -77,6 +77,8 @@ services:
   named: ${redis('no', 'restart: unless-stopped, volumes: [store:/data]')}
   image: ${redis('no', 'restart: on-failure')}
   bound: ${redis('no', 'restart: always, volumes: [./data:/data]')}
+  layer: ${redis('no --dir /tmp', 'restart: always')}
+  memory: ${redis('always', 'restart: always, tmpfs: [/data]')}
 volumes: { store: }`,
       'blackstart.yaml': scenario(systems, workloads, BLACKOUT),
     });
@@ -85,6 +87,8 @@ volumes: { store: }`,
       named: true,
       image: true,
       bound: true,
+      layer: true,
+      memory: true,
     });
     expect(result.output).not.toContain('is down since');
     expect(result.status).toBe(1);
@@ -116,24 +120,20 @@ volumes: { store: }`,
     expect(result.status).toBe(1);
   });
 
-  test('proves nothing about data in the container itself, until `data` names its folder', async () => {
-    const { workloads } = names(['store']);
-    const compose = `services: { store: ${redis('no --dir /srv', 'restart: always')} }`;
-    const system = (more: string) =>
-      `store: { protocol: redis, nodes: [store], password: $PASSWORD${more} }`;
-    const without = await run({
-      'compose.yaml': compose,
-      'blackstart.yaml': scenario(system(''), workloads, BLACKOUT),
+  test('proves nothing about data on a volume that machines share', async () => {
+    const { systems, workloads } = names(['store']);
+    const result = await run({
+      'compose.yaml': `
+services:
+  store: ${redis('no', 'restart: always, volumes: [both:/data]')}
+  other: ${redis('no --dir /tmp', 'restart: always, volumes: [both:/data]')}
+volumes: { both: }`,
+      'blackstart.yaml': scenario(systems, workloads, BLACKOUT),
     });
-    expect([without.status, without.output]).toEqual([
+    expect([result.status, result.output]).toEqual([
       2,
-      expect.stringContaining('it wrote to /srv/appendonlydir/'),
+      expect.stringContaining('it wrote to /data/appendonlydir/'),
     ]);
-    const named = await run({
-      'compose.yaml': compose,
-      'blackstart.yaml': scenario(system(', data: [/srv]'), workloads, BLACKOUT),
-    });
-    expect(await lostByWorkload(named)).toEqual({ store: true });
   });
 });
 

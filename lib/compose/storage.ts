@@ -67,7 +67,10 @@ export function planStorage(
       ...source,
       machine: other === undefined && source.tmpfs === undefined ? machine : undefined,
       isWritten: same.some(({ mount }) => mount.read_only !== true),
-      isShared: other !== undefined,
+      // A tmpfs is emptied only when its last container stops, and no fault stops a client.
+      isShared:
+        other !== undefined ||
+        (source.tmpfs !== undefined && same.some((use) => use.machine === CLIENTS)),
     });
   }
   return {

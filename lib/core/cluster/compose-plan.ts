@@ -63,7 +63,7 @@ export interface ComposePlan {
   readonly namespaces: readonly PlannedNamespace[];
   /** The project's addresses to which the harness can connect. See `harnessAddress`. */
   readonly reachable: readonly string[];
-  /** Containers whose recent writes outside their machine's disk make a power cut inconclusive. */
+  /** The nodes of the systems that store data. */
   readonly storesData: readonly string[];
   /** The time that the containers get to start and become healthy. */
   readonly startWithinMs: number;

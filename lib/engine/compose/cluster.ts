@@ -8,6 +8,7 @@ import type { PlannedContainer, StartClient } from '../../core/cluster/compose-p
 import { CLIENTS } from '../../core/cluster/network.ts';
 import type { Cluster, ProvisionOptions } from '../../core/model/platform.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import { writesOffDisk } from '../disks/missing-data.ts';
 import { reach } from '../network/tcp.ts';
 import { startClientProcess } from './client-process.ts';
 import { type ContainerLog, containerLog } from './container-log.ts';
@@ -16,7 +17,7 @@ import { buildHardware, type Hardware, type HardwareOptions } from './hardware.t
 import { projectMachine } from './machine.ts';
 import { projectObserver } from './observers.ts';
 import { type ProjectService, projectService } from './service.ts';
-import { writesOffDisk } from './tools.ts';
+import { BUSYBOX } from './tools.ts';
 import { composeUp } from './up.ts';
 
 export interface ProjectClusterOptions
@@ -61,13 +62,17 @@ export async function startProject(
   );
   progress('starting the project with Compose');
   const project = projectForRun(plan, hardware.placeOf);
+  let areLayersOnDisk = true;
   await composeUp({
-    plan,
-    project,
-    name: `blackstart-${run}`,
-    containers: members,
-    signal,
-    isHostBusy,
+    ...{ plan, project, name: `blackstart-${run}`, containers: members, signal, isHostBusy },
+    onCreated: async () => {
+      const moves = topology.machines.map(({ name }) =>
+        hardware
+          .partsOf(name)
+          .disk.takeLayers(members.flatMap((one) => (one.machine === name ? one.container : []))),
+      );
+      areLayersOnDisk = !(await allAfterSettled(moves)).includes(false);
+    },
   });
   await allAfterSettled(
     members
@@ -88,17 +93,18 @@ export async function startProject(
       vantage: projectObserver(name, listeners),
       hasSkewableClock: options.needs.has('skewable-clock'),
       missingData: async () => {
-        const checks = own
-          .filter(({ planned }) => plan.storesData.includes(planned.id))
-          .map(async (member) => {
-            const { State: state } = await member.container.inspect();
-            if (state.Status !== 'running') return [];
-            return writesOffDisk({
-              docker,
-              ...member,
-              shared: hardware.sharedMountsOf(member.planned),
-            });
-          });
+        const checks = own.map(async (member) => {
+          const service = services.get(member);
+          const isNode = plan.storesData.includes(member.name);
+          const folders = [
+            ...(isNode && !areLayersOnDisk ? ['/'] : []),
+            ...hardware.sharedMountsOf(member.planned),
+          ];
+          if (service === undefined || folders.length === 0) return [];
+          const { State: state } = await member.container.inspect();
+          if (state.Status !== 'running') return [];
+          return writesOffDisk(service, { folders, busybox: BUSYBOX });
+        });
         return (await allAfterSettled(checks)).flat();
       },
     });
@@ -156,6 +162,7 @@ async function serviceOf(
     docker,
     info,
     namespace: hardware.placeOf(planned).namespace,
+    disk: hardware.partsOf(machine).disk,
     copiedFiles: copiedFilesOf(projectOf(plan), planned.service),
     mask: plan.mask,
     onContainer: (id) => onContainer(id, `${machine}/${name}`),

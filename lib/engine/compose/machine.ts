@@ -54,7 +54,14 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
   const newAliases: string[] = [];
   return {
     ...{ name, address, network, disk, vantage, missingData, startClient, newAliases },
-    ...{ data: options.data, names: options.names },
+    names: options.names,
+    data: {
+      ...options.data,
+      erase: async () => {
+        await options.data.erase();
+        for (const service of services) service.discardFiles();
+      },
+    },
     hasPower: () => powered,
     identity: async () => {
       const all = await allAfterSettled(namespaces.map((namespace) => namespace.identity()));

@@ -5,6 +5,7 @@ import type { PowerOnOptions } from '../../core/cluster/machine.ts';
 import type { Service, StartChanges } from '../../core/cluster/service.ts';
 import { limitsNow } from '../attached/limits.ts';
 import { attachedService } from '../attached/service.ts';
+import type { PoweredDisk } from '../disks/disk.ts';
 import { serviceStateOf } from '../docker/container-state.ts';
 import { imageSwitch } from '../docker/image-switch.ts';
 import { unlessAlready, unlessEnded } from '../docker/refusals.ts';
@@ -24,6 +25,7 @@ export interface ProjectServiceOptions extends Template {
   readonly address: string;
   readonly port: number | undefined;
   readonly log: ContainerLog;
+  readonly disk: Pick<PoweredDisk, 'takeLayers'>;
   /** Whether an exit with code 0 ends a one-off job. Otherwise the service is down then. */
   readonly mayFinish: boolean;
   readonly mask: (text: string) => string;
@@ -44,6 +46,8 @@ export interface ProjectService extends Service {
   losePower(how: 'cut' | 'shutdown'): Promise<void>;
   /** Starts it if Docker would after a boot, or if a start was requested since. */
   restorePower(options?: PowerOnOptions): Promise<void>;
+  /** Its next start gets a new container, without the files that this one has written. */
+  discardFiles(): void;
   /** For a new machine: it gets a new container, and starts whatever its restart policy is. */
   renew(): void;
 }
@@ -87,6 +91,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       Env: withVariables(variables, changes?.environment ?? {}),
     });
     await container.remove({ force: true });
+    await options.disk.takeLayers([created]);
     await created.rename({ name: containerName });
     found.container = created.id;
     options.onContainer(created.id);
@@ -130,6 +135,9 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
         [imageId, isOutdated] = [id, true];
       },
     }),
+    discardFiles: () => {
+      isOutdated = true;
+    },
     renew: () => {
       isOutdated = true;
       startsWithPower ||= notRestarted !== undefined;

@@ -24,6 +24,8 @@ export interface UpOptions {
   readonly project: Definition;
   readonly name: string;
   readonly containers: readonly Awaited[];
+  /** Runs when all containers exist, before the first one starts. */
+  readonly onCreated: () => Promise<void>;
   readonly signal?: AbortSignal | undefined;
   readonly isHostBusy?: (() => boolean) | undefined;
 }
@@ -39,15 +41,21 @@ export async function composeUp({
   containers,
   signal,
   isHostBusy,
+  onCreated,
   ...call
 }: UpOptions): Promise<void> {
+  const refusal = await runCompose(['create', '--no-build'], { ...call, signal });
+  signal?.throwIfAborted();
+  if (refusal !== undefined) throw notStarted(refusal);
+  await onCreated();
   const ending = new AbortController();
   let result: { readonly failure: string | undefined } | undefined;
-  const up = runCompose(['up', '--detach', '--no-build'], { ...call, signal: ending.signal }).then(
-    (failure) => {
-      result = { failure };
-    },
-  );
+  const up = runCompose(['up', '--detach', '--no-build', '--no-recreate'], {
+    ...call,
+    signal: ending.signal,
+  }).then((failure) => {
+    result = { failure };
+  });
   let checkedAt = monotonicClock.now();
   let healthyAt = checkedAt;
   let state = 'Compose is creating the containers';

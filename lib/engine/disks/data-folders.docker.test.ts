@@ -66,28 +66,24 @@ test('a `data` folder that the image lacks is rejected by name, and a file does 
   );
 });
 
-test('data that a power cut would not affect is reported before the fault is injected', async () => {
+test('a power cut affects the container’s own files, and writes to an anonymous volume are reported', async () => {
   const { machines } = await provision('writers', [
     { data: ['/srv/link', '/srv/other'], arguments: () => ['/srv/data/now'] },
-    { data: ['/srv/data'], arguments: () => ['/srv/other/now'] },
-    { data: [], arguments: () => ['/srv/other/now'] },
     { data: ['/srv/data'], arguments: () => ['/tmp/now'] },
     { data: [], arguments: () => ['/srv/volume/now'] },
   ]);
   await Promise.all(machines.flatMap(({ services }) => services.map((one) => one.start())));
   await monotonicClock.sleep(2_000);
-  const seen = await Promise.all(machines.map((machine) => machine.missingData?.()));
-  const wroteTo = (file: string) => ({
-    observed: `it wrote to ${file} in the last 3 s`,
-    holds: false,
-  });
-  const elsewhere = wroteTo('/srv/other/now');
-  const nothing = { claim: expect.stringContaining('in /srv/data, as `data`'), holds: false };
-  expect(seen).toMatchObject([
+  expect(await Promise.all(machines.map((machine) => machine.missingData?.()))).toMatchObject([
     [],
-    [elsewhere, nothing],
-    [elsewhere],
-    [nothing],
-    [wroteTo('/srv/volume/now')],
+    [],
+    [{ observed: 'it wrote to /srv/volume/now in the last 3 s', holds: false }],
   ]);
+  const [, machine] = machines;
+  const inside = async (script: string) =>
+    (await machine?.services[0]?.exec(['sh', '-c', script]))?.output;
+  await inside('echo flushed > /kept && sync /kept / && echo cached > /tmp/lost');
+  await machine?.powerOff();
+  await machine?.powerOn();
+  expect(await inside('cat /kept /tmp/lost 2> /dev/null')).toBe('flushed\n');
 });

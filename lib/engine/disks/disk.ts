@@ -17,6 +17,7 @@ import { withoutNetwork } from '../docker/no-network.ts';
 import { unlessAlready } from '../docker/refusals.ts';
 import { readIfThere } from '../host/read-if-there.ts';
 import type { DiskStore } from './store.ts';
+import { moveLayers } from './writable-layers.ts';
 
 export interface DockerDiskOptions {
   readonly docker: Docker;
@@ -55,6 +56,11 @@ export interface PoweredDisk extends MachineDisk {
   wasWritten(volumes: readonly string[]): Promise<boolean>;
   /** Deletes all files in these volumes. Their folders keep their owners. */
   erase(volumes: readonly string[]): Promise<void>;
+  /**
+   * Moves the writable layers of new containers here, so that it has all that they write. Resolves to
+   * false if this Docker daemon does not allow that.
+   */
+  takeLayers(containers: readonly Docker.Container[]): Promise<boolean>;
   /** Makes all writes so far durable. */
   sync(): Promise<void>;
 }
@@ -145,6 +151,12 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
           hint: 'Another disk fault may be active on this machine.',
         },
       );
+    },
+    takeLayers: async (containers) => {
+      const { output: mounts } = await inMounter(['cat', '/proc/mounts']);
+      const isMoved = await moveLayers(containers, { docker, image, labels, volume, mounts });
+      await disk.flush();
+      return isMoved;
     },
     sync: async () => {
       // Without --file-system this would also flush the data that machines of other runs are about

@@ -22,6 +22,7 @@ export function noDisk(machine: string): PoweredDisk {
     mount: refuse,
     erase: refuse,
     wasWritten: async () => true,
+    takeLayers: async () => false,
     sync: async () => undefined,
   };
 }

@@ -7,9 +7,10 @@ import { HarnessError } from '../../core/errors/errors.ts';
 import { firstInstant } from '../../core/history/instant.ts';
 import type { LogLine } from '../../core/model/platform.ts';
 import type { MachinePlan } from '../../core/model/topology.ts';
+import { isUserDefined } from '../disks/data-folders.ts';
 import { dockerDisk, type PoweredDisk } from '../disks/disk.ts';
 import { machineData } from '../disks/machine-data.ts';
-import { missingData } from '../disks/missing-data.ts';
+import { writesOffDisk } from '../disks/missing-data.ts';
 import { noDisk } from '../disks/no-disk.ts';
 import type { DiskStore } from '../disks/store.ts';
 import { serviceContainerName } from '../docker/container-names.ts';
@@ -76,6 +77,7 @@ export async function dockerMachine(
       .filter(({ capabilities = [] }) => capabilities.includes('NET_ADMIN'))
       .map(({ name }) => name),
   );
+  const usersOwn = new Set(options.plan.services.filter(isUserDefined).map(({ name }) => name));
   const off = async (kill: (service: DockerService) => Promise<void>) => {
     // Kill these first, so that the machine loses its addresses at once. On a busy host, killing
     // all other services takes longer than another machine needs to take the addresses over.
@@ -154,7 +156,12 @@ export async function dockerMachine(
     },
     packets: (filter) => watchPackets(options.docker, netns, filter),
     sync: () => disk.sync(),
-    missingData: () => missingData(options.plan.services, services, disk),
+    missingData: async () => {
+      const checks = services
+        .filter(({ name }) => usersOwn.has(name))
+        .map(async (one) => writesOffDisk(one, { folders: await one.foldersOffDisk() }));
+      return (await allAfterSettled(checks)).flat();
+    },
     giveWay: async (yes) => {
       await allAfterSettled(services.map((service) => service.giveWay(yes)));
     },
@@ -281,6 +288,7 @@ function servicesOf(
         ...bindsOf(shared, service.sharedFolder),
         ...[service.name, service.seesDataOf ?? ''].flatMap((owner) => dataBinds.get(owner) ?? []),
       ],
+      layersOn: isUserDefined(service) ? disk : undefined,
       onLog,
       onContainer: (id) => onContainer(service.name, id),
     }),

@@ -18,6 +18,8 @@ export interface ServiceContainerOptions {
   readonly labels: Readonly<Record<string, string>>;
   /** `<volume>:<folder>`. */
   readonly binds: readonly string[];
+  /** Prepares a new container before its first start. */
+  readonly onCreated?: (container: Docker.Container) => Promise<void>;
 }
 
 export interface Variation extends Partial<StartChanges> {
@@ -51,6 +53,7 @@ export async function startServiceContainer(
   if (plan.sharedMemoryMiB !== undefined)
     service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
   if (idle) service.withEntrypoint(['sleep']);
+  else service.containerCreated = async (id) => options.onCreated?.(docker.getContainer(id));
   const started = await service
     .withShares(shares, await cgroupParent(docker))
     .withName(containerName)
@@ -74,6 +77,8 @@ export async function startServiceContainer(
 
 /** testcontainers has no options for CPU shares, devices, `nocopy` or the PID namespace. */
 class ServiceContainer extends GenericContainer {
+  override containerCreated?: (id: string) => Promise<void>;
+
   withProcessesOf(machine: Docker.Container): this {
     this.hostConfig.PidMode = `container:${machine.id}`;
     return this;

@@ -11,6 +11,7 @@ import {
 import { imageOfVersion, versionIn } from '../../core/cluster/versions.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
 import type { LogLine } from '../../core/model/platform.ts';
+import type { PoweredDisk } from '../disks/disk.ts';
 import { serviceStateOf } from '../docker/container-state.ts';
 import { exec } from '../docker/exec.ts';
 import { imageSwitch } from '../docker/image-switch.ts';
@@ -34,14 +35,16 @@ export interface DockerServiceOptions extends ServiceContainerOptions {
   readonly onContainer: (id: string) => void;
   /** The tag of another image of this run, by its name. */
   readonly tagOf?: (name: string) => string | undefined;
+  /** The disk for the writable layers of its containers. Built-in products write only to their volumes. */
+  readonly layersOn?: Pick<PoweredDisk, 'takeLayers'> | undefined;
 }
 
 /** A service that loses power together with its machine. */
 export interface DockerService extends Service {
   wasStarted(): boolean;
   /**
-   * The folders that are not on the machine's disk: the container's root file system and the
-   * anonymous volumes of its image. Empty while the container is stopped or paused.
+   * The folders that are not on the machine's disk, such as the anonymous volumes of its image. Empty
+   * while the container is stopped or paused.
    */
   foldersOffDisk(): Promise<readonly string[]>;
   /** Lowers or restores its CPU shares. This also applies if it is started later. */
@@ -75,6 +78,10 @@ export function dockerService(options: DockerServiceOptions): DockerService {
   let isOutdated = false;
   let disk: Variation['disk'] = 'prepared';
   let offlineCommands = 0;
+  let isLayerOnDisk = false;
+  const onCreated = async (fresh: Docker.Container): Promise<void> => {
+    isLayerOnDisk = (await options.layersOn?.takeLayers([fresh])) === true;
+  };
   const pauseLock = new PauseLock();
   const lines: string[] = [];
   let logs: Following | undefined;
@@ -105,7 +112,7 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       // The errors of the old container must not explain why the new one ends.
       lines.length = 0;
       container = await startServiceContainer(
-        { ...options, image },
+        { ...options, image, onCreated },
         {
           shares: await sharesOf(docker, yields),
           disk,
@@ -205,7 +212,7 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       const { State: state, Mounts: mounts } = await container.inspect();
       if (!state.Running || state.Paused) return [];
       const unnamed = mounts.filter(({ Name: name = '' }) => /^[0-9a-f]{64}$/.test(name));
-      return ['/', ...unnamed.map(({ Destination: folder }) => folder)];
+      return [...(isLayerOnDisk ? [] : ['/']), ...unnamed.map(({ Destination: folder }) => folder)];
     },
     giveWay: async (yes) => {
       if (yields === yes) return;
