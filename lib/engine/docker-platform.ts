@@ -74,6 +74,7 @@ export function dockerPlatform(options: DockerPlatformOptions): Platform {
         machines,
         clients,
         journal: options.journal ?? noJournal,
+        ...(keep !== 'no' && { isKept: true as const }),
         hasNeighbours: () => hasOtherRuns(docker, provisioning.run),
         [Symbol.asyncDispose]: async () => {
           await watch?.[Symbol.asyncDispose]();

@@ -23,6 +23,8 @@ export interface ObserverOptions {
 export interface Observer extends AsyncDisposable {
   /** The name of the system that it watches. */
   readonly system: string;
+  /** Starts no poll until the work is done. */
+  withoutPolls<T>(work: () => Promise<T>): Promise<T>;
   /** The state that each machine last reported. */
   readonly latest: ReadonlyMap<string, Observation>;
   /** The clock time since which a machine has been unreachable, or has lost its role. */
@@ -75,9 +77,11 @@ export function startObserver(options: ObserverOptions): Observer {
     reported = { full, detail, since, saidAt: now };
   };
 
+  let pause: Promise<unknown> | undefined;
   const watch = async (machine: string, watcher: Watcher): Promise<void> => {
     let beat = 0;
     while (!stopping.signal.aborted) {
+      if (pause !== undefined) await pause;
       const observation = await watcher.observe();
       latest.set(machine, observation);
       const { reachable, role, members, answers, holds, state } = observation;
@@ -124,10 +128,15 @@ export function startObserver(options: ObserverOptions): Observer {
       );
     },
     detail: () => reported?.detail,
+    withoutPolls: (work) => {
+      const done = work();
+      pause = Promise.allSettled([pause, done]).then(() => undefined);
+      return done;
+    },
     [Symbol.asyncDispose]: async () => {
       stopping.abort();
       await Promise.all(watching);
-      await Promise.all(watchers.map(({ watcher }) => watcher[Symbol.asyncDispose]()));
+      await Promise.all(watchers.splice(0).map(({ watcher }) => watcher[Symbol.asyncDispose]()));
     },
   };
 }

@@ -5,17 +5,13 @@ import { UndoStack } from '../core/async/undo.ts';
 import type { Capability } from '../core/cluster/capability.ts';
 import { assertNoneExited } from '../core/cluster/service-startup.ts';
 import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
-import type {
-  DownService,
-  EffectiveSettings,
-  EventOf,
-  Phase,
-  Recorder,
-} from '../core/history/history.ts';
+import type { EffectiveSettings, EventOf, Phase, Recorder } from '../core/history/history.ts';
 import { startTimeline, type Timeline } from '../core/history/timeline.ts';
 import type { AnyFault } from '../core/model/fault.ts';
 import type { LogLine, Platform } from '../core/model/platform.ts';
 import { type Scenario, timingOf } from '../core/model/scenario.ts';
+import type { Injection } from '../core/model/schedule.ts';
+import { usersSystem } from '../core/model/users-system.ts';
 import { whyNotPredicted } from '../core/model/versioned.ts';
 import type { Workload } from '../core/model/workload.ts';
 import type { SystemTimer } from '../core/product/periodic-timer.ts';
@@ -28,7 +24,9 @@ import { readEveryNode, repairSystems, restartEverything, startDownServices } fr
 import { awaitHealthy, healthyForMs, steadyAtMostMs } from './health.ts';
 import { startLoadController } from './load/controller.ts';
 import { asLoaded, loadsOf, type PlacedSystem } from './load/loads.ts';
+import { loadWithNodesOff } from './load/nodes-off.ts';
 import { createLoadPreparer } from './load/prepare.ts';
+import { servingBefore } from './load/serving.ts';
 import { startObserver } from './observer.ts';
 import { startSelfMonitor } from './self-monitor.ts';
 import type { Injector, InteractiveDriver } from './stage.ts';
@@ -79,8 +77,8 @@ export async function runPhases(scenario: Scenario, options: RunPhasesOptions): 
   const timeline = startTimeline(options.platform.clock);
   options.platform.vitals();
   try {
-    const down = await sixPhases(scenario, timeline, options);
-    const details = down.length === 0 ? {} : { down: [...down] };
+    const { down = [], nodesOff = [] } = await sixPhases(scenario, timeline, options);
+    const details = { ...(down.length > 0 && { down }), ...(nodesOff.length > 0 && { nodesOff }) };
     options.recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...details });
   } catch (thrown) {
     const outcome = options.signal?.aborted === true ? 'interrupted' : 'error';
@@ -97,7 +95,7 @@ export async function runPhases(scenario: Scenario, options: RunPhasesOptions): 
   }
 }
 
-/** Resolves to the services that did not come back from the final restart. */
+/** Resolves to the results that the end of the history records. */
 async function sixPhases(
   scenario: Scenario,
   timeline: Timeline,
@@ -117,7 +115,7 @@ async function sixPhases(
     paths = [],
     timers,
   }: RunPhasesOptions,
-): Promise<readonly DownService[]> {
+): Promise<Pick<EventOf<'end'>, 'down' | 'nodesOff'>> {
   const { clock } = platform;
   const { topology, workloads } = scenario;
   const timing = timingOf(scenario);
@@ -131,7 +129,9 @@ async function sixPhases(
   const checked = checkSchedule(scenario, faults);
   enter('form', `starting the ${topology.name} cluster`);
   await using cleanUp = new AsyncDisposableStack();
+  let isMeasuring = true;
   const onLog = (log: LogLine): void => {
+    if (!isMeasuring) return;
     const signs = phaseMarkersIn(log.line, paths);
     recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
   };
@@ -220,7 +220,7 @@ async function sixPhases(
   );
   recorder.record({ t: timeline.now(), type: 'steadiness', ...steady });
   // No fault will be injected, so there is nothing to heal and no data loss to check.
-  if (!steady.steady && act === undefined) return assertProjectRuns().then(() => []);
+  if (!steady.steady && act === undefined) return assertProjectRuns().then(() => ({}));
 
   enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
   let injectedAt = Number.NEGATIVE_INFINITY;
@@ -235,6 +235,13 @@ async function sixPhases(
     expectedServices: roll,
     random: seededRandom(seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
+    findServing: (injection: Injection) =>
+      servingBefore(injection, { topology, systems, loading, observers }),
+    isServedSince: (at: number) => {
+      const goodMs = Math.min(...operators.map((operator) => operator.goodForMs()));
+      // If no client has noticed the fault, its effect may still come.
+      return goodMs >= forMs && goodMs < clock.now() - at;
+    },
     redundancyOf: (name: string) => {
       const observer = observers.find(({ system }) => system === name);
       return (
@@ -301,10 +308,18 @@ async function sixPhases(
   if (topology.compose !== undefined && isRead) await startDownServices(roll, settling);
   if (isRead && !settled.steady) await repairSystems(settling);
   await readEveryNode('live', settling);
-  if (cluster.borrowed === true || topology.compose !== undefined || !isRead) return [];
-  const notRestarted = await restartEverything(roll, { ...settling, ...calling });
-  await readEveryNode('restarted', settling);
-  return notRestarted;
+  const isRestarted = isRead && cluster.borrowed !== true && topology.compose === undefined;
+  const notRestarted = isRestarted
+    ? await restartEverything(roll, { ...settling, ...calling })
+    : [];
+  if (isRestarted) await readEveryNode('restarted', settling);
+  const isSpent = settled.steady && act === undefined && cluster.isKept !== true;
+  if (!isSpent || !workloads.some(({ system }) => usersSystem(topology, system)))
+    return { down: [...notRestarted] };
+  isMeasuring = false;
+  await allAfterSettled(observers.map(async (observer) => observer[Symbol.asyncDispose]()));
+  const nodesOff = await loadWithNodesOff({ topology, loading, clock, timeline, progress, signal });
+  return { down: [...notRestarted], nodesOff: [...nodesOff] };
 }
 
 type PhaseDetails = Pick<EventOf<'phase'>, 'settings' | 'setup' | 'notes' | 'down'>;

@@ -71,7 +71,7 @@ const isolationMode = ({
 export function roleOf({ selection, order }: Target): Loss['role'] | undefined {
   switch (selection.select) {
     case 'role':
-      return selection.role;
+      return selection.role === 'serving' ? 'any' : selection.role;
     case 'machine':
       return 'any';
     case 'named':

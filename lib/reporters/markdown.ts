@@ -4,6 +4,7 @@ import type { Report } from '../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../core/verdict/verdict.ts';
 import { runNotes } from './facts/faults.ts';
 import { ignoredSettings } from './facts/ignored-settings.ts';
+import { PROOFS_TITLE, proofLines } from './facts/proofs.ts';
 import { type ServiceCell, type ServiceRow, servicesOf } from './facts/services.ts';
 import { downLines } from './text/down-nodes.ts';
 import { escapeMarkdown, fenced } from './text/escape-markdown.ts';
@@ -38,6 +39,7 @@ export function markdownReport(report: Report): string {
   return [
     `### ${mark(verdict.kind)}: ${escapeMarkdown(header.title)} (${escapeMarkdown(header.scenario)})`,
     ...(wasRun ? [escapeMarkdown(summaryOf(report))] : []),
+    ...proofList(proofLines(report)),
     ...runNotes(history).map((note) => `**Note:** ${escapeMarkdown(note)}`),
     ...repairsOf(history).map((repair) => `**Repair:** ${escapeMarkdown(repair)}`),
     ...because(report),
@@ -143,3 +145,8 @@ function listed(title: string, items: readonly string[]): string {
   const more = items.length - shown.length;
   return [`**${title}:**`, '', ...shown, ...(more > 0 ? [`- and ${more} more`] : [])].join('\n');
 }
+
+const proofList = (lines: readonly string[]): readonly string[] =>
+  lines.length === 0
+    ? []
+    : [`**${PROOFS_TITLE}:**`, lines.map((line) => `- ${escapeMarkdown(line)}`).join('\n')];

@@ -51,7 +51,9 @@ const known = z.object({
 
 const censored = z.object({
   ...found,
-  status: z.literal('censored').describe('The recording ended first: there is no value.'),
+  status: z
+    .literal('censored')
+    .describe('The recording or the fault ended first: there is no value.'),
   atLeast: z.number().describe('A lower bound. The true value is greater.'),
   resolution,
 });

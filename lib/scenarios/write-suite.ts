@@ -65,13 +65,14 @@ function faultCode(
   written: WrittenDocument['schedule'][number] | undefined,
   use: UseImport,
 ): string {
-  const { at, withinMs, jitterMs, tick } = injection;
+  const { at, withinMs, jitterMs, tick, until } = injection;
   const delayMs = delayOf(at);
   const further = {
     ...(delayMs === undefined || delayMs === 0 ? {} : { delayMs }),
     ...(withinMs === undefined ? {} : { withinMs }),
     ...(jitterMs === undefined ? {} : { jitterMs }),
     ...(tick && { tick }),
+    ...(until && { until }),
   };
   const options = Object.keys(further).length === 0 ? [] : [literal(further, written, use)];
   const faultAndTarget = [

@@ -14,15 +14,25 @@ topology:
 
 scenarios:
   - name: db-failover
-    title: The first node of db is killed, is partitioned, and loses power
+    title: The node that serves db is killed, is partitioned, and loses power
     workloads:
       - set: { on: db, name: db, ratePerSecond: 50, clients: 3 }
     schedule:
-      - { at: 1s, fault: { kill: { downFor: 22s } }, target: { named: [galera1] } }
-      - { at: after recovery, fault: { partition: { lasts: 22s } }, target: { named: [galera1] } }
-      - { at: after recovery, fault: { power-cycle: { offFor: 22s } }, target: { named: [galera1] } }
+      - { at: 1s, fault: { kill: { downFor: 60s } }, until: served, target: { role: serving, of: db } }
+      - { at: after recovery, fault: { partition: { lasts: 60s } }, until: served, target: { role: serving, of: db } }
+      - { at: after recovery, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: db } }
     expect:
-      - { measure: rto.all, atMost: 20s }   # your limit for downtime; keep the faults longer than this
+      - { measure: rto.all, atMost: 20s }   # your limit for downtime
+      - nothing-lost
+
+  - name: db-proxy
+    title: The only proxy of db is killed, and clients wait until it is back
+    workloads:
+      - set: { on: db, name: db, ratePerSecond: 50, clients: 3 }
+    schedule:
+      - { at: 1s, fault: { kill: { downFor: 3s } }, target: { named: [haproxy] } }
+    expect:
+      - { measure: rto.all, atMost: 20s }   # your limit for downtime
       - nothing-lost
 
   - name: blackout

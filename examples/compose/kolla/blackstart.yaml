@@ -30,12 +30,12 @@ topology:
 
 scenarios:
   - name: db-failover
-    title: The first controller loses power
+    title: The controller that serves db loses power
     workloads:
       - set: { on: db, name: db, ratePerSecond: 50, clients: 3 }
       - cache: { on: cache, ratePerSecond: 50, clients: 3 }
     schedule:
-      - { at: 1s, fault: { power-cycle: { offFor: 22s } }, target: { named: [ctl1] } }
+      - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: db } }
     expect:
-      - { measure: rto.all, atMost: 20s }   # your limit for downtime; keep the faults longer than this
+      - { measure: rto.all, atMost: 20s }   # your limit for downtime
       - nothing-lost

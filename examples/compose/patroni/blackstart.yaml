@@ -14,13 +14,13 @@ topology:
 
 scenarios:
   - name: store-failover
-    title: The primary of store loses power
+    title: The node that serves store loses power
     workloads:
       - set: { on: store, name: store, ratePerSecond: 50, clients: 3 }
     schedule:
-      - { at: 1s, fault: { power-cycle: { offFor: 42s } }, target: { role: primary, of: store } }
+      - { at: 1s, fault: { power-cycle: { offFor: 90s } }, until: served, target: { role: serving, of: store } }
     expect:
-      - { measure: rto.all, atMost: 40s }   # your limit for downtime; keep the faults longer than this
+      - { measure: rto.all, atMost: 40s }   # your limit for downtime
       - nothing-lost
 
   - name: blackout

@@ -19,7 +19,7 @@ scenarios:
     workloads:
       - queue: { on: mq, name: mq, ratePerSecond: 50, clients: 3 }
     schedule:
-      - { at: 1s, fault: { power-cycle: { offFor: 22s } }, target: { role: primary, of: mq } }
+      - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: primary, of: mq } }
     expect:
-      - { measure: rto.all, atMost: 20s }   # your limit for downtime; keep the faults longer than this
+      - { measure: rto.all, atMost: 20s }   # your limit for downtime
       - nothing-lost

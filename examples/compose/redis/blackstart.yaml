@@ -13,13 +13,13 @@ topology:
 
 scenarios:
   - name: kv-failover
-    title: The primary of kv loses power
+    title: The node that serves kv loses power
     workloads:
       - set: { on: kv, name: kv, ratePerSecond: 50, clients: 3 }
     schedule:
-      - { at: 1s, fault: { power-cycle: { offFor: 22s } }, target: { role: primary, of: kv } }
+      - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: kv } }
     expect:
-      - { measure: rto.all, atMost: 20s }   # your limit for downtime; keep the faults longer than this
+      - { measure: rto.all, atMost: 20s }   # your limit for downtime
       - nothing-lost
 
   - name: blackout

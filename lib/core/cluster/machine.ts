@@ -57,6 +57,21 @@ export interface MachineData {
   moveTo(target: MachineData): Promise<void>;
 }
 
+/** The TCP traffic to count. */
+export interface TrafficFilter {
+  readonly forMs: number;
+  /** By default, every port on which the machine listens. */
+  readonly port?: number | undefined;
+  /** The machines whose traffic is left out. */
+  readonly notFrom?: readonly string[];
+}
+
+/** Bytes that arrived at a machine's own addresses, and at those that its services have added. */
+export interface ReceivedBytes {
+  readonly own: number;
+  readonly virtual: number;
+}
+
 /**
  * A simulated server that loses power as a unit: one network namespace and address, one disk, and
  * its services.
@@ -110,6 +125,8 @@ export interface Machine {
    * machines.
    */
   readonly packets?: (filter: string) => TickSource;
+  /** In a Compose project: counts the bytes that its servers receive, except the harness's status checks. */
+  readonly receivedBytes?: (filter: TrafficFilter) => Promise<ReceivedBytes>;
   /** In a Compose project: starts the user's own client, on the clients' side of the network. */
   readonly startClient?: StartClient;
   /**

@@ -31,6 +31,14 @@ const workload = z.object({
     .describe(
       'The machines of its system. Each must be read at the end. Absent means all machines.',
     ),
+  nodes: z
+    .array(z.string())
+    .optional()
+    .describe('For a system that the user supplies: its nodes, as machine/service.'),
+  proxies: z
+    .array(z.string())
+    .optional()
+    .describe('For such a system: the proxies that clients connect to, as machine/service.'),
   lanes: z.int().positive(),
   intervalMs: z.number().positive().describe('The probe interval d, across all clients.'),
   closedLoop: z
@@ -89,6 +97,10 @@ const scheduled = z.object({
   fault: z.string().describe('The kind of the fault or step.'),
   settings: facts,
   lastsMs: z.number(),
+  until: z
+    .literal('served')
+    .optional()
+    .describe('The fault ends as soon as clients are served again. lastsMs is the limit.'),
   target: z.string(),
 });
 
@@ -275,6 +287,10 @@ const injection = z.object({
     .string()
     .optional()
     .describe('Present if the target names a service, but the fault affects the whole machine.'),
+  serving: z
+    .record(z.string(), z.array(machine))
+    .optional()
+    .describe('The machines that carried the load of each system just before, the busiest first.'),
 });
 
 const ordered = z.object({
@@ -306,6 +322,7 @@ const injected = z.object({
   orderedAt: time
     .exactOptional()
     .describe('When the injection began, if clients may have been affected before t.'),
+  provenAt: time.exactOptional().describe('When the proofs had been collected.'),
   sinceTick: z
     .object({ ms: z.number(), resolutionMs: z.number() })
     .exactOptional()
@@ -318,6 +335,7 @@ const healed = z.object({
   type: z.literal('healed'),
   index: z.int(),
   step,
+  orderedAt: time.exactOptional().describe('When the healing began.'),
   proofs: z.array(proof),
   results: z
     .array(stepResultSchema)
@@ -472,6 +490,12 @@ const finalRead = z.object({
     ),
 });
 
+const nodesOff = z.object({
+  workload: z.string(),
+  sent: z.int().describe('The operations that were sent after the kill.'),
+  succeeded: z.int(),
+});
+
 const end = z.object({
   t: time,
   type: z.literal('end'),
@@ -481,6 +505,12 @@ const end = z.object({
     .array(downSchema)
     .optional()
     .describe('Services that did not come back from the final restart of all services.'),
+  nodesOff: z
+    .array(nodesOff)
+    .optional()
+    .describe(
+      "For a user's systems: what the load achieved after the final reads, with every node killed.",
+    ),
 });
 
 export const eventSchema = z.discriminatedUnion('type', [
@@ -518,6 +548,7 @@ export type Completion = z.infer<typeof completion>;
 export type CpuUse = z.infer<typeof cpus>;
 export type EffectiveSettings = z.infer<typeof effectiveSchema>;
 export type DownService = z.infer<typeof downSchema>;
+export type NodesOff = z.infer<typeof nodesOff>;
 export type Phase = EventOf<'phase'>['phase'];
 export type Proof = z.infer<typeof proof>;
 export type OperationError = z.infer<typeof error>;

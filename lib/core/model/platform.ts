@@ -33,6 +33,8 @@ export interface Cluster extends AsyncDisposable {
   readonly journal: Journal;
   /** Set for an attached cluster. Only fault targets are touched, so there is no final restart. */
   readonly borrowed?: true;
+  /** Set if it stays after the run, for the user to inspect. */
+  readonly isKept?: true;
   /**
    * Whether clusters of other runs are running on the same host now. Absent if that is impossible.
    */

@@ -22,6 +22,8 @@ export interface Injection {
    */
   readonly jitterMs: number;
   readonly tick?: AfterTick;
+  /** Heals the fault as soon as clients are served again. Its duration is then a limit. */
+  readonly until?: 'served';
   readonly fault: FaultSpec;
   readonly target: Target;
 }
@@ -35,6 +37,7 @@ export interface AfterTick {
 interface TimingOptions {
   readonly jitterMs?: number;
   readonly tick?: AfterTick | undefined;
+  readonly until?: 'served' | undefined;
 }
 
 /** Schedules a fault at a time of the chaos phase, in ms, regardless of earlier faults. */
@@ -42,8 +45,15 @@ export const at = (
   atMs: number,
   fault: FaultSpec,
   target: Target,
-  { jitterMs = 500, tick }: TimingOptions = {},
-): Injection => ({ when: { atMs }, jitterMs, ...(tick && { tick }), fault, target });
+  { jitterMs = 500, tick, until }: TimingOptions = {},
+): Injection => ({
+  when: { atMs },
+  jitterMs,
+  ...(tick && { tick }),
+  ...(until && { until }),
+  fault,
+  target,
+});
 
 /**
  * Schedules a fault for when the cluster has recovered: all earlier faults are healed, and for one
@@ -54,11 +64,17 @@ export const at = (
 export const afterRecovery = (
   fault: FaultSpec,
   target: Target,
-  { withinMs = 60_000, jitterMs = 500, tick }: TimingOptions & { readonly withinMs?: number } = {},
+  {
+    withinMs = 60_000,
+    jitterMs = 500,
+    tick,
+    until,
+  }: TimingOptions & { readonly withinMs?: number } = {},
 ): Injection => ({
   when: { recoveredWithinMs: withinMs },
   jitterMs,
   ...(tick && { tick }),
+  ...(until && { until }),
   fault,
   target,
 });
@@ -70,11 +86,12 @@ export const afterRecovery = (
 export const afterPrevious = (
   fault: FaultSpec,
   target: Target,
-  { delayMs = 0, jitterMs = 0, tick }: TimingOptions & { readonly delayMs?: number } = {},
+  { delayMs = 0, jitterMs = 0, tick, until }: TimingOptions & { readonly delayMs?: number } = {},
 ): Injection => ({
   when: { afterPreviousMs: delayMs },
   jitterMs,
   ...(tick && { tick }),
+  ...(until && { until }),
   fault,
   target,
 });

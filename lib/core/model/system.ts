@@ -124,6 +124,14 @@ export interface FormOptions {
   readonly beforeRebuild?: (machine: Machine, how: string) => Promise<void>;
 }
 
+/** Finds the nodes that serve by their network traffic. */
+export interface Traffic {
+  /** The bytes that clients and proxies send to each machine's node in this time. */
+  count(machines: readonly Machine[], forMs: number): Promise<ReadonlyMap<string, number>>;
+  /** Whether it would also count status checks, which must then pause. */
+  readonly includesPolls: boolean;
+}
+
 /** How to run one product: form a cluster, poll the state of its nodes, and send it operations. */
 export interface System {
   readonly name: string;
@@ -165,5 +173,9 @@ export interface System {
   readonly fencing?: (context: FencingContext) => Fencing;
   /** What the reader of a report must know, once it has formed, such as a missing right. One sentence each. */
   readonly notes?: () => readonly string[];
+  /** In a Compose project: the names of the services that are its nodes, and its proxies. */
+  readonly parts?: { readonly nodes: readonly string[]; readonly proxies: readonly string[] };
+  /** For a system whose clients do not know which node answers. */
+  readonly traffic?: Traffic | undefined;
   readonly vocabularies: Readonly<Record<string, DataModel>>;
 }

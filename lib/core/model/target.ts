@@ -2,11 +2,14 @@ import type { Random } from '../async/random.ts';
 import type { Observation } from './system.ts';
 import { type ReportedState, reportedStateIn, resolveReference } from './target-reference.ts';
 
+/** `serving` is the node that carries most of the load, whatever role it reports. */
+export type Role = 'primary' | 'replica' | 'serving' | 'any';
+
 /**
  * Which machines a fault targets. It is resolved at the injection, from the latest observations.
  */
 export type Selection =
-  | { readonly select: 'role'; readonly role: 'primary' | 'replica' | 'any' }
+  | { readonly select: 'role'; readonly role: Role }
   | { readonly select: 'machine'; readonly number: number }
   | { readonly select: 'named'; readonly names: readonly string[] }
   | { readonly select: 'all' | 'minority' | 'majority' | 'primaries' | 'replicas' }
@@ -42,8 +45,8 @@ const target = (selection: Selection, { of }: Among = {}): Target => ({
   ...(of === undefined ? {} : { system: of }),
 });
 
-/** One machine that reports this role at the injection. The seed decides which one. */
-export const role = (name: 'primary' | 'replica' | 'any', among?: Among): Target =>
+/** One machine that has this role at the injection. The seed decides which one. */
+export const role = (name: Role, among?: Among): Target =>
   target({ select: 'role', role: name }, among);
 
 /** One machine, chosen by the seed. */
@@ -125,11 +128,15 @@ function describeSelection(selection: Selection): string {
 /** The latest observation of each machine of one system, by machine name. */
 export type Observations = ReadonlyMap<string, Observation>;
 
+/** By system: the machines that carry its load, the busiest first. */
+export type Serving = ReadonlyMap<string, readonly string[]>;
+
 export interface Candidates {
   /** Names of the machines, in the order of the topology. */
   readonly machines: readonly string[];
   /** By system, because each system reports its own state for the machines that it runs on. */
   readonly observations: ReadonlyMap<string, Observations>;
+  readonly serving?: Serving | undefined;
   readonly random: Random;
 }
 
@@ -163,13 +170,14 @@ export function machinesFor(
  */
 export function resolveTarget(
   { selection, order, system }: Target,
-  { machines, observations, random }: Candidates,
+  { machines, observations, serving = new Map(), random }: Candidates,
 ): readonly (readonly string[])[] {
   const seen = seenBy(system, observations);
   const chosen = choose(selection, {
     machines: system === undefined ? machines : machines.filter((name) => seen.has(name)),
     reportedState: reportedStateIn(observations),
     observations: seen,
+    serving: [...serving].flatMap(([name, busy]) => (name === (system ?? name) ? busy : [])),
     random,
   });
   if (chosen.length === 0) return [];
@@ -191,18 +199,20 @@ function seenBy(
 interface Seen {
   readonly machines: readonly string[];
   readonly observations: Observations;
+  readonly serving: readonly string[];
   readonly reportedState: ReportedState;
   readonly random: Random;
 }
 
 function choose(
   selection: Selection,
-  { machines, observations, reportedState, random }: Seen,
+  { machines, observations, serving, reportedState, random }: Seen,
 ): readonly string[] {
   const withRole = (reported: string) =>
     machines.filter((name) => observations.get(name)?.role === reported);
   switch (selection.select) {
     case 'role':
+      if (selection.role === 'serving') return serving.slice(0, 1);
       return pick(selection.role === 'any' ? machines : withRole(selection.role), 1, random);
     case 'machine':
       return machines.slice(selection.number - 1, selection.number);

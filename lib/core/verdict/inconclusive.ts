@@ -1,6 +1,7 @@
 import type { History } from '../history/events.ts';
 import type { EventOf, WorkloadFacts } from '../history/history.ts';
 import { entryName, isStep } from '../model/step.ts';
+import { bypassedNodes } from './bypassed-nodes.ts';
 import { type BusyHost, busyHostIn } from './host-overload.ts';
 import type { Subject } from './measure.ts';
 
@@ -35,6 +36,7 @@ export function inconclusiveReasonsWithCause(history: History): readonly Inconcl
   return [
     ...incompleteness(history).map(runReason),
     ...definitionErrors(history).map(runReason),
+    ...[...bypassedNodes(history).values()].map(runReason),
     ...unsteadiness(history),
     ...unprovenFaults(history),
     ...unprovenFences(history),

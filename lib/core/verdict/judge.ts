@@ -3,7 +3,9 @@ import type { History } from '../history/events.ts';
 import type { Assertion, EventOf } from '../history/history.ts';
 import { withLiveChanges } from '../history/live-changes.ts';
 import { formatMs } from '../text/duration.ts';
+import { bypassedNodes } from './bypassed-nodes.ts';
 import { downNodesIn, summarizeDown } from './down-nodes.ts';
+import { idleTargetsIn } from './fault-reach.ts';
 import { formatValue } from './format-value.ts';
 import { busyHostIn } from './host-overload.ts';
 import { type InconclusiveReason, inconclusiveReasonsWithCause } from './inconclusive.ts';
@@ -91,7 +93,17 @@ function judgeAssertion(
     found.length > 0
       ? found
       : [nothingFound(measure, assertion, history.events.of('injected').length > 0)];
+  const bypassed = bypassedNodes(history);
   return findings.map((found) => {
+    const withoutNodes = bypassed.get(found.subject.workload ?? '');
+    if (withoutNodes !== undefined)
+      return {
+        expectation: assertion,
+        measure,
+        finding: found,
+        verdict: 'unknown',
+        because: withoutNodes,
+      };
     const caution = stallEffectOf(measure, found, history);
     const finding = withStallEffect(caution, found);
     const { verdict, because } = compare(finding, assertion.atMost, measure, caution);
@@ -187,6 +199,9 @@ function nothingFound(
   return { status: 'unknown', subject, evidence: [], note: '', reason };
 }
 
+const HEALED_FIRST =
+  'clients were served again only after the fault had ended, which is no failover';
+
 function compare(
   finding: Finding,
   atMost: number,
@@ -204,9 +219,13 @@ function compare(
       return { verdict: 'unknown', because: `${name}: ${finding.reason}` };
     case 'censored': {
       const found = `${name} is at least ${formatValue(measure, finding.atLeast)}${words}`;
-      return finding.atLeast - blur > atMost
-        ? { verdict: 'fail', because: `${found}, ${limit}` }
-        : { verdict: 'unknown', because: `${found} when the recording ended; ${limit}` };
+      const why = finding.isHealedFirst ? `: ${HEALED_FIRST}` : '';
+      if (finding.atLeast - blur > atMost)
+        return { verdict: 'fail', because: `${found}, ${limit}${why}` };
+      const because = finding.isHealedFirst
+        ? `${found}, ${limit}${why}. Let the fault last longer than the limit, or limit longest-outage instead`
+        : `${found} when the recording ended; ${limit}`;
+      return { verdict: 'unknown', because };
     }
     case 'known': {
       const because = `${name} is ${formatValue(measure, finding.value)}${words}, ${limit}`;
@@ -242,7 +261,9 @@ function fold(
   const [first] = notApplicable;
   if (judgements.length > 0) {
     const uncounted = first === undefined ? '' : `; ${notApplicable.length} not applicable`;
-    return { kind: 'pass', because: `all ${judgements.length} assertions hold${uncounted}` };
+    const [idle] = idleTargetsIn(history);
+    const gap = idle === undefined ? '' : `, but ${idle}`;
+    return { kind: 'pass', because: `all ${judgements.length} assertions hold${uncounted}${gap}` };
   }
   if (first === undefined) return { kind: 'unknown', because: 'the scenario has no assertions' };
   return {

@@ -29,12 +29,14 @@ export interface Known extends FindingBase {
 }
 
 /**
- * The recording ended first, so the value is greater than `atLeast`. It never counts as 0 and is
+ * The recording or the fault ended first, so the value is greater than `atLeast`. It never counts as 0 and is
  * never dropped.
  */
 export interface Censored extends FindingBase {
   readonly status: 'censored';
   readonly atLeast: number;
+  /** Set for a failover time if clients were served again only after the fault had ended. */
+  readonly isHealedFirst?: true;
   readonly resolution: number;
 }
 

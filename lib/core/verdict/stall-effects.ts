@@ -83,7 +83,8 @@ export function hostDelayOf(
   const { blow } = finding.subject;
   const measured = spanOf(measure, finding, history);
   const span = measured ?? (blow === undefined ? undefined : spanOfFault(history, blow));
-  const idleFrom = finding.status === 'censored' ? idleSince(history) : Number.POSITIVE_INFINITY;
+  const isStillDown = finding.status === 'censored' && finding.isHealedFirst !== true;
+  const idleFrom = isStillDown ? idleSince(history) : Number.POSITIVE_INFINITY;
   const shortages = hostOverloadsOf(history).filter(({ from }) => from < idleFrom);
   const slow = [...shortages, ...diskStallsOf(history)];
   const meant = span === undefined ? slow : slow.filter(overlaps(span));

@@ -88,6 +88,7 @@ export async function startProject(
     return projectMachine({
       ...{ name, number, networkSwitch, addresses, startClient, degrader: options.degrader },
       ...hardware.partsOf(name),
+      gateways: plan.networks.map(({ gateway }) => gateway),
       address: addressOf(own[0]?.planned, hardware, options),
       services: own.flatMap((member) => services.get(member) ?? []),
       vantage: projectObserver(name, listeners),

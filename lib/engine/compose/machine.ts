@@ -13,6 +13,7 @@ import { setSkew } from '../machines/clock-skew.ts';
 import { destroyConnections, removeAddedAddresses } from '../machines/forget-network.ts';
 import { type LinkDegrader, machineNetwork } from '../network/machine-network.ts';
 import type { Namespace } from './namespace.ts';
+import { countReceived } from './received-bytes.ts';
 import type { ProjectService } from './service.ts';
 import type { Switch } from './switch.ts';
 
@@ -26,6 +27,8 @@ export interface ProjectMachineOptions extends Pick<Machine, 'data' | 'names'> {
   readonly disk: PoweredDisk;
   readonly networkSwitch: Switch;
   readonly addresses: Map<string, readonly string[]>;
+  /** The addresses from which the harness connects. */
+  readonly gateways: readonly string[];
   readonly degrader: LinkDegrader;
   readonly vantage: NetworkObserver;
   readonly hasSkewableClock: boolean;
@@ -63,6 +66,19 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
       },
     },
     hasPower: () => powered,
+    receivedBytes: async ({ notFrom = [], ...filter }) => {
+      const ignored = notFrom.flatMap((machine) => options.addresses.get(machine) ?? []);
+      const all = await allAfterSettled(
+        namespaces.map(({ agent, planned }) =>
+          countReceived(agent, {
+            ...{ ...filter, ignored, gateways: options.gateways },
+            own: planned.interfaces.map((one) => one.address),
+          }),
+        ),
+      );
+      const sum = (kind: 'own' | 'virtual') => all.reduce((total, one) => total + one[kind], 0);
+      return { own: sum('own'), virtual: sum('virtual') };
+    },
     identity: async () => {
       const all = await allAfterSettled(namespaces.map((namespace) => namespace.identity()));
       const [{ id = '', hostname = '' } = {}] = all;

@@ -12,43 +12,24 @@ export interface InjectOptions {
   /** Seeds the random choice of the target. It is the same for both samples of a pair. */
   readonly purpose: string;
   readonly timers: readonly SystemTimer[];
-  /** If given, the fault is healed once service has been back for this long. */
-  readonly healAfterStableMs: number | undefined;
   readonly onMissedTick: (() => void) | undefined;
 }
 
-const POLL_MS = 100;
-
 /** Injects a fault and heals it. Resolves to the time for which it was active, in ms. */
 export async function injectFault(injection: InjectOptions, stage: SteadyStage): Promise<number> {
-  const { checked, index, purpose, timers, healAfterStableMs, onMissedTick } = injection;
-  const { clock, timeline, operators, signal } = stage;
-  const steps = resolveTargetNow(checked.blow.target, {
-    ...stage,
-    random: seededRandom(stage.seed, purpose),
-  });
-  let injectedAt: number | undefined;
+  const { checked, index, purpose, timers, onMissedTick } = injection;
+  const serving = await stage.findServing?.(checked.blow);
+  const random = seededRandom(stage.seed, purpose);
+  const steps = resolveTargetNow(checked.blow.target, { ...stage, serving, random });
+  let injectedAt = 0;
+  let heldMs = checked.blow.fault.lastsMs;
   const record = (event: HistoryEvent): void => {
     stage.recorder.record(event);
     if (event.type === 'injected') injectedAt = event.t;
+    if (event.type === 'healed' && event.step === undefined && event.orderedAt !== undefined)
+      heldMs = Math.min(heldMs, Math.round(event.orderedAt - injectedAt));
   };
-  const healing = new AbortController();
-  let heldMs = checked.blow.fault.lastsMs;
-  const healIfBack = (stableMs: number): void => {
-    if (injectedAt === undefined) return;
-    const sinceMs = timeline.now() - injectedAt;
-    const goodMs = Math.min(...operators.map((operator) => operator.goodForMs()));
-    // If no client has noticed the fault, its effect may still come.
-    if (goodMs < stableMs || goodMs >= sinceMs) return;
-    heldMs = Math.min(heldMs, Math.round(sinceMs));
-    healing.abort();
-  };
-  const options = { ...stage, timers, onMissedTick, recorder: { record }, cure: healing.signal };
-  const over = injectAndHeal(checked, index, steps, options).then(() => true);
-  while (healAfterStableMs !== undefined && !healing.signal.aborted && signal?.aborted !== true) {
-    if (await Promise.race([over, clock.sleep(POLL_MS)])) break;
-    healIfBack(healAfterStableMs);
-  }
-  await over;
+  const options = { ...stage, serving, timers, onMissedTick, recorder: { record } };
+  await injectAndHeal(checked, index, steps, options);
   return heldMs;
 }

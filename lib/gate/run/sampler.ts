@@ -4,6 +4,7 @@ import type { Header, HistoryEvent, Recorder } from '../../core/history/history.
 import { type Scenario, timingOf } from '../../core/model/scenario.ts';
 import type { Injection } from '../../core/model/schedule.ts';
 import type { SystemTimer } from '../../core/product/periodic-timer.ts';
+import { idleTargetsIn } from '../../core/verdict/fault-reach.ts';
 import { faultsAndSteps } from '../../faults/index.ts';
 import { checkSchedule } from '../../phases/chaos/check-schedule.ts';
 import { awaitHealthy, type Health, healthyForMs } from '../../phases/health.ts';
@@ -64,7 +65,8 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
     const random = seededRandom(key.seed, `moment ${key.arm} ${index}`);
     const { delayMs, ...tick } = injectionTimeOf(checked.blow, { timers, pair, random });
     const when = { recoveredWithinMs: timing.recoverWithinMs };
-    const injection = { ...checked.blow, ...tick, when, jitterMs: 0 };
+    const early = mayHealEarly(scenario, fault) && { until: 'served' as const };
+    const injection = { ...checked.blow, ...tick, ...early, when, jitterMs: 0 };
     const expect = limitsOf(scenario, fault).map((one) => ({ ...one, blow: index }));
     recorder.record({
       t: timeline.now(),
@@ -82,7 +84,6 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
           checked: { ...checked, blow: injection },
           purpose: `fault ${fault} ${pair}`,
         },
-        healAfterStableMs: mayHealEarly(scenario, fault) ? stableMs : undefined,
         onMissedTick: checked.blow.tick === undefined ? () => unseenTimers.add(fault) : undefined,
       },
       stage,
@@ -99,6 +100,7 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
       ...{ ...order, scenario: key.scenario, arm: key.arm, run: key.pair },
       isFirst: !taken.some(({ sample }) => sample.fault === order.fault),
       isProven: report.verdict.doubts.length === 0,
+      ...(idleTargetsIn(report.history).length > 0 && { isTargetIdle: true }),
       notRecovered: steady ? undefined : detail,
       heldUp: slowHostEffectIn(report, limited),
       setUp: setUpOf(header, [order.fault, scenario.schedule[order.fault], limits]),

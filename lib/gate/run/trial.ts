@@ -1,5 +1,7 @@
 import type { HarnessError } from '../../core/errors/errors.ts';
+import { bypassedNodes } from '../../core/verdict/bypassed-nodes.ts';
 import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
+import { aimsIn } from '../../core/verdict/fault-reach.ts';
 import { busyHostIn } from '../../core/verdict/host-overload.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { comparedTimes } from '../plan/repetition.ts';
@@ -22,8 +24,10 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   };
   const injected = new Set(history.events.of('injected').map(({ index }) => index));
   const { scenario, arm, pair } = key;
+  const [bypassed] = bypassedNodes(history).values();
+  const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.blow.index));
   return {
-    ...{ ...key, folder, heldUp, onSlowHost },
+    ...{ ...key, folder, heldUp, onSlowHost, bypassed },
     verdict: verdict.kind,
     because: verdict.because,
     steady: steadiness.every(({ steady }) => steady) ? 'yes' : onSlowHost ? 'slow host' : 'no',
@@ -33,6 +37,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     samples: [...injected].map((fault) => ({
       ...{ scenario, arm, pair, fault, heldUp, run: pair, isFirst: true },
       isProven: verdict.doubts.length === 0,
+      ...(idle.includes(fault) && { isTargetIdle: true as const }),
       ...filterResults(shown, ({ subject }) => subject.blow === fault),
     })),
     replay: history.header.replay,

@@ -1,4 +1,5 @@
 import type { GatePlan } from '../plan/plan.ts';
+import { idleFaults, withBlindScenarios } from './blind-scenarios.ts';
 import { blocksPass, type Comparison, compare } from './comparison.ts';
 import { conclude, type Found } from './conclude.ts';
 import { splitIfDependent } from './dependence.ts';
@@ -37,13 +38,11 @@ export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement 
   const losses = baselineLosses(groups);
   // Nothing passes before the final read.
   const isRead = live.length === 0 || conclusion.kind !== 'pass';
-  const judgement = withUnrecoveredBaseline(
-    { ...found, ...conclusion, isSure: isSure && isRead, needs: isSure ? [] : needs },
-    trials,
-  );
-  return losses === undefined
-    ? judgement
-    : { ...judgement, because: `${judgement.because}. ${losses}` };
+  const sampled = { ...found, ...conclusion, isSure: isSure && isRead, needs: isSure ? [] : needs };
+  const judgement = withUnrecoveredBaseline(withBlindScenarios(sampled, groups), trials);
+  const idle = judgement.kind === 'pass' ? idleFaults(groups) : undefined;
+  const sentences = [judgement.because, idle ?? [], losses ?? []].flat();
+  return { ...judgement, because: sentences.join('. ') };
 }
 
 function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly GateTrial[]): Found {

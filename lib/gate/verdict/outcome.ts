@@ -25,6 +25,8 @@ export interface Sample extends Outcome {
   readonly isFirst: boolean;
   /** Whether the fault and its healing are proven. */
   readonly isProven: boolean;
+  /** Set if the fault hit only nodes that carried no load. */
+  readonly isTargetIdle?: true;
   /** The last state of a cluster that did not recover. */
   readonly notRecovered?: string | undefined;
   /** How a slow host made a time with a limit less precise. */

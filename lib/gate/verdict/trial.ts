@@ -25,6 +25,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly heldUp?: string | undefined;
   /** What did not recover after a fault, unless a slow host is the only cause. */
   readonly unrecovered?: string | undefined;
+  /** Why its load says nothing about its nodes, if it was served without them. */
+  readonly bypassed?: string | undefined;
   /** Whether this host was short of CPUs during the run. */
   readonly onSlowHost?: boolean;
   readonly samples: readonly Sample[];

@@ -1,5 +1,6 @@
 import type { History } from '../../core/history/events.ts';
 import type { WorkloadFacts } from '../../core/history/history.ts';
+import { failoverFault } from '../../core/verdict/fault-reach.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
 import { type InjectedFault, subjectOf } from '../history/injections.ts';
@@ -16,7 +17,7 @@ export const rtoAll: Measure = {
   of: (history) =>
     eachFault(history, (injection, workload, probes) => {
       const outage = outageAfter(injection, probes, thresholdsOf(history, workload));
-      return finding(outage, injection, workload, workload.intervalMs);
+      return finding(outage, { history, injection, workload }, workload.intervalMs);
     }),
 };
 
@@ -33,8 +34,7 @@ export const rtoAny: Measure = {
       const perClient = [...clients.values()].map((client) =>
         finding(
           outageAfter(injection, client, thresholdsOf(history, workload)),
-          injection,
-          workload,
+          { history, injection, workload },
           workload.intervalMs * workload.lanes,
         ),
       );
@@ -61,7 +61,11 @@ export const rtoServers: Measure = {
           .toSorted(([one], [other]) => one.localeCompare(other))
           .map(([machine, own]): Finding => {
             const outage = outageAfter(injection, own, thresholdsOf(history, workload));
-            const found = finding(outage, injection, workload, workload.intervalMs * calls.size);
+            const found = finding(
+              outage,
+              { history, injection, workload },
+              workload.intervalMs * calls.size,
+            );
             return { ...found, subject: { ...found.subject, machine } };
           });
       },
@@ -79,10 +83,15 @@ const thresholdsOf = ({ header: { stabilityMs } }: History, { deadlineMs }: Work
   deadlineMs,
 });
 
+interface Measured {
+  readonly history: History;
+  readonly injection: InjectedFault;
+  readonly workload: WorkloadFacts;
+}
+
 function finding(
   outage: Outage,
-  injection: InjectedFault,
-  workload: WorkloadFacts,
+  { history, injection, workload }: Measured,
   probeIntervalMs: number,
 ): Finding {
   const subject = { ...subjectOf(injection), workload: workload.name };
@@ -103,15 +112,18 @@ function finding(
         evidence: [injection.evidence, outage.from.settled],
         note: 'still down when the recording ended',
       };
-    case 'recovered':
+    case 'recovered': {
+      const ms = round(outage.rtoMs);
+      const found = { subject, resolution, evidence: [injection.evidence, ...evidenceOf(outage)] };
+      const note = `unavailable between ${seconds(Math.max(0, outage.from.due - injection.at))} and ${seconds(outage.rtoMs)} after the fault`;
+      const healedAt = failoverFault(history, workload, subject)?.until ?? Number.POSITIVE_INFINITY;
+      if (healedAt < outage.from.due || outage.until.settledAt < healedAt)
+        return { ...found, status: 'known', value: ms, note };
       return {
-        ...base,
-        status: 'known',
-        value: round(outage.rtoMs),
-        resolution,
-        evidence: [injection.evidence, ...evidenceOf(outage)],
-        note: `unavailable between ${seconds(Math.max(0, outage.from.due - injection.at))} and ${seconds(outage.rtoMs)} after the fault`,
+        ...{ ...found, status: 'censored', atLeast: ms, isHealedFirst: true },
+        note: `${note}, which ended after ${seconds(healedAt - injection.at)}`,
       };
+    }
   }
 }
 
@@ -132,7 +144,7 @@ function rank(finding: Finding): number {
     case 'known':
       return finding.value;
     case 'censored':
-      return 1e12 + finding.atLeast;
+      return (finding.isHealedFirst ? 1e11 : 1e12) + finding.atLeast;
     case 'unknown':
       return Number.POSITIVE_INFINITY;
   }

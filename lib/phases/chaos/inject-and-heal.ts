@@ -8,20 +8,21 @@ import type { Machine } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { awaitStartup } from '../../core/cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
-import type { Proof, Recorder } from '../../core/history/history.ts';
+import type { EventOf, Proof, Recorder } from '../../core/history/history.ts';
 import { anyFailed } from '../../core/history/step-result.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { FaultContext } from '../../core/model/fault.ts';
 import { scopeOf } from '../../core/model/fault-scope.ts';
 import type { Fencing } from '../../core/model/fencing.ts';
 import type { Cluster } from '../../core/model/platform.ts';
-import type { AfterTick } from '../../core/model/schedule.ts';
+import type { AfterTick, Injection } from '../../core/model/schedule.ts';
 import { isStep, recordedSettings } from '../../core/model/step.ts';
 import {
   type Candidates,
   describeTarget,
   machinesFor,
   resolveTarget,
+  type Serving,
   type Target,
 } from '../../core/model/target.ts';
 import { reportedStateIn } from '../../core/model/target-reference.ts';
@@ -43,6 +44,12 @@ export interface InjectAndHealOptions {
   readonly observations: () => Candidates['observations'];
   readonly expectedServices: FaultContext['expectedServices'];
   readonly redundancyOf?: FaultContext['redundancyOf'];
+  /** Finds the machines that carry the load, if this fault needs them. Absent before the load starts. */
+  readonly findServing?: ((injection: Injection) => Promise<Serving | undefined>) | undefined;
+  /** The result of that, for one fault. */
+  readonly serving?: Serving | undefined;
+  /** Whether clients have noticed a fault that began at this time, and are served reliably again. */
+  readonly isServedSince?: ((at: number) => boolean) | undefined;
   readonly fencing?: Fencing | undefined;
   /** The timers that faults wait for. */
   readonly timers?: readonly SystemTimer[] | undefined;
@@ -63,12 +70,14 @@ export const resolveTargetNow = (
   {
     cluster,
     observations,
+    serving,
     random,
-  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'random'>,
+  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'serving' | 'random'>,
 ): Steps =>
   resolveTarget(target, {
     machines: machinesFor(target, cluster.machines),
     observations: observations(),
+    serving,
     random,
   });
 
@@ -124,6 +133,24 @@ async function untilHealDue(
   });
 }
 
+const POLL_MS = 100;
+
+/** Sleeps until clients are served again after a fault at `from`, at most until `dueAt`. */
+async function untilServed(
+  from: number,
+  dueAt: number,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { clock, cure, isServedSince } = options;
+  while (clock.now() < dueAt && cure?.aborted !== true && isServedSince?.(from) !== true)
+    await untilHealDue(Math.min(POLL_MS, dueAt - clock.now()), options);
+}
+
+const recordedServing = (serving: Serving | undefined): Pick<EventOf<'blow'>, 'serving'> =>
+  serving === undefined || serving.size === 0
+    ? {}
+    : { serving: Object.fromEntries([...serving].map(([system, busy]) => [system, [...busy]])) };
+
 interface InjectionStep {
   readonly index: number;
   /** Undefined if all machines are targeted at once. */
@@ -161,6 +188,8 @@ async function injectStep(
     machines: all.machines.map(({ name }) => name),
     ...(scope.service === undefined ? {} : { services: meant }),
     ...(scope.note === undefined ? {} : { note: scope.note }),
+    // The load moves from one step to the next.
+    ...(step === undefined && recordedServing(options.serving)),
   });
   if (all.machines.length === 0) return;
   const targets = (scope.service === undefined ? chosen : meant).join(', ');
@@ -205,6 +234,7 @@ async function injectStep(
     ...place,
     uncertaintyMs: active.uncertaintyMs,
     ...(active.orderedAt === undefined ? {} : { orderedAt: timeline.at(active.orderedAt) }),
+    provenAt: timeline.now(),
     ...moment,
     proofs: [
       ...idle.map(alreadyDownProof),
@@ -213,13 +243,16 @@ async function injectStep(
       ...(onMissedTick ? [] : ofTick),
     ],
   });
-  await untilHealDue(active.at + spec.lastsMs - clock.now(), options);
+  const dueAt = active.at + spec.lastsMs;
+  if (blow.until === 'served') await untilServed(active.at, dueAt, options);
+  else await untilHealDue(dueAt - clock.now(), options);
+  const orderedAt = timeline.now();
   await heal();
   const healedAt = timeline.now();
   progress(`healed the ${spec.kind} on ${targets}`);
   const prove = () => proofsOrFailure(() => active.proveHealed());
   const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
-  recorder.record({ t: healedAt, type: 'healed', ...place, proofs });
+  recorder.record({ t: healedAt, type: 'healed', ...place, orderedAt, proofs });
   await allAfterSettled(
     context.services.map(async (service) => {
       const { startedAt = Number.NEGATIVE_INFINITY } = await service.state();

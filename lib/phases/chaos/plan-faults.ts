@@ -87,7 +87,10 @@ const inOrder = (
  */
 function choose(target: Target, topology: Topology, random: Random): readonly string[] {
   const { selection } = target;
-  const wanted = selection.select === 'role' && selection.role !== 'any' ? selection.role : 'none';
+  const wanted =
+    selection.select === 'role' && (selection.role === 'primary' || selection.role === 'replica')
+      ? selection.role
+      : 'none';
   const observations = new Map(
     topology.systems.map(({ name }) => [name, observed(machinesOf(topology, name), wanted)]),
   );

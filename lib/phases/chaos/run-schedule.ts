@@ -80,13 +80,12 @@ export async function runSchedule(
       }
       return true;
     };
-    const striking = due().then((isDue) =>
-      isDue
-        ? injectAndHeal(checked, index, resolveTargetNow(target, options), {
-            ...{ ...options, recorder, signal },
-          })
-        : undefined,
-    );
+    const striking = due().then(async (isDue) => {
+      if (!isDue) return;
+      const serving = options.findServing && (await options.findServing(checked.blow));
+      const aimed = { ...options, serving, recorder, signal };
+      await injectAndHeal(checked, index, resolveTargetNow(target, aimed), aimed);
+    });
     injections.push(
       striking.catch((error: unknown) => {
         failing.abort(error);

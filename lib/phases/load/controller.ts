@@ -23,6 +23,8 @@ export interface LoadController extends AsyncDisposable {
   begin(...loads: readonly Load[]): void;
   /** Stops issuing a workload's operations, and waits for those in flight. */
   end(workload: string): Promise<void>;
+  /** The first unused operation id of a workload that has ended. */
+  nextId(workload: string): number;
 }
 
 /** Creates a controller with no workload running. */
@@ -30,6 +32,7 @@ export function startLoadController(options: LoadControllerOptions): LoadControl
   const operators: LoadGenerator[] = [];
   const loads = new Map<string, Load>();
   const nextIds = new Map<string, number>();
+  const nextId = (workload: string): number => nextIds.get(workload) ?? 0;
   const end = async (workload: string): Promise<void> => {
     const operator = operators.find((one) => one.workload === workload);
     if (operator === undefined) return;
@@ -47,12 +50,13 @@ export function startLoadController(options: LoadControllerOptions): LoadControl
       const startedAt = options.clock.now();
       for (const load of begun) {
         const { name } = load.workload;
-        const firstId = nextIds.get(name) ?? 0;
+        const firstId = nextId(name);
         loads.set(name, load);
         operators.push(startLoadGenerator({ ...options, ...load, firstId, startedAt }));
       }
     },
     end,
+    nextId,
     [Symbol.asyncDispose]: async () => {
       for (const operator of operators.toReversed()) await operator[Symbol.asyncDispose]();
     },

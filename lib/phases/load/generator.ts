@@ -10,6 +10,9 @@ import type { Workload } from '../../core/model/workload.ts';
  */
 const SELDOM_MS = 1_000;
 
+/** For each client. One that chooses its server by the key uses several. */
+const ANSWERS_KEPT = 10;
+
 export interface LoadGeneratorOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
@@ -36,6 +39,8 @@ export interface LoadGenerator extends AsyncDisposable {
    * other error.
    */
   lastErrors(): readonly string[];
+  /** The machines that answered the latest successful operations, a few for each client. */
+  lastAnswerers(): readonly string[];
   /**
    * The longest delay between the due time and the start of an operation since the last call, in
    * ms.
@@ -62,6 +67,7 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
   let notGoodAt = startedAt;
   let latenessMs = 0;
   const errors = new Map<'info' | 'fail', { readonly at: number; readonly message: string }>();
+  const answerers: string[] = [];
   let next = firstId;
 
   const act = async (id: number, due: number, lane: number, client: Client): Promise<void> => {
@@ -82,7 +88,7 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
     recorder.record({ t: timeline.at(settledAt), type, workload: name, id, ...answer });
     if (outcome.type !== 'ok') {
       errors.set(outcome.type, { at: settledAt, message: outcome.error.message });
-    }
+    } else if (answerers.push(outcome.machine) > ANSWERS_KEPT * lanes) answerers.shift();
     if (outcome.type !== 'ok' || settledAt - due > deadlineMs) notGoodAt = settledAt;
   };
 
@@ -140,6 +146,7 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
         .filter(({ at }) => at >= latest - 2 * timeoutMs)
         .map(({ message }) => message);
     },
+    lastAnswerers: () => answerers,
     takeLatenessMs: () => {
       const latest = latenessMs;
       latenessMs = 0;

@@ -6,6 +6,7 @@ import { recordedSettings } from '../../core/model/step.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import { describeTarget } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import { type UsersSystem, usersSystem } from '../../core/model/users-system.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import { shellQuote } from '../../core/text/shell-quote.ts';
 
@@ -95,15 +96,16 @@ function notApplicableTo(
 }
 
 /** Describes a workload for the measures. */
-export const factsOf = (workload: Workload, { machines, systems }: Topology): WorkloadFacts => ({
+export const factsOf = (workload: Workload, topology: Topology): WorkloadFacts => ({
   name: workload.name,
   system: workload.system,
   vocabulary: workload.vocabulary,
   ...(workload.settings === undefined ? {} : { settings: { ...workload.settings } }),
-  machines: machines
+  machines: topology.machines
     .filter(({ services }) => services.some(({ system }) => system === workload.system))
     .map(({ name }) => name)
-    .filter(keepsOf(workload, systems)),
+    .filter(keepsOf(workload, topology.systems)),
+  ...partsOf(usersSystem(topology, workload.system)),
   lanes: workload.lanes,
   // In a closed loop, a client that gets no response probes again only after its timeout.
   intervalMs: Math.max(
@@ -114,6 +116,11 @@ export const factsOf = (workload: Workload, { machines, systems }: Topology): Wo
   deadlineMs: workload.deadlineMs,
 });
 
+const partsOf = (own: UsersSystem | undefined): Pick<WorkloadFacts, 'nodes' | 'proxies'> =>
+  own === undefined
+    ? {}
+    : { nodes: [...own.nodes], ...(own.proxies.length > 0 && { proxies: [...own.proxies] }) };
+
 const keepsOf = (
   { system, vocabulary }: Workload,
   systems: Topology['systems'],
@@ -121,13 +128,21 @@ const keepsOf = (
   systems.find(({ name }) => name === system)?.vocabularies[vocabulary]?.keeps ?? (() => true);
 
 /** A scheduled fault in the format of a history. */
-export const plannedFault = ({ when, jitterMs, tick, fault, target }: Injection): PlannedFault => ({
+export const plannedFault = ({
+  when,
+  jitterMs,
+  tick,
+  until,
+  fault,
+  target,
+}: Injection): PlannedFault => ({
   ...when,
   jitterMs,
   ...(tick && { tick }),
   fault: fault.kind,
   settings: recordedSettings(fault),
   lastsMs: fault.lastsMs,
+  ...(until && { until }),
   target: describeTarget(target),
 });
 

@@ -6,6 +6,7 @@ import type { Judgement, VerdictKind } from '../../core/verdict/verdict.ts';
 import { runNotes } from '../facts/faults.ts';
 import { ignoredSettings } from '../facts/ignored-settings.ts';
 import { logsAround } from '../facts/logs-around.ts';
+import { PROOFS_TITLE, proofLines } from '../facts/proofs.ts';
 import { describeEvent } from '../text/describe-event.ts';
 import { downLines } from '../text/down-nodes.ts';
 import { evidenceLines } from '../text/evidence.ts';
@@ -54,6 +55,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     `Scenario: ${shortLine(header.title)}  (${header.scenario}, seed ${header.seed})`,
     ...(hasResults ? results(report, { mark, verbose: verbose === true }) : []),
     ...(wasJudged ? runbookLines(history) : []),
+    ...titled(PROOFS_TITLE, proofLines(report)),
     ...runNotes(history).map((note) => `  note: ${note}`),
     ...downLines(history).map((line) => `  ${line}`),
     ...inconclusive.map((reason) => `  inconclusive: ${reason}`),
@@ -119,6 +121,9 @@ function openLines(open: readonly Judgement[], mark: ResultOptions['mark']): rea
   if (more <= 0) return lines;
   return [...lines.slice(0, OPEN_SHOWN), `  ${more} more with --verbose, or in the report`];
 }
+
+const titled = (title: string, lines: readonly string[]): readonly string[] =>
+  lines.length === 0 ? [] : [`${title}:`, ...lines.map((line) => `  ${line}`)];
 
 const firstOf = (title: string, [first, ...more]: readonly string[]): readonly string[] =>
   first === undefined

@@ -98,6 +98,8 @@ function measured(
 ): string {
   const subject = `${what.charAt(0).toUpperCase()}${what.slice(1)}`;
   if (finding.status === 'censored') {
+    if (finding.isHealedFirst)
+      return `${subject} were down for ${formatMs(finding.atLeast)}, until after the fault had ended${limitNote(limitMs)}`;
     return `${subject} were still down when the recording ended, ${formatMs(finding.atLeast)} later`;
   }
   if (finding.value === 0) return `${subject} had no downtime`;
@@ -112,13 +114,20 @@ function manyServices(services: readonly Downtime[]): readonly string[] {
     worst?.status === 'known' ? [{ name, ms: worst.value, limitMs }] : [],
   );
   const late = known.filter(({ ms, limitMs }) => limitMs !== undefined && ms > limitMs);
-  const [down, unknown] = [named('censored'), [...named('unknown'), ...named(undefined)]];
+  const waited = services.flatMap(({ workload, worst }) =>
+    worst?.status === 'censored' && worst.isHealedFirst ? workload.name : [],
+  );
+  const [down, unknown] = [
+    named('censored').filter((name) => !waited.includes(name)),
+    [...named('unknown'), ...named(undefined)],
+  ];
   return [
     ...late.map(
       ({ name, ms, limitMs = 0 }) =>
         `The service "${name}" was down for ${formatMs(ms)} (RTO limit ${formatMs(limitMs)})`,
     ),
     ...(down.length === 0 ? [] : [`Still down when the recording ended: ${listed(down)}`]),
+    ...(waited.length === 0 ? [] : [`Down until after the fault had ended: ${listed(waited)}`]),
     ...(unknown.length === 0 ? [] : [`The downtime of ${listed(unknown)} is unknown`]),
     ...recovered(
       known.filter((service) => !late.includes(service)),

@@ -59,6 +59,12 @@ export const scheduleEntrySchema = z
     )
       .optional()
       .describe('The fault to inject.'),
+    until: z
+      .literal('served')
+      .optional()
+      .describe(
+        'Heals the fault as soon as clients have noticed it and are served again. Its duration is then the limit.',
+      ),
     step: stepSchema.optional().describe('Instead of a fault: the step to perform.'),
     target: targetSchema.describe(
       'The machines to target. They are chosen when the fault is injected.',
@@ -67,6 +73,10 @@ export const scheduleEntrySchema = z
   .refine(({ fault, step }) => (fault === undefined) !== (step === undefined), {
     error: ({ input }) =>
       `expected either a fault or a step, found ${'fault' in Object(input) ? 'both' : 'neither'}`,
+  })
+  .refine(({ until, step }) => until === undefined || step === undefined, {
+    path: ['until'],
+    error: 'expected it only with a fault, because a step lasts until it is done',
   })
   .refine(({ at, withinMs }) => withinMs === undefined || at === AFTER_RECOVERY, {
     path: ['withinMs'],

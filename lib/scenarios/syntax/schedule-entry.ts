@@ -8,12 +8,12 @@ import { targetEntryOf } from './target.ts';
 
 /** Builds a scheduled fault from its entry in a scenario file. */
 export function injectionOfEntry(
-  words: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick'>,
+  words: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick' | 'until'>,
   fault: FaultSpec,
   target: Target,
 ): Injection {
-  const { at: when, withinMs, jitterMs, tick } = words;
-  const moment = { tick, ...(jitterMs === undefined ? {} : { jitterMs }) };
+  const { at: when, withinMs, jitterMs, tick, until } = words;
+  const moment = { tick, until, ...(jitterMs === undefined ? {} : { jitterMs }) };
   if (typeof when === 'number') return at(when, fault, target, moment);
   const delayMs = delayOf(when);
   return delayMs === undefined
@@ -23,7 +23,7 @@ export function injectionOfEntry(
 
 /** Converts a scheduled fault to its entry in a scenario file, omitting defaults. */
 export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEntry {
-  const { when, jitterMs, tick, fault, target } = injection;
+  const { when, jitterMs, tick, until, fault, target } = injection;
   const time = timeOf(when);
   const usual = injectionOfEntry({ at: time }, fault, target);
   const within = 'recoveredWithinMs' in when ? when.recoveredWithinMs : undefined;
@@ -34,6 +34,7 @@ export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEnt
     ...(jitterMs === usual.jitterMs ? {} : { jitterMs }),
     ...(tick && { tick }),
     ...(isStep(fault.kind) ? { step: named } : { fault: named }),
+    ...(until && { until }),
     target: targetEntryOf(target),
   };
 }

@@ -17,9 +17,11 @@ export const targetSchema = z.union(
     z
       .strictObject({
         role: z
-          .enum(['primary', 'replica', 'any'])
+          .enum(['primary', 'replica', 'serving', 'any'])
           .optional()
-          .describe('One machine that reports this role when the fault is injected.'),
+          .describe(
+            'One machine that reports this role when the fault is injected. serving is the node that carries most of the load.',
+          ),
         machine: z.int().min(1).optional().describe('The machine with this number, from 1.'),
         named: z.array(z.string()).min(1).optional().describe('The machines with these names.'),
         some: z.int().min(1).optional().describe('This many machines, chosen by the seed.'),

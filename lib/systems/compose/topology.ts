@@ -8,11 +8,13 @@ import { UsageError } from '../../core/errors/errors.ts';
 import type { System } from '../../core/model/system.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { recipe } from '../../core/schema/recipe.ts';
+import type { Server } from './directory.ts';
 import { formOf } from './form.ts';
 import { protocolOf } from './members.ts';
 import { type ComposeOptions, optionsSchema } from './options.ts';
 import { type PlannedProject, planProject } from './plan.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from './polling.ts';
+import { trafficOf } from './traffic.ts';
 
 /** The name of the topology. */
 export const COMPOSE = 'compose';
@@ -66,6 +68,8 @@ function composeTopology(options: ComposeOptions): Topology {
     const { logIn: _, inspect: __, ...system } = protocol;
     return {
       ...{ ...system, name: members.name, after: [], stop: async () => undefined },
+      parts: { nodes: idsOf(members.nodes), proxies: idsOf(members.entries) },
+      traffic: trafficOf(members),
       form: formOf(members, protocol, plan.startWithinMs),
       notes: () => [...(index === 0 ? notes : []), ...(protocol.notes?.() ?? [])],
     };
@@ -83,6 +87,8 @@ function composeTopology(options: ComposeOptions): Topology {
     systems: [...systems, ...(hasOthers ? [others] : [])],
   };
 }
+
+const idsOf = (servers: readonly Server[]): readonly string[] => servers.map(({ id }) => id);
 
 const describe = (options: PlannedProject['systems'][number]['options']): string =>
   [

@@ -77,7 +77,8 @@ function faultLines({
   predicted,
   unread,
 }: FaultPlan): string[] {
-  const lasts = blow.lastsMs > 0 ? ` for ${formatMs(blow.lastsMs)}` : '';
+  const limit = blow.until === 'served' ? ' until clients are served, at most' : '';
+  const lasts = blow.lastsMs > 0 ? `${limit} for ${formatMs(blow.lastsMs)}` : '';
   return [
     `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${settingsText(blow.settings)}`,
     `       at ${blow.target}: ${describeTargets(whom)}`,

@@ -4,6 +4,7 @@ import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { clusterNotes } from '../../facts/faults.ts';
 import { ignoredSettings } from '../../facts/ignored-settings.ts';
+import { PROOFS_TITLE, proofLines } from '../../facts/proofs.ts';
 import { symbols } from '../../text/format.ts';
 import { summaryOf } from '../../text/summary.ts';
 import { type Html, html } from '../markup.ts';
@@ -20,7 +21,7 @@ ${incompleteness(report)}
 <h1>${header.title}</h1>
 <p class="sentence">${verdict.kind === 'skipped' ? 'This host lacks something that the scenario needs, so nothing was tested.' : summaryOf(report)}</p>
 ${reasons(report)}${downNodes(report)}
-${listed('Notes:', clusterNotes(history))}${listed('Settings not in effect:', ignoredSettings(history))}
+${listed(`${PROOFS_TITLE}:`, proofLines(report))}${listed('Notes:', clusterNotes(history))}${listed('Settings not in effect:', ignoredSettings(history))}
 ${listed('Repairs before the final reads:', repairsOf(history))}${listed('Problems in the final restart:', finalRestartProblems(history))}
 <ul class="meta"><li><b>${header.scenario}</b></li><li>run ${header.run}</li><li>seed ${header.seed}</li><li><time datetime="${header.startedAt}">${header.startedAt.replace('T', ' ').replace(/\.\d+Z$/, ' UTC')}</time></li><li>${formatMs(endMs)} long</li></ul>
 </div>

@@ -31,7 +31,7 @@ const legend: Html = html`<ul class="legend">
 <li>${legendShape('fail')} over the limit</li>
 <li>${legendShape('measured')} no assertion</li>
 <li>${legendShape('doubtful')} inconclusive, not counted</li>
-<li>${legendShape('censored')} at least this long (the recording ended first)</li>
+<li>${legendShape('censored')} at least this long (the recording or the fault ended first)</li>
 <li>${legendShape('missing')} unknown</li>
 <li><svg class="chart wide" viewBox="0 0 34 14"><rect class="interval" x="1" y="2" width="32" height="10"/><line class="median" x1="1" x2="33" y1="7" y2="7"/></svg> median and confidence interval</li>
 <li><svg class="chart wide" viewBox="0 0 34 14"><line class="bound" x1="1" x2="33" y1="7" y2="7"/></svg> limit</li>

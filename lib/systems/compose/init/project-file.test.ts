@@ -59,8 +59,11 @@ test('clients go through the HAProxy frontend for writes', () => {
     image: 'haproxy',
     volumes: [{ type: 'bind', source: `${folder}/haproxy.cfg`, target: '/haproxy.cfg' }],
   };
-  expect(init({ a: { image: 'mariadb' }, lb: proxy }, folder).systems['db']).toMatchObject({
-    through: 'lb:13306',
+  const { systems, scenarios } = init({ a: { image: 'mariadb' }, lb: proxy }, folder);
+  expect(systems['db']).toMatchObject({ through: 'lb:13306' });
+  expect(scenarios[1]).toMatchObject({
+    name: 'db-proxy',
+    schedule: [{ target: { named: ['lb'] } }],
   });
 });
 
@@ -99,9 +102,20 @@ test('nodes without a restart policy get a warning', () => {
   ]);
 });
 
-test('a service name that YAML would read as another type stays text', () => {
-  expect(
-    init({ '123': { image: 'rabbitmq' }, true: { image: 'rabbitmq' } }).scenarios[0].schedule[0]
-      .target,
-  ).toEqual({ named: ['123'] });
+test('the faults hit the node that serves until clients are served again, and each Sentinel alone', () => {
+  const sentinel = { image: 'redis', command: ['redis-server', '/s.conf', '--sentinel'] };
+  const { scenarios } = init({
+    ...{ a: { image: 'redis' }, b: { image: 'redis' } },
+    // YAML would read these names as other types.
+    ...{ '123': sentinel, true: sentinel },
+  });
+  const serving = { until: 'served', target: { role: 'serving', of: 'kv' } };
+  expect(scenarios).toMatchObject([
+    { name: 'kv-failover', schedule: [serving, serving, serving] },
+    {
+      name: 'kv-sentinel',
+      schedule: [{ target: { named: ['123'] } }, { target: { named: ['true'] } }],
+    },
+    { name: 'blackout' },
+  ]);
 });

@@ -5,6 +5,7 @@ import { clustersIn, type FoundCluster } from './clusters.ts';
 import { formatLine, inline } from './line.ts';
 import { machineLines, machinesFor } from './machines.ts';
 import { recognise } from './recognise.ts';
+import { scenarioLines } from './scenarios.ts';
 
 export { MARK } from './line.ts';
 
@@ -17,14 +18,15 @@ export function projectFileFor(
   const all = recognise(read);
   const clusters = clustersIn(all, read);
   const machines = machinesFor(all);
-  const firstMachineOf = ({ nodes }: FoundCluster): string => {
-    const first = replicasOf(read.project).find(({ service }) => service === nodes[0]?.name);
-    return (
-      machines.find(({ services }) => services.includes(first?.service ?? ''))?.name ??
-      first?.id ??
-      ''
-    );
-  };
+  const targetsOf = (services: readonly string[]): readonly string[] =>
+    replicasOf(read.project)
+      .filter(({ service }) => services.includes(service))
+      .map(({ id, service }) => {
+        const machine = machines.find((one) => one.services.includes(service));
+        return inline(
+          machine === undefined ? { named: [id] } : { named: [machine.name], service: id },
+        );
+      });
   const paths = (some: readonly string[]) => inline(some.map((path) => relative(folder, path)));
   const topology = [
     `files: ${paths(files)}`,
@@ -43,10 +45,7 @@ export function projectFileFor(
     ...indented(indented(topology)),
     '',
     'scenarios:',
-    ...indented([
-      ...clusters.flatMap((one) => failoverLines(one, firstMachineOf(one))),
-      ...blackoutLines(clusters),
-    ]),
+    ...indented(scenarioLines(clusters, { all, targetsOf })),
   ];
   return {
     text: `${lines.join('\n').trimEnd()}\n`,
@@ -85,50 +84,3 @@ const systemLines = ({ name, protocol, nodes, lines }: FoundCluster): readonly s
     ...lines.map(formatLine),
   ]),
 ];
-
-const WORKLOADS: Readonly<Record<FoundCluster['protocol'], string>> = {
-  ...{ mysql: 'set', redis: 'set', client: 'set' },
-  ...{ amqp: 'queue', memcached: 'cache', http: 'requests' },
-};
-
-const keepsData = ({ protocol }: FoundCluster): boolean =>
-  protocol !== 'memcached' && protocol !== 'http';
-
-const workloadLine = ({ name, protocol }: FoundCluster): string =>
-  `    - ${WORKLOADS[protocol]}: { on: ${name}, name: ${name}, ratePerSecond: 50, clients: 3 }`;
-
-/** Each fault outlasts the limit, so that a cluster that only waits for its node to return fails. */
-function failoverLines(cluster: FoundCluster, firstMachine: string): readonly string[] {
-  const { name, hasPrimary } = cluster;
-  // Among equal nodes, the first is usually the one that bootstraps, and the one that a proxy prefers.
-  const [target, whom] = hasPrimary
-    ? [`{ role: primary, of: ${name} }`, 'The primary']
-    : [inline({ named: [firstMachine] }), 'The first node'];
-  return [
-    `- name: ${name}-failover`,
-    `  title: ${whom} of ${name} is killed, is partitioned, and loses power`,
-    '  workloads:',
-    workloadLine(cluster),
-    '  schedule:',
-    `    - { at: 1s, fault: { kill: { downFor: 22s } }, target: ${target} }`,
-    `    - { at: after recovery, fault: { partition: { lasts: 22s } }, target: ${target} }`,
-    `    - { at: after recovery, fault: { power-cycle: { offFor: 22s } }, target: ${target} }`,
-    '  expect:',
-    '    - { measure: rto.all, atMost: 20s }   # your limit for downtime; keep the faults longer than this',
-    ...(keepsData(cluster) ? ['    - nothing-lost'] : []),
-    '',
-  ];
-}
-
-function blackoutLines(clusters: readonly FoundCluster[]): readonly string[] {
-  const stores = clusters.filter(keepsData);
-  return [
-    '- name: blackout',
-    '  title: All machines lose power at once',
-    '  workloads:',
-    ...(stores.length > 0 ? stores : clusters).map(workloadLine),
-    '  schedule:',
-    '    - { at: 3s, fault: { power-cycle: { offFor: 3s } }, target: all }',
-    `  expect: [${stores.length > 0 ? 'nothing-lost' : '{ measure: rto.all, atMost: 60s }'}]   # a service that stays down fails every scenario`,
-  ];
-}

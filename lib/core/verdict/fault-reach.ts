@@ -1,0 +1,88 @@
+import type { History } from '../history/events.ts';
+import type { EventOf, WorkloadFacts } from '../history/history.ts';
+import { isStep } from '../model/step.ts';
+import { machineIn } from '../model/users-system.ts';
+import type { Subject } from './measure.ts';
+
+/** A fault, and the time in which it was certainly in effect. */
+export interface HeldFault {
+  readonly blow: EventOf<'blow'>;
+  /** When its proofs had been collected. */
+  readonly from: number;
+  /** When its healing began. */
+  readonly until: number;
+}
+
+/** These are over as soon as they are injected. Their duration is only a wait. */
+const MOMENTARY: readonly string[] = ['none', 'crash', 'restart', 'reset-peers'];
+
+/** The proven faults that lasted until they were healed. */
+export function heldFaults({ events }: History): readonly HeldFault[] {
+  return events.of('blow').flatMap((blow) => {
+    const own = ({ index, step }: Pick<typeof blow, 'index' | 'step'>) =>
+      index === blow.index && step === blow.step;
+    const { provenAt: from, proofs = [] } = events.of('injected').find(own) ?? {};
+    const until = events.of('healed').find(own)?.orderedAt;
+    const isHeld = !isStep(blow.fault) && !MOMENTARY.includes(blow.fault);
+    if (from === undefined || until === undefined || !isHeld) return [];
+    return proofs.every(({ holds }) => holds) ? { blow, from, until } : [];
+  });
+}
+
+/** Whether a fault affects the service `machine/service`. */
+export const affects = ({ blow: { machines, services } }: HeldFault, path: string): boolean =>
+  services?.includes(path) ?? machines.includes(machineIn(path));
+
+/**
+ * The fault of a finding, if a user's system could have served in spite of it: half of its nodes
+ * and a proxy were left. Otherwise clients can only wait for the fault to end.
+ */
+export function failoverFault(
+  history: History,
+  { nodes, proxies = [] }: WorkloadFacts,
+  subject: Pick<Subject, 'blow' | 'step'>,
+): HeldFault | undefined {
+  if (nodes === undefined) return undefined;
+  const all = heldFaults(history);
+  const own = all.find(({ blow }) => blow.index === subject.blow && blow.step === subject.step);
+  if (own === undefined) return undefined;
+  const active = all.filter((one) => one === own || (one.from < own.until && own.from < one.until));
+  const left = (paths: readonly string[]): number =>
+    paths.filter((path) => !active.some((one) => affects(one, path))).length;
+  const hasProxy = proxies.length === 0 || left(proxies) > 0;
+  return hasProxy && 2 * left(nodes) >= nodes.length ? own : undefined;
+}
+
+/** A fault of some nodes, and whether one of them carried the load. */
+export interface Aim {
+  readonly fault: HeldFault;
+  readonly system: string;
+  /** The machines of the affected nodes. */
+  readonly machines: readonly string[];
+  readonly carriedLoad: boolean;
+}
+
+/** The faults that test a failover of nodes, if it is known which nodes served before them. */
+export function aimsIn(history: History): readonly Aim[] {
+  const bySystem = new Map(history.header.workloads.map((one) => [one.system, one]));
+  return heldFaults(history).flatMap((fault) =>
+    [...bySystem].flatMap(([system, workload]) => {
+      const { index, step, serving } = fault.blow;
+      const machines = (workload.nodes ?? []).filter((one) => affects(fault, one)).map(machineIn);
+      const busy = serving?.[system];
+      if (busy === undefined || machines.length === 0) return [];
+      if (!failoverFault(history, workload, { blow: index, ...(step !== undefined && { step }) }))
+        return [];
+      return { fault, system, machines, carriedLoad: machines.some((one) => busy.includes(one)) };
+    }),
+  );
+}
+
+/** One sentence for each fault that hit only nodes without load. */
+export const idleTargetsIn = (history: History): readonly string[] =>
+  aimsIn(history)
+    .filter(({ carriedLoad }) => !carriedLoad)
+    .map(
+      ({ fault: { blow }, system, machines }) =>
+        `fault ${blow.index + 1} shows no failover of ${system}: ${machines.join(', ')} carried no load`,
+    );

@@ -1,0 +1,78 @@
+import type { History } from '../../core/history/events.ts';
+import type { WorkloadFacts } from '../../core/history/history.ts';
+import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import { listed } from '../text/wording.ts';
+
+export const PROOFS_TITLE = 'What this run could and could not show';
+
+/**
+ * The evidence that a pass on a user's system could have been a failure, and its gaps. Each line starts
+ * with `shown:` or `not shown:`. Empty for other runs.
+ */
+export function proofLines(report: Report): readonly string[] {
+  const { history, verdict } = report;
+  const own = history.header.workloads.filter(({ nodes }) => nodes !== undefined);
+  if (verdict.kind !== 'pass' || own.length === 0) return [];
+  const all = [
+    ...own.map((workload) => dependence(history, workload)),
+    ...targets(history),
+    ...own.flatMap((workload) => durability(report, workload)),
+  ];
+  return [
+    ...all.flatMap((one) => ('shown' in one ? `shown: ${one.shown}` : [])),
+    ...all.flatMap((one) => ('gap' in one ? `not shown: ${one.gap}` : [])),
+  ];
+}
+
+type Line = { readonly shown: string } | { readonly gap: string };
+
+function dependence({ events }: History, { name, system }: WorkloadFacts): Line {
+  const check = events
+    .of('end')
+    .at(-1)
+    ?.nodesOff?.find(({ workload }) => workload === name);
+  const what = `the load ${name} depends on the nodes of ${system}`;
+  return check === undefined
+    ? { gap: `that ${what}; they were not killed under load at the end` }
+    : {
+        shown: `${what}; with all of them killed, ${check.succeeded} of ${check.sent} operations succeeded`,
+      };
+}
+
+function targets(history: History): readonly Line[] {
+  const busy = aimsIn(history).filter(({ carriedLoad }) => carriedLoad);
+  return [
+    ...[...Map.groupBy(busy, ({ system }) => system)].map(([system, aims]) => {
+      const hits = aims.map(
+        ({ fault, machines }) => `${fault.blow.index + 1} (${machines.join(', ')})`,
+      );
+      return {
+        shown: `${aims.length === 1 ? 'fault' : 'faults'} ${listed(hits)} hit a node that carried the load of ${system}`,
+      };
+    }),
+    ...idleTargetsIn(history).map((gap) => ({ gap })),
+  ];
+}
+
+/** Other nodes still have what one node loses, so only a power cut of all shows that data is flushed. */
+function durability(
+  { history, verdict }: Report,
+  { name, system, nodes = [] }: WorkloadFacts,
+): readonly Line[] {
+  const isAsserted = verdict.judgements.some(
+    ({ measure, finding }) =>
+      ['lost-writes', 'rpo'].includes(measure.name) && finding.subject.workload === name,
+  );
+  if (!isAsserted) return [];
+  const isCut = heldFaults(history).some(
+    (fault) => fault.blow.fault === 'power-cycle' && nodes.every((node) => affects(fault, node)),
+  );
+  return isCut
+    ? [
+        {
+          shown: `all nodes of ${system} lost power, and wrote their data nowhere but to their disks`,
+        },
+      ]
+    : [{ gap: `that ${system} has its data on disk; no fault cut the power of all its nodes` }];
+}
