@@ -95,7 +95,6 @@ const owners: Readonly<Record<string, string>> = {
   mongodb: 'systems',
   mysql2: 'systems',
   uplot: 'reporters',
-  'tar-stream': 'replay',
 };
 
 /** These folders may import the types of a package that they do not own. */

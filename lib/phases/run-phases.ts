@@ -11,7 +11,7 @@ import type { AnyFault } from '../core/model/fault.ts';
 import type { LogLine, Platform } from '../core/model/platform.ts';
 import { type Scenario, timingOf } from '../core/model/scenario.ts';
 import type { Injection } from '../core/model/schedule.ts';
-import { usersSystem } from '../core/model/users-system.ts';
+import { usersSystem } from '../core/model/topology.ts';
 import { whyNotPredicted } from '../core/model/versioned.ts';
 import type { Workload } from '../core/model/workload.ts';
 import type { SystemTimer } from '../core/product/periodic-timer.ts';

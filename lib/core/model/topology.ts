@@ -1,3 +1,4 @@
+import { isAbsolute } from 'node:path';
 import type { Capability } from '../cluster/capability.ts';
 import type { ComposePlan } from '../cluster/compose-plan.ts';
 import type { Host } from '../cluster/machine.ts';
@@ -122,3 +123,33 @@ export const imagesOf = ({ machines, compose, upgrades = [] }: Topology): readon
     ...upgrades.map(({ versions, version }) => imageOfVersion(versions, version)),
   ]),
 ];
+
+/** The services of a system that a user supplies, each as `machine/service`. */
+export interface UsersSystem {
+  readonly nodes: readonly string[];
+  /** The proxies that clients connect to. Empty if they connect to the nodes, or to a virtual IP. */
+  readonly proxies: readonly string[];
+}
+
+/**
+ * The nodes of a system of a Compose project, or of a user-defined product. Undefined for a built-in
+ * system: its clients and its scenarios are known to test what they say.
+ */
+export function usersSystem(
+  { systems, machines }: Topology,
+  name: string,
+): UsersSystem | undefined {
+  const { parts } = systems.find((one) => one.name === name) ?? {};
+  const placed = machines.flatMap(({ name: machine, services }) =>
+    services.map((service) => ({ service, path: `${machine}/${service.name}` })),
+  );
+  const pathsOf = (matches: (service: (typeof placed)[number]['service']) => boolean) =>
+    placed.filter(({ service }) => matches(service)).map(({ path }) => path);
+  const nodes = pathsOf((one) =>
+    parts === undefined
+      ? one.system === name && isAbsolute(one.image)
+      : parts.nodes.includes(one.name),
+  );
+  const proxies = pathsOf((one) => parts?.proxies.includes(one.name) === true);
+  return nodes.length === 0 ? undefined : { nodes, proxies };
+}

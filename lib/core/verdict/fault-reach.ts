@@ -1,7 +1,6 @@
 import type { History } from '../history/events.ts';
 import type { EventOf, WorkloadFacts } from '../history/history.ts';
 import { isStep } from '../model/step.ts';
-import { machineIn } from '../model/users-system.ts';
 import type { Subject } from './measure.ts';
 
 /** A fault, and the time in which it was certainly in effect. */
@@ -28,6 +27,8 @@ export function heldFaults({ events }: History): readonly HeldFault[] {
     return proofs.every(({ holds }) => holds) ? { blow, from, until } : [];
   });
 }
+
+const machineIn = (path: string): string => path.slice(0, path.indexOf('/'));
 
 /** Whether a fault affects the service `machine/service`. */
 export const affects = ({ blow: { machines, services } }: HeldFault, path: string): boolean =>

@@ -47,7 +47,7 @@ function bypassed(group: Group): readonly Blind[] {
   return [{ scenario: group.scenario, fault: undefined, because, next }];
 }
 
-/** The change has moved the load away from the target, so the candidate's samples test less. */
+/** The change has moved the load to another node, so the candidate's samples test less. */
 function missesLoad(group: Group): readonly Blind[] {
   if (group.fault === undefined) return [];
   const idleOf = (arm: 'baseline' | 'candidate') =>

@@ -4,7 +4,7 @@ import type { Progress } from '../../core/async/progress.ts';
 import type { HistoryEvent, NodesOff } from '../../core/history/history.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import { usersSystem } from '../../core/model/users-system.ts';
+import { usersSystem } from '../../core/model/topology.ts';
 import type { LoadController } from './controller.ts';
 import { startLoadGenerator } from './generator.ts';
 import type { Load } from './loads.ts';

@@ -2,7 +2,7 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Injection } from '../../core/model/schedule.ts';
 import type { Serving } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import { usersSystem } from '../../core/model/users-system.ts';
+import { usersSystem } from '../../core/model/topology.ts';
 import type { Observer } from '../observer.ts';
 import type { LoadController } from './controller.ts';
 import type { PlacedSystem } from './loads.ts';

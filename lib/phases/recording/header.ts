@@ -6,7 +6,7 @@ import { recordedSettings } from '../../core/model/step.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import { describeTarget } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import { type UsersSystem, usersSystem } from '../../core/model/users-system.ts';
+import { type UsersSystem, usersSystem } from '../../core/model/topology.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import { shellQuote } from '../../core/text/shell-quote.ts';
 
