@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { isAbsolute, posix, resolve } from 'node:path';
-import dockerignore from '@balena/dockerignore';
 import { type ComposeService, unescaped } from '../../compose/project.ts';
 import { digest } from '../../runner/recording/setup-versions.ts';
 import { filesBelow, filesDigest, type InputFile } from './files.ts';
@@ -96,21 +95,34 @@ function readDockerfile(
 const INSTRUCTION = /^[ \t]*(ARG|FROM|RUN|COPY|ADD)[ \t]+(.*)/gim;
 
 /** A variable in a path may have any value, so it matches too much rather than too little. */
-const WILDCARD = /(\$\{[^}]*\}|\$\w+|\*+|\?|\[[^\]]*\])/;
+const WILDCARD = /(\$\{[^}]*\}|\$\w+|\*\*\/?|\*|\?|\[[!^]?(?:0-9|a-z|A-Z|[\w.])+\])/;
 
 /** The files of a context that a source of `COPY` names, and that .dockerignore lets through. */
 function matching(context: string, source: string, ignored: string): readonly InputFile[] {
-  const parts = posix
-    .join('/', source)
-    .replaceAll(/^\/|\/$/g, '')
-    .split(WILDCARD);
-  const [start = ''] = parts;
-  const pattern = parts.map((part, index) => {
-    if (index % 2 === 0) return RegExp.escape(part);
-    return /^(\$|\*\*)/.test(part) ? '.*' : '[^/]*';
-  });
-  const wanted = new RegExp(parts.length === 1 ? '' : `^${pattern.join('')}(/|$)`);
-  const isSent = dockerignore.default({ ignorecase: false }).add(ignored).createFilter();
-  const below = parts.length === 1 ? start : start.slice(0, Math.max(0, start.lastIndexOf('/')));
+  const [start = '', wildcard] = cleaned(source).split(WILDCARD);
+  const below =
+    wildcard === undefined ? start : start.slice(0, Math.max(0, start.lastIndexOf('/')));
+  const wanted = patternOf(source);
+  const rules = ignored
+    .split('\n')
+    .map((line) => line.trim())
+    .filter((line) => line !== '' && !line.startsWith('#'))
+    .map((line) => ({ isSent: line.startsWith('!'), pattern: patternOf(line.replace(/^!/, '')) }));
+  const isSent = (name: string): boolean =>
+    rules.findLast(({ pattern }) => pattern.test(name))?.isSent ?? true;
   return filesBelow(context, below).filter(([name]) => wanted.test(name) && isSent(name));
+}
+
+const cleaned = (path: string): string => posix.join('/', path).replaceAll(/^\/|\/$/g, '');
+
+/** Matches the paths that a pattern of Docker names, and all below them. Unlike a shell's, `*` matches a leading dot. */
+function patternOf(path: string): RegExp {
+  const parts = cleaned(path)
+    .split(WILDCARD)
+    .map((part, index) => {
+      if (index % 2 === 0) return RegExp.escape(part);
+      if (part.startsWith('[')) return part.replace(/^\[!/, '[^');
+      return { '**/': '(.*/)?', '*': '[^/]*', '?': '[^/]' }[part] ?? '.*';
+    });
+  return new RegExp(cleaned(path) === '' ? '' : `^${parts.join('')}(/|$)`);
 }

@@ -14,7 +14,7 @@ const FILES = {
     'COPY --from=first /etc /etc',
     'COPY --from=tools:1 /bin /bin',
   ].join('\n'),
-  '.dockerignore': '**/*.log',
+  '.dockerignore': '**/*.log\n!app/kept.log',
   ...{ 'start.sh': 'a', 'conf/a.conf': 'a', 'app/main.js': 'a', 'patches/one': 'a' },
   'base/Dockerfile': 'FROM scratch',
 };
@@ -45,12 +45,16 @@ test('hosts that build other ids from the same inputs have the same images', asy
   expect(await differing(unused, built)).toEqual([]);
 });
 
-test.for(['start.sh', 'conf/a.conf', 'conf/new.conf', 'app/main.js', 'patches/one'])(
-  'another %s makes another image',
-  async (name) => {
-    expect(await differing({ [name]: 'b' })).toEqual(['Dockerfile or build context of app']);
-  },
-);
+test.for([
+  'start.sh',
+  'conf/a.conf',
+  'conf/new.conf',
+  'app/main.js',
+  'app/kept.log',
+  'patches/one',
+])('another %s makes another image', async (name) => {
+  expect(await differing({ [name]: 'b' })).toEqual(['Dockerfile or build context of app']);
+});
 
 test('another Dockerfile makes another image', async () => {
   expect(await differing({ 'base/Dockerfile': 'FROM scratch\nUSER 1' })).toEqual([
