@@ -59,6 +59,7 @@ test('only these pages have fragments, and each is valid YAML', () => {
     'docs/compose-client.md',
     'docs/compose-client.md',
     'docs/compose.md',
+    'docs/proofs.md',
     'docs/scenarios.md',
     'docs/shards.md',
     'docs/versions.md',

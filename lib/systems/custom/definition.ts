@@ -59,10 +59,8 @@ export interface Definition {
    * The folders on the machine's disk, which loses unflushed writes in a power cut. They must exist
    * in the image, because a machine gets its own disk only for power and disk faults.
    *
-   * List every folder that holds data. Writes elsewhere survive a power cut. So the fault is not
-   * verified, and the run is `unknown`, if files outside `data` were written in the 3 s before it,
-   * or if nothing was ever written to `data`. Files in /run, /tmp, /var/tmp, /var/log and
-   * /var/cache do not count as data. A stateless product needs no `data`.
+   * The container's other files are on that disk too, except for a `VOLUME` that is not listed here.
+   * The run is `unknown` if the product writes to one. A stateless product needs no `data`.
    */
   readonly data?: readonly string[];
   /**
