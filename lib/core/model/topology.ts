@@ -75,6 +75,8 @@ export interface ServiceConfig {
   readonly target: string;
   /** For files that several systems share: their name in profiles and `--config`. */
   readonly of?: string;
+  /** The settings of these files that an option of the topology replaces, by name. `*` matches any text. */
+  readonly overridden?: readonly string[];
   /** For a product without a parser: the paths that it reads, as a pattern and in words. */
   readonly reads?: { readonly paths: RegExp; readonly inWords: string };
 }

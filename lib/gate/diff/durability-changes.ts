@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { type Files, filesOf, systemsOf } from '../../configuration/files.ts';
 import {
   type DurabilitySetting,
@@ -34,9 +35,11 @@ export function durabilityChanges(
 export const durabilityChangesIn = (
   files: Readonly<Record<Arm, Files>>,
 ): readonly DurabilityChange[] =>
-  [...new Set(Object.values(files).flatMap(systemsOf))].flatMap((system) =>
-    changesOf(system, (arm) => productNamed(system)?.losses?.(filesOf(files[arm], system)) ?? []),
-  );
+  [...new Set(Object.values(files).flatMap(systemsOf))].flatMap((system) => {
+    const textsOf = (arm: Arm): Files => filesOf(files[arm], system);
+    if (isDeepStrictEqual(textsOf('baseline'), textsOf('candidate'))) return [];
+    return changesOf(system, (arm) => productNamed(system)?.losses?.(textsOf(arm)) ?? []);
+  });
 
 function changesOf(
   system: string,

@@ -1,5 +1,7 @@
 import type { ChangedSetting } from '../../configuration/compare/settings.ts';
 import { fileKinds } from '../../configuration/file-kinds.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { namesSetting } from './accept.ts';
 
 /**
  * The user's changes that also appear in the files of a run: the same setting, changed in the same way.
@@ -20,6 +22,12 @@ export function exercisedAmong(
     }),
   );
 }
+
+/** Whether an option of the scenario's topology replaces a setting, whatever the files say. */
+export const isOverriddenBy = ({ topology }: Scenario, setting: string): boolean =>
+  topology.machines
+    .flatMap(({ services }) => services.flatMap(({ config }) => config?.overridden ?? []))
+    .some((pattern) => namesSetting(pattern, setting));
 
 const hasRenamedSections = ({ where }: ChangedSetting): boolean =>
   fileKinds().some(

@@ -74,3 +74,18 @@ test.each<[string, Omit<Change, 'accept'>]>([
     expect.stringMatching(/^not judged: .*appendfsync.*it may lose .*--accept does not apply/),
   );
 });
+
+test.each([
+  [undefined, 'exercised'],
+  [2, 'not judged'],
+])('if the topology sets the quorum to %s, a change of it is %s', (quorum, status) => {
+  const topology = redisSentinel(quorum === undefined ? {} : { quorum });
+  const scenario = chaos('a-run', { title: '', topology, workloads: [], schedule: [], expect: [] });
+  const monitor = (votes: number) =>
+    folderWith('sentinel.conf', `sentinel monitor mymaster 10.0.0.1 6379 ${votes}`);
+  const options = {
+    baseline: readBaseline(monitor(2)),
+    candidate: readLayer('--candidate', monitor(3)),
+  };
+  expect(differencesOf(armsOfScenarios([scenario], options), options)).toMatchObject([{ status }]);
+});

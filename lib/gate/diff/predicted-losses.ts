@@ -3,6 +3,7 @@ import { tryCollecting } from '../../core/errors/collect-problems.ts';
 import { namesSetting } from './accept.ts';
 import type { Arms } from './arms.ts';
 import { type DurabilityChange, durabilityChangesIn, mayLoseMore } from './durability-changes.ts';
+import { isOverriddenBy } from './exercised.ts';
 import { areUntestable } from './untestable-settings.ts';
 import type { WrittenPair } from './user-files.ts';
 
@@ -15,14 +16,16 @@ export function withPredictedLosses(
   { before, after }: WrittenPair,
   arms: readonly Arms[],
 ): readonly Difference[] {
+  const losses = lossesIn({ baseline: before.files, candidate: after.files });
+  if (losses.length === 0) return differences;
   const tested = arms
     .filter(({ settings }) => !areUntestable(settings))
-    .flatMap(({ files }) => lossesIn(files));
+    .flatMap(({ files, scenario }) =>
+      lossesIn(files).filter(({ knob }) => !isOverriddenBy(scenario, knob)),
+    );
   const isTested = (loss: DurabilityChange): boolean =>
     tested.some(({ system, knob }) => system === loss.system && knob === loss.knob);
-  const untested = lossesIn({ baseline: before.files, candidate: after.files }).filter(
-    (loss) => !isTested(loss),
-  );
+  const untested = losses.filter((loss) => !isTested(loss));
   const isAbout = ({ setting }: Difference, { knob }: DurabilityChange): boolean =>
     namesSetting(knob, setting);
   return [

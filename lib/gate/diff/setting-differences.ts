@@ -15,7 +15,7 @@ import { type Files, filesOf, systemsOf } from '../../configuration/files.ts';
 import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
 import { shortList } from '../../core/text/short-list.ts';
 import type { Arms } from './arms.ts';
-import { exercisedAmong } from './exercised.ts';
+import { exercisedAmong, isOverriddenBy } from './exercised.ts';
 import { isReordered } from './line-order.ts';
 import { whyUntestable } from './untestable-settings.ts';
 import type { Written, WrittenPair } from './user-files.ts';
@@ -41,7 +41,10 @@ export function settingDifferences(
   const changed = changedSettings(settingsIn(pair.before.files), settingsIn(pair.after.files));
   const runs = arms.map(({ scenario, changed: inRun }) => ({
     name: scenario.name,
-    exercised: exercisedAmong(changed, inRun),
+    exercised: exercisedAmong(
+      changed,
+      inRun.filter(({ where }) => !isOverriddenBy(scenario, where)),
+    ),
   }));
   return maskedSettings(changed).map((shown, index) => {
     const setting = changed[index] ?? shown;

@@ -1,3 +1,4 @@
+import type { ChangedSetting } from '../../configuration/compare/settings.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Margin } from './margin.ts';
 
@@ -15,6 +16,8 @@ export interface GatePlan {
    * Known or possible regressions that runs may not show. If there is one, the gate cannot pass.
    */
   readonly outOfSight?: readonly string[];
+  /** The changed settings that a pass needs to have been in effect, with secrets masked. */
+  readonly changed?: readonly ChangedSetting[];
   /**
    * Whether the candidate has a misspelt setting, or names its version. If its product then fails to start, a version
    * difference is not the cause.

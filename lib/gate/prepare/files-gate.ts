@@ -6,10 +6,11 @@ import { whyNotPredicted } from '../../core/model/versioned.ts';
 import type { FolderOf } from '../../predictions/predict-fault.ts';
 import { newRunId } from '../../runner/run-id.ts';
 import { withVersions } from '../../runner/scenarios/with-versions.ts';
+import { namesSetting } from '../diff/accept.ts';
 import type { Arm, Arms } from '../diff/arms.ts';
 import { type Baseline, describeBaseline } from '../diff/baseline.ts';
 import { compareFiles } from '../diff/compare-files.ts';
-import { durabilityChanges } from '../diff/durability-changes.ts';
+import { durabilityChanges, mayLoseMore } from '../diff/durability-changes.ts';
 import { newCaveats } from '../diff/new-caveats.ts';
 import { describeNotJudged } from '../diff/summary.ts';
 import {
@@ -25,7 +26,7 @@ import type { GatePreview } from '../report/report.ts';
 import { hiddenLosses, hiddenSlowdowns, hiddenStartFailures } from './blind-spots.ts';
 
 export interface PrepareGateOptions
-  extends Omit<GatePlan, 'scenarios' | 'sampling' | 'outOfSight' | 'hasSlip'> {
+  extends Omit<GatePlan, 'scenarios' | 'sampling' | 'outOfSight' | 'changed' | 'hasSlip'> {
   readonly scenarios: readonly Scenario[];
   readonly baseline: Baseline;
   readonly candidate: Layer;
@@ -96,6 +97,9 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
     ...hiddenLosses(durability, settings),
     ...(notJudged === undefined ? [] : [notJudged]),
   ];
+  const isAcceptable = (where: string): boolean =>
+    (options.accept ?? []).some((pattern) => namesSetting(pattern, where)) &&
+    !durability.some((one) => mayLoseMore(one) && namesSetting(one.knob, where));
   const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
   const predictions = arms.flatMap(({ times }) => times);
   // A user who has made a timer longer wants to know whether that is within the margin, so noise
@@ -109,6 +113,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
       seed,
       margin: predictions.some(isLonger) ? strictly : margin,
       outOfSight,
+      changed: settings.filter(({ where }) => !isAcceptable(where)),
       ...((isExact || caveats.some(({ isSlip }) => isSlip)) && { hasSlip: true }),
     },
     baseline: describeBaseline(baseline),

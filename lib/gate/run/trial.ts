@@ -4,6 +4,7 @@ import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../core/verdict/fault-reach.ts';
 import { busyHostIn } from '../../core/verdict/host-overload.ts';
 import type { Report } from '../../core/verdict/report.ts';
+import { reportedSettings } from '../../reporters/facts/ignored-settings.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
@@ -28,6 +29,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.blow.index));
   return {
     ...{ ...key, folder, heldUp, onSlowHost, bypassed },
+    notInEffect: reportedSettings(history).flatMap(({ others }) => others),
     verdict: verdict.kind,
     because: verdict.because,
     steady: steadiness.every(({ steady }) => steady) ? 'yes' : onSlowHost ? 'slow host' : 'no',

@@ -7,6 +7,7 @@ import { median } from './difference.ts';
 import type { Series } from './groups.ts';
 import { nameOf, ofArm, runsOf } from './groups.ts';
 import type { Conclusion, GateJudgement } from './judgement.ts';
+import { changesNotInEffect } from './not-in-effect.ts';
 import type { GateTrial } from './trial.ts';
 
 export type Found = Pick<
@@ -27,7 +28,7 @@ export function conclude(found: Found, plan: GatePlan, trials: readonly GateTria
   const open = inconclusiveReason(found, trials);
   if (open !== undefined)
     return { kind: 'unknown', isSure: false, evidence: [], next: '', ...open };
-  const [hidden] = plan.outOfSight ?? [];
+  const [hidden] = [...(plan.outOfSight ?? []), ...changesNotInEffect(plan, trials)];
   if (hidden !== undefined)
     return { ...sure, kind: 'unknown', because: hidden, next: `${NEXT_HIDDEN} ${RUN_IT_AS_IT_IS}` };
   const samples = ofArm(trials, 'candidate').flatMap((trial) => trial.samples).length;

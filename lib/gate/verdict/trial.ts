@@ -1,3 +1,4 @@
+import type { EffectiveSettings } from '../../core/history/history.ts';
 import type { VerdictKind } from '../../core/verdict/verdict.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Outcome, Sample } from './outcome.ts';
@@ -29,6 +30,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly bypassed?: string | undefined;
   /** Whether this host was short of CPUs during the run. */
   readonly onSlowHost?: boolean;
+  /** The settings for which a running product reported another value than its files have. */
+  readonly notInEffect?: EffectiveSettings['others'];
   readonly samples: readonly Sample[];
   /** The command that runs its scenario again. */
   readonly replay: string;

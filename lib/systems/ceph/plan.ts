@@ -58,7 +58,8 @@ function daemon({ config, name, port, data, node }: DaemonOptions): ServicePlan 
       CEPH_ADDRESS: self.address,
       CEPH_MONS: monitorsOf(all),
     }),
-    config: { folder: config, target: '/etc/ceph' },
+    // The pool gets the sizes of the topology.
+    config: { folder: config, target: '/etc/ceph', overridden: ['osd_pool_default_*size'] },
     data: data === undefined ? [] : [data],
     arguments: () => [name],
     memoryMiB: 100,

@@ -80,7 +80,10 @@ export function sentinelPlan(options: RedisPlanOptions): ServicePlan {
       SENTINEL_MASTER: MASTER,
       SENTINEL_QUORUM: quorum === undefined ? '' : `${quorum}`,
     }),
-    config: { folder: config, overlays, target: '/etc/redis' },
+    config: {
+      ...{ folder: config, overlays, target: '/etc/redis' },
+      ...(quorum !== undefined && { overridden: ['sentinel monitor*'] }),
+    },
     data: ['/var/lib/sentinel'],
     arguments: () => ['sentinel-node'],
     memoryMiB: 16,
