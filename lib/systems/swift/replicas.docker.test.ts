@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
+import {
+  afterPrevious,
+  at,
+  chaos,
+  exec,
+  named,
+  nothingLost,
+  objects,
+  restart,
+  runScenario,
+  service,
+  swift,
+} from '../../index.ts';
+
+test('objects that are on the disk of a node, but that its server cannot find, are lost', async () => {
+  const server = service('object-server', named('swift-2'));
+  const command = "sed -i '/^swift_hash_path_suffix/s/$/-other/' /etc/swift/swift.conf";
+  const scenario = chaos('swift-other-suffix', {
+    title: 'One object server gets another hash suffix',
+    topology: swift(),
+    workloads: [objects({ on: 'swift', clients: 16, deadlineMs: 3_000, names: 10_000 })],
+    schedule: [at(0, exec({ command, user: 'root' }), server), afterPrevious(restart(), server)],
+    expect: [nothingLost],
+    timing: { recoverWithinMs: 5_000 },
+  });
+  const { report } = await runScenario(scenario, { reports: temporaryFolder({}) });
+  expect(report.verdict.kind).toBe('fail');
+  expect(report.verdict.judgements[0]?.finding.note).toContain('from swift-2 (live)');
+});
