@@ -30,8 +30,9 @@ jobs:
           cache: npm
       - run: npm ci
       # Every verdict except `pass` fails the job. A change that leaves the project as it is passes without a run.
+      # `--accept shared` says that the change cannot alter pulled images or ignored files. Remove it if this job makes any.
       - if: github.event_name == 'pull_request'
-        run: cd "$PROJECT" && npx --no blackstart gate --baseline HEAD^1 --budget 40m --reports "$GITHUB_WORKSPACE/reports"
+        run: cd "$PROJECT" && npx --no blackstart gate --baseline HEAD^1 --accept shared --budget 40m --reports "$GITHUB_WORKSPACE/reports"
       - if: github.event_name != 'pull_request'
         run: cd "$PROJECT" && npx --no blackstart run --reports "$GITHUB_WORKSPACE/reports"
       - uses: actions/upload-artifact@v4

@@ -341,7 +341,7 @@ test('the gate passes only an identical project without a run, and shows no secr
     writeFileSync(join(cwd, name), change(readFileSync(join(cwd, name), 'utf8')));
   edit('README.md', () => 'new');
   edit('compose.yaml', (text) => `# a comment\n${text}`);
-  expect(await gate()).toMatchObject({
+  expect(await gate('--accept', 'shared')).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^pass: .* are identical/),
   });

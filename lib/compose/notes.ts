@@ -6,6 +6,7 @@ import { boundFolder, capabilitiesOf } from './host-access.ts';
 import { projectFolder } from './program.ts';
 import { projectOf } from './project.ts';
 import { planStorage } from './storage.ts';
+import { unlistedFiles } from './unlisted-files.ts';
 
 /** How a run differs from `docker compose up`, where that can change a result. One sentence each. */
 export function notesOn(
@@ -54,6 +55,10 @@ export function notesOn(
     ...listing(
       'these volumes are external or have a driver, and start empty',
       foreign.map(([name]) => name),
+    ),
+    ...listing(
+      '`docker compose up` would also load these files, which `files` and `envFiles` omit',
+      unlistedFiles(plan.source).map(near),
     ),
   ];
 }

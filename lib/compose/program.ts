@@ -1,7 +1,10 @@
 import { spawnSync } from 'node:child_process';
-import { dirname } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import type { ComposeSource } from '../core/cluster/compose-plan.ts';
 import { UsageError } from '../core/errors/errors.ts';
+import { isWithin } from '../core/user-files/paths.ts';
+import { PROJECT_FILE } from '../core/user-files/project-file.ts';
 
 /** The Docker CLI plugin, and the standalone program. */
 const PROGRAMS: readonly (readonly [string, ...string[]])[] = [
@@ -55,6 +58,30 @@ export function composeCommand(source: ComposeSource): readonly [string, ...stri
 
 /** The folder that relative paths in a project start from. */
 export const projectFolder = ({ files: [first = '.'] }: ComposeSource): string => dirname(first);
+
+/**
+ * The folder in which a user starts Compose, and so the value of `${PWD}`: that of the blackstart.yaml
+ * that lists the project. It does not follow this process, so that each version of a project has its own.
+ */
+export function workingFolder(source: ComposeSource): string {
+  const [first = ''] = source.files;
+  const own = projectFolder(source);
+  for (let folder = own; folder !== dirname(folder); folder = dirname(folder)) {
+    const file = join(folder, PROJECT_FILE);
+    if (existsSync(file) && readFileSync(file, 'utf8').includes(relative(folder, first)))
+      return folder;
+  }
+  return isWithin(own, process.cwd()) ? process.cwd() : own;
+}
+
+/** The folder and the variables of a Compose process. */
+export function composeSurroundings(source: ComposeSource): {
+  readonly cwd: string;
+  readonly env: NodeJS.ProcessEnv;
+} {
+  const cwd = workingFolder(source);
+  return { cwd, env: { ...process.env, PWD: cwd } };
+}
 
 /** The messages in Compose's error output, without the fields of its logger. */
 export const messagesIn = (output: string): readonly string[] =>

@@ -25,7 +25,15 @@ const usedFiles = z.array(z.looseObject({ source: z.string(), target: z.string()
 const serviceSchema = z.looseObject({
   image: z.string().optional(),
   build: z
-    .looseObject({ context: z.string().default('.'), dockerfile: z.string().optional() })
+    .looseObject({
+      context: z.string().default('.'),
+      dockerfile: z.string().optional(),
+      dockerfile_inline: z.string().optional(),
+      args: z.record(z.string(), z.string().nullable()).optional(),
+      additional_contexts: z.record(z.string(), z.string()).optional(),
+      tags: words.optional(),
+      secrets: usedFiles.optional(),
+    })
     .optional(),
   pull_policy: z.string().optional(),
   platform: z.string().optional(),

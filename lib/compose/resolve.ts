@@ -5,7 +5,7 @@ import type { ComposeSource } from '../core/cluster/compose-plan.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { withoutSecrets } from '../core/text/secrets.ts';
 import { shortList } from '../core/text/short-list.ts';
-import { composeCommand, messagesIn } from './program.ts';
+import { composeCommand, composeSurroundings, messagesIn } from './program.ts';
 import { type Project, projectSchema, unescaped } from './project.ts';
 
 const RESOLVES_WITHIN_MS = 30_000;
@@ -20,6 +20,26 @@ const MAX_OUTPUT_BYTES = 16 * 2 ** 20;
 export const resolveProject = (source: ComposeSource): Project =>
   projectSchema.parse(composeConfig(source));
 
+/** The same, or undefined if Compose rejects it. For a variant of a project that no run starts. */
+export function resolveIfValid(source: ComposeSource): Project | undefined {
+  try {
+    return resolveProject(source);
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
+/** A project with the services of all its profiles, except those profiles that Compose rejects. */
+export function withAllProfiles(source: ComposeSource): Project | undefined {
+  const all = resolveIfValid({ ...source, profiles: ['*'] });
+  if (all !== undefined || resolveIfValid(source) === undefined) return all;
+  const valid = composeOutput(source, ['--profiles'])
+    .split('\n')
+    .filter((name) => name !== '' && resolveIfValid({ ...source, profiles: [name] }) !== undefined);
+  return resolveIfValid({ ...source, profiles: [...source.profiles, ...valid] });
+}
+
 const QUESTION = 'x-blackstart-variables';
 
 /** The values that Compose has for variables, from the environment and from `.env`. */
@@ -27,34 +47,42 @@ export function variablesOf(
   source: ComposeSource,
   names: readonly string[],
 ): ReadonlyMap<string, string> {
-  if (names.length === 0) return new Map();
+  const values = interpolated(
+    source,
+    names.map((name) => `\${${name}-}`),
+  );
+  return new Map(names.flatMap((name, index) => (values[index] ? [[name, values[index]]] : [])));
+}
+
+/** Texts with their variables replaced by Compose. */
+export function interpolated(source: ComposeSource, texts: readonly string[]): readonly string[] {
+  if (!texts.some((text) => text.includes('$'))) return texts;
   // Compose interpolates an extension field in an additional file, and prints it.
-  const question = Object.fromEntries(names.map((name) => [name, `=\${${name}-}`]));
+  const question = Object.fromEntries(texts.map((text, index) => [`v${index}`, `=${text}`]));
   const output = composeConfig(source, JSON.stringify({ [QUESTION]: question }));
   const { [QUESTION]: values } = z
     .object({ [QUESTION]: z.record(z.string(), z.string()) })
     .parse(output);
-  return new Map(
-    Object.entries(values).flatMap(([name, value]) =>
-      value === '=' ? [] : [[name, unescaped(value.slice(1))] as const],
-    ),
-  );
+  return texts.map((_, index) => unescaped(values[`v${index}`]?.slice(1) ?? ''));
 }
 
-function composeConfig(source: ComposeSource, input?: string): unknown {
+const composeConfig = (source: ComposeSource, input?: string): unknown =>
+  JSON.parse(composeOutput(source, ['--format', 'json'], input));
+
+function composeOutput(source: ComposeSource, options: readonly string[], input?: string): string {
   const [program, ...words] = [
     ...composeCommand(source),
     ...[...source.files, ...(input === undefined ? [] : ['-'])].flatMap((file) => ['-f', file]),
     ...source.profiles.flatMap((profile) => ['--profile', profile]),
-    ...['config', '--format', 'json'],
+    ...['config', ...options],
   ];
   const { status, stdout, stderr, error } = spawnSync(program, words, {
-    ...{ input: input ?? '', encoding: 'utf8' },
+    ...{ ...composeSurroundings(source), input: input ?? '', encoding: 'utf8' },
     ...{ timeout: RESOLVES_WITHIN_MS, maxBuffer: MAX_OUTPUT_BYTES },
   });
   const messages = messagesIn(stderr ?? '');
   assertVariablesSet(messages, source);
-  if (status === 0) return JSON.parse(stdout);
+  if (status === 0) return stdout;
   const why = error?.message ?? messages.filter((line) => !/is obsolete/.test(line)).join('; ');
   throw new UsageError(
     `${nameOf(source)}: Compose rejects the project: ${withoutSecrets(why).text}`,

@@ -26,7 +26,7 @@ test('a revision has its own files, and the ignored ones of the work tree', () =
   for (const name of ['compose.yaml', '.env', 'added.conf'])
     writeFileSync(join(top, 'ha', name), 'new');
   const before = git('status', '--short');
-  const folder = checkOut('HEAD', join(top, 'ha'));
+  const { folder } = checkOut('HEAD', join(top, 'ha'));
   expect(folder.endsWith(`/${basename(top)}/ha`)).toBe(true);
   expect(readdirSync(folder).toSorted()).toEqual(['.env', 'compose.yaml', 'keys']);
   expect(

@@ -20,6 +20,8 @@ export interface ContainerPlace {
   readonly idle: readonly string[];
 }
 
+type Placed = Pick<ComposePlan, 'project' | 'containers'>;
+
 /** Keys that the machine provides, or that would reach beyond it. */
 const REPLACED: readonly string[] = [
   ...[
@@ -52,7 +54,7 @@ const REPLACED: readonly string[] = [
  * itself applies it.
  */
 export function projectForRun(
-  plan: ComposePlan,
+  plan: Placed,
   placeOf: (container: PlannedContainer) => ContainerPlace,
 ): Definition {
   const { configs, secrets } = projectOf(plan);
@@ -74,10 +76,21 @@ export function projectForRun(
   };
 }
 
+/** A mount with the run's storage in place of the user's: a Docker volume, or the path of a copy. */
+export function mountForRun(
+  mount: Mount,
+  { volume, copy }: { readonly volume: string; readonly copy: string | undefined },
+): Mount {
+  const { target, read_only: readOnly } = mount;
+  return copy === undefined
+    ? { ...mount, source: volume }
+    : { type: 'bind', source: copy, target, ...(readOnly === true && { read_only: true }) };
+}
+
 function serviceForRun(
   container: PlannedContainer,
   place: ContainerPlace,
-  plan: ComposePlan,
+  plan: Placed,
 ): Definition {
   const project = projectOf(plan);
   const service = serviceIn(project, container.service);

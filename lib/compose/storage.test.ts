@@ -48,3 +48,11 @@ test('mounted files beyond the limit are refused', () => {
   });
   expect(() => mountedFiles(project)).toThrow(`512 MiB, found more with ${folder}`);
 });
+
+test('a run notes the files that Compose would load, and that it does not', () => {
+  const folder = temporaryFolder({ 'compose.yaml': '', 'compose.override.yml': '', '.env': '' });
+  const project = literalProject({ a: {} });
+  expect(notesOn({ ...planOf(project), ...literalRead(project, folder) })).toEqual([
+    expect.stringMatching(/would also load .*: compose\.override\.yml$/),
+  ]);
+});

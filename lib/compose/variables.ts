@@ -1,10 +1,9 @@
-import { readFileSync, statSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import { parseAllDocuments } from 'yaml';
 import type { ComposeSource } from '../core/cluster/compose-plan.ts';
 import { projectFolder } from './program.ts';
 import { type Project, unescaped } from './project.ts';
+import { referredFiles, textAt } from './referred-files.ts';
 import { variablesOf } from './resolve.ts';
 
 export type Variable = readonly [name: string, value: string];
@@ -20,8 +19,7 @@ export function outsideVariables(
   project: Project | undefined,
 ): readonly Variable[] {
   const folder = projectFolder(source);
-  const found: Found = { texts: new Map(), envFiles: new Set() };
-  for (const path of source.files) collect(path, folder, found);
+  const found = referredFiles(source);
   const own = [
     ...source.envFiles,
     ...(process.env['COMPOSE_ENV_FILES']?.split(',') ?? []),
@@ -41,66 +39,9 @@ export function outsideVariables(
 
 /** The defaults that the Compose files give to variables, as in `${NAME:-value}`. */
 export function defaultValues(source: ComposeSource): readonly Variable[] {
-  const found: Found = { texts: new Map(), envFiles: new Set() };
-  for (const path of source.files) collect(path, projectFolder(source), found);
-  return [...found.texts.values()]
+  return [...referredFiles(source).texts.values()]
     .flatMap((text) => [...text.matchAll(/\$\{(\w+):?-([^${}\n]+)\}/g)])
     .map(([, name = '', value = '']) => [name, value]);
-}
-
-interface Found {
-  /** The Compose files by path, with those that they include or extend. */
-  readonly texts: Map<string, string>;
-  readonly envFiles: Set<string>;
-}
-
-function collect(path: string, folder: string, found: Found): void {
-  if (found.texts.has(path)) return;
-  const text = textAt(path);
-  found.texts.set(path, text);
-  found.envFiles.add(resolve(folder, '.env'));
-  for (const { include, services } of documentsIn(text)) {
-    for (const entry of listOf(include)) {
-      const files = pathsIn(entry).map((name) => resolve(folder, name));
-      const [directory = dirname(files[0] ?? path)] = pathsIn(fieldOf(entry, 'project_directory'));
-      for (const file of files) collect(file, resolve(folder, directory), found);
-    }
-    for (const entry of [...listOf(include), ...Object.values(services ?? {})]) {
-      for (const name of pathsIn(fieldOf(entry, 'env_file')))
-        found.envFiles.add(resolve(folder, name));
-      for (const name of pathsIn(fieldOf(fieldOf(entry, 'extends'), 'file')))
-        collect(resolve(folder, name), dirname(resolve(folder, name)), found);
-    }
-  }
-}
-
-/** Compose reports a file that is not valid. */
-const documentsIn = (text: string): readonly Readonly<Record<string, unknown>>[] =>
-  [...parseAllDocuments(text, { merge: true, logLevel: 'silent' })].flatMap((document) => {
-    try {
-      return document.toJS({ maxAliasCount: -1 }) ?? [];
-    } catch {
-      return [];
-    }
-  });
-
-const listOf = (value: unknown): readonly unknown[] => [value ?? []].flat();
-
-const fieldOf = (value: unknown, key: string): unknown => Object(value)[key];
-
-/** A path, `{ path }`, or a list of either. */
-const pathsIn = (value: unknown): readonly string[] =>
-  listOf(value)
-    .flatMap((entry) => listOf(fieldOf(entry, 'path') ?? entry))
-    .filter((path) => typeof path === 'string');
-
-/** Empty for a file that is absent or cannot be read. Reading a pipe would take its contents from Compose. */
-function textAt(path: string): string {
-  try {
-    return statSync(path).isFile() ? readFileSync(path, 'utf8') : '';
-  } catch {
-    return '';
-  }
 }
 
 /** The names in an env file whose values only Compose can determine, because of quotes, comments or variables. */

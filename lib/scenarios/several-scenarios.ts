@@ -1,9 +1,6 @@
 import { z } from 'zod';
 import type { Path, Problem } from './problems/problem.ts';
 
-/** The file that `init` writes, and that `run` and `gate` use by default. */
-export const PROJECT_FILE = 'blackstart.yaml';
-
 /** `incident.yaml`, or `blackstart.yaml#blackout` for one scenario of a file. */
 export const isFileReference = (text: string): boolean =>
   /\.(ya?ml|json)(#[a-z][a-z0-9-]*)?$/i.test(text);

@@ -1,12 +1,16 @@
 import { shortLine } from '../../core/text/short-line.ts';
 import type { KnownFile } from '../file-kinds.ts';
 
-/** How a difference is judged. Only `not judged` keeps a gate from passing. */
+/**
+ * How a difference is judged. Only `not judged` keeps a gate from passing. A `shared` input of a
+ * Compose project may hide a difference, and keeps it from passing without a run.
+ */
 export type DifferenceStatus =
   | 'same meaning'
   | 'harmless'
   | 'exercised'
   | 'accepted'
+  | 'shared'
   | 'not judged';
 
 /** One difference between the user's files and the baseline, or between those files and a run. */

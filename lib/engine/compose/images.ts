@@ -1,9 +1,12 @@
-import { createHash } from 'node:crypto';
+import { copyFileSync, existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import type Docker from 'dockerode';
-import { type ComposeService, projectOf, unescaped } from '../../compose/project.ts';
+import { type Build, buildsOf, dockerfilePath } from '../../compose/builds.ts';
+import { type ComposeService, escaped, projectOf, unescaped } from '../../compose/project.ts';
 import { nameOf } from '../../compose/resolve.ts';
 import type { Progress } from '../../core/async/progress.ts';
-import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
+import type { ComposePlan, Definition } from '../../core/cluster/compose-plan.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { statusOf } from '../docker/refusals.ts';
 import { runCompose } from './program.ts';
@@ -93,47 +96,47 @@ async function build(
   plan: ComposePlan,
   { progress, signal }: ProjectImagesOptions,
 ): Promise<ReadonlyMap<string, string>> {
-  const { services, secrets } = projectOf(plan);
-  const builds = Object.entries(services).flatMap(([name, { build: wanted, image, platform }]) => {
-    if (wanted === undefined) return [];
-    // These would tag the user's images, or write to a registry.
-    const { tags: _, cache_to: __, ...build } = wanted;
-    const digest = createHash('sha256')
-      .update(JSON.stringify([build, platform]))
-      .digest('hex');
-    return { name, image, build, platform, tag: `blackstart-build:${digest.slice(0, 12)}` };
-  });
-  if (builds.length === 0) return new Map();
+  const { builds, tags, secrets } = buildsOf(plan);
+  if (builds.length === 0) return tags;
   progress(`building the images of ${builds.map(({ name }) => name).join(', ')}`);
+  using cleanUp = new DisposableStack();
+  const folder = cleanUp.adopt(mkdtempSync(join(tmpdir(), 'blackstart-build-')), (path) =>
+    rmSync(path, { recursive: true }),
+  );
   const project = {
-    services: Object.fromEntries(
-      builds.map(({ name, build, platform, tag }) => [name, { build, platform, image: tag }]),
-    ),
+    services: Object.fromEntries(builds.map((one) => [one.name, serviceToBuild(one, folder)])),
     secrets,
   };
-  const distinct = [...Map.groupBy(builds, ({ tag }) => tag).values()].flatMap(
-    ([first]) => first?.name ?? [],
-  );
-  const failure = await runCompose(['build', ...distinct], {
-    plan,
-    project,
-    name: 'blackstart',
-    signal,
-  });
-  signal?.throwIfAborted();
-  if (failure !== undefined) {
+  // `builds` has the images that others start from first.
+  for (const step of Map.groupBy(builds, ({ depth }) => depth).values()) {
+    const distinct = [...Map.groupBy(step, ({ tag }) => tag).values()].flatMap(
+      ([first]) => first?.name ?? [],
+    );
+    const failure = await runCompose(['build', ...distinct], {
+      plan,
+      project,
+      name: 'blackstart',
+      signal,
+    });
+    signal?.throwIfAborted();
+    if (failure === undefined) continue;
     throw new UsageError(`${nameOf(plan.source)}: Compose could not build an image:\n${failure}`, {
       hint: '`docker compose build` shows the whole output.',
     });
   }
-  return new Map(
-    Object.entries(services).flatMap(([name, { image }]) => {
-      const own =
-        builds.find((one) => one.name === name) ??
-        builds.find((one) => image !== undefined && one.image === image);
-      return own === undefined ? [] : [[name, own.tag] as const];
-    }),
-  );
+  return tags;
+}
+
+/** A changed Dockerfile is written into `folder`, because only BuildKit takes one inline. */
+function serviceToBuild(one: Build, folder: string): Definition {
+  const { name, build, platform, tag: image, dockerfile } = one;
+  if (dockerfile === undefined) return { build, platform, image };
+  const path = join(folder, `${name}.Dockerfile`);
+  writeFileSync(path, dockerfile);
+  const ignored = `${dockerfilePath(build)}.dockerignore`;
+  if (existsSync(ignored)) copyFileSync(ignored, `${path}.dockerignore`);
+  const { dockerfile_inline: _, ...rest } = build;
+  return { build: { ...rest, dockerfile: escaped(path) }, platform, image };
 }
 
 const inspect = (docker: Docker, tag: string): Promise<Docker.ImageInspectInfo | undefined> =>

@@ -1,4 +1,4 @@
-import { composeCommand, messagesIn } from '../../compose/program.ts';
+import { composeCommand, composeSurroundings, messagesIn } from '../../compose/program.ts';
 import type { ComposePlan, Definition } from '../../core/cluster/compose-plan.ts';
 import { runProgram } from '../host/run-program.ts';
 
@@ -22,7 +22,12 @@ export async function runCompose(
   const { failed, stdout, stderr, message } = await runProgram(
     program,
     [...start, '--progress', 'plain', '-p', name, '-f', '-', ...words],
-    { input: JSON.stringify(project), reject: false, ...(signal && { cancelSignal: signal }) },
+    {
+      ...composeSurroundings(plan.source),
+      input: JSON.stringify(project),
+      reject: false,
+      ...(signal && { cancelSignal: signal }),
+    },
   );
   if (!failed) return undefined;
   const output = messagesIn(`${stdout ?? ''}\n${stderr ?? ''}`)

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import type { Mount } from '../../compose/project.ts';
+import { mountForRun } from '../../compose/rewrite.ts';
 import type { PlannedMount, Store } from '../../compose/storage.ts';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { MachineData } from '../../core/cluster/machine.ts';
@@ -75,11 +76,7 @@ export async function createStorage(options: StorageOptions): Promise<ProjectSto
     },
     mountOf: ({ mount, store }) => {
       if (store === undefined) return mount;
-      const { target, read_only: readOnly = false } = mount;
-      const copy = copies.get(store);
-      return copy === undefined
-        ? { ...mount, source: volumes.get(store) ?? '' }
-        : { type: 'bind', source: copy, target, read_only: readOnly };
+      return mountForRun(mount, { volume: volumes.get(store) ?? '', copy: copies.get(store) });
     },
   };
 }

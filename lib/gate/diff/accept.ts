@@ -3,16 +3,22 @@ import { type Difference, matchesPattern } from '../../configuration/compare/dif
 import { shellQuote } from '../../core/text/shell-quote.ts';
 
 /**
- * Accepts a `not judged` difference if an `--accept` pattern matches it. Otherwise adds a hint on
- * how to accept it. A difference that already has another next step cannot be accepted.
+ * Accepts a `not judged` difference or a `shared` input if an `--accept` pattern matches it. The
+ * pattern `shared` matches all of the latter. A difference that stays gets a hint on how to accept it.
+ * One that already has another next step cannot be accepted.
  */
 export function withAccepted(difference: Difference, patterns: readonly string[]): Difference {
-  if (difference.status !== 'not judged' || difference.next !== undefined) return difference;
-  const { file, setting } = difference;
-  const pattern = patterns.find((one) => namesFile(one, file) || namesSetting(one, setting));
+  const { file, setting, status } = difference;
+  if ((status !== 'not judged' && status !== 'shared') || difference.next !== undefined)
+    return difference;
+  const pattern = patterns.find(
+    (one) =>
+      namesFile(one, file) || namesSetting(one, setting) || (status === 'shared' && one === status),
+  );
   if (pattern !== undefined) {
     return { ...difference, status: 'accepted', reason: `by --accept ${shellQuote(pattern)}` };
   }
+  if (status === 'shared') return difference;
   const name = setting ?? file;
   const option = `--accept${name.startsWith('-') ? '=' : ' '}${shellQuote(name)}`;
   return { ...difference, next: `review it yourself, then add ${option}` };
@@ -24,7 +30,11 @@ export function withAccepted(difference: Difference, patterns: readonly string[]
 function namesFile(pattern: string, file: string): boolean {
   const glob = pattern.replace(/^\.?\/|\/$/g, '');
   const globs = [glob, `**/${glob}`, ...(pattern.includes('/') ? [`**/${glob}/**`] : [])];
-  return file === glob || (glob !== '' && globs.some((one) => matchesGlob(file, one)));
+  return (
+    file === glob ||
+    file === pattern ||
+    (glob !== '' && globs.some((one) => matchesGlob(file, one)))
+  );
 }
 
 /**

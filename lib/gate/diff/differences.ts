@@ -1,4 +1,4 @@
-import type { Difference, DifferenceStatus } from '../../configuration/compare/difference.ts';
+import type { Difference } from '../../configuration/compare/difference.ts';
 import { type Files, systemsOf } from '../../configuration/files.ts';
 import type { Layer } from '../../configuration/read/layer.ts';
 import { withAccepted } from './accept.ts';
@@ -7,6 +7,7 @@ import { fileDifferences } from './file-differences.ts';
 import { newRisks } from './new-risks.ts';
 import { withPredictedLosses } from './predicted-losses.ts';
 import { orderDifferences, settingDifferences } from './setting-differences.ts';
+import { inOrder } from './summary.ts';
 import { unparsedLines } from './unparsed-lines.ts';
 import {
   type WrittenPair,
@@ -14,15 +15,6 @@ import {
   writtenInFolders,
   writtenOnScenario,
 } from './user-files.ts';
-
-/** Differences that need attention come first. */
-const ORDER: readonly DifferenceStatus[] = [
-  'not judged',
-  'accepted',
-  'exercised',
-  'harmless',
-  'same meaning',
-];
 
 /**
  * Every difference between the candidate and the baseline, and how it is judged with these scenarios.
@@ -46,9 +38,7 @@ export function differencesOf(
     ...fileDifferences({ candidate, baseline: folder, known }, inFiles),
     ...newRisks(candidate, folder),
   ];
-  return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
-    .map((one) => withAccepted(one, accept))
-    .toSorted((one, other) => ORDER.indexOf(one.status) - ORDER.indexOf(other.status));
+  return inOrder(all.map((one) => withAccepted(one, accept)));
 }
 
 /** Without a baseline folder, the candidate is compared with the files of each scenario. */

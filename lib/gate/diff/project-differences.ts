@@ -1,37 +1,56 @@
-import { isDeepStrictEqual } from 'node:util';
+import { relative } from 'node:path';
 import { stringify } from 'yaml';
-import { type Fingerprint, fingerprintOf, permissionsOf } from '../../compose/fingerprint.ts';
+import {
+  type Fingerprint,
+  fingerprintOf,
+  ownNaming,
+  permissionsOf,
+} from '../../compose/fingerprint.ts';
+import { inputsOf } from '../../compose/inputs.ts';
 import { contentsDigest, type MountedFile, textOf } from '../../compose/mounted-files.ts';
+import type { PlacementOptions } from '../../compose/placement.ts';
 import { projectOf, unescaped } from '../../compose/project.ts';
 import type { Difference } from '../../configuration/compare/difference.ts';
 import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
 import { type Change, patchWriter } from './patches.ts';
+import { changedTree } from './project/changed-tree.ts';
+import { counterpart, namingLike, type ProjectFolders } from './project/folders.ts';
+import { notStarted } from './project/not-started.ts';
+import { resolvedDifferences } from './project/resolved-keys.ts';
+import { sharedInputs } from './project/shared-inputs.ts';
 
 /** One arm of a gate on a Compose project. */
 export interface ProjectArm {
   readonly plan: ComposePlan;
   /** The id of each service's image. */
   readonly images: ReadonlyMap<string, { readonly id: string }>;
-  /** The options of its topology, without the paths of its files. */
-  readonly options: Readonly<Record<string, unknown>>;
+  readonly placement: PlacementOptions;
 }
 
 export interface ProjectDifferences {
   readonly differences: readonly Difference[];
   readonly changes: readonly Change[];
+  /** Whether the runs of the two arms get anything different. */
+  readonly changesRuns: boolean;
+  /** The Compose files and files with variables whose text differs, whatever its effect. */
+  readonly edited: readonly string[];
 }
-
-const PROJECT = 'the resolved project';
 
 /**
  * Everything that differs between two versions of a project: the resolved project, the mounted files,
- * the images, and the way it is tested. Nothing is interpreted, so each difference is run.
+ * the images, and what no run starts. What they share is listed too. No file is interpreted.
  */
 export function projectDifferences(
   baseline: ProjectArm,
   candidate: ProjectArm,
+  folders: ProjectFolders,
 ): ProjectDifferences {
-  const [before, after] = [fingerprintOf(baseline.plan), fingerprintOf(candidate.plan)];
+  const versionOf = ({ plan, placement }: ProjectArm) => ({
+    ...{ source: plan.source, project: projectOf(plan), placement, inputs: inputsOf(plan) },
+  });
+  const versions = { baseline: versionOf(baseline), candidate: versionOf(candidate) };
+  const naming = namingLike(versions.candidate, folders);
+  const [before, after] = [fingerprintOf(baseline.plan, naming), fingerprintOf(candidate.plan)];
   const patchOf = patchWriter([...baseline.plan.secrets, ...candidate.plan.secrets]);
   const changeOf = (path: string, old: string | undefined, now: string | undefined): Change => ({
     ...{ system: 'project', path },
@@ -42,11 +61,9 @@ export function projectDifferences(
       after: now ?? '',
     }),
   });
-  const inProject = changedKeys(before.project, after.project, 3).map(([setting, change]) =>
-    exercised({ file: PROJECT, setting, change }),
-  );
-  const inOptions = changedKeys(baseline.options, candidate.options, 3).map(([setting, change]) =>
-    exercised({ file: 'the topology', setting, change }),
+  const inProject = resolvedDifferences(
+    { ...versions.baseline, naming },
+    { ...versions.candidate, naming: ownNaming(candidate.plan.source) },
   );
   const images = [...candidate.images].flatMap(([service, { id }]) => {
     const old = baseline.images.get(service)?.id ?? id;
@@ -63,15 +80,26 @@ export function projectDifferences(
     .map(({ file = '' }) => unescaped(file));
   const shownText = (file: MountedFile | undefined) =>
     file === undefined || secrets.includes(file.path) || isKey(file) ? undefined : textOf(file);
+  const known = [
+    ...inProject.differences,
+    ...images,
+    ...files.map(({ path, change }) => exercised({ file: path, change })),
+  ];
+  const inputs = { baseline: versions.baseline.inputs, candidate: versions.candidate.inputs };
   return {
     differences: [
-      ...inProject,
-      ...inOptions,
-      ...images,
-      ...files.map(({ path, change }) => exercised({ file: path, change })),
+      ...known,
+      ...notStarted({ ...versions, folders, known }),
+      ...sharedInputs(inputs, folders),
     ],
+    changesRuns: inProject.changesRuns || images.length + files.length > 0,
+    edited: inputs.candidate.definitions
+      .flatMap((path) => changedTree(counterpart(path, folders.candidate, folders.baseline), path))
+      .map(({ path }) => relative(folders.candidate, path)),
     changes: [
-      ...(inProject.length === 0 ? [] : [changeOf('resolved.yaml', yamlOf(before), yamlOf(after))]),
+      ...(inProject.differences.length === 0
+        ? []
+        : [changeOf('resolved.yaml', yamlOf(before), yamlOf(after))]),
       ...files.flatMap(({ path, old, now }) =>
         shownText(old) === shownText(now) ? [] : changeOf(path, shownText(old), shownText(now)),
       ),
@@ -79,7 +107,9 @@ export function projectDifferences(
   };
 }
 
-const exercised = (difference: Pick<Difference, 'file' | 'setting' | 'change'>): Difference => ({
+export const exercised = (
+  difference: Pick<Difference, 'file' | 'setting' | 'change'>,
+): Difference => ({
   ...{ ...difference, status: 'exercised', reason: 'the runs start the project as it is' },
 });
 
@@ -94,26 +124,6 @@ const yamlOf = ({ project }: Fingerprint): string =>
 /** A part of a diff may lack the first line of a key, by which it would be masked. */
 const isKey = (file: MountedFile): boolean => /PRIVATE KEY-----/.test(textOf(file) ?? '');
 
-/** The paths of the keys that differ, down to a depth. Values are left out, because they may be secret. */
-function changedKeys(
-  before: unknown,
-  after: unknown,
-  depth: number,
-): readonly (readonly [path: string, change: string])[] {
-  if (isDeepStrictEqual(before, after)) return [];
-  if (depth === 0 || !isMap(before) || !isMap(after)) {
-    return [['', before === undefined ? 'added' : after === undefined ? 'removed' : 'changed']];
-  }
-  return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) =>
-    changedKeys(before[key], after[key], depth - 1).map(
-      ([path, change]) => [path === '' ? key : `${key}.${path}`, change] as const,
-    ),
-  );
-}
-
-const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 interface ChangedFile {
   readonly path: string;
   readonly change: string;
@@ -123,6 +133,8 @@ interface ChangedFile {
 
 function changedFiles(before: Fingerprint, after: Fingerprint): readonly ChangedFile[] {
   return [...new Set([...before.files.keys(), ...after.files.keys()])].toSorted().flatMap((key) => {
+    // A checkout has no data of git, such as the file `.git` of a submodule.
+    if (/\/\.git(\/|$)/.test(key)) return [];
     const [old, now] = [before.files.get(key), after.files.get(key)];
     const path = key.replace(/^\.\/(?=.)/, '');
     if (old === undefined || now === undefined)

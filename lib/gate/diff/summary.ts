@@ -1,5 +1,24 @@
-import { type Difference, differenceWords } from '../../configuration/compare/difference.ts';
+import {
+  type Difference,
+  type DifferenceStatus,
+  differenceWords,
+} from '../../configuration/compare/difference.ts';
 import { shortList } from '../../core/text/short-list.ts';
+
+const ORDER: readonly DifferenceStatus[] = [
+  'not judged',
+  'accepted',
+  'exercised',
+  'shared',
+  'harmless',
+  'same meaning',
+];
+
+/** Each difference once. Those that need attention come first. */
+export const inOrder = (all: readonly Difference[]): readonly Difference[] =>
+  [...new Map(all.map((one) => [JSON.stringify(one), one])).values()].toSorted(
+    (one, other) => ORDER.indexOf(one.status) - ORDER.indexOf(other.status),
+  );
 
 /** The differences that prevent a pass. */
 export const notJudged = (differences: readonly Difference[]): readonly Difference[] =>

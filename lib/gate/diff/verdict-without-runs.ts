@@ -77,13 +77,17 @@ const linesOf = (caveats: readonly FoundCaveat[]): string =>
 export class VerdictWithoutRuns extends Error {
   readonly verdict: 'pass' | 'fail' | 'unknown';
   readonly differences: readonly Difference[];
+  /** What to do about an `unknown` verdict, if not the usual step. */
+  readonly next: string | undefined;
 
   constructor(
     verdict: 'pass' | 'fail' | 'unknown',
     message: string,
     differences: readonly Difference[],
+    next?: string,
   ) {
     super(message);
+    this.next = next;
     this.verdict = verdict;
     this.differences = differences;
   }

@@ -3,15 +3,18 @@ import { join, relative, resolve } from 'node:path';
 import { checkOut } from '../../compose/revision.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { PROJECT_FILE } from '../../core/user-files/project-file.ts';
 import { chooseScenarios } from '../../runner/scenarios/suites.ts';
 import { withTopologyOptions } from '../../scenarios/changed-scenario.ts';
 import { readScenarios } from '../../scenarios/read-scenario.ts';
-import { PROJECT_FILE } from '../../scenarios/several-scenarios.ts';
+import { changedTree } from '../diff/project/changed-tree.ts';
+import type { ProjectFolders } from '../diff/project/folders.ts';
+import { exercised } from '../diff/project-differences.ts';
+import { type KeptScenarios, keptScenarios } from './project-scenarios.ts';
 
-/** A scenario of the candidate, and the same scenario on the baseline's project. */
-export interface ScenarioArms {
-  readonly baseline: Scenario;
-  readonly candidate: Scenario;
+/** The scenarios of a gate, the changes of blackstart.yaml, and where the two versions lie. */
+export interface ProjectArms extends KeptScenarios {
+  readonly folders: ProjectFolders;
 }
 
 export interface ProjectArmsOptions {
@@ -32,26 +35,48 @@ export const projectScenariosIn = (folder: string): readonly Scenario[] =>
     : [];
 
 /**
- * Both arms get the candidate's workloads, faults and assertions. The baseline keeps its own topology
- * if it has a blackstart.yaml, because its services may have other names.
+ * Both arms get the candidate's scenarios, and those of the baseline that it has changed or removed.
+ * The baseline keeps its own topology if it has a blackstart.yaml, because its services may have other names.
  */
 export function projectArms(
-  all: readonly Scenario[],
-  { baseline, candidate, scenario: names }: ProjectArmsOptions,
-): readonly ScenarioArms[] {
-  const scenarios = names === undefined ? all : chooseScenarios(all, names);
+  candidates: readonly Scenario[],
+  { baseline, candidate, scenario: chosen }: ProjectArmsOptions,
+): ProjectArms {
   const isFolder = statSync(baseline, { throwIfNoEntry: false })?.isDirectory() === true;
-  const folder = isFolder ? resolve(baseline) : checkOut(baseline, candidate);
-  return ofBaseline(baseline, () => {
-    const own = projectScenariosIn(folder);
-    return scenarios.map((scenario) => {
+  const checkout = isFolder ? undefined : checkOut(baseline, candidate);
+  const folder = checkout?.folder ?? resolve(baseline);
+  const folders = { baseline: folder, candidate: resolve(candidate), checkout };
+  const own = ofBaseline(baseline, () => projectScenariosIn(folder));
+  const removed = own.filter(({ name }) => !candidates.some((one) => one.name === name));
+  const scenarios =
+    chosen === undefined ? candidates : chooseScenarios([...candidates, ...removed], chosen);
+  const arms = scenarios
+    .filter((one) => candidates.includes(one))
+    .map((scenario) => {
       const { topology } =
         own.find(({ name }) => name === scenario.name) ??
         own[0] ??
-        movedTo(folder, scenario, candidate);
+        ofBaseline(baseline, () => movedTo(folder, scenario, candidate));
       return { baseline: { ...scenario, topology }, candidate: scenario };
     });
-  });
+  const kept = keptScenarios(own, { candidates, chosen, folders });
+  if (arms.length + kept.arms.length === 0) {
+    throw new UsageError(
+      `--scenario: expected one that fits the candidate, found ${chosen?.join(', ')}`,
+      {
+        hint: 'Only the baseline has it, and it names a service or a system that the candidate lacks.',
+      },
+    );
+  }
+  const edits = changedTree(join(folder, PROJECT_FILE), join(folders.candidate, PROJECT_FILE));
+  return {
+    folders,
+    arms: [...arms, ...kept.arms],
+    differences:
+      kept.differences.length > 0
+        ? kept.differences
+        : edits.map(({ change }) => exercised({ file: PROJECT_FILE, change })),
+  };
 }
 
 /** The scenario with the Compose files of another folder. The change may have added a file. */

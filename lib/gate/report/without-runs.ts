@@ -22,7 +22,9 @@ export function filesVerdict(
     verdict,
     message,
     differences,
-  }: Omit<VerdictWithoutRuns, 'name' | 'verdict'> & {
+    next: step = RUN_IT_AS_IT_IS,
+  }: Omit<VerdictWithoutRuns, 'name' | 'verdict' | 'next'> & {
+    readonly next?: string | undefined;
     readonly verdict: keyof typeof gateExitCodes;
   },
   syntax: readonly SyntaxCheck[] = [],
@@ -31,7 +33,7 @@ export function filesVerdict(
   const listed = differences.map(differenceLine);
   // The message already lists the rejected files.
   const checked = syntaxLines(syntax.filter(({ status }) => status !== 'refused'));
-  const next = verdict === 'unknown' ? [RUN_IT_AS_IT_IS] : [];
+  const next = verdict === 'unknown' ? [step] : [];
   const lines = [...findings, ...listed, ...checked, ...next];
   const title = `${gateSymbols[verdict]} ${verdict}`;
   const value = {

@@ -30,7 +30,12 @@ export function conclude(found: Found, plan: GatePlan, trials: readonly GateTria
     return { kind: 'unknown', isSure: false, evidence: [], next: '', ...open };
   const [hidden] = [...(plan.outOfSight ?? []), ...changesNotInEffect(plan, trials)];
   if (hidden !== undefined)
-    return { ...sure, kind: 'unknown', because: hidden, next: `${NEXT_HIDDEN} ${RUN_IT_AS_IT_IS}` };
+    return {
+      ...sure,
+      kind: 'unknown',
+      because: hidden,
+      next: plan.isProject ? NEXT_HIDDEN : `${NEXT_HIDDEN} ${RUN_IT_AS_IT_IS}`,
+    };
   const samples = ofArm(trials, 'candidate').flatMap((trial) => trial.samples).length;
   const reused = trials.flatMap((trial) => trial.samples).filter((one) => one.isReused).length;
   const earlier = reused > 0 ? `; ${reused} samples of the baseline are from an earlier gate` : '';

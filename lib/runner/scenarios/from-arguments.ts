@@ -2,8 +2,9 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { PROJECT_FILE } from '../../core/user-files/project-file.ts';
 import { readScenarios } from '../../scenarios/read-scenario.ts';
-import { isFileReference, PROJECT_FILE } from '../../scenarios/several-scenarios.ts';
+import { isFileReference } from '../../scenarios/several-scenarios.ts';
 import { chooseScenarios, loadScenarios } from './suites.ts';
 
 /**

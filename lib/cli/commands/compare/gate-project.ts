@@ -5,7 +5,7 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { VerdictWithoutRuns } from '../../../gate/diff/verdict-without-runs.ts';
 import { projectArms } from '../../../gate/prepare/project-arms.ts';
-import { prepareProjectGate } from '../../../gate/prepare/project-gate.ts';
+import { NEXT_NOT_JUDGED, prepareProjectGate } from '../../../gate/prepare/project-gate.ts';
 import { gateExitCodes } from '../../../gate/report/json.ts';
 import { newSeed } from '../../../runner/run-id.ts';
 import {
@@ -32,20 +32,18 @@ export async function gateProject(
     seed = newSeed(),
     dryRun,
   } = given;
-  const unused = (['accept', 'topology', 'suites'] as const).filter(
-    (name) => given[name] !== undefined,
-  );
+  const unused = (['topology', 'suites'] as const).filter((name) => given[name] !== undefined);
   if (baseline === undefined || unused.length > 0) {
     const found = baseline === undefined ? 'none' : `also --${unused.join(' and --')}`;
     throw new UsageError(
       `gate: expected --baseline <revision|folder> for a Compose project, found ${found}`,
       {
-        hint: 'For example: blackstart gate --baseline origin/main. Every difference is run, with the scenarios of blackstart.yaml.',
+        hint: 'For example: blackstart gate --baseline origin/main. The scenarios are those of blackstart.yaml.',
       },
     );
   }
-  const arms = projectArms(scenarios, { ...given, baseline, candidate });
-  const flags = await inShard(given, () => projectParts(arms));
+  const project = projectArms(scenarios, { ...given, baseline, candidate });
+  const flags = await inShard(given, () => projectParts(project.arms));
   using _shard = flags.open;
   using cleanUp = new DisposableStack();
   const reports =
@@ -55,7 +53,8 @@ export async function gateProject(
         )
       : flags.reports;
   const gate = await withProgress((run) =>
-    prepareProjectGate(arms, {
+    prepareProjectGate(project, {
+      accept: given.accept,
       ...{
         baseline,
         pairs,
@@ -72,5 +71,9 @@ export async function gateProject(
   if (gate instanceof VerdictWithoutRuns)
     return endWithoutRuns({ result: gate, syntax: [] }, flags);
   printPreview(gate.outlook, flags);
-  return dryRun === true ? gateExitCodes.pass : await runToVerdict(gate, flags);
+  if (dryRun !== true) return await runToVerdict(gate, flags);
+  const [notJudged] = gate.outlook.plan.outOfSight ?? [];
+  if (notJudged === undefined) return gateExitCodes.pass;
+  console.error(`unknown: ${notJudged}\n  next: ${NEXT_NOT_JUDGED}`);
+  return gateExitCodes.unknown;
 }

@@ -2,7 +2,7 @@ import type { Layer } from '../../../configuration/read/layer.ts';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { formatMargin } from '../../../gate/plan/margin.ts';
 import { gateScenarios } from '../../../gate/plan/scenario-sets.ts';
-import type { ScenarioArms } from '../../../gate/prepare/project-arms.ts';
+import type { ScenarioArms } from '../../../gate/prepare/project-scenarios.ts';
 import { readFolders } from '../../../gate/prepare/read-folders.ts';
 import { digest } from '../../../runner/recording/setup-versions.ts';
 import type { ShardGate } from '../../../shards/commands/gate.ts';

@@ -25,7 +25,7 @@ export function gateCommand(exit: (code: number) => void): Command {
     )
     .option(
       '--accept <glob|setting...>',
-      'accept changes to these files or settings even though no run tests them',
+      'accept changes to these files or settings even though no run tests them. For a Compose project, `shared` accepts the inputs that both versions use',
     )
     .option(
       '--topology <name>',

@@ -2,9 +2,10 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { dirname, join, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { readProject } from '../../../compose/read.ts';
+import { USUAL_NAMES } from '../../../compose/unlisted-files.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
-import { PROJECT_FILE } from '../../../scenarios/several-scenarios.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { MARK, projectFileFor } from '../../../systems/compose/init/project-file.ts';
 
 interface InitFlags {
@@ -99,14 +100,6 @@ Examples:
   blackstart init                                  for the project in this folder
   blackstart init compose.yaml compose.ha.yaml     for several files, as with docker compose -f
   blackstart init --ci github                      also write a GitHub workflow`;
-
-/** The names that Compose looks for, in its order. */
-const USUAL_NAMES: readonly string[] = [
-  'compose.yaml',
-  'compose.yml',
-  'docker-compose.yml',
-  'docker-compose.yaml',
-];
 
 /** A file with a usual name is followed by its override file, as it is for `docker compose up`. */
 function composeFiles(given: readonly string[]): readonly string[] {
