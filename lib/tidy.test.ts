@@ -50,16 +50,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     ...['reporters', 'runner'],
   ],
   shards: [
-    ...[
-      'core',
-      'config-files',
-      'compose',
-      'statistics',
-      'engine',
-      'scenarios',
-      'reporters',
-      'runner',
-    ],
+    ...['core', 'config-files', 'compose', 'statistics', 'engine', 'reporters', 'runner'],
     ...['search', 'gate', 'compare'],
   ],
   mcp: ['core'],

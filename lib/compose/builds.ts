@@ -13,6 +13,8 @@ type BuildSettings = NonNullable<ComposeService['build']>;
 export interface Build {
   /** The service that has the `build` section. */
   readonly name: string;
+  /** That section as the project has it, and as Compose gets it. */
+  readonly wanted: BuildSettings;
   readonly build: BuildSettings;
   readonly platform: string | undefined;
   readonly tag: string;
@@ -77,7 +79,7 @@ export function buildsOf(plan: Pick<ComposePlan, 'source' | 'project'>): Builds 
       .update(JSON.stringify([build, platform, ...parents.map(({ tag }) => tag)]))
       .digest('hex');
     const made: Build = {
-      ...{ name, build, platform, tag: `blackstart-build:${digest.slice(0, 12)}` },
+      ...{ name, wanted, build, platform, tag: `blackstart-build:${digest.slice(0, 12)}` },
       depth: Math.max(0, ...parents.map(({ depth }) => depth + 1)),
       dockerfile: named.some((image) => own.get(image) !== undefined)
         ? inputs?.withImages((image) => own.get(image)?.tag)
@@ -130,7 +132,7 @@ export const dockerfilePath = ({ context, dockerfile = 'Dockerfile' }: BuildSett
   resolve(unescaped(context), unescaped(dockerfile));
 
 /** Undefined for a remote context, and for a missing file, which the build reports. */
-function dockerfileOf(build: BuildSettings): DockerfileInputs | undefined {
+export function dockerfileOf(build: BuildSettings): DockerfileInputs | undefined {
   const { dockerfile_inline: inline, args = {} } = build;
   const text = inline === undefined ? textAt(dockerfilePath(build)) : unescaped(inline);
   const given = Object.entries(args).flatMap(([name, value]) =>
@@ -147,6 +149,7 @@ export function pathsOfBuild(build: BuildSettings): readonly string[] {
   return [
     ...(build.dockerfile_inline === undefined ? [dockerfilePath(build)] : []),
     ...sources
+      .map((one) => (one.includes('$') ? '.' : one))
       .flatMap((one) => (/[*?[]/.test(one) ? globSync(`./${one}`, { cwd: context }) : one))
       .flatMap((one) => withoutIgnored(resolve(join(context, one)), context)),
     ...Object.values(build.additional_contexts ?? {})

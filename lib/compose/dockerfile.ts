@@ -1,8 +1,9 @@
 /** What a Dockerfile takes from outside. */
 export interface DockerfileInputs {
+  readonly text: string;
   /** The images that it starts from or copies from. Its own stages are not among them. */
   readonly images: readonly string[];
-  /** The paths and patterns that it reads from its context. `.` if they cannot be determined. */
+  /** The paths and patterns that it reads from its context. They may have variables. */
   readonly sources: readonly string[];
   /** Its text with other names for some of those images. */
   withImages(rename: (image: string) => string | undefined): string;
@@ -60,7 +61,7 @@ export function inputsOfDockerfile(text: string, args: Variables): DockerfileInp
   };
   const images = new Set<string>();
   withImages((image) => void images.add(image));
-  return { images: [...images], sources: instructions.flatMap(sourcesOf), withImages };
+  return { text, images: [...images], sources: instructions.flatMap(sourcesOf), withImages };
 }
 
 /** Replaces `$NAME`, `${NAME}`, `${NAME:-usual}` and `${NAME:+other}`, and removes quotes. */
@@ -87,7 +88,7 @@ function sourcesOf({
   if (word === 'RUN') {
     return options
       .filter((one) => /^--mount=/.test(one) && !/\bfrom=|\btype=(?!bind)/.test(one))
-      .map((one) => /\b(?:source|src)=([^,$]+)(,|$)/.exec(one)?.[1] ?? '.');
+      .map((one) => /\b(?:source|src)=([^,]+)/.exec(one)?.[1] ?? '.');
   }
   if (!/^(COPY|ADD)$/.test(word) || options.some((one) => one.startsWith('--from='))) return [];
   const rest = words.filter((one) => !options.includes(one)).join(' ');
@@ -97,5 +98,5 @@ function sourcesOf({
   return paths
     .slice(0, -1)
     .filter((path) => !/^<<|:\/\//.test(path))
-    .map((path) => (/[$"'\\]/.test(path) ? '.' : path));
+    .map((path) => (/["'\\]/.test(path) ? '.' : path));
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { literalProject } from '../../compose/testing/literal-project.ts';
+import { literalProject, literalRead } from '../../compose/testing/literal-project.ts';
 import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
 import { projectImageParts } from './images.ts';
 
@@ -23,12 +23,14 @@ const FILES = {
 async function differing(files: Record<string, string>, images: Record<string, string> = {}) {
   const partsOf = (folder: string, ids: Record<string, string>) =>
     projectImageParts(
-      literalProject({
-        app: { image: 'shop/app', build: { context: folder, args: { BASE: 'debian:12' } } },
-        base: { image: 'shop/base', build: { context: `${folder}/base` } },
-        worker: { image: 'shop/app' },
-        store: { image: 'redis:7' },
-      }),
+      literalRead(
+        literalProject({
+          app: { image: 'shop/app', build: { context: folder, args: { BASE: 'debian:12' } } },
+          base: { image: 'shop/base', build: { context: `${folder}/base` } },
+          worker: { image: 'shop/app' },
+          store: { image: 'redis:7' },
+        }),
+      ),
       async (name) => ids[name] ?? 'one id',
     );
   const one = await partsOf(temporaryFolder(FILES), {});

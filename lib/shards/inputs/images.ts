@@ -1,12 +1,14 @@
 import { isAbsolute } from 'node:path';
-import { type Project, unescaped } from '../../compose/project.ts';
+import { buildsOf } from '../../compose/builds.ts';
+import { projectOf, unescaped } from '../../compose/project.ts';
+import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
 import { imageName, ownImageOf } from '../../core/cluster/image-name.ts';
 import { imagesOf, type Topology } from '../../core/model/topology.ts';
 import { statusOf } from '../../engine/docker/refusals.ts';
 import { pullImage } from '../../engine/images/pull.ts';
 import { ensureDocker } from '../../engine/setup/ensure-docker.ts';
 import { digest } from '../../runner/recording/setup-versions.ts';
-import { buildInputs } from './build.ts';
+import { buildDigest } from './build.ts';
 import { filesBelow, filesDigest } from './files.ts';
 
 type Parts = Readonly<Record<string, string>>;
@@ -16,22 +18,19 @@ export type IdentifyImage = (name: string, pull?: string | undefined) => Promise
 
 /** The parts of a job for a Compose project's images. A built image is identified by its inputs, and is not built here. */
 export async function projectImageParts(
-  { services }: Project,
+  plan: Pick<ComposePlan, 'source' | 'project'>,
   identify: IdentifyImage,
 ): Promise<Parts> {
-  const tagged = (name: string): string => name.replace(/:latest$/, '');
-  const built = Object.values(services).flatMap(({ build, image }) =>
-    build === undefined || image === undefined ? [] : tagged(unescaped(image)),
-  );
-  const isBuilt = (name: string): boolean => built.includes(tagged(name));
+  const { builds, tags } = buildsOf(plan);
   const parts: Record<string, string> = {};
-  for (const [service, { build, image = '', pull_policy: pull }] of Object.entries(services)) {
-    if (build !== undefined) {
-      const { files, bases } = buildInputs(build);
-      parts[`Dockerfile or build context of ${service}`] = files;
-      for (const base of bases.filter((name) => !isBuilt(name)))
-        parts[`base image ${base}`] = await identify(base);
-    } else if (!isBuilt(unescaped(image)))
+  for (const { name, wanted, foreign } of builds) {
+    parts[`Dockerfile or build context of ${name}`] = buildDigest(wanted);
+    for (const base of foreign) parts[`base image ${base}`] = await identify(base);
+  }
+  for (const [name, { image = '', pull_policy: pull }] of Object.entries(
+    projectOf(plan).services,
+  )) {
+    if (!tags.has(name))
       parts[`image ${unescaped(image)}`] ??= await identify(unescaped(image), pull);
   }
   return parts;

@@ -1,6 +1,5 @@
 import { fingerprintOf } from '../../compose/fingerprint.ts';
 import { projectFolder } from '../../compose/program.ts';
-import { projectOf } from '../../compose/project.ts';
 import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Topology } from '../../core/model/topology.ts';
@@ -36,7 +35,7 @@ export async function scenarioParts(
     if (plan !== undefined && !projects.has(key)) {
       const own = {
         ...projectParts(plan),
-        ...(await projectImageParts(projectOf(plan), identify)),
+        ...(await projectImageParts(plan, identify)),
       };
       Object.assign(parts, projects.size === 0 ? own : suffixed(own, ` in ${name}`));
       projects.set(key, own);
