@@ -8,6 +8,9 @@ import { shortList } from '../core/text/short-list.ts';
 import { composeCommand, composeSurroundings, messagesIn } from './program.ts';
 import { type Project, projectSchema, unescaped } from './project.ts';
 
+/** A part of the message about files that are not valid. The errors of a scenario file keep only their messages. */
+export const REJECTED = 'Compose rejects the project';
+
 const RESOLVES_WITHIN_MS = 30_000;
 const MAX_OUTPUT_BYTES = 16 * 2 ** 20;
 
@@ -84,12 +87,9 @@ function composeOutput(source: ComposeSource, options: readonly string[], input?
   assertVariablesSet(messages, source);
   if (status === 0) return stdout;
   const why = error?.message ?? messages.filter((line) => !/is obsolete/.test(line)).join('; ');
-  throw new UsageError(
-    `${nameOf(source)}: Compose rejects the project: ${withoutSecrets(why).text}`,
-    {
-      hint: 'Check it with `docker compose config`.',
-    },
-  );
+  throw new UsageError(`${nameOf(source)}: ${REJECTED}: ${withoutSecrets(why).text}`, {
+    hint: 'Check it with `docker compose config`.',
+  });
 }
 
 /** The name of a project in messages: its first file. */

@@ -26,6 +26,7 @@ import type { PrepareGateOptions } from './files-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
 import { optionsOf } from './project-scenarios.ts';
 import type { ReadyGate } from './ready-gate.ts';
+import { unusableCandidate } from './unusable-candidate.ts';
 
 export interface ProjectGateOptions
   extends Pick<
@@ -55,7 +56,9 @@ export async function prepareProjectGate(
     accept = [],
   } = options;
   const { arms } = project;
-  const { changes, changesRuns, edited, ...found } = await compare(project, options.run);
+  const compared = await compare(project, options.run);
+  if (compared instanceof VerdictWithoutRuns) return compared;
+  const { changes, changesRuns, edited, ...found } = compared;
   const listed = [...project.differences, ...found.differences].map((one) =>
     withAccepted(one, accept),
   );
@@ -156,7 +159,7 @@ const NEXT_SHARED =
 async function compare(
   { arms, folders }: ProjectArms,
   { progress = () => {}, confirm, signal }: TrialRunOptions,
-): Promise<ProjectDifferences> {
+): Promise<ProjectDifferences | VerdictWithoutRuns> {
   const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
     const { compose: plan, name } = scenario.topology;
     if (plan === undefined) throw new RangeError(`${name} is no Compose project`);
@@ -172,8 +175,12 @@ async function compare(
     arms.map((one) => [JSON.stringify([one.baseline, one.candidate].map(optionsOf)), one]),
   );
   const all: ProjectDifferences[] = [];
-  for (const one of distinct.values())
-    all.push(projectDifferences(await armOf(one.baseline), await armOf(one.candidate), folders));
+  for (const one of distinct.values()) {
+    const baseline = await armOf(one.baseline);
+    const candidate = await armOf(one.candidate).catch(unusableCandidate);
+    if (candidate instanceof VerdictWithoutRuns) return candidate;
+    all.push(projectDifferences(baseline, candidate, folders));
+  }
   const changes = all.flatMap((one) => one.changes);
   return {
     differences: all.flatMap((one) => one.differences),

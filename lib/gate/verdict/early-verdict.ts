@@ -13,13 +13,14 @@ import { unrecoveredRuns } from './unrecovered-runs.ts';
  */
 export function earlyVerdict(
   trials: readonly GateTrial[],
-  { hasSlip = false }: Pick<GatePlan, 'hasSlip'>,
+  { hasSlip, isProject }: Pick<GatePlan, 'hasSlip' | 'isProject'>,
   regressions: readonly Regression[],
 ): Conclusion | undefined {
   return (
     brokenHarness(trials) ??
     skipped(trials) ??
-    (hasSlip ? undefined : ofOtherVersion(trials)) ??
+    // A project runs the versions of its own deployment.
+    (hasSlip || isProject ? undefined : ofOtherVersion(trials)) ??
     candidateFails(trials, regressions) ??
     badBaseline(trials)
   );

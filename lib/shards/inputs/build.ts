@@ -27,7 +27,7 @@ export function buildDigest(build: Build): string {
     name,
     isAbsolute(place) ? filesDigest(matching(place, '.', textAt(`${place}/.dockerignore`))) : place,
   ]);
-  return digest([text, taken.map(filesDigest), others]);
+  return digest([text, build.args, build['target'], taken.map(filesDigest), others]);
 }
 
 /** A variable in a path may have any value, so it matches too much rather than too little. */

@@ -1,16 +1,18 @@
 import { Command, Option } from 'commander';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { VerdictWithoutRuns } from '../../../gate/diff/verdict-without-runs.ts';
 import { defaultMargin, formatMargin, parseMargin } from '../../../gate/plan/margin.ts';
 import { DEFAULT_PAIRS } from '../../../gate/plan/plan.ts';
-import { projectScenariosIn } from '../../../gate/prepare/project-arms.ts';
+import { candidateScenarios } from '../../../gate/prepare/unusable-candidate.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
 import { runOn, withShardOptions } from '../../options/shards.ts';
 import { timeSpan } from '../../options/time-span.ts';
 import { withVersionOptions } from '../../options/versions.ts';
 import { gateFiles } from './gate-files.ts';
 import { gateMutations } from './gate-mutations.ts';
-import { formats, type GateFlags, givenVersions } from './gate-output.ts';
+import { endWithoutRuns, formats, type GateFlags, givenVersions } from './gate-output.ts';
 import { gateProject } from './gate-project.ts';
+import { inShard } from './gate-shard.ts';
 
 /** `blackstart gate`: checks whether a configuration change is safe, before it is merged. */
 export function gateCommand(exit: (code: number) => void): Command {
@@ -102,7 +104,13 @@ export function gateCommand(exit: (code: number) => void): Command {
       const versions = givenVersions(flags);
       const hasVersion = Object.values(versions).some((choices) => Object.keys(choices).length > 0);
       const scenarios =
-        hasVersion && candidate === undefined ? [] : projectScenariosIn(candidate ?? '.');
+        hasVersion && candidate === undefined
+          ? []
+          : candidateScenarios(candidate ?? '.', flags.baseline);
+      if (scenarios instanceof VerdictWithoutRuns) {
+        const own = await inShard(all, () => ({ candidate: 'rejected by Compose' }));
+        return exit(endWithoutRuns({ result: scenarios, syntax: [] }, own));
+      }
       const isProject = scenarios.length > 0;
       if (isProject && hasVersion)
         throw new UsageError(NO_VERSIONS, {
