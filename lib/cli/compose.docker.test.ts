@@ -343,7 +343,7 @@ test('the gate passes only an identical project without a run, and shows no secr
   edit('compose.yaml', (text) => `# a comment\n${text}`);
   expect(await gate('--accept', 'shared')).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/^pass: .* are identical/),
+    stdout: expect.stringMatching(/^pass: .* are identical; accepted without a run: \.env/m),
   });
 
   edit('start.sh', (text) => `# a comment\n${text}`);
