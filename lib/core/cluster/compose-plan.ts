@@ -67,6 +67,8 @@ export interface ComposePlan {
   readonly storesData: readonly string[];
   /** The time that the containers get to start and become healthy. */
   readonly startWithinMs: number;
+  /** The passwords with which clients log in, by system. */
+  readonly passwords: ReadonlyMap<string, readonly string[]>;
   /** The values that no report may show. */
   readonly secrets: readonly string[];
   /** Replaces them in a text, and whatever else looks like a password. */

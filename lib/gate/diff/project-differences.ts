@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
 import {
   type Fingerprint,
@@ -89,6 +90,7 @@ export function projectDifferences(
   return {
     differences: [
       ...known,
+      ...changedPasswords(baseline.plan, candidate.plan),
       ...notStarted({ ...versions, folders, known }),
       ...sharedInputs(inputs, folders),
     ],
@@ -106,6 +108,15 @@ export function projectDifferences(
     ],
   };
 }
+
+/** Servers store a password at their first start, and a run has no earlier start. */
+const changedPasswords = (baseline: ComposePlan, candidate: ComposePlan): readonly Difference[] =>
+  [...candidate.passwords]
+    .filter(([system, own]) => !isDeepStrictEqual(baseline.passwords.get(system) ?? own, own))
+    .map(([system]) => ({
+      ...{ file: `the password of ${system}`, change: 'changed', status: 'not judged' },
+      reason: 'runs start with empty volumes, and yours may hold the old one',
+    }));
 
 export const exercised = (
   difference: Pick<Difference, 'file' | 'setting' | 'change'>,

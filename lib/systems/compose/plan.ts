@@ -107,6 +107,7 @@ export function planProject(options: ComposeOptions): PlannedProject {
     storesData: systems
       .filter(({ own }) => !['http', 'memcached'].includes(own.protocol))
       .flatMap(({ servers }) => servers.nodes.map(({ id }) => id)),
+    passwords: new Map(systems.map((system) => [system.name, system.secrets])),
     ...{ secrets, mask: maskerOf(secrets) },
   };
   return {

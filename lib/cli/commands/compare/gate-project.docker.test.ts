@@ -204,6 +204,16 @@ describe('what no run starts is not judged', () => {
     expect(await gate()).toMatchObject({ status: 2, lines: ['not judged: name'] });
   });
 
+  test('a new password, which existing data does not get', async () => {
+    const { write, gate } = project({
+      'blackstart.yaml': SCENARIOS.replace('protocol: redis,', '$& password: $$PASSWORD,'),
+      'compose.yaml': composeWith('env_file: .env'),
+      '.env': 'PASSWORD=old-4f1c9a\n',
+    });
+    write('.env', 'PASSWORD=new-77e0b2\n');
+    expect((await gate()).lines).toContain('not judged: the password of kv');
+  });
+
   test('and it rules out a pass of the runs', async () => {
     const { write, gate } = project({});
     write('compose.yaml', composeWith('ports: ["80:80"], restart: always'));
