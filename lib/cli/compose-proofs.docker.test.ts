@@ -23,7 +23,7 @@ const listen = (...lines: readonly string[]) =>
   ].join('\n');
 
 /** Two web servers behind a proxy with these lines. */
-async function run(proxy: readonly string[], schedule: readonly string[]) {
+async function run(proxy: readonly string[], schedule: readonly string[], more = '') {
   const cwd = temporaryFolder({
     'web.cfg': listen('http-request return status 200'),
     'proxy.cfg': listen('default-server init-addr libc,none', ...proxy),
@@ -37,7 +37,8 @@ topology:
     systems: { web: { protocol: http, nodes: [web1, web2], port: 8080, through: "lb:8080" } }
 workloads: [requests: { on: web, ratePerSecond: 50 }]
 schedule: [${schedule.join(', ')}]
-expect: [{ measure: rto.all, atMost: 20s }]`,
+expect: [{ measure: rto.all, atMost: 20s }]
+${more}`,
   });
   const { status, stdout } = await runInProcess(['run'], { cwd });
   const { history } = await judgeFile(join(cwd, 'reports', 'latest', 'history.jsonl'));
@@ -72,4 +73,13 @@ test('a proxy that answers without its servers is no pass', async () => {
     ['{ at: 1s, fault: { kill: { downFor: 1s } }, target: { named: [web1] } }'],
   );
   expect([status, stdout]).toEqual([2, expect.stringContaining('does not reach this cluster')]);
+});
+
+test('a project that runs but never serves is unknown, with a report', async () => {
+  const { status, stdout } = await run(
+    ['http-request return status 503'],
+    ['{ at: 1s, fault: { kill: { downFor: 1s } }, target: { role: serving } }'],
+    'timing: { steadyWithinMs: 4s }',
+  );
+  expect([status, stdout]).toEqual([2, expect.stringContaining('not steady before the fault')]);
 });

@@ -220,7 +220,10 @@ async function sixPhases(
   );
   recorder.record({ t: timeline.now(), type: 'steadiness', ...steady });
   // No fault will be injected, so there is nothing to heal and no data loss to check.
-  if (!steady.steady && act === undefined) return assertProjectRuns().then(() => ({}));
+  if (!steady.steady && act === undefined) {
+    await assertProjectRuns();
+    return {};
+  }
 
   enter('chaos', act === undefined ? 'injecting faults' : 'the cluster is running');
   let injectedAt = Number.NEGATIVE_INFINITY;
