@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
-import { maskerOf } from '../core/text/secrets.ts';
+import { maskerOf } from '../core/text/masker.ts';
 import { secretsOf } from './masking.ts';
 import { literalProject, literalRead } from './testing/literal-project.ts';
 import { temporaryFolder } from './testing/temporary-folder.ts';

@@ -1,6 +1,6 @@
 import type { ComposeSource } from '../core/cluster/compose-plan.ts';
 import { UsageError } from '../core/errors/errors.ts';
-import { maskerOf } from '../core/text/secrets.ts';
+import { maskerOf } from '../core/text/masker.ts';
 import { assertNoHostAccess } from './host-access.ts';
 import { secretsOfRejected } from './masking.ts';
 import { mountedFiles } from './mounted-files.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { maskerOf } from '../core/text/secrets.ts';
+import { maskerOf } from '../core/text/masker.ts';
 import { secretsOf } from './masking.ts';
 import { credentialOf } from './secrets.ts';
 import { literalProject, literalRead } from './testing/literal-project.ts';

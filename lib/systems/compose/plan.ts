@@ -8,7 +8,7 @@ import { credentialOf, type Reference } from '../../compose/secrets.ts';
 import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
-import { maskerOf } from '../../core/text/secrets.ts';
+import { maskerOf } from '../../core/text/masker.ts';
 import { endpoints, type Server } from './directory.ts';
 import { type SystemServers, serversOfSystem } from './members.ts';
 import { type ComposeOptions, type SystemOptions, whyNoReference } from './options.ts';
