@@ -9,6 +9,7 @@ topology:
         protocol: redis
         nodes: [redis1, redis2, redis3]
         sentinels: [sentinel1, sentinel2, sentinel3]
+        master: mymaster
         password: $REDIS_PASSWORD
 
 scenarios:

@@ -191,10 +191,19 @@ function redisCluster(
         ? []
         : [{ key: 'sentinels', value: sentinels.map(({ name }) => name) }]),
       ...portOf(sentinels, SENTINEL_PORT, 'sentinelPort').lines,
+      ...masterLines(sentinels),
       ...throughFor(nodes, port, all),
       ...redisLogin(nodes, sentinels, read),
     ],
   };
+}
+
+/** Applications ask for the group by its name. Without this line, a run would follow a new name. */
+function masterLines(sentinels: readonly Recognised[]): readonly Line[] {
+  const [name] = sentinels
+    .flatMap(({ texts }) => texts)
+    .flatMap((text) => /^[ \t]*sentinel[ \t]+monitor[ \t]+([\w.-]+)[ \t]/m.exec(text)?.[1] ?? []);
+  return name === undefined ? [] : [{ key: 'master', value: name }];
 }
 
 function plainCluster(
