@@ -30,12 +30,13 @@ topology:
 
 scenarios:
   - name: db-failover
-    title: The controller that serves db loses power
+    title: The controller that serves db loses power, and then the owner of the virtual IP
     workloads:
       - set: { on: db, name: db, ratePerSecond: 50, clients: 3 }
       - cache: { on: cache, ratePerSecond: 50, clients: 3 }
     schedule:
       - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: db } }
+      - { at: after recovery, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project } }
     expect:
       - { measure: rto.all, atMost: 20s }   # your limit for downtime
       - nothing-lost

@@ -52,14 +52,15 @@ async function loadByMachine(
   { system, machines }: PlacedSystem,
   { loading, observers }: ServingOptions,
 ): Promise<ReadonlyMap<string, number>> {
-  const workloads = loading.loads
-    .map(({ workload }) => workload)
-    .filter((one) => one.system === system.name);
+  const { traffic } = system;
+  const all = loading.loads.map(({ workload }) => workload);
+  // Proxies have no workloads of their own, and carry those of other systems.
+  const isProxy = traffic !== undefined && Object.keys(system.vocabularies).length === 0;
+  const workloads = all.filter((one) => isProxy || one.system === system.name);
   const running = loading.operators.filter(({ workload }) =>
     workloads.some(({ name }) => name === workload),
   );
   if (running.length === 0) return new Map();
-  const { traffic } = system;
   if (traffic === undefined) {
     const answers = running.flatMap((operator) => operator.lastAnswerers());
     return new Map(

@@ -14,7 +14,7 @@ import { protocolOf } from './members.ts';
 import { type ComposeOptions, optionsSchema } from './options.ts';
 import { type PlannedProject, planProject } from './plan.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from './polling.ts';
-import { trafficOf } from './traffic.ts';
+import { trafficOf, virtualTraffic } from './traffic.ts';
 
 /** The name of the topology. */
 export const COMPOSE = 'compose';
@@ -54,6 +54,7 @@ function composeTopology(options: ComposeOptions): Topology {
       minPollIntervalMs: CONTAINER_POLL_MS,
       redundancy: allUp,
     },
+    traffic: virtualTraffic(planned.systems.flatMap(({ members }) => members.entries)),
     vocabularies: {},
   };
   const machines = [...Map.groupBy(onMachines, ({ machine }) => machine)].map(([name, own]) => ({

@@ -1,6 +1,8 @@
+import { isIPv4 } from 'node:net';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { machineNamed } from '../../core/cluster/machine.ts';
 import type { Traffic } from '../../core/model/system.ts';
+import type { Server } from './directory.ts';
 import type { Members } from './protocol.ts';
 
 /**
@@ -35,5 +37,25 @@ export function trafficOf({ nodes, entries }: Members): Traffic | undefined {
         [...byMachine].map(([machine, own]) => [machine, Math.max(...own.map((one) => one[kind]))]),
       );
     },
+  };
+}
+
+/** How to find the machine that owns a virtual IP through which clients connect. */
+export function virtualTraffic(entries: readonly Server[]): Traffic | undefined {
+  const ports = entries.filter(({ host }) => isIPv4(host)).map(({ port }) => port);
+  if (ports.length === 0) return undefined;
+  return {
+    includesPolls: false,
+    count: async (machines, forMs) =>
+      new Map(
+        await allAfterSettled(
+          machines.map(async ({ name, receivedBytes }) => {
+            const counts = await allAfterSettled(
+              ports.map(async (port) => receivedBytes?.({ forMs, port })),
+            );
+            return [name, counts.reduce((sum, one) => sum + (one?.virtual ?? 0), 0)] as const;
+          }),
+        ),
+      ),
   };
 }

@@ -46,12 +46,17 @@ function failoverLines(cluster: FoundCluster): readonly string[] {
       `{ kill: { downFor: 60s } }, until: served, target: ${serving}`,
       `{ partition: { lasts: 60s } }, until: served, target: ${busiest}`,
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
+      ...(isIPv4(throughHost(cluster) ?? '')
+        ? [
+            '{ power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project }',
+          ]
+        : []),
     ],
   });
 }
 
 function proxyLines(cluster: FoundCluster, { all, targetsOf }: ScenarioOptions): readonly string[] {
-  const [host] = valuesOf(cluster, 'through').map((one) => one.replace(/:\d+$/, ''));
+  const host = throughHost(cluster);
   if (host === undefined) return [];
   const proxies = isIPv4(host)
     ? all.filter(({ kind }) => kind === 'proxy').map(({ name }) => name)
@@ -77,6 +82,9 @@ const sentinelLines = (cluster: FoundCluster, { targetsOf }: ScenarioOptions): r
       (target) => `{ kill: { downFor: 5s } }, target: ${target}`,
     ),
   });
+
+const throughHost = (cluster: FoundCluster): string | undefined =>
+  valuesOf(cluster, 'through')[0]?.replace(/:\d+$/, '');
 
 const valuesOf = ({ lines }: FoundCluster, key: string): readonly string[] =>
   lines.flatMap((one) => (one.key === key && !one.isExample ? [one.value].flat().map(String) : []));
