@@ -1,4 +1,3 @@
-import { isIPv4 } from 'node:net';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { machineNamed } from '../../core/cluster/machine.ts';
 import type { Traffic } from '../../core/model/system.ts';
@@ -42,7 +41,8 @@ export function trafficOf({ nodes, entries }: Members): Traffic | undefined {
 
 /** How to find the machine that owns a virtual IP through which clients connect. */
 export function virtualTraffic(entries: readonly Server[]): Traffic | undefined {
-  const ports = entries.filter(({ host }) => isIPv4(host)).map(({ port }) => port);
+  // Every container has names. A virtual IP has none.
+  const ports = entries.filter(({ aliases }) => aliases.length === 0).map(({ port }) => port);
   if (ports.length === 0) return undefined;
   return {
     includesPolls: false,
