@@ -30,13 +30,22 @@ topology:
 
 scenarios:
   - name: db-failover
-    title: The controller that serves db loses power, and then the owner of the virtual IP
+    title: The controller that serves db loses power
     workloads:
       - set: { on: db, name: db, ratePerSecond: 50, clients: 3 }
       - cache: { on: cache, ratePerSecond: 50, clients: 3 }
     schedule:
       - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: db } }
-      - { at: after recovery, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project } }
     expect:
       - { measure: rto.all, atMost: 20s }   # your limit for downtime
+      - nothing-lost
+
+  - name: vip-failover
+    title: The controller that owns the virtual IP loses power
+    workloads:
+      - set: { on: db, name: db, ratePerSecond: 50, clients: 3 }
+    schedule:
+      - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project } }
+    expect:
+      - { measure: rto.all, atMost: 20s }
       - nothing-lost

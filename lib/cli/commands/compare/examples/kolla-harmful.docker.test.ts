@@ -4,7 +4,7 @@ import { GATE_WITHIN, gateExample, setUpCompose } from '../../../testing/compose
 beforeAll(async () => void (await setUpCompose()));
 
 test('a health check with the wrong user fails', GATE_WITHIN, async () => {
-  expect(await gateExample('kolla', 'harmful')).toEqual({
+  expect(await gateExample('kolla', 'harmful', '--scenario', 'db-failover')).toEqual({
     verdict: 'fail',
     because: expect.stringMatching(/did not form.*192\.0\.2\.250:3306/),
   });

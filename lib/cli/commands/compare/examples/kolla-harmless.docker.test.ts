@@ -4,7 +4,7 @@ import { GATE_WITHIN, gateExample, setUpCompose } from '../../../testing/compose
 beforeAll(async () => void (await setUpCompose()));
 
 test('a comment in a start script is run, and passes', GATE_WITHIN, async () => {
-  expect(await gateExample('kolla', 'harmless')).toEqual({
+  expect(await gateExample('kolla', 'harmless', '--scenario', 'db-failover')).toEqual({
     verdict: 'pass',
     because: expect.stringMatching(/^no regression in \d+ samples/),
   });
