@@ -33,7 +33,6 @@ scenarios:
     title: The controller that serves db loses power
     workloads:
       - set: { on: db, name: db, ratePerSecond: 50, clients: 3 }
-      - cache: { on: cache, ratePerSecond: 50, clients: 3 }
     schedule:
       - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: db } }
     expect:
