@@ -1,5 +1,5 @@
 # The clusters of lib/systems, for manual use. Generated: a test checks this file against the
-# systems (npx --no -- vitest run --project unit lib/runner/compose.test.ts -u regenerates it).
+# systems (npx --no -- vitest run --project unit lib/platforms/built-in/standalone-file.test.ts -u regenerates it).
 #
 #   docker compose -f docker-compose.chaos.yml --profile galera up -d
 #   docker compose -f docker-compose.chaos.yml --profile galera down

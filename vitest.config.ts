@@ -17,7 +17,7 @@ const native = { experimental: { viteModuleRunner: false, nodeLoader: false } };
 
 const measured = {
   ...native,
-  // Short GC pauses, as in lib/engine/host/real-time.ts. V8 refuses a growth factor of 1 at start-up.
+  // Short GC pauses, as in lib/platforms/docker/host/real-time.ts. V8 refuses a growth factor of 1 at start-up.
   execArgv: [
     '--max-semi-space-size=2',
     '--no-compact',

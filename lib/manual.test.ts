@@ -4,10 +4,10 @@ import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { yamlExamples } from './cli/testing/manual-examples.ts';
 import { runInProcess } from './cli/testing/run-in-process.ts';
-import { temporaryFolder } from './compose/testing/temporary-folder.ts';
 import { fixtureFolder, packageFolder } from './core/package-folder.ts';
-import { needsOf } from './engine/setup/preflight.ts';
 import { controlPlane } from './index.ts';
+import { temporaryFolder } from './platforms/compose/testing/temporary-folder.ts';
+import { needsOf } from './platforms/docker/setup/preflight.ts';
 
 const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
 const examples = yamlExamples();

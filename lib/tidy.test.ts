@@ -2,133 +2,62 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
-import { COMPOSE } from './systems/compose/topology.ts';
+import { COMPOSE } from './deployment/topology.ts';
 import { products } from './systems/index.ts';
 import { LEDGER } from './systems/ledger/topology.ts';
 
-/** The folders of lib that each folder may import from, lowest layer first. */
+/**
+ * The layers of lib, lowest first, each with the folders that it may import from besides `core`.
+ * A file belongs to the longest path that contains it. A layer never imports a later one.
+ */
 const layers: Readonly<Record<string, readonly string[]>> = {
   core: [],
-  'config-files': ['core'],
-  compose: ['core'],
-  checkers: ['core'],
-  statistics: ['core'],
-  phases: ['core', 'config-files'],
-  engine: ['core', 'compose'],
-  faults: ['core'],
-  workloads: ['core'],
-  live: ['core'],
-  measures: ['core', 'checkers', 'statistics'],
-  systems: ['core', 'config-files', 'compose', 'faults', 'workloads', 'measures'],
-  predictions: ['core', 'config-files', 'systems'],
-  configuration: ['core', 'config-files', 'systems'],
-  simulation: ['core', 'phases', 'faults', 'workloads', 'measures'],
-  scenarios: ['core', 'config-files', 'phases', 'faults', 'workloads', 'measures', 'systems'],
-  reporters: ['core', 'statistics', 'measures'],
-  runner: [
-    'core',
-    'config-files',
-    'phases',
-    'engine',
-    'faults',
-    'measures',
+  'configuration/text': [],
+  'scenario/faults': [],
+  'scenario/workloads': [],
+  'judge/checkers': [],
+  'judge/statistics': [],
+  'judge/measures': ['judge'],
+  'run/phases': ['configuration/text'],
+  platforms: [],
+  'platforms/simulated': ['scenario', 'judge', 'run/phases'],
+  protocols: [],
+  deployment: ['scenario', 'judge', 'platforms', 'protocols'],
+  systems: ['configuration/text', 'scenario', 'judge', 'protocols', 'deployment'],
+  configuration: ['configuration/text', 'systems'],
+  'scenario/files': ['configuration/text', 'scenario', 'judge', 'run/phases', 'systems'],
+  report: ['judge'],
+  run: [
+    'scenario',
+    'platforms',
+    'deployment',
     'systems',
-    'compose',
-    'predictions',
     'configuration',
-    'scenarios',
-    'reporters',
+    'run',
+    'judge',
+    'report',
   ],
-  vitest: ['core', 'measures', 'reporters', 'runner'],
-  'by-hand': [
-    'core',
-    'config-files',
-    'phases',
-    'engine',
-    'faults',
-    'workloads',
-    'live',
-    'measures',
+  'report/vitest': ['run', 'judge', 'report'],
+  features: [
+    'scenario',
+    'platforms',
+    'deployment',
     'systems',
-    'scenarios',
-    'runner',
-  ],
-  replay: [
-    'core',
-    'config-files',
-    'phases',
-    'measures',
     'configuration',
-    'scenarios',
-    'reporters',
-    'runner',
+    'run',
+    'judge',
+    'report',
   ],
-  search: ['core', 'phases', 'faults', 'workloads', 'measures', 'systems', 'reporters', 'runner'],
-  gate: [
-    'core',
-    'config-files',
-    'statistics',
-    'phases',
-    'faults',
-    'measures',
-    'systems',
-    'compose',
-    'predictions',
-    'configuration',
-    'scenarios',
-    'reporters',
-    'runner',
-  ],
-  advice: ['core', 'config-files', 'systems', 'predictions', 'scenarios', 'reporters'],
-  sweep: ['core', 'statistics', 'predictions', 'reporters', 'runner'],
-  compare: [
-    'core',
-    'statistics',
-    'engine',
-    'workloads',
-    'measures',
-    'systems',
-    'scenarios',
-    'reporters',
-    'runner',
-  ],
-  shards: [
-    'core',
-    'config-files',
-    'compose',
-    'statistics',
-    'engine',
-    'reporters',
-    'runner',
-    'search',
-    'gate',
-    'compare',
-  ],
-  mcp: ['core'],
   cli: [
-    'core',
-    'config-files',
-    'phases',
-    'engine',
-    'faults',
-    'workloads',
-    'live',
-    'measures',
+    'scenario',
+    'platforms',
+    'deployment',
     'systems',
-    'scenarios',
-    'reporters',
-    'runner',
-    'by-hand',
-    'replay',
-    'search',
-    'gate',
-    'compose',
     'configuration',
-    'advice',
-    'sweep',
-    'compare',
-    'shards',
-    'mcp',
+    'run',
+    'judge',
+    'report',
+    'features',
   ],
 };
 
@@ -147,17 +76,14 @@ const subLayers: Readonly<Record<string, readonly string[]>> = {
     'verdict',
     'testing',
   ],
-  gate: ['diff', 'plan', 'verdict', 'run', 'report', 'prepare', 'mutations', 'testing'],
+  'features/gate': ['diff', 'plan', 'verdict', 'run', 'report', 'prepare', 'mutations', 'testing'],
 };
-
-/** Features beyond a single run. Only the command line imports them, and `shards`, which divides their work. */
-const features = ['gate', 'search', 'replay', 'advice', 'sweep', 'compare', 'mcp'];
 
 /** Packages that only one folder may import. */
 const owners: Readonly<Record<string, string>> = {
-  dockerode: 'engine',
-  testcontainers: 'engine',
-  execa: 'engine',
+  dockerode: 'platforms',
+  testcontainers: 'platforms',
+  execa: 'platforms',
   commander: 'cli',
   ora: 'cli',
   'restore-cursor': 'cli',
@@ -165,11 +91,11 @@ const owners: Readonly<Record<string, string>> = {
   ioredis: 'systems',
   mongodb: 'systems',
   mysql2: 'systems',
-  uplot: 'reporters',
+  uplot: 'report',
 };
 
 /** These folders may import the types of a package that they do not own. */
-const typesOnly = ['cli', 'by-hand'];
+const typesOnly = ['cli', 'features'];
 
 const read = (file: string) => readFileSync(join(packageFolder, 'lib', file), 'utf8');
 
@@ -190,31 +116,47 @@ const imports = sources.flatMap((file) =>
 );
 
 const named = (some: typeof imports) => some.map(({ file, from }) => `${file} imports ${from}`);
-const folderOf = (target: string | undefined) => target?.split('/')[0];
+const isIn = (path: string, folder: string) => `${path}/`.startsWith(`${folder}/`);
+const order = Object.keys(layers);
+const longestFirst = order.toSorted((a, b) => b.length - a.length);
+const layerOf = (file: string) => longestFirst.find((layer) => isIn(file, layer)) ?? file;
 
-test('every folder of lib is a layer', () => {
-  expect([...new Set(sources.map(folderOf))].toSorted()).toEqual(Object.keys(layers).toSorted());
+const betweenLayers = imports
+  .flatMap((one) => (one.target ? { ...one, own: layerOf(one.file), to: layerOf(one.target) } : []))
+  .filter(({ own, to }) => to !== own && to !== 'core');
+
+test('every file of lib is in a layer', () => {
+  expect(new Set(sources.map(layerOf))).toEqual(new Set(order));
 });
 
-test('a folder imports only from the layers that it may use', () => {
-  const wrong = imports.filter(({ folder, target }) => {
-    const to = folderOf(target);
-    return to !== undefined && to !== folder && !layers[folder]?.includes(to);
-  });
+test('a layer imports only from the lower layers that it may use', () => {
+  const wrong = betweenLayers.filter(
+    ({ own, to }) =>
+      order.indexOf(to) > order.indexOf(own) || !layers[own]?.some((may) => isIn(to, may)),
+  );
   expect(named(wrong)).toEqual([]);
 });
 
-test('the layers have no cycle and no unused dependency', () => {
-  const folders = Object.keys(layers);
-  const used = new Set(imports.map(({ folder, target }) => `${folder} ${folderOf(target)}`));
-  const wrong = Object.entries(layers).flatMap(([folder, may]) =>
-    may
-      .filter(
-        (to) => folders.indexOf(to) >= folders.indexOf(folder) || !used.has(`${folder} ${to}`),
-      )
-      .map((to) => `${folder} -> ${to}`),
+test('no layer has an unused dependency', () => {
+  const unused = Object.entries(layers).flatMap(([layer, folders]) =>
+    folders
+      .filter((folder) => !betweenLayers.some(({ own, to }) => own === layer && isIn(to, folder)))
+      .map((folder) => `${layer} -> ${folder}`),
   );
-  expect(wrong).toEqual([]);
+  expect(unused).toEqual([]);
+});
+
+/** The platform in whose folder a file is. `docker` has what they share, and is not one. */
+const platformOf = (file = '') => /^platforms\/(?!docker\/)([^/]+)\//.exec(file)?.[1];
+
+test('only the list of platforms imports from the folder of a platform', () => {
+  const wrong = imports.filter(
+    ({ file, target }) =>
+      ![undefined, platformOf(file)].includes(platformOf(target)) &&
+      file !== 'platforms/index.ts' &&
+      !file.includes('/testing/'),
+  );
+  expect(named(wrong)).toEqual([]);
 });
 
 test.for(Object.entries(subLayers))('imports within %s flow one way', ([top, order]) => {
@@ -276,11 +218,13 @@ test('a path in a comment names a file that exists', () => {
   expect(missing).toEqual([]);
 });
 
-test('only the command line and the shards import a feature', () => {
-  const users = Object.entries(layers).filter(([, may]) =>
-    features.some((one) => may.includes(one)),
-  );
-  expect(users.map(([folder]) => folder)).toEqual(['shards', 'cli']);
+test('a feature imports no other feature, except that the shards divide their work', () => {
+  const featureOf = (file = '') => /^features\/([^/]+)/.exec(file)?.[1];
+  const wrong = imports.filter(({ file, target }) => {
+    const [from, to] = [featureOf(file), featureOf(target)];
+    return from !== undefined && to !== undefined && from !== to && from !== 'shards';
+  });
+  expect(named(wrong)).toEqual([]);
 });
 
 test('a package is imported only by its owner', () => {
@@ -296,7 +240,6 @@ const combinesProducts = [
   'systems/index.ts',
   'systems/custom/',
   'systems/control-plane/',
-  'systems/compose/',
   'systems/messaging/topology.ts',
 ];
 
@@ -313,8 +256,9 @@ test('a product imports no other product', () => {
 
 /** Files outside lib/systems that may name a product, with the reason. */
 const namesProducts: Readonly<Record<string, string>> = {
-  'gate/mutations/fingerprint.ts': 'stored results are keyed by its digests, so it cannot change',
-  'gate/testing/literal-gate.ts': 'it is example data for tests',
+  'features/gate/mutations/fingerprint.ts':
+    'stored results are keyed by its digests, so it cannot change',
+  'features/gate/testing/literal-gate.ts': 'it is example data for tests',
 };
 
 test('outside lib/systems, only the default system of a workload names a product', () => {
@@ -322,9 +266,13 @@ test('outside lib/systems, only the default system of a workload names a product
     .map(({ name }) => name)
     .filter((name) => name !== LEDGER && name !== COMPOSE);
   const literal = new RegExp(`^(?! *(?://|\\*|/\\*)).*'(?:${names.join('|')})'`, 'm');
-  const own = /from '[^']*\/systems\/(?!index\.ts|attached\/|compose\/|ledger\/)/;
+  const own = /from '[^']*\/systems\/(?!index\.ts|attached\/|ledger\/)/;
   const wrong = sources.filter((file) => {
-    if (/^(?:systems|workloads)\//.test(file) || namesProducts[file] !== undefined) return false;
+    if (
+      /^(?:systems|protocols|scenario\/workloads)\//.test(file) ||
+      namesProducts[file] !== undefined
+    )
+      return false;
     return literal.test(read(file)) || own.test(read(file));
   });
   expect(wrong).toEqual([]);

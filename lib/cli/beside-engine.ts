@@ -49,7 +49,7 @@ export async function besideEngine(
       : STARTS_CLUSTERS.includes(command.name()) && (command.name() !== 'advise' || prove === true);
   if (dryRun === true || on !== undefined || !(starts || (await usesClusterElsewhere(command))))
     return undefined;
-  const { engineOutOfReach, runBeside } = await import('../engine/beside/run.ts');
+  const { engineOutOfReach, runBeside } = await import('../platforms/docker/beside/run.ts');
   const docker = await engineOutOfReach(process.env);
   if (docker === undefined) return undefined;
   process.env[USERS_PACKAGE] = packageFolder;
@@ -75,6 +75,6 @@ export async function besideEngine(
 /** A cluster that was started on this host is found without asking Docker. */
 async function usesClusterElsewhere(command: Command): Promise<boolean> {
   if (!USES_CLUSTER.includes(command.name())) return false;
-  const { clusters } = await import('../by-hand/clusters.ts');
+  const { clusters } = await import('../features/by-hand/clusters.ts');
   return clusters(process.env).length === 0;
 }

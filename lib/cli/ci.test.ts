@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import { gateExitCodes } from '../gate/report/json.ts';
+import { gateExitCodes } from '../features/gate/report/json.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
 import {
   githubCompose,
   githubJob,

@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { USERS_PACKAGE } from '../core/pages.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
 import { citedPages } from './testing/cited-pages.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 

@@ -13,8 +13,8 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import type { mutationsJson } from '../gate/mutations/report/json.ts';
-import { runInMemory } from '../simulation/run-in-memory.ts';
+import type { mutationsJson } from '../features/gate/mutations/report/json.ts';
+import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
 
 import { runInProcess } from './testing/run-in-process.ts';
 

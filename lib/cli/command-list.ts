@@ -64,19 +64,20 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   'Check a configuration:': {
     gate: {
       description: 'check that a configuration change does not increase downtime or data loss',
-      load: async (exit) => (await import('./commands/compare/gate.ts')).gateCommand(exit),
+      load: async (exit) => (await import('./commands/gate/gate.ts')).gateCommand(exit),
     },
     advise: {
       description: 'suggest settings that would shorten the outages of a run, and test them',
-      load: async () => (await import('./commands/compare/advise.ts')).adviseCommand(),
+      load: async () => (await import('./commands/gate/advise.ts')).adviseCommand(),
     },
     compare: {
       description:
         'run the same faults on several topologies, and make one table (docs/compare.md)',
-      load: async (exit) => (await import('./commands/compare/compare.ts')).compareCommand(exit),
+      load: async (exit) =>
+        (await import('./commands/experiments/compare.ts')).compareCommand(exit),
     },
     trial: {
-      load: async () => (await import('./commands/compare/trial.ts')).trialCommand(),
+      load: async () => (await import('./commands/gate/trial.ts')).trialCommand(),
     },
   },
   'Inject faults by hand:': {
@@ -133,19 +134,20 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   'Find and reproduce failures:': {
     explore: {
       description: 'inject random faults until the cluster loses data or does not recover in time',
-      load: async (exit) => (await import('./commands/search/explore.ts')).exploreCommand(exit),
+      load: async (exit) =>
+        (await import('./commands/experiments/explore.ts')).exploreCommand(exit),
     },
     shrink: {
       description: 'reduce a failing scenario to the fewest and shortest faults that still fail',
-      load: async (exit) => (await import('./commands/search/shrink.ts')).shrinkCommand(exit),
+      load: async (exit) => (await import('./commands/experiments/shrink.ts')).shrinkCommand(exit),
     },
     sweep: {
       description: 'repeat a fault at different moments, such as between two health checks',
-      load: async (exit) => (await import('./commands/search/sweep.ts')).sweepCommand(exit),
+      load: async (exit) => (await import('./commands/experiments/sweep.ts')).sweepCommand(exit),
     },
     replay: {
       description: 'repeat a stored run and compare the two results',
-      load: async (exit) => (await import('./commands/search/replay.ts')).replayCommand(exit),
+      load: async (exit) => (await import('./commands/experiments/replay.ts')).replayCommand(exit),
     },
   },
   'Work with results:': {

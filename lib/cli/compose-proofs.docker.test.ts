@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
-import { judgeFile } from '../runner/reports/judge-file.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { judgeFile } from '../run/store/judge-file.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 

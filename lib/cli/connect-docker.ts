@@ -1,9 +1,9 @@
 import type Docker from 'dockerode';
 import { silent } from '../core/async/progress.ts';
 import { HarnessError } from '../core/errors/errors.ts';
-import { assertPermitted, connectDocker, ping } from '../engine/docker/client.ts';
-import { type Endpoint, resolveEndpoint } from '../engine/docker/endpoint.ts';
-import { ensureDocker, isDockerInstalled } from '../engine/setup/ensure-docker.ts';
+import { assertPermitted, connectDocker, ping } from '../platforms/docker/api/client.ts';
+import { type Endpoint, resolveEndpoint } from '../platforms/docker/api/endpoint.ts';
+import { ensureDocker, isDockerInstalled } from '../platforms/docker/setup/ensure-docker.ts';
 
 export interface Connection {
   readonly docker: Docker;

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { readIfThere } from '../engine/host/read-if-there.ts';
-import { setUp } from '../engine/setup/set-up.ts';
+import { readIfThere } from '../platforms/docker/host/read-if-there.ts';
+import { setUp } from '../platforms/docker/setup/set-up.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { spawnBlackstart } from './testing/spawn-blackstart.ts';
 

@@ -2,8 +2,8 @@ import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
 import { packageFolder } from '../core/package-folder.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
 import { installedFrom } from './installed-from.ts';
 import { citedPages } from './testing/cited-pages.ts';
 import {

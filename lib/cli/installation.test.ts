@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
 import { packageFolder } from '../core/package-folder.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
 import { installedFrom, shareableUrl } from './installed-from.ts';
 import { GIT, inShell, outputOf } from './testing/user-project.ts';
 

@@ -15,10 +15,10 @@ import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 import { reportOf } from '../core/verdict/report.ts';
-import { measures } from '../measures/index.ts';
-import { jsonReport } from '../reporters/json.ts';
-import { runInMemory } from '../simulation/run-in-memory.ts';
-import type { ToySettings } from '../simulation/toy-cluster.ts';
+import { measures } from '../judge/measures/index.ts';
+import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
+import type { ToySettings } from '../platforms/simulated/toy-cluster.ts';
+import { jsonReport } from '../report/json.ts';
 import { publishRepository, userEnv, userManifest } from './testing/user-project.ts';
 
 /** From a git URL, npm installs twice and builds in between. That takes minutes on a slow host. */
@@ -74,10 +74,10 @@ export default {
 };
 `;
 
-const page = `import { readHistoryFile } from './node_modules/blackstart/lib/phases/recording/history-file.js';
+const page = `import { readHistoryFile } from './node_modules/blackstart/lib/run/recording/history-file.js';
 import { reportOf } from './node_modules/blackstart/lib/core/verdict/report.js';
-import { measures } from './node_modules/blackstart/lib/measures/index.js';
-import { htmlReport } from './node_modules/blackstart/lib/reporters/html/index.js';
+import { measures } from './node_modules/blackstart/lib/judge/measures/index.js';
+import { htmlReport } from './node_modules/blackstart/lib/report/html/index.js';
 
 console.log(htmlReport(reportOf(await readHistoryFile('sound.jsonl'), measures)));
 `;

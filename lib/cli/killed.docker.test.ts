@@ -6,10 +6,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../core/async/clock.ts';
 import { type Random, seededRandom } from '../core/async/random.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { ownerState } from '../engine/docker/owner.ts';
-import { setUp } from '../engine/setup/set-up.ts';
-import { journalFolder } from '../runner/recording/journal-file.ts';
-import { newSeed } from '../runner/run-id.ts';
+import { ownerState } from '../platforms/docker/api/owner.ts';
+import { setUp } from '../platforms/docker/setup/set-up.ts';
+import { journalFolder } from '../run/recording/journal-file.ts';
+import { newSeed } from '../run/run-id.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { type SpawnedBlackstart, spawnBlackstart } from './testing/spawn-blackstart.ts';
 

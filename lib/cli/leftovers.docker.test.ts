@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { setUp } from '../engine/setup/set-up.ts';
+import { setUp } from '../platforms/docker/setup/set-up.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { spawnBlackstart } from './testing/spawn-blackstart.ts';
 

@@ -6,22 +6,22 @@ import { HarnessError, UsageError } from '../core/errors/errors.ts';
 import type { Shard } from '../core/model/shard.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { shellQuote } from '../core/text/shell-quote.ts';
-import { newRunId } from '../runner/run-id.ts';
-import { mergeShards } from '../shards/merge/merge.ts';
-import { readHosts } from '../shards/remote/hosts-file.ts';
-import { inputFor } from '../shards/remote/input.ts';
-import { withPodSpec } from '../shards/remote/kubectl.ts';
-import { runOnKubernetes } from '../shards/remote/kubernetes.ts';
-import { jobManifest } from '../shards/remote/manifest.ts';
+import { mergeShards } from '../features/shards/merge/merge.ts';
+import { readHosts } from '../features/shards/remote/hosts-file.ts';
+import { inputFor } from '../features/shards/remote/input.ts';
+import { withPodSpec } from '../features/shards/remote/kubectl.ts';
+import { runOnKubernetes } from '../features/shards/remote/kubernetes.ts';
+import { jobManifest } from '../features/shards/remote/manifest.ts';
 import {
   exitCodeOf,
   hasVerdict,
   lastOutputOf,
   openRemoteJob,
   type RemoteJob,
-} from '../shards/remote/remote-job.ts';
-import { runOverSsh } from '../shards/remote/ssh.ts';
-import { shardFoldersIn } from '../shards/shard-file.ts';
+} from '../features/shards/remote/remote-job.ts';
+import { runOverSsh } from '../features/shards/remote/ssh.ts';
+import { shardFoldersIn } from '../features/shards/shard-file.ts';
+import { newRunId } from '../run/run-id.ts';
 import { type MergeFlags, printMerged } from './commands/results/merge.ts';
 import { onInterruption } from './interruption.ts';
 import { showActivity } from './terminal/activity.ts';

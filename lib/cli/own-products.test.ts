@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { parseTopology } from '../scenarios/parse-parts.ts';
-import { promiseFor, promiseNamed } from '../search/promises.ts';
+import { promiseFor, promiseNamed } from '../features/search/promises.ts';
+import { parseTopology } from '../scenario/files/parse-parts.ts';
 import { forgetOwnProducts } from '../systems/index.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { runInMemory } from '../simulation/run-in-memory.ts';
+import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
 
 // Tests the command line as a separate process. Its output is otherwise tested in process, with
 // run-in-process.ts.

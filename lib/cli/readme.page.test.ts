@@ -2,8 +2,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
 import { packageFolder } from '../core/package-folder.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { commandsOf } from './testing/executable-page.ts';
 import {

@@ -28,7 +28,7 @@ test('the young generation stays small in a command and in a suite, although it 
   expect(youngMiB(...ofSuites)).toBeLessThanOrEqual(8);
 });
 
-const COLLECTS_AHEAD = `const { collectGarbageNow, useRealTimePriority, useShortGcPauses } = await import('${import.meta.resolve('../engine/host/real-time.ts')}');
+const COLLECTS_AHEAD = `const { collectGarbageNow, useRealTimePriority, useShortGcPauses } = await import('${import.meta.resolve('../platforms/docker/host/real-time.ts')}');
 async function collects() {
   const garbage = new WeakRef({});
   await new Promise(setImmediate);

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { historyOf } from '../core/history/event-log.ts';
 import type { Header, HistoryEvent } from '../core/history/history.ts';
-import { headerOf } from '../phases/recording/header.ts';
-import { configurationOf } from '../runner/recording/configuration.ts';
-import { setupVersions } from '../runner/recording/setup-versions.ts';
-import { savedScenarioPath, saveScenario } from '../runner/scenarios/save.ts';
-import { chooseScenarios, loadScenarios } from '../runner/scenarios/suites.ts';
+import { headerOf } from '../run/phases/header.ts';
+import { configurationOf } from '../run/recording/configuration.ts';
+import { setupVersions } from '../run/recording/setup-versions.ts';
+import { savedScenarioPath, saveScenario } from '../run/selection/save.ts';
+import { chooseScenarios, loadScenarios } from '../run/selection/suites.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 
 const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));

@@ -4,12 +4,11 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync 
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { clusters } from '../by-hand/clusters.ts';
-
 import { packageFolder } from '../core/package-folder.ts';
-import { connectDocker } from '../engine/docker/client.ts';
-import { resolveEndpoint } from '../engine/docker/endpoint.ts';
-import { runProgram } from '../engine/host/run-program.ts';
+import { clusters } from '../features/by-hand/clusters.ts';
+import { connectDocker } from '../platforms/docker/api/client.ts';
+import { resolveEndpoint } from '../platforms/docker/api/endpoint.ts';
+import { runProgram } from '../platforms/docker/host/run-program.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { commandsOf, firstMissingText, type PageCommand } from './testing/executable-page.ts';
 import { leftBehind } from './testing/left-behind.ts';

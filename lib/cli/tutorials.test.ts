@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { namedScenarios } from '../runner/scenarios/from-arguments.ts';
+import { namedScenarios } from '../run/selection/from-arguments.ts';
 
 const read = (path: string) => readFileSync(join(packageFolder, path), 'utf8');
 

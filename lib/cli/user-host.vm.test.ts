@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Proof } from '../core/history/history.ts';
-import { faults } from '../faults/index.ts';
+import { faults } from '../scenario/faults/index.ts';
 import { startVirtualMachine, type VirtualMachine } from './testing/virtual-machine.ts';
 
 // `npm run test:hosts`. Emulation is slow and uneven, so these tests assert proofs, and no times or verdicts.

@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
-import type { Ready } from '../engine/setup/set-up.ts';
-import { judgeFile } from '../runner/reports/judge-file.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import type { Ready } from '../platforms/docker/setup/set-up.ts';
+import { judgeFile } from '../run/store/judge-file.ts';
 import { setUpCompose } from './testing/compose-examples.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { runInProcess } from './testing/run-in-process.ts';

@@ -1,7 +1,7 @@
-import { readFolderFile } from '../config-files/read.ts';
 import { configFiles } from '../core/model/copied-files.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { configuredAs, type ServiceConfig } from '../core/model/topology.ts';
+import { readFolderFile } from './text/read.ts';
 
 /** Every configuration file of a scenario's systems, as text, by `system/name`. */
 export type Files = ReadonlyMap<string, string>;

@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runInProcess } from '../cli/testing/run-in-process.ts';
-import { diskStoreMedium } from '../engine/disks/store.ts';
-import { parseMargin } from '../gate/plan/margin.ts';
+import { parseMargin } from '../features/gate/plan/margin.ts';
 import { logins, ofBlow, ofFault, readScenario, rto, set } from '../index.ts';
-import { literalReport } from '../reporters/testing/literal-report.ts';
-import { subjectFilter } from '../vitest/select-recovery.ts';
+import { diskStoreMedium } from '../platforms/docker/disks/store.ts';
+import { literalReport } from '../report/testing/literal-report.ts';
+import { subjectFilter } from '../report/vitest/select-recovery.ts';
 
 // written.test.ts loads the released etcd example, which uses `look` and `vocabularies`.
 

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { EXAMPLES, setUpCompose } from '../cli/testing/compose-examples.ts';
 import { runInProcess } from '../cli/testing/run-in-process.ts';
-import { temporaryFolder } from '../compose/testing/temporary-folder.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
+import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
 
 const released = join(fixtureFolder('released'), 'f013e36', 'compose');
 

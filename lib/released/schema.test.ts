@@ -24,7 +24,7 @@ test('the second and the third release have a schema', () => {
     expect(schemas).toContain(`${name}/scenario.schema.json`);
 });
 
-// lib/scenarios/schema.test.ts keeps the file in docs equal to what the reader of scenarios accepts.
+// lib/scenario/files/schema.test.ts keeps the file in docs equal to what the reader of scenarios accepts.
 test.for(schemas)('a scenario file that %s allows is still allowed', (file) => {
   const today = read(packageFolder, 'docs', 'scenario.schema.json');
   expect(narrowings(read(released, file), today)).toEqual([]);

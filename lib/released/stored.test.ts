@@ -4,18 +4,18 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fixtureFolder } from '../core/package-folder.ts';
 import { reportOf } from '../core/verdict/report.ts';
-import { gateJson } from '../gate/report/json.ts';
-import { literalGate } from '../gate/testing/literal-gate.ts';
-import { measures } from '../measures/index.ts';
-import { readHistoryFile } from '../phases/recording/history-file.ts';
-import { readStoredRun } from '../replay/stored-run.ts';
-import { jsonReport } from '../reporters/json.ts';
-import { trendJson } from '../reporters/trend/json.ts';
-import { planRun } from '../runner/plan-run.ts';
-import { regenerateReports } from '../runner/reports/regenerate.ts';
-import { readStore, rebuildStore } from '../runner/reports/run-store.ts';
-import { writeTrend } from '../runner/reports/write-trend.ts';
-import { namedScenarios } from '../runner/scenarios/from-arguments.ts';
+import { gateJson } from '../features/gate/report/json.ts';
+import { literalGate } from '../features/gate/testing/literal-gate.ts';
+import { readStoredRun } from '../features/replay/stored-run.ts';
+import { measures } from '../judge/measures/index.ts';
+import { jsonReport } from '../report/json.ts';
+import { trendJson } from '../report/trend/json.ts';
+import { planRun } from '../run/plan-run.ts';
+import { readHistoryFile } from '../run/recording/history-file.ts';
+import { namedScenarios } from '../run/selection/from-arguments.ts';
+import { regenerateReports } from '../run/store/regenerate.ts';
+import { readStore, rebuildStore } from '../run/store/run-store.ts';
+import { writeTrend } from '../run/store/write-trend.ts';
 
 /**
  * Everything that a release stored can still be read in full. The files are in fixtures/released.

@@ -4,8 +4,8 @@ import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { planJson } from '../cli/commands/run/plan-json.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
-import { planRun } from '../runner/plan-run.ts';
-import { chooseScenarios, loadScenarios } from '../runner/scenarios/suites.ts';
+import { planRun } from '../run/plan-run.ts';
+import { chooseScenarios, loadScenarios } from '../run/selection/suites.ts';
 
 /** Programs written against a release keep working. The files are in fixtures/released. */
 const released = fixtureFolder('released');

@@ -6,8 +6,8 @@ import type Docker from 'dockerode';
 import { beforeAll, expect, test } from 'vitest';
 import { silent } from '../core/async/progress.ts';
 import { packageFolder } from '../core/package-folder.ts';
-import { helperRun } from '../engine/docker/labels.ts';
-import { type Ready, setUp } from '../engine/setup/set-up.ts';
+import { helperRun } from '../platforms/docker/api/labels.ts';
+import { type Ready, setUp } from '../platforms/docker/setup/set-up.ts';
 import { productNamed } from './index.ts';
 
 /**

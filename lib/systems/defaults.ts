@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { configTexts } from '../config-files/read.ts';
+import { configTexts } from '../configuration/text/read.ts';
 import type { ConfigTexts } from '../core/product/parsed-setting.ts';
 
 /**

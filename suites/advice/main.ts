@@ -1,7 +1,7 @@
 // `npm run bench:advice [-- name prefix...]`: runs each mutation that slows recovery, and stores
 // its outages for score.test.ts.
-import { measuredOutages } from '../../lib/advice/outages.ts';
-import { runScenario } from '../../lib/runner/run-scenario.ts';
+import { measuredOutages } from '../../lib/features/advice/outages.ts';
+import { runScenario } from '../../lib/run/run-scenario.ts';
 import { keepMeasured } from './measured.ts';
 import { slowMutations } from './slow-mutations.ts';
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { MeasuredOutage } from '../../lib/advice/outages.ts';
 import { fixtureFolder } from '../../lib/core/package-folder.ts';
+import type { MeasuredOutage } from '../../lib/features/advice/outages.ts';
 
 /** The stored result of a real run of a mutation: everything that advice needs from a run. */
 export interface Measured {

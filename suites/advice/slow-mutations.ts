@@ -1,10 +1,10 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Scenario } from '../../lib/core/model/scenario.ts';
-import { filesOf, readMutations } from '../../lib/gate/mutations/read.ts';
-import type { RunArguments } from '../../lib/replay/parse-command.ts';
-import { chooseScenarios, loadScenarios } from '../../lib/runner/scenarios/suites.ts';
-import { withTopologyOptions } from '../../lib/scenarios/changed-scenario.ts';
+import { filesOf, readMutations } from '../../lib/features/gate/mutations/read.ts';
+import type { RunArguments } from '../../lib/features/replay/parse-command.ts';
+import { chooseScenarios, loadScenarios } from '../../lib/run/selection/suites.ts';
+import { withTopologyOptions } from '../../lib/scenario/files/changed-scenario.ts';
 
 /** A harmful mutation that slows recovery, with its options for `blackstart run`. */
 export interface SlowMutation {

@@ -1,8 +1,8 @@
 import type { TestProject } from 'vitest/node';
 import { showActivity } from '../../lib/cli/terminal/activity.ts';
-import { setUpFor } from '../../lib/runner/preflight/set-up-docker.ts';
-import { ownSuites } from '../../lib/runner/scenarios/suites.ts';
-import { withUpgrades } from '../../lib/runner/scenarios/with-versions.ts';
+import { setUpFor } from '../../lib/run/preflight/set-up-docker.ts';
+import { ownSuites } from '../../lib/run/selection/suites.ts';
+import { withUpgrades } from '../../lib/run/selection/with-versions.ts';
 import { readExpectedResults } from '../support/scenario-test.ts';
 
 /**

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { chmodSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../lib/compose/testing/temporary-folder.ts';
 import { packageFolder } from '../../lib/core/package-folder.ts';
+import { temporaryFolder } from '../../lib/platforms/compose/testing/temporary-folder.ts';
 
 /** Runs .ci/run with an npm that only prints its arguments. */
 function ci(shard = '') {

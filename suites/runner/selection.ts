@@ -53,6 +53,6 @@ function filesMatching(filter: string): readonly string[] {
     .toSorted();
   if (files.length > 0) return files;
   throw new UsageError(`no test file has '${filter}' in its path`, {
-    hint: 'Name a system (galera), a folder (lib/gate) or a file (suites/redis/basic.test.ts).',
+    hint: 'Name a system (galera), a folder (lib/features/gate) or a file (suites/redis/basic.test.ts).',
   });
 }

@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { filesBelow, filesDigest } from '../../lib/compose/digests/files.ts';
 import { digest } from '../../lib/core/text/digest.ts';
-import { RUN_LIST } from '../../lib/runner/reports/announce.ts';
-import type { ShardTests } from '../../lib/shards/commands/tests.ts';
-import { jobOf } from '../../lib/shards/job.ts';
-import { linkRuns } from '../../lib/shards/link-runs.ts';
-import { openShard } from '../../lib/shards/open-shard.ts';
+import type { ShardTests } from '../../lib/features/shards/commands/tests.ts';
+import { jobOf } from '../../lib/features/shards/job.ts';
+import { linkRuns } from '../../lib/features/shards/link-runs.ts';
+import { openShard } from '../../lib/features/shards/open-shard.ts';
+import { filesBelow, filesDigest } from '../../lib/platforms/compose/project/digests/files.ts';
+import { RUN_LIST } from '../../lib/run/store/announce.ts';
 import type { Selection } from './selection.ts';
 
 /** The tests, and what they read. */

@@ -16,7 +16,7 @@ const CHECKS: readonly Step[] = [
   {
     name: 'types of the report page',
     minutes: 5,
-    command: ['tsc', '-p', 'lib/reporters/html/client'],
+    command: ['tsc', '-p', 'lib/report/html/client'],
   },
 ];
 

@@ -1,4 +1,4 @@
-import { countsLine, type ShardTests } from '../../lib/shards/commands/tests.ts';
+import { countsLine, type ShardTests } from '../../lib/features/shards/commands/tests.ts';
 import { isSkipped, skipNoteOf, skipsByReason, tooManySkips } from './skips.ts';
 import type { TestResult } from './test-result.ts';
 

@@ -2,7 +2,7 @@
  * The control matrix: failures and non-failures that are known from sources other than this
  * harness. A harness that does not reproduce them is broken. Each cell refers to an existing test,
  * so nothing runs twice. A test that is expected to fail names the measures that must fail
- * (suites/support/scenario-test.ts). lib/runner/controls.test.ts checks the matrix against the tests.
+ * (suites/support/scenario-test.ts). lib/run/controls.test.ts checks the matrix against the tests.
  */
 export interface Control {
   readonly truth: string;
@@ -268,7 +268,7 @@ export const controls: readonly Control[] = [
     red: [
       {
         shows: 'every fault, in memory',
-        file: 'lib/simulation/pipeline.test.ts',
+        file: 'lib/platforms/simulated/pipeline.test.ts',
         test: '%s is not proven if it has no effect',
       },
     ],

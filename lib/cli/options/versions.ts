@@ -1,7 +1,7 @@
 import { type Command, InvalidArgumentError } from 'commander';
 import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import { imageReference } from '../../core/model/versioned.ts';
-import type { VersionChoices } from '../../runner/scenarios/with-versions.ts';
+import type { VersionChoices } from '../../run/selection/with-versions.ts';
 
 export interface VersionFlags {
   readonly version?: VersionChoices | undefined;

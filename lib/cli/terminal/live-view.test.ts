@@ -2,8 +2,8 @@ import { beforeAll, expect, test } from 'vitest';
 import { beginWait } from '../../core/async/waits.ts';
 import type { History } from '../../core/history/events.ts';
 import { seconds } from '../../core/text/duration.ts';
-import { runInMemory } from '../../simulation/run-in-memory.ts';
-import { type VirtualClock, virtualClock } from '../../simulation/virtual-clock.ts';
+import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
+import { type VirtualClock, virtualClock } from '../../platforms/simulated/virtual-clock.ts';
 import { type EmulatedScreen, emulatedScreen } from '../testing/emulated-screen.ts';
 import { type LiveView, liveView } from './live-view.ts';
 

@@ -3,9 +3,9 @@ import type { Clock } from '../../core/async/clock.ts';
 import { type Progress, withDetail } from '../../core/async/progress.ts';
 import { currentWait } from '../../core/async/waits.ts';
 import type { Header, Recorder } from '../../core/history/history.ts';
-import { liveRun } from '../../live/live-run.ts';
-import { render } from '../../live/render.ts';
-import type { LiveState, Place, RunState } from '../../live/state.ts';
+import { liveRun } from '../../report/live/live-run.ts';
+import { render } from '../../report/live/render.ts';
+import type { LiveState, Place, RunState } from '../../report/live/state.ts';
 import { painter } from './painter.ts';
 import type { Screen } from './screen.ts';
 

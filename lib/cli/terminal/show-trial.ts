@@ -3,7 +3,7 @@ import type { Progress } from '../../core/async/progress.ts';
 import type { Header, Recorder } from '../../core/history/history.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { shortLine } from '../../core/text/short-line.ts';
-import type { Place } from '../../live/state.ts';
+import type { Place } from '../../report/live/state.ts';
 import { useColour } from './colour.ts';
 import { isAttended, mayRedraw } from './detect.ts';
 import { liveView } from './live-view.ts';

@@ -1,15 +1,15 @@
 import { cpSync, existsSync, mkdirSync, renameSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
-import { findCompose } from '../../compose/program.ts';
-import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
 import { silent } from '../../core/async/progress.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import { helperRun } from '../../engine/docker/labels.ts';
-import { runProgram } from '../../engine/host/run-program.ts';
-import { IMAGES_FOLDER, RUNNER } from '../../engine/images/built-in.ts';
-import { type Ready, setUp } from '../../engine/setup/set-up.ts';
-import { setUpFor } from '../../runner/preflight/set-up-docker.ts';
+import { findCompose } from '../../platforms/compose/project/program.ts';
+import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { helperRun } from '../../platforms/docker/api/labels.ts';
+import { runProgram } from '../../platforms/docker/host/run-program.ts';
+import { IMAGES_FOLDER, RUNNER } from '../../platforms/docker/images/built-in.ts';
+import { type Ready, setUp } from '../../platforms/docker/setup/set-up.ts';
+import { setUpFor } from '../../run/preflight/set-up-docker.ts';
 import { runInProcess } from './run-in-process.ts';
 
 export const EXAMPLES = join(packageFolder, 'examples', 'compose');

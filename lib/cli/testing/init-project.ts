@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
-import { readScenarios } from '../../scenarios/read-scenario.ts';
+import { readScenarios } from '../../scenario/files/read-scenario.ts';
 import { EXAMPLES } from './compose-examples.ts';
 import { runInProcess } from './run-in-process.ts';
 

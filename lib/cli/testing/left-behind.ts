@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import type Docker from 'dockerode';
-import { ownedLoops } from '../../engine/cleanup/loop-devices.ts';
-import { labels } from '../../engine/docker/labels.ts';
-import { ownerState } from '../../engine/docker/owner.ts';
-import { readIfThere } from '../../engine/host/read-if-there.ts';
+import { labels } from '../../platforms/docker/api/labels.ts';
+import { ownerState } from '../../platforms/docker/api/owner.ts';
+import { ownedLoops } from '../../platforms/docker/cleanup/loop-devices.ts';
+import { readIfThere } from '../../platforms/docker/host/read-if-there.ts';
 
 interface Resource {
   readonly what: string;

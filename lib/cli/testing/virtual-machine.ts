@@ -14,13 +14,13 @@ import { join } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { shellQuote } from '../../core/text/shell-quote.ts';
-import { removeRun } from '../../engine/cleanup/leftovers.ts';
-import { helperRun } from '../../engine/docker/labels.ts';
-import { withoutNetwork } from '../../engine/docker/no-network.ts';
-import { runProgram } from '../../engine/host/run-program.ts';
-import { IMAGES_FOLDER } from '../../engine/images/built-in.ts';
-import { copyPackage } from '../../engine/images/package-copy.ts';
-import { setUp } from '../../engine/setup/set-up.ts';
+import { helperRun } from '../../platforms/docker/api/labels.ts';
+import { withoutNetwork } from '../../platforms/docker/api/no-network.ts';
+import { removeRun } from '../../platforms/docker/cleanup/leftovers.ts';
+import { runProgram } from '../../platforms/docker/host/run-program.ts';
+import { IMAGES_FOLDER } from '../../platforms/docker/images/built-in.ts';
+import { copyPackage } from '../../platforms/docker/images/package-copy.ts';
+import { setUp } from '../../platforms/docker/setup/set-up.ts';
 
 /** Debian 13 under emulation, with the built package and the images of the ledger. */
 export interface VirtualMachine extends AsyncDisposable {

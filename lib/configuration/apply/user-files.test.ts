@@ -12,8 +12,6 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { withProfile } from '../../config-files/profiles.ts';
-import { configTexts } from '../../config-files/read.ts';
 import { configFiles } from '../../core/model/copied-files.ts';
 import { controlPlane } from '../../systems/control-plane/topology.ts';
 import { edge } from '../../systems/edge/topology.ts';
@@ -22,6 +20,8 @@ import { readSentinelFiles } from '../../systems/redis/config/parse.ts';
 import { redisSentinel } from '../../systems/redis/topology.ts';
 import { twemproxy } from '../../systems/twemproxy/topology.ts';
 import { ownFiles } from '../files.ts';
+import { withProfile } from '../text/profiles.ts';
+import { configTexts } from '../text/read.ts';
 import { translatedIn, withOperatorsFiles } from './user-files.ts';
 
 let folder: string;

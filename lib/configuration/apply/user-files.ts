@@ -11,18 +11,11 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, join, relative } from 'node:path';
-import {
-  assertFewFiles,
-  assertFolderSize,
-  notReadable,
-  readConfig,
-} from '../../config-files/read.ts';
-import { type Configs, withConfig } from '../../config-files/with-config.ts';
 import { collectProblems, reportProblem } from '../../core/errors/collect-problems.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { configuredAs, type Topology } from '../../core/model/topology.ts';
-import { differenceLine } from '../compare/difference.ts';
-import { notInRun } from '../compare/not-in-run.ts';
+import { differenceLine } from '../changes/difference.ts';
+import { notInRun } from '../changes/not-in-run.ts';
 import { knownSystems } from '../file-kinds.ts';
 import { type Files, filesOf, ownFiles } from '../files.ts';
 import {
@@ -41,6 +34,8 @@ import { readByName } from '../read/read-by-name.ts';
 import { mergeDropIns } from '../read/read-layer.ts';
 import { hasNonUtf8Name, readableFiles } from '../read/readable-files.ts';
 import { reportUnrecognizedFiles } from '../read/unrecognized-files.ts';
+import { assertFewFiles, assertFolderSize, notReadable, readConfig } from '../text/read.ts';
+import { type Configs, withConfig } from '../text/with-config.ts';
 import { overlay } from './overlay.ts';
 import { inReadingOrder } from './reading-order.ts';
 import { translateBestEffort } from './translate.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { defineProduct } from '../../systems/custom/define-product.ts';
 import { forgetOwnProducts } from '../../systems/index.ts';
-import { settingsIn } from '../compare/settings.ts';
+import { settingsIn } from '../changes/settings.ts';
 import { readLayer } from './read-layer.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-own-'));

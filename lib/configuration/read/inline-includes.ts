@@ -1,8 +1,8 @@
 import { lstatSync, readlinkSync } from 'node:fs';
 import { dirname, join, matchesGlob, posix, relative } from 'node:path';
-import { readWithIncludes } from '../../config-files/includes.ts';
-import { brokenLink, readConfig } from '../../config-files/read.ts';
 import { reportProblem } from '../../core/errors/collect-problems.ts';
+import { readWithIncludes } from '../text/includes.ts';
+import { brokenLink, readConfig } from '../text/read.ts';
 import { isExistingFile } from './is-existing-file.ts';
 import type { LayerFile } from './layer.ts';
 

@@ -1,7 +1,7 @@
 import { type Dirent, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { notReadable } from '../../config-files/read.ts';
 import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
+import { notReadable } from '../text/read.ts';
 import { fileNamesHint } from './unrecognized-files.ts';
 
 /** The paths of all files in a folder, and of its unreadable sub-folders. */

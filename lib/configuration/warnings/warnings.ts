@@ -1,4 +1,3 @@
-import { isUnfilled } from '../../config-files/as-if-deployed.ts';
 import type { Caveat } from '../../core/product/caveat.ts';
 import type { ParseProblem, SourceLocation } from '../../core/product/parsed-setting.ts';
 import { shortList } from '../../core/text/short-list.ts';
@@ -8,6 +7,7 @@ import { lineLocation } from '../line-location.ts';
 import { productNameOf } from '../product-name.ts';
 import { isEmpty } from '../read/empty-files.ts';
 import type { Layer, LayerFile } from '../read/layer.ts';
+import { isUnfilled } from '../text/as-if-deployed.ts';
 import { invalidValuesIn } from './invalid-values.ts';
 import { linesMissingNewline } from './missing-newline.ts';
 import { copyOnSameMachine, findPerMachine } from './per-machine.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { literalHistory } from '../../measures/testing/literal-history.ts';
+import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import { EventLog, historyOf } from './event-log.ts';
 import type { Completion, EventOf, HistoryEvent } from './history.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { literalHistory } from '../../measures/testing/literal-history.ts';
+import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import { eventSchema } from './history.ts';
 import { HistoryParser, isPlainOperation } from './parse.ts';
 

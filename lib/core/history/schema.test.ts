@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { runInMemory } from '../../simulation/run-in-memory.ts';
+import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
 import { packageFolder } from '../package-folder.ts';
 import { eventSchema, headerSchema, lineSchema } from './history.ts';
 

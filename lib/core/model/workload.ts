@@ -2,7 +2,7 @@ import type { Fact } from '../history/history.ts';
 import type { Operation } from './system.ts';
 
 /**
- * Operations on one system, due at a constant rate. The operations are defined in lib/workloads.
+ * Operations on one system, due at a constant rate. The operations are defined in lib/scenario/workloads.
  */
 export interface Workload {
   readonly name: string;

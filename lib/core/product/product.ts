@@ -77,7 +77,7 @@ export interface Product {
 /**
  * The CPU use of a three-machine cluster plus the harness, in percent of one CPU. It is measured
  * with `npm run bench -- cpu`, at the speed of `REFERENCE_PIECE_MS`
- * (lib/engine/host/capacity.ts).
+ * (lib/platforms/docker/host/capacity.ts).
  */
 export interface CpuNeeds {
   readonly underLoadPercent: number;

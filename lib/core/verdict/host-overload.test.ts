@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { literalHistory } from '../../measures/testing/literal-history.ts';
+import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import type { EventOf, HistoryEvent } from '../history/history.ts';
 import { busyHostIn } from './host-overload.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { faultAt, literalHistory } from '../../measures/testing/literal-history.ts';
+import { faultAt, literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import type { HistoryEvent, Proof } from '../history/history.ts';
 import { inconclusiveReasonsOf } from './inconclusive.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { literalHistory } from '../../measures/testing/literal-history.ts';
+import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import type { Assertion, HistoryEvent } from '../history/history.ts';
 import { judge } from './judge.ts';
 import type { Finding, Measure } from './measure.ts';

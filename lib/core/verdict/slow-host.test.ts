@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { rto } from '../../measures/assertions.ts';
-import { measures } from '../../measures/index.ts';
+import { rto } from '../../judge/measures/assertions.ts';
+import { measures } from '../../judge/measures/index.ts';
 import {
   faultAt,
   finalReadEvents,
@@ -8,7 +8,7 @@ import {
   type LiteralProbe,
   literalHistory,
   probeEvents,
-} from '../../measures/testing/literal-history.ts';
+} from '../../judge/measures/testing/literal-history.ts';
 import type { Assertion, EventOf, HistoryEvent } from '../history/history.ts';
 import { reportOf } from './report.ts';
 import { heldUpByHost } from './slow-host.ts';

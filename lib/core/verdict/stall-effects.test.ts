@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
-import { faultAt, literalHistory, probeEvents } from '../../measures/testing/literal-history.ts';
+import {
+  faultAt,
+  literalHistory,
+  probeEvents,
+} from '../../judge/measures/testing/literal-history.ts';
 import type { EventOf, Header, HistoryEvent } from '../history/history.ts';
 import { judge } from './judge.ts';
 import type { Finding, Measure, Subject } from './measure.ts';

@@ -1,6 +1,13 @@
 import { named } from '../../core/model/target.ts';
 import type { ProductPromise } from '../../core/product/survival-promise.ts';
 import {
+  noPhantoms,
+  nothingCorrupt,
+  nothingDiverged,
+  nothingLost,
+  twoPrimaries,
+} from '../../judge/measures/assertions.ts';
+import {
   between,
   cuttingPower,
   group,
@@ -13,16 +20,9 @@ import {
   stallingDisk,
   stopping,
   withRole,
-} from '../../faults/moves.ts';
-import {
-  noPhantoms,
-  nothingCorrupt,
-  nothingDiverged,
-  nothingLost,
-  twoPrimaries,
-} from '../../measures/assertions.ts';
-import { block } from '../../workloads/block.ts';
-import { objects } from '../../workloads/objects.ts';
+} from '../../scenario/faults/moves.ts';
+import { block } from '../../scenario/workloads/block.ts';
+import { objects } from '../../scenario/workloads/objects.ts';
 import { ceph } from './topology.ts';
 
 /** Ceph's guarantees, limited to those that its suites verify. */

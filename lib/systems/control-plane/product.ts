@@ -1,6 +1,6 @@
 import type { Product } from '../../core/product/product.ts';
 import { OPENSTACK } from '../openstack/topology.ts';
-import { controlPlanePromise } from './promise.ts';
+import { controlPlanePromise } from './guarantees.ts';
 import { controlPlane } from './topology.ts';
 
 export const controlPlaneProduct: Product = {

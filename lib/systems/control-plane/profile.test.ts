@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { profileLayers, withProfile } from '../../config-files/profiles.ts';
+import { profileLayers, withProfile } from '../../configuration/text/profiles.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { controlPlane } from './topology.ts';
 

@@ -1,4 +1,4 @@
-import { profileLayers, profileVersions } from '../../config-files/profiles.ts';
+import { profileLayers, profileVersions } from '../../configuration/text/profiles.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { after, beside, together } from '../../core/model/combine-topologies.ts';

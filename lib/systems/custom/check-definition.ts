@@ -6,7 +6,7 @@ import { UsageError } from '../../core/errors/errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { keysAt } from '../../core/schema/keys.ts';
 import { nearest } from '../../core/text/suggest.ts';
-import { dataModels } from '../../workloads/data-models.ts';
+import { dataModels } from '../../scenario/workloads/data-models.ts';
 import type { Definition } from './definition.ts';
 
 const functionSchema = z.custom<unknown>((value) => typeof value === 'function', {

@@ -4,7 +4,7 @@ import type { Assertion } from '../../core/history/history.ts';
 import type { DataModelClient, NodeStatus } from '../../core/model/custom-product.ts';
 import type { System } from '../../core/model/system.ts';
 import type { Workload } from '../../core/model/workload.ts';
-import type { DataModelName } from '../../workloads/data-models.ts';
+import type { DataModelName } from '../../scenario/workloads/data-models.ts';
 
 /**
  * Returns the last value of a setting in the product's files, or undefined if they do not set it. A

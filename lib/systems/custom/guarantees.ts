@@ -11,7 +11,7 @@ import {
   rebooting,
   stopping,
   unplugging,
-} from '../../faults/moves.ts';
+} from '../../scenario/faults/moves.ts';
 import type { Survival } from './definition.ts';
 
 const moves = new Map(

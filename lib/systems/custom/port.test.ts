@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Service } from '../../core/cluster/service.ts';
-import { virtualClock } from '../../simulation/virtual-clock.ts';
+import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
 import { untilPortAccepts } from './port.ts';
 
 const row = (address: string) =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { HarnessError } from '../../core/errors/errors.ts';
-import { virtualClock } from '../../simulation/virtual-clock.ts';
+import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
 import type { Definition } from './definition.ts';
 import { withStartupChecks } from './startup-checks.ts';
 

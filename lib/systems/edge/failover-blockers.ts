@@ -1,4 +1,4 @@
-import { withLines } from '../../config-files/edit-lines.ts';
+import { withLines } from '../../configuration/text/edit-lines.ts';
 import type { Blocker, BlockerFix } from '../../core/product/failover-blocker.ts';
 import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
 import { readHaproxy } from './haproxy/parse.ts';

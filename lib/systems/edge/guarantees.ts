@@ -1,6 +1,7 @@
 import { all, majority } from '../../core/model/target.ts';
 import type { ProductPromise } from '../../core/product/survival-promise.ts';
 import { seconds } from '../../core/text/duration.ts';
+import { noMisrouted, twoPrimaries } from '../../judge/measures/assertions.ts';
 import {
   between,
   cuttingPower,
@@ -12,9 +13,8 @@ import {
   restarting,
   stopping,
   withRole,
-} from '../../faults/moves.ts';
-import { noMisrouted, twoPrimaries } from '../../measures/assertions.ts';
-import { requests } from '../../workloads/requests.ts';
+} from '../../scenario/faults/moves.ts';
+import { requests } from '../../scenario/workloads/requests.ts';
 import { edge } from './topology.ts';
 
 /** The guarantees that the suites have confirmed, and no others. */

@@ -1,4 +1,4 @@
-import { configTexts } from '../../config-files/read.ts';
+import { configTexts } from '../../configuration/text/read.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import type { PeriodicTimer } from '../../core/product/periodic-timer.ts';
 import { readHaproxy } from './haproxy/parse.ts';

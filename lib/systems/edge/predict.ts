@@ -1,4 +1,4 @@
-import { configTexts } from '../../config-files/read.ts';
+import { configTexts } from '../../configuration/text/read.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { lastOf, type ParsedConfig } from '../../core/product/parsed-setting.ts';
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';

@@ -1,6 +1,12 @@
 import { all, majority } from '../../core/model/target.ts';
 import type { ProductPromise } from '../../core/product/survival-promise.ts';
 import {
+  noPhantoms,
+  nothingDiverged,
+  nothingLost,
+  twoPrimaries,
+} from '../../judge/measures/assertions.ts';
+import {
   between,
   cuttingPower,
   degrading,
@@ -15,14 +21,8 @@ import {
   stallingDisk,
   stopping,
   unplugging,
-} from '../../faults/moves.ts';
-import {
-  noPhantoms,
-  nothingDiverged,
-  nothingLost,
-  twoPrimaries,
-} from '../../measures/assertions.ts';
-import { set } from '../../workloads/set.ts';
+} from '../../scenario/faults/moves.ts';
+import { set } from '../../scenario/workloads/set.ts';
 import { galera } from './topology.ts';
 
 /** Galera's guarantees, limited to those that its suites verify. */

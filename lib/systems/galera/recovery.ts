@@ -1,4 +1,4 @@
-import { withLineBelow, withLines } from '../../config-files/edit-lines.ts';
+import { withLineBelow, withLines } from '../../configuration/text/edit-lines.ts';
 import { type ConfigTexts, lastOf } from '../../core/product/parsed-setting.ts';
 import type { Recovery } from '../../core/product/recovery.ts';
 import { readOptionFiles, serverOptions } from './config/parse.ts';

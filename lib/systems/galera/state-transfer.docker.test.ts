@@ -5,8 +5,8 @@ import { silent } from '../../core/async/progress.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../engine/docker-platform.ts';
-import { type Ready, setUp } from '../../engine/setup/set-up.ts';
+import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { type Ready, setUp } from '../../platforms/docker/setup/set-up.ts';
 import { galera } from './topology.ts';
 
 let ready: Ready;

@@ -1,4 +1,4 @@
-import { configTexts } from '../../config-files/read.ts';
+import { configTexts } from '../../configuration/text/read.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { watchCounter } from '../../core/cluster/watch-counter.ts';
 import type { TickSource } from '../../core/history/instant.ts';

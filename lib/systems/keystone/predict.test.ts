@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { profileLayers } from '../../config-files/profiles.ts';
+import { profileLayers } from '../../configuration/text/profiles.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { predictKeystoneSilence } from './predict.ts';
 

@@ -1,4 +1,4 @@
-import { configTexts } from '../../config-files/read.ts';
+import { configTexts } from '../../configuration/text/read.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
@@ -25,7 +25,7 @@ const BACKEND_WITHOUT_TIMEOUT = 'dogpile.cache.pymemcache';
  */
 const UP_AGAIN_MS = 3_000;
 
-/** How long a client waits for a response that never arrives: see lib/workloads/load.ts. */
+/** How long a client waits for a response that never arrives: see lib/scenario/workloads/load.ts. */
 const CLIENT_MS = 5_000;
 
 /**

@@ -1,5 +1,5 @@
 import type { Product } from '../../core/product/product.ts';
-import { ledgerPromise } from './promise.ts';
+import { ledgerPromise } from './guarantees.ts';
 import { LEDGER, ledger } from './topology.ts';
 
 export const ledgerProduct: Product = {

@@ -1,7 +1,7 @@
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
-import { FALLEN_BACK, SEMI_SYNC } from '../../measures/durability/async-fallback.ts';
+import { FALLEN_BACK, SEMI_SYNC } from '../../judge/measures/durability/async-fallback.ts';
 import { keepAliveAgent, requestHttp } from '../clients/http.ts';
 import { admin, type SqlConnection } from '../clients/sql/connection.ts';
 import { watchSql } from '../clients/sql/watch.ts';

@@ -1,8 +1,8 @@
 import type { Product } from '../../core/product/product.ts';
 import { memcachedEffective } from './config/effective.ts';
 import { memcachedFiles } from './config/files.ts';
+import { memcachedPromise } from './guarantees.ts';
 import { MEMCACHED } from './names.ts';
-import { memcachedPromise } from './promise.ts';
 import { memcachedRecovery } from './recovery.ts';
 import { memcached } from './topology.ts';
 

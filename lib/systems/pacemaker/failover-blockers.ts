@@ -1,4 +1,4 @@
-import { withLineBelow, withLines } from '../../config-files/edit-lines.ts';
+import { withLineBelow, withLines } from '../../configuration/text/edit-lines.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Blocker, BlockerFix } from '../../core/product/failover-blocker.ts';
 import type { ConfigTexts } from '../../core/product/parsed-setting.ts';

@@ -1,6 +1,6 @@
 import type { MachinePlan, ServicePlan } from '../../core/model/topology.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import { POWER_SWITCH } from '../../measures/split-brain/fenced.ts';
+import { POWER_SWITCH } from '../../judge/measures/split-brain/fenced.ts';
 import {
   NODE_PORT,
   PACEMAKER,

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { FencingContext } from '../../core/model/fencing.ts';
 import type { System } from '../../core/model/system.ts';
-import { type PowerOrder, startPowerSwitch } from '../../faults/power/power-switch.ts';
-import { POWER_SWITCH } from '../../measures/split-brain/fenced.ts';
+import { POWER_SWITCH } from '../../judge/measures/split-brain/fenced.ts';
+import { type PowerOrder, startPowerSwitch } from '../../scenario/faults/power/power-switch.ts';
 import { requestOnce } from '../clients/gateway.ts';
 import { openGatewayConnection } from '../clients/gateway-connection.ts';
 import { appliance } from './helper-machine.ts';

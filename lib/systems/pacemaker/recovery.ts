@@ -1,4 +1,4 @@
-import { withLineBelow } from '../../config-files/edit-lines.ts';
+import { withLineBelow } from '../../configuration/text/edit-lines.ts';
 import type { Recovery } from '../../core/product/recovery.ts';
 import { readCorosync } from './config/parse-corosync.ts';
 import { pacemakerBlockers } from './failover-blockers.ts';

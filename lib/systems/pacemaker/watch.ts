@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Observation, Watcher } from '../../core/model/system.ts';
-import { SHARED_DISK } from '../../measures/split-brain/damaged-disks.ts';
+import { SHARED_DISK } from '../../judge/measures/split-brain/damaged-disks.ts';
 import { openGatewayConnection } from '../clients/gateway-connection.ts';
 import { NODE_PORT } from './names.ts';
 

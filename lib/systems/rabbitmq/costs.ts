@@ -1,4 +1,4 @@
-import { configTexts } from '../../config-files/read.ts';
+import { configTexts } from '../../configuration/text/read.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import { type Costs, costOfLeader } from '../../core/product/loss.ts';
 import { lastOf } from '../../core/product/parsed-setting.ts';

@@ -1,6 +1,7 @@
 import { all, majority } from '../../core/model/target.ts';
 import type { ProductPromise } from '../../core/product/survival-promise.ts';
 import { seconds } from '../../core/text/duration.ts';
+import { noPhantoms, nothingLost, twoPrimaries } from '../../judge/measures/assertions.ts';
 import {
   between,
   cuttingPower,
@@ -14,9 +15,8 @@ import {
   restarting,
   stallingDisk,
   withRole,
-} from '../../faults/moves.ts';
-import { noPhantoms, nothingLost, twoPrimaries } from '../../measures/assertions.ts';
-import { queue } from '../../workloads/queue.ts';
+} from '../../scenario/faults/moves.ts';
+import { queue } from '../../scenario/workloads/queue.ts';
 import { rabbitmq } from './topology.ts';
 
 /** RabbitMQ's guarantees, limited to those that its suites verify. */

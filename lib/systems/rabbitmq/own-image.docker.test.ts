@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runInProcess } from '../../cli/testing/run-in-process.ts';
-import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
 import { silent } from '../../core/async/progress.ts';
-import { runProgram } from '../../engine/host/run-program.ts';
-import { micromambaImage } from '../../engine/images/micromamba.ts';
-import { setUpFor } from '../../runner/preflight/set-up-docker.ts';
+import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { runProgram } from '../../platforms/docker/host/run-program.ts';
+import { micromambaImage } from '../../platforms/docker/images/micromamba.ts';
+import { setUpFor } from '../../run/preflight/set-up-docker.ts';
 
 const [NUMBERED, LATEST] = [
   'blackstart-test/rabbitmq:4.2-management',

@@ -1,4 +1,4 @@
-import { configTexts } from '../../config-files/read.ts';
+import { configTexts } from '../../configuration/text/read.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import { lastOf, unexpectedValue } from '../../core/product/parsed-setting.ts';

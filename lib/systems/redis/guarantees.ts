@@ -3,6 +3,12 @@ import { fixtureFolder } from '../../core/package-folder.ts';
 import type { ProductPromise } from '../../core/product/survival-promise.ts';
 import { seconds } from '../../core/text/duration.ts';
 import {
+  noPhantoms,
+  nothingDiverged,
+  nothingLost,
+  twoPrimaries,
+} from '../../judge/measures/assertions.ts';
+import {
   between,
   cuttingPower,
   group,
@@ -15,14 +21,8 @@ import {
   stallingDisk,
   stopping,
   withRole,
-} from '../../faults/moves.ts';
-import {
-  noPhantoms,
-  nothingDiverged,
-  nothingLost,
-  twoPrimaries,
-} from '../../measures/assertions.ts';
-import { set } from '../../workloads/set.ts';
+} from '../../scenario/faults/moves.ts';
+import { set } from '../../scenario/workloads/set.ts';
 import { redisSentinel } from './topology.ts';
 
 /** Redis's guarantees, limited to those that its suites verify. */

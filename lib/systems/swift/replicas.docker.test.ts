@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
 import {
   afterPrevious,
   at,
@@ -13,6 +12,7 @@ import {
   service,
   swift,
 } from '../../index.ts';
+import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
 
 test('objects that are on the disk of a node, but that its server cannot find, are lost', async () => {
   const server = service('object-server', named('swift-2'));

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
 import type { Verdict } from '../../core/verdict/verdict.ts';
 import {
   at,
@@ -11,6 +10,7 @@ import {
   runScenario,
   twemproxy,
 } from '../../index.ts';
+import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
 
 /** Runs the default workload through a pool with twemproxy's default hash. The first server has this weight. */
 async function verdictWith(weight: number): Promise<Verdict> {

@@ -1,7 +1,7 @@
-import { removeRun } from '../../../lib/engine/cleanup/leftovers.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
-import { createNetwork } from '../../../lib/engine/network/create.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
+import { removeRun } from '../../../lib/platforms/docker/cleanup/leftovers.ts';
+import { createNetwork } from '../../../lib/platforms/docker/network/create.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
 
 /** Containers as `docker run` creates them, on their own network. */
 export interface PlainContainers extends AsyncDisposable {

@@ -1,6 +1,6 @@
 import { messageOf } from '../../../lib/core/errors/errors.ts';
-import { exec } from '../../../lib/engine/docker/exec.ts';
-import { nftCommands, tableOf } from '../../../lib/engine/network/nft-rules.ts';
+import { exec } from '../../../lib/platforms/docker/api/exec.ts';
+import { nftCommands, tableOf } from '../../../lib/platforms/docker/network/nft-rules.ts';
 import { wallTimeOf } from '../faults/heartbeats.ts';
 import type { PlainContainers } from './containers.ts';
 

@@ -6,9 +6,12 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { historyOf } from '../../../lib/core/history/event-log.ts';
 import type { HistoryEvent } from '../../../lib/core/history/history.ts';
 import { type Report, reportOf } from '../../../lib/core/verdict/report.ts';
-import { measures } from '../../../lib/measures/index.ts';
-import { htmlReport } from '../../../lib/reporters/html/index.ts';
-import { type MemoryRunOptions, runInMemory } from '../../../lib/simulation/run-in-memory.ts';
+import { measures } from '../../../lib/judge/measures/index.ts';
+import {
+  type MemoryRunOptions,
+  runInMemory,
+} from '../../../lib/platforms/simulated/run-in-memory.ts';
+import { htmlReport } from '../../../lib/report/html/index.ts';
 import { launchChromium } from './chromium.ts';
 
 /** Opens report pages in a browser, and collects their errors. */

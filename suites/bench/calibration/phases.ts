@@ -6,8 +6,8 @@ import {
 } from '../../../lib/core/history/outage-records.ts';
 import type { RecoveryPath } from '../../../lib/core/product/recovery.ts';
 import { reportOf } from '../../../lib/core/verdict/report.ts';
-import { outagePhases } from '../../../lib/measures/recovery/outage-phases.ts';
-import { rtoAll } from '../../../lib/measures/recovery/rto.ts';
+import { outagePhases } from '../../../lib/judge/measures/recovery/outage-phases.ts';
+import { rtoAll } from '../../../lib/judge/measures/recovery/rto.ts';
 import type { Script } from './script.ts';
 import { METRONOME } from './servers.ts';
 

@@ -5,7 +5,7 @@ import { silent } from '../../../lib/core/async/progress.ts';
 import { serviceOf } from '../../../lib/core/cluster/machine.ts';
 import type { Cluster, LogLine, Platform } from '../../../lib/core/model/platform.ts';
 import type { Topology } from '../../../lib/core/model/topology.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
 
 export const METRONOME = 'metronome';
 /** The TCP port for clients. */

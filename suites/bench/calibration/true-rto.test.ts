@@ -2,12 +2,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seededRandom } from '../../../lib/core/async/random.ts';
 import type { HistoryEvent } from '../../../lib/core/history/history.ts';
-import { rtoAll, rtoAny } from '../../../lib/measures/recovery/rto.ts';
+import { rtoAll, rtoAny } from '../../../lib/judge/measures/recovery/rto.ts';
 import {
   faultAt,
   literalHistory,
   probeEvents,
-} from '../../../lib/measures/testing/literal-history.ts';
+} from '../../../lib/judge/measures/testing/literal-history.ts';
 import { kinds, type Script, scriptOf } from './script.ts';
 import { expectedRto, type RecoveryParameters } from './true-rto.ts';
 

@@ -2,8 +2,8 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
-import { readHistoryFile } from '../../../lib/phases/recording/history-file.ts';
-import { runInMemory } from '../../../lib/simulation/run-in-memory.ts';
+import { runInMemory } from '../../../lib/platforms/simulated/run-in-memory.ts';
+import { readHistoryFile } from '../../../lib/run/recording/history-file.ts';
 
 export interface HistorySpeed {
   readonly megabytes: number;

@@ -1,13 +1,13 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { monotonicClock } from '../../../lib/core/async/clock.ts';
+import { type Random, seededRandom } from '../../../lib/core/async/random.ts';
 import {
   checkListAppend,
   type ListAppendOptions,
   type MicroOp,
   type Transaction,
-} from '../../../lib/checkers/list-append/index.ts';
-import { monotonicClock } from '../../../lib/core/async/clock.ts';
-import { type Random, seededRandom } from '../../../lib/core/async/random.ts';
+} from '../../../lib/judge/checkers/list-append/index.ts';
 import { timingOf } from '../timing.ts';
 
 const ACTIVE_KEYS = 10;

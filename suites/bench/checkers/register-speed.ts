@@ -1,6 +1,9 @@
-import { checkRegister, type RegisterOperation } from '../../../lib/checkers/register/index.ts';
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { seededRandom } from '../../../lib/core/async/random.ts';
+import {
+  checkRegister,
+  type RegisterOperation,
+} from '../../../lib/judge/checkers/register/index.ts';
 
 export interface RegisterLoad {
   readonly operations: number;

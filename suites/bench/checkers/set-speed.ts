@@ -1,7 +1,7 @@
-import { checkSet } from '../../../lib/checkers/set/check.ts';
-import type { Add, Read, SetHistory } from '../../../lib/checkers/set/types.ts';
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { seededRandom } from '../../../lib/core/async/random.ts';
+import { checkSet } from '../../../lib/judge/checkers/set/check.ts';
+import type { Add, Read, SetHistory } from '../../../lib/judge/checkers/set/types.ts';
 
 /** The size of the generated history of a grow-only set. */
 export interface SetSize {

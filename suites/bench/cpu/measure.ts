@@ -1,15 +1,15 @@
-import { defaultLoad } from '../../../lib/by-hand/default-load.ts';
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { type Progress, silent } from '../../../lib/core/async/progress.ts';
 import type { Platform } from '../../../lib/core/model/platform.ts';
 import type { Scenario } from '../../../lib/core/model/scenario.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
-import { faults } from '../../../lib/faults/index.ts';
-import { runPhases } from '../../../lib/phases/run-phases.ts';
-import type { InteractiveDriver } from '../../../lib/phases/stage.ts';
-import { parseScenario, parseTopology } from '../../../lib/scenarios/parse-parts.ts';
-import type { Named } from '../../../lib/scenarios/syntax/named.ts';
+import { defaultLoad } from '../../../lib/features/by-hand/default-load.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
+import { runPhases } from '../../../lib/run/phases/run-phases.ts';
+import type { InteractiveDriver } from '../../../lib/run/phases/stage.ts';
+import { faults } from '../../../lib/scenario/faults/index.ts';
+import { parseScenario, parseTopology } from '../../../lib/scenario/files/parse-parts.ts';
+import type { Named } from '../../../lib/scenario/files/syntax/named.ts';
 import { cpuShares, type Shares } from './usage.ts';
 
 /** The CPU usage of a formed cluster by service, and of the harness. */

@@ -1,12 +1,12 @@
 import { join } from 'node:path';
-import { settingsIn } from '../../../lib/by-hand/fault-arguments.ts';
 import { type Progress, silent } from '../../../lib/core/async/progress.ts';
 import { UsageError } from '../../../lib/core/errors/errors.ts';
 import { packageFolder } from '../../../lib/core/package-folder.ts';
-import { dockerPlatform } from '../../../lib/engine/docker-platform.ts';
-import { setUp } from '../../../lib/engine/setup/set-up.ts';
-import { parseTopology } from '../../../lib/scenarios/parse-parts.ts';
-import { type Named, nameOf } from '../../../lib/scenarios/syntax/named.ts';
+import { settingsIn } from '../../../lib/features/by-hand/fault-arguments.ts';
+import { dockerPlatform } from '../../../lib/platforms/docker/docker-platform.ts';
+import { setUp } from '../../../lib/platforms/docker/setup/set-up.ts';
+import { parseTopology } from '../../../lib/scenario/files/parse-parts.ts';
+import { type Named, nameOf } from '../../../lib/scenario/files/syntax/named.ts';
 import { productNamed, products } from '../../../lib/systems/index.ts';
 import { LEDGER } from '../../../lib/systems/ledger/topology.ts';
 import { type CpuTime, cpuTime, MEASURING_MS } from './measure.ts';

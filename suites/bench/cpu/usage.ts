@@ -1,6 +1,6 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
-import { labels } from '../../../lib/engine/docker/labels.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
+import { labels } from '../../../lib/platforms/docker/api/labels.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
 
 /** Percent of one core per service, summed over all machines. The harness counts as a service. */
 export type Shares = ReadonlyMap<string, number>;

@@ -1,9 +1,12 @@
-import { removeRun } from '../../../lib/engine/cleanup/leftovers.ts';
-import { dockerDisk } from '../../../lib/engine/disks/disk.ts';
-import { type DiskStoreOptions, startDiskStore } from '../../../lib/engine/disks/store.ts';
-import { exec } from '../../../lib/engine/docker/exec.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
+import { exec } from '../../../lib/platforms/docker/api/exec.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
+import { removeRun } from '../../../lib/platforms/docker/cleanup/leftovers.ts';
+import { dockerDisk } from '../../../lib/platforms/docker/disks/disk.ts';
+import {
+  type DiskStoreOptions,
+  startDiskStore,
+} from '../../../lib/platforms/docker/disks/store.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
 import { elapsed, type Timing, timed } from '../timing.ts';
 
 const FLUSHES = 1_000;

@@ -1,10 +1,10 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
-import { removeRun } from '../../../lib/engine/cleanup/leftovers.ts';
-import { dockerDisk, type PoweredDisk } from '../../../lib/engine/disks/disk.ts';
-import { startDiskStore } from '../../../lib/engine/disks/store.ts';
-import { exec } from '../../../lib/engine/docker/exec.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
+import { exec } from '../../../lib/platforms/docker/api/exec.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
+import { removeRun } from '../../../lib/platforms/docker/cleanup/leftovers.ts';
+import { dockerDisk, type PoweredDisk } from '../../../lib/platforms/docker/disks/disk.ts';
+import { startDiskStore } from '../../../lib/platforms/docker/disks/store.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
 import { elapsed, repeated, type Timing, timed, timingOf } from '../timing.ts';
 
 export interface SnapshotTimes {

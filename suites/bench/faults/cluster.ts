@@ -2,7 +2,7 @@ import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { silent } from '../../../lib/core/async/progress.ts';
 import type { Capability } from '../../../lib/core/cluster/capability.ts';
 import type { Cluster, Platform } from '../../../lib/core/model/platform.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
 import { ledger } from '../../../lib/systems/ledger/topology.ts';
 
 /** Three machines with a ledger each, provisioned for every fault that this kernel supports. */

@@ -1,8 +1,8 @@
 import { createInterface } from 'node:readline';
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { eventually } from '../../../lib/core/async/eventually.ts';
-import { demultiplex } from '../../../lib/engine/docker/demultiplex.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
+import { demultiplex } from '../../../lib/platforms/docker/api/demultiplex.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
 
 /**
  * Prints the wall time about every 2 ms while the container has a network. It starts no process per

@@ -5,7 +5,7 @@ import { messageOf } from '../../../lib/core/errors/errors.ts';
 import type { Proof } from '../../../lib/core/history/history.ts';
 import type { AnyFault, ConfiguredFault, FaultContext } from '../../../lib/core/model/fault.ts';
 import type { Cluster } from '../../../lib/core/model/platform.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
 import { repeated, type Timing, timingOf } from '../timing.ts';
 import { watchCommands } from './command-watch.ts';
 import type { FaultTrial } from './fault-trials.ts';

@@ -2,8 +2,8 @@ import type { Progress } from '../../../lib/core/async/progress.ts';
 import type { Capability } from '../../../lib/core/cluster/capability.ts';
 import type { AnyFault } from '../../../lib/core/model/fault.ts';
 import type { Cluster, Platform } from '../../../lib/core/model/platform.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
-import { faults } from '../../../lib/faults/index.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
+import { faults } from '../../../lib/scenario/faults/index.ts';
 import { type PlainContainers, plainContainers } from '../baselines/containers.ts';
 import {
   type Baseline,

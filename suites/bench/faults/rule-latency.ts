@@ -1,6 +1,6 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import type { Machine } from '../../../lib/core/cluster/machine.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
 import { repeated, type Timing, timingOf } from '../timing.ts';
 
 /**

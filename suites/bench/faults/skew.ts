@@ -2,8 +2,8 @@ import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import type { Machine } from '../../../lib/core/cluster/machine.ts';
 import type { ImposeOptions } from '../../../lib/core/cluster/network.ts';
 import type { Instant } from '../../../lib/core/history/instant.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
-import { simultaneously } from '../../../lib/faults/simultaneously.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
+import { simultaneously } from '../../../lib/scenario/faults/simultaneously.ts';
 import { repeated, type Timing, timingOf } from '../timing.ts';
 
 /** The skew between machines when a network rule is applied to all of them at once. */

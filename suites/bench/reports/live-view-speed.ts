@@ -1,7 +1,7 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import type { Header, HistoryEvent } from '../../../lib/core/history/history.ts';
-import { liveRun } from '../../../lib/live/live-run.ts';
-import { render } from '../../../lib/live/render.ts';
+import { liveRun } from '../../../lib/report/live/live-run.ts';
+import { render } from '../../../lib/report/live/render.ts';
 import { type Timing, timingOf } from '../timing.ts';
 
 const EVERY_MS = 200;

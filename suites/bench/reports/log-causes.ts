@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { logExplanation } from '../../../lib/reporters/logs/explain.ts';
-import { judgeFile } from '../../../lib/runner/reports/judge-file.ts';
+import { logExplanation } from '../../../lib/report/logs/explain.ts';
+import { judgeFile } from '../../../lib/run/store/judge-file.ts';
 
 /** A failing scenario of the suites, and the log line that states its cause. The labels are model-labelled. */
 interface Label {

@@ -1,5 +1,5 @@
 import type { EventOf } from '../../../lib/core/history/history.ts';
-import { rankLogLines } from '../../../lib/reporters/logs/rank.ts';
+import { rankLogLines } from '../../../lib/report/logs/rank.ts';
 import { type Measured, targetLine, timingTable } from '../tables.ts';
 import { elapsed, timed } from '../timing.ts';
 

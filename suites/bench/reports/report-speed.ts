@@ -1,9 +1,9 @@
 import { historyOf } from '../../../lib/core/history/event-log.ts';
 import type { HistoryEvent } from '../../../lib/core/history/history.ts';
 import { type Report, reportOf } from '../../../lib/core/verdict/report.ts';
-import { measures } from '../../../lib/measures/index.ts';
-import { htmlReport } from '../../../lib/reporters/html/index.ts';
-import { runInMemory } from '../../../lib/simulation/run-in-memory.ts';
+import { measures } from '../../../lib/judge/measures/index.ts';
+import { runInMemory } from '../../../lib/platforms/simulated/run-in-memory.ts';
+import { htmlReport } from '../../../lib/report/html/index.ts';
 import type { ReportPages } from '../browser/report-pages.ts';
 import { elapsed, type Timing, timed } from '../timing.ts';
 

@@ -6,12 +6,12 @@ import { chromium } from 'playwright-core';
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { seededRandom } from '../../../lib/core/async/random.ts';
 import { reportOf } from '../../../lib/core/verdict/report.ts';
-import { measures } from '../../../lib/measures/index.ts';
-import { jsonReport } from '../../../lib/reporters/json.ts';
-import type { Results } from '../../../lib/reporters/results-schema.ts';
-import { readStore, storePath, storeRun } from '../../../lib/runner/reports/run-store.ts';
-import { writeTrend } from '../../../lib/runner/reports/write-trend.ts';
-import { runInMemory } from '../../../lib/simulation/run-in-memory.ts';
+import { measures } from '../../../lib/judge/measures/index.ts';
+import { runInMemory } from '../../../lib/platforms/simulated/run-in-memory.ts';
+import { jsonReport } from '../../../lib/report/json.ts';
+import type { Results } from '../../../lib/report/results-schema.ts';
+import { readStore, storePath, storeRun } from '../../../lib/run/store/run-store.ts';
+import { writeTrend } from '../../../lib/run/store/write-trend.ts';
 import { findChromium } from '../browser/chromium.ts';
 import { elapsed } from '../timing.ts';
 

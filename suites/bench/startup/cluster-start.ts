@@ -3,7 +3,7 @@ import { silent } from '../../../lib/core/async/progress.ts';
 import type { Platform } from '../../../lib/core/model/platform.ts';
 import type { Topology } from '../../../lib/core/model/topology.ts';
 import type { PlainStart } from '../../../lib/core/product/product.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
 import { products } from '../../../lib/systems/index.ts';
 import { elapsed, type Timing, timed } from '../timing.ts';
 import { formedAtOnce } from './start-at-once.ts';

@@ -1,15 +1,18 @@
 import { join } from 'node:path';
 import { EXAMPLES, setUpCompose } from '../../../lib/cli/testing/compose-examples.ts';
-import { projectOf } from '../../../lib/compose/project.ts';
 import { silent } from '../../../lib/core/async/progress.ts';
 import type { ComposePlan } from '../../../lib/core/cluster/compose-plan.ts';
-import { removeRun } from '../../../lib/engine/cleanup/leftovers.ts';
-import { type ProjectImages, projectImages } from '../../../lib/engine/compose/images.ts';
-import { runCompose } from '../../../lib/engine/compose/program.ts';
-import { helperRun } from '../../../lib/engine/docker/labels.ts';
-import { dockerPlatform } from '../../../lib/engine/docker-platform.ts';
-import type { Ready } from '../../../lib/engine/setup/set-up.ts';
-import { readScenario } from '../../../lib/scenarios/read-scenario.ts';
+import {
+  type ProjectImages,
+  projectImages,
+} from '../../../lib/platforms/compose/cluster/images.ts';
+import { runCompose } from '../../../lib/platforms/compose/cluster/program.ts';
+import { projectOf } from '../../../lib/platforms/compose/project/project.ts';
+import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
+import { removeRun } from '../../../lib/platforms/docker/cleanup/leftovers.ts';
+import { dockerPlatform } from '../../../lib/platforms/docker/docker-platform.ts';
+import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
+import { readScenario } from '../../../lib/scenario/files/read-scenario.ts';
 import { timingTable } from '../tables.ts';
 import { elapsed, timed } from '../timing.ts';
 

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
-import { planAttach } from '../../../by-hand/attach.ts';
-import { healAttached } from '../../../runner/recording/heal-attached.ts';
-import { journalFolder } from '../../../runner/recording/journal-file.ts';
+import { planAttach } from '../../../features/by-hand/attach.ts';
+import { healAttached } from '../../../run/recording/heal-attached.ts';
+import { journalFolder } from '../../../run/recording/journal-file.ts';
 import { connect } from '../../connect-docker.ts';
 import { wholeNumber } from '../../options/numbers.ts';
 import { attachedAsJson, attachedLines, nextSteps } from './attached-lines.ts';

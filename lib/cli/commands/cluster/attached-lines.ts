@@ -1,8 +1,8 @@
-import { kindsOf } from '../../../by-hand/attached-limits.ts';
 import {
   type AttachedProject,
   servicesWithMachines,
 } from '../../../core/cluster/attached-project.ts';
+import { kindsOf } from '../../../features/by-hand/attached-limits.ts';
 
 /** The containers that Blackstart may touch, and the faults that are and are not available. */
 export function attachedLines(project: AttachedProject): readonly string[] {

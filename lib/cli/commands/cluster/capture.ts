@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { Command } from 'commander';
-import { topologyOf } from '../../../by-hand/cluster-scenario.ts';
-import { runningCluster } from '../../../by-hand/clusters.ts';
-import { machineNamed } from '../../../by-hand/services.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { duration } from '../../../core/schema/duration.ts';
-import { startCapture } from '../../../engine/network/capture.ts';
-import { countPackets } from '../../../engine/network/merge-pcap.ts';
+import { topologyOf } from '../../../features/by-hand/cluster-scenario.ts';
+import { runningCluster } from '../../../features/by-hand/clusters.ts';
+import { machineNamed } from '../../../features/by-hand/services.ts';
+import { startCapture } from '../../../platforms/docker/network/capture.ts';
+import { countPackets } from '../../../platforms/docker/network/merge-pcap.ts';
 import { connect } from '../../connect-docker.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 

@@ -1,8 +1,5 @@
 import { relative } from 'node:path';
 import { Command } from 'commander';
-import { cleanUpDead } from '../../../by-hand/clean-up-dead.ts';
-import { type Cluster, findCluster, removeClusterState } from '../../../by-hand/clusters.ts';
-import { sendRequest } from '../../../by-hand/daemon/client.ts';
 import { silent } from '../../../core/async/progress.ts';
 import {
   type AttachedProject,
@@ -10,10 +7,17 @@ import {
   servicesWithMachines,
 } from '../../../core/cluster/attached-project.ts';
 import type { Report } from '../../../core/verdict/report.ts';
-import { changesSinceAttach } from '../../../engine/attached/restore.ts';
-import { consoleReport } from '../../../reporters/console/run.ts';
-import { jsonReport } from '../../../reporters/json.ts';
-import { judgeFile } from '../../../runner/reports/judge-file.ts';
+import { cleanUpDead } from '../../../features/by-hand/clean-up-dead.ts';
+import {
+  type Cluster,
+  findCluster,
+  removeClusterState,
+} from '../../../features/by-hand/clusters.ts';
+import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
+import { changesSinceAttach } from '../../../platforms/attached/restore.ts';
+import { consoleReport } from '../../../report/console/run.ts';
+import { jsonReport } from '../../../report/json.ts';
+import { judgeFile } from '../../../run/store/judge-file.ts';
 import { connectOrStart } from '../../connect-docker.ts';
 import { showActivity } from '../../terminal/activity.ts';
 import { useColour } from '../../terminal/colour.ts';

@@ -1,7 +1,7 @@
-import type { DaemonResponse } from '../../../by-hand/daemon/protocol.ts';
 import { cutIn, linkWords } from '../../../core/history/links.ts';
 import { UNTIL_HEALED_MS } from '../../../core/model/fault.ts';
 import { formatMs } from '../../../core/text/duration.ts';
+import type { DaemonResponse } from '../../../features/by-hand/daemon/protocol.ts';
 
 type Injection = DaemonResponse<'fault'>;
 

@@ -1,8 +1,8 @@
 import { Command } from 'commander';
-import { runningCluster } from '../../../by-hand/clusters.ts';
-import { sendRequest } from '../../../by-hand/daemon/client.ts';
-import { parseFaultArguments } from '../../../by-hand/fault-arguments.ts';
 import type { Json } from '../../../core/history/history.ts';
+import { runningCluster } from '../../../features/by-hand/clusters.ts';
+import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
+import { parseFaultArguments } from '../../../features/by-hand/fault-arguments.ts';
 import { withReminders } from '../../terminal/plain-lines.ts';
 import { faultLines, isProven } from './fault-lines.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';

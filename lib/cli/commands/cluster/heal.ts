@@ -1,6 +1,6 @@
 import { Command } from 'commander';
-import { runningCluster } from '../../../by-hand/clusters.ts';
-import { sendRequest } from '../../../by-hand/daemon/client.ts';
+import { runningCluster } from '../../../features/by-hand/clusters.ts';
+import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
 import { withReminders } from '../../terminal/plain-lines.ts';
 import { healedLines, isProven } from './fault-lines.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';

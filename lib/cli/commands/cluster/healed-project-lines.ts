@@ -1,4 +1,4 @@
-import type { HealedProject } from '../../../runner/recording/heal-attached.ts';
+import type { HealedProject } from '../../../run/recording/heal-attached.ts';
 
 /** The faults that were healed in attached projects, one on each line. */
 export const healedProjectLines = (all: readonly HealedProject[]): readonly string[] =>

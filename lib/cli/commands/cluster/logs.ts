@@ -1,11 +1,11 @@
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { topologyOf } from '../../../by-hand/cluster-scenario.ts';
-import { findCluster } from '../../../by-hand/clusters.ts';
-import { serviceNamed } from '../../../by-hand/services.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { topologyOf } from '../../../features/by-hand/cluster-scenario.ts';
+import { findCluster } from '../../../features/by-hand/clusters.ts';
+import { serviceNamed } from '../../../features/by-hand/services.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 
 const EVERY_MS = 250;

@@ -1,12 +1,12 @@
 import { Command } from 'commander';
 import type Docker from 'dockerode';
-import { topologyOf } from '../../../by-hand/cluster-scenario.ts';
-import { type Cluster, runningCluster } from '../../../by-hand/clusters.ts';
-import { type MachineService, serviceNamed } from '../../../by-hand/services.ts';
 import { servicesWithMachines } from '../../../core/cluster/attached-project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { serviceContainer } from '../../../engine/docker/container-names.ts';
-import { runShell } from '../../../engine/docker/shell.ts';
+import { topologyOf } from '../../../features/by-hand/cluster-scenario.ts';
+import { type Cluster, runningCluster } from '../../../features/by-hand/clusters.ts';
+import { type MachineService, serviceNamed } from '../../../features/by-hand/services.ts';
+import { serviceContainer } from '../../../platforms/docker/api/container-names.ts';
+import { runShell } from '../../../platforms/docker/api/shell.ts';
 import { connect } from '../../connect-docker.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 

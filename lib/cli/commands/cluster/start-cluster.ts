@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { startDaemon } from '../../../by-hand/bring-up.ts';
-import { removeClusterState, reserveName } from '../../../by-hand/clusters.ts';
-import { sendRequest } from '../../../by-hand/daemon/client.ts';
-import type { DaemonResponse } from '../../../by-hand/daemon/protocol.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
-import { setUp } from '../../../engine/setup/set-up.ts';
+import { startDaemon } from '../../../features/by-hand/bring-up.ts';
+import { removeClusterState, reserveName } from '../../../features/by-hand/clusters.ts';
+import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
+import type { DaemonResponse } from '../../../features/by-hand/daemon/protocol.ts';
+import { setUp } from '../../../platforms/docker/setup/set-up.ts';
 import { onInterruption } from '../../interruption.ts';
 import { showActivity } from '../../terminal/activity.ts';
 

@@ -1,14 +1,14 @@
 import { Command } from 'commander';
+import { monotonicClock } from '../../../core/async/clock.ts';
 import {
   type Cluster,
   clusterGoneError,
   clusters,
   runningCluster,
-} from '../../../by-hand/clusters.ts';
-import { sendRequest } from '../../../by-hand/daemon/client.ts';
-import { monotonicClock } from '../../../core/async/clock.ts';
-import { render } from '../../../live/render.ts';
-import type { LiveState } from '../../../live/state.ts';
+} from '../../../features/by-hand/clusters.ts';
+import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
+import { render } from '../../../report/live/render.ts';
+import type { LiveState } from '../../../report/live/state.ts';
 import { useColour } from '../../terminal/colour.ts';
 import { mayRedraw } from '../../terminal/detect.ts';
 import { painter } from '../../terminal/painter.ts';

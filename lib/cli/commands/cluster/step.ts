@@ -1,10 +1,10 @@
 import { Command } from 'commander';
-import { runningCluster } from '../../../by-hand/clusters.ts';
-import { sendRequest } from '../../../by-hand/daemon/client.ts';
-import { parseStepArguments } from '../../../by-hand/fault-arguments.ts';
 import type { Json } from '../../../core/history/history.ts';
 import { anyFailed, placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
-import { outputLines } from '../../../reporters/text/steps.ts';
+import { runningCluster } from '../../../features/by-hand/clusters.ts';
+import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
+import { parseStepArguments } from '../../../features/by-hand/fault-arguments.ts';
+import { outputLines } from '../../../report/text/steps.ts';
 import { withReminders } from '../../terminal/plain-lines.ts';
 import { isProven } from './fault-lines.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';

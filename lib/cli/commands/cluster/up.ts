@@ -1,8 +1,8 @@
 import { Command } from 'commander';
-import { planCluster } from '../../../by-hand/bring-up.ts';
-import { settingsIn } from '../../../by-hand/fault-arguments.ts';
-import { type Configs, parseConfig } from '../../../config-files/with-config.ts';
+import { type Configs, parseConfig } from '../../../configuration/text/with-config.ts';
 import { imagesOf } from '../../../core/model/topology.ts';
+import { planCluster } from '../../../features/by-hand/bring-up.ts';
+import { settingsIn } from '../../../features/by-hand/fault-arguments.ts';
 import { wholeNumber } from '../../options/numbers.ts';
 import { startCluster } from './start-cluster.ts';
 

@@ -1,15 +1,15 @@
 import { Command, Option } from 'commander';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { type Report, reportOf } from '../../../core/verdict/report.ts';
-import { measures } from '../../../measures/index.ts';
-import { readHistoryFile } from '../../../phases/recording/history-file.ts';
-import { consoleReport } from '../../../reporters/console/run.ts';
-import { concludeTrials, trialsReport } from '../../../reporters/console/trials.ts';
-import { jsonReport } from '../../../reporters/json.ts';
-import { junitReport } from '../../../reporters/junit.ts';
-import { markdownReport } from '../../../reporters/markdown.ts';
-import { openMetricsReport } from '../../../reporters/metrics/openmetrics.ts';
-import { readAssertions } from '../../../runner/scenarios/assertions-file.ts';
+import { measures } from '../../../judge/measures/index.ts';
+import { consoleReport } from '../../../report/console/run.ts';
+import { concludeTrials, trialsReport } from '../../../report/console/trials.ts';
+import { jsonReport } from '../../../report/json.ts';
+import { junitReport } from '../../../report/junit.ts';
+import { markdownReport } from '../../../report/markdown.ts';
+import { openMetricsReport } from '../../../report/metrics/openmetrics.ts';
+import { readHistoryFile } from '../../../run/recording/history-file.ts';
+import { readAssertions } from '../../../run/selection/assertions-file.ts';
 import { useColour } from '../../terminal/colour.ts';
 
 /** The formats of `--format`. Each prints the same content as the file in a run's folder. */

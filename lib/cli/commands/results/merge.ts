@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { Command } from 'commander';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
-import { announceRun, STEP_SUMMARY } from '../../../runner/reports/announce.ts';
-import { type Merged, mergeShards } from '../../../shards/merge/merge.ts';
-import { mergeConsole } from '../../../shards/merge/report.ts';
+import { type Merged, mergeShards } from '../../../features/shards/merge/merge.ts';
+import { mergeConsole } from '../../../features/shards/merge/report.ts';
+import { announceRun, STEP_SUMMARY } from '../../../run/store/announce.ts';
 
 export interface MergeFlags {
   readonly reports: string;

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { exitCodes, type VerdictKind, worst } from '../../../core/verdict/verdict.ts';
-import { jsonReport } from '../../../reporters/json.ts';
-import { regenerateReports } from '../../../runner/reports/regenerate.ts';
+import { jsonReport } from '../../../report/json.ts';
+import { regenerateReports } from '../../../run/store/regenerate.ts';
 
 /** `blackstart report`: rebuilds the report files in a run's folder from its history. */
 export function reportCommand(exit: (code: number) => void): Command {

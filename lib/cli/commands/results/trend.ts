@@ -3,13 +3,13 @@ import { relative } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
-import { symbols } from '../../../reporters/text/format.ts';
-import { checkTrend, type TrendCheck } from '../../../reporters/trend/check.ts';
-import { trendReport } from '../../../reporters/trend/console.ts';
-import { trendJson } from '../../../reporters/trend/json.ts';
-import { type Keep, type Pruning, pruneRuns } from '../../../runner/reports/prune-runs.ts';
-import { readStore, rebuildStore, type Store } from '../../../runner/reports/run-store.ts';
-import { writeTrend } from '../../../runner/reports/write-trend.ts';
+import { symbols } from '../../../report/text/format.ts';
+import { checkTrend, type TrendCheck } from '../../../report/trend/check.ts';
+import { trendReport } from '../../../report/trend/console.ts';
+import { trendJson } from '../../../report/trend/json.ts';
+import { type Keep, type Pruning, pruneRuns } from '../../../run/store/prune-runs.ts';
+import { readStore, rebuildStore, type Store } from '../../../run/store/run-store.ts';
+import { writeTrend } from '../../../run/store/write-trend.ts';
 
 interface TrendFlags {
   readonly reports: string;

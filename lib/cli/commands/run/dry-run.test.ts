@@ -1,11 +1,11 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { temporaryFolder } from '../../../compose/testing/temporary-folder.ts';
 import { fixtureFolder } from '../../../core/package-folder.ts';
-import { refusalOf } from '../../../runner/preflight/check-scenario.ts';
-import { loadScenarios, scenariosOfSuite } from '../../../runner/scenarios/suites.ts';
-import { readScenario } from '../../../scenarios/read-scenario.ts';
+import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { refusalOf } from '../../../run/preflight/check-scenario.ts';
+import { loadScenarios, scenariosOfSuite } from '../../../run/selection/suites.ts';
+import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 
 const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };

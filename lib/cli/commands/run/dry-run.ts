@@ -1,7 +1,7 @@
-import type { Configs } from '../../../config-files/with-config.ts';
+import type { Configs } from '../../../configuration/text/with-config.ts';
 import { problemsOf } from '../../../core/errors/collect-problems.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { planRun } from '../../../runner/plan-run.ts';
+import { planRun } from '../../../run/plan-run.ts';
 import { choicesOf, type VersionFlags } from '../../options/versions.ts';
 import { planJson } from './plan-json.ts';
 import { planReport } from './plan-report.ts';

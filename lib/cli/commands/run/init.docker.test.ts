@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../../../compose/testing/temporary-folder.ts';
-import type { Ready } from '../../../engine/setup/set-up.ts';
+import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import type { Ready } from '../../../platforms/docker/setup/set-up.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
 import { built, initIn } from '../../testing/init-project.ts';
 import { leftBehind } from '../../testing/left-behind.ts';

@@ -1,8 +1,8 @@
 import { Command } from 'commander';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
-import { meansAllBuiltIn, namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
-import { builtInPurposes, type Purpose } from '../../../runner/scenarios/purposes.ts';
+import { meansAllBuiltIn, namedScenarios } from '../../../run/selection/from-arguments.ts';
+import { builtInPurposes, type Purpose } from '../../../run/selection/purposes.ts';
 
 interface ListFlags {
   readonly suites?: string;

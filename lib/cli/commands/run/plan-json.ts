@@ -1,4 +1,4 @@
-import { estimateOf, type RunPlan } from '../../../runner/plan-run.ts';
+import { estimateOf, type RunPlan } from '../../../run/plan-run.ts';
 
 /** A plan as JSON; docs/scenarios.md lists its fields. An unlimited time is null. */
 export function planJson(plan: RunPlan): object {

@@ -5,9 +5,9 @@ import { isStep } from '../../../core/model/step.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { formatValue } from '../../../core/verdict/format-value.ts';
-import { measures } from '../../../measures/index.ts';
-import { estimateOf, type FaultPlan, type RunPlan } from '../../../runner/plan-run.ts';
-import type { CapabilityStatus } from '../../../runner/preflight/capabilities.ts';
+import { measures } from '../../../judge/measures/index.ts';
+import { estimateOf, type FaultPlan, type RunPlan } from '../../../run/plan-run.ts';
+import type { CapabilityStatus } from '../../../run/preflight/capabilities.ts';
 
 /** A plan as text: the phases in order, and each fault with its target, limits and prediction. */
 export function planReport(plan: RunPlan): string {

@@ -1,25 +1,25 @@
 import { relative } from 'node:path';
 import { Command } from 'commander';
-import { assertConfigurable, parseConfig } from '../../../config-files/with-config.ts';
+import { assertConfigurable, parseConfig } from '../../../configuration/text/with-config.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Report } from '../../../core/verdict/report.ts';
-import { consoleReport } from '../../../reporters/console/run.ts';
-import { concludeTrials, trialsReport } from '../../../reporters/console/trials.ts';
-import { jsonReport } from '../../../reporters/json.ts';
-import { refusalOf } from '../../../runner/preflight/check-scenario.ts';
-import { configured } from '../../../runner/prepare-run.ts';
-import { type RunResult, runScenario } from '../../../runner/run-scenario.ts';
-import { meansAllBuiltIn, namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
+import { runShardTrials, type ShardTrial } from '../../../features/shards/commands/run.ts';
+import { scenarioParts } from '../../../features/shards/inputs/scenarios.ts';
+import { jobOf } from '../../../features/shards/job.ts';
+import { openShard } from '../../../features/shards/open-shard.ts';
+import { consoleReport } from '../../../report/console/run.ts';
+import { concludeTrials, trialsReport } from '../../../report/console/trials.ts';
+import { jsonReport } from '../../../report/json.ts';
+import { refusalOf } from '../../../run/preflight/check-scenario.ts';
+import { configured } from '../../../run/prepare-run.ts';
+import { type RunResult, runScenario } from '../../../run/run-scenario.ts';
+import { meansAllBuiltIn, namedScenarios } from '../../../run/selection/from-arguments.ts';
 import {
   assertVersioned,
   withUpgrades,
   withVersions,
-} from '../../../runner/scenarios/with-versions.ts';
-import { runShardTrials, type ShardTrial } from '../../../shards/commands/run.ts';
-import { scenarioParts } from '../../../shards/inputs/scenarios.ts';
-import { jobOf } from '../../../shards/job.ts';
-import { openShard } from '../../../shards/open-shard.ts';
+} from '../../../run/selection/with-versions.ts';
 import { onInterruption } from '../../interruption.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
 import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';

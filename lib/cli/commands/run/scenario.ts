@@ -1,11 +1,11 @@
 import { Command, Option } from 'commander';
-import { saveScenario } from '../../../by-hand/save-scenario.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { namedScenarios } from '../../../runner/scenarios/from-arguments.ts';
-import { documentOf } from '../../../scenarios/document-of.ts';
-import { publishedScenarioSchema } from '../../../scenarios/syntax/document.ts';
-import { encodeDocument, yamlOf } from '../../../scenarios/write-scenario.ts';
-import { suiteOf } from '../../../scenarios/write-suite.ts';
+import { saveScenario } from '../../../features/by-hand/save-scenario.ts';
+import { namedScenarios } from '../../../run/selection/from-arguments.ts';
+import { documentOf } from '../../../scenario/files/document-of.ts';
+import { publishedScenarioSchema } from '../../../scenario/files/syntax/document.ts';
+import { encodeDocument, yamlOf } from '../../../scenario/files/write-scenario.ts';
+import { suiteOf } from '../../../scenario/files/write-suite.ts';
 
 interface ExportFlags {
   readonly typescript?: true;

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../../../core/package-folder.ts';
-import { planRun } from '../../../runner/plan-run.ts';
-import { documentOf } from '../../../scenarios/document-of.ts';
-import { readScenario } from '../../../scenarios/read-scenario.ts';
-import { encodeDocument, yamlOf } from '../../../scenarios/write-scenario.ts';
+import { planRun } from '../../../run/plan-run.ts';
+import { documentOf } from '../../../scenario/files/document-of.ts';
+import { readScenario } from '../../../scenario/files/read-scenario.ts';
+import { encodeDocument, yamlOf } from '../../../scenario/files/write-scenario.ts';
 import { planReport } from './plan-report.ts';
 
 const page = readFileSync(join(packageFolder, 'docs', 'scenarios.md'), 'utf8');

@@ -1,8 +1,8 @@
 import { Command } from 'commander';
-import { cleanUpDead } from '../../../by-hand/clean-up-dead.ts';
 import { silent } from '../../../core/async/progress.ts';
-import { findLeftovers } from '../../../engine/cleanup/leftovers.ts';
-import { removeAbandonedBases } from '../../../engine/images/local-base.ts';
+import { cleanUpDead } from '../../../features/by-hand/clean-up-dead.ts';
+import { findLeftovers } from '../../../platforms/docker/cleanup/leftovers.ts';
+import { removeAbandonedBases } from '../../../platforms/docker/images/local-base.ts';
 import { connectOrStart } from '../../connect-docker.ts';
 import { allHealed, healedProjectLines } from '../cluster/healed-project-lines.ts';
 

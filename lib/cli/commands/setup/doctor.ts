@@ -1,15 +1,20 @@
 import { Command } from 'commander';
 import type Docker from 'dockerode';
 import { capabilities } from '../../../core/cluster/capability.ts';
-import { measureHost } from '../../../engine/host/capacity.ts';
-import { findBaseImage } from '../../../engine/images/base-image.ts';
-import { imageTag } from '../../../engine/images/build.ts';
-import { builtInImages, IMAGES_FOLDER } from '../../../engine/images/built-in.ts';
-import { findImage, type ImageRef } from '../../../engine/images/find.ts';
-import { probeCapabilities } from '../../../engine/setup/capabilities.ts';
-import { assess, type Check, gatherFacts, needsOf } from '../../../engine/setup/preflight.ts';
-import { checkCpus } from '../../../runner/preflight/cpu-needs.ts';
-import { setUpFor } from '../../../runner/preflight/set-up-docker.ts';
+import { measureHost } from '../../../platforms/docker/host/capacity.ts';
+import { findBaseImage } from '../../../platforms/docker/images/base-image.ts';
+import { imageTag } from '../../../platforms/docker/images/build.ts';
+import { builtInImages, IMAGES_FOLDER } from '../../../platforms/docker/images/built-in.ts';
+import { findImage, type ImageRef } from '../../../platforms/docker/images/find.ts';
+import { probeCapabilities } from '../../../platforms/docker/setup/capabilities.ts';
+import {
+  assess,
+  type Check,
+  gatherFacts,
+  needsOf,
+} from '../../../platforms/docker/setup/preflight.ts';
+import { checkCpus } from '../../../run/preflight/cpu-needs.ts';
+import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 import { defaultTopology } from '../../../systems/index.ts';
 import { connect } from '../../connect-docker.ts';
 import { showActivity } from '../../terminal/activity.ts';

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { temporaryFolder } from '../../../compose/testing/temporary-folder.ts';
-import { projectImages } from '../../../engine/compose/images.ts';
-import { inspectImage } from '../../../engine/docker/inspect-image.ts';
-import { planProject } from '../../../systems/compose/plan.ts';
+import { planProject } from '../../../deployment/plan.ts';
+import { projectImages } from '../../../platforms/compose/cluster/images.ts';
+import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { inspectImage } from '../../../platforms/docker/api/inspect-image.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 

@@ -1,4 +1,4 @@
-import { isLess, whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 import { untestedCacheSettings } from './client-cache.ts';
 
 /** Waiting up to an hour hardly increases the risk of losing a second disk. */

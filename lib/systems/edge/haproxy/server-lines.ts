@@ -1,4 +1,4 @@
-import { withLines } from '../../../config-files/edit-lines.ts';
+import { withLines } from '../../../configuration/text/edit-lines.ts';
 import type {
   ConfigTexts,
   ParsedConfig,

@@ -1,12 +1,12 @@
 import { posix } from 'node:path';
-import { standInCertificate } from '../../../config-files/stand-in-certificate.ts';
+import { standInCertificate } from '../../../configuration/text/stand-in-certificate.ts';
 import {
   makeFolder,
   standInFiles,
   standInHosts,
   standInPrograms,
   standInUsers,
-} from '../../../config-files/stand-ins.ts';
+} from '../../../configuration/text/stand-ins.ts';
 import {
   errorsIn,
   type FilesToCheck,

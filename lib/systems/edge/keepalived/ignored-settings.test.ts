@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { configTexts } from '../../../config-files/read.ts';
+import { configTexts } from '../../../configuration/text/read.ts';
 import { fixtureFolder } from '../../../core/package-folder.ts';
 import { clearedCaveats } from './ignored-settings.ts';
 import { readKeepalived } from './parse.ts';

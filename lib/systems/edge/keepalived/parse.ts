@@ -1,4 +1,4 @@
-import { readWithIncludes } from '../../../config-files/includes.ts';
+import { readWithIncludes } from '../../../configuration/text/includes.ts';
 import type { IncludeDirective } from '../../../core/product/file-kind.ts';
 import type {
   ConfigTexts,

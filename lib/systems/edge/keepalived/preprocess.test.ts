@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { configTexts } from '../../../config-files/read.ts';
+import { configTexts } from '../../../configuration/text/read.ts';
 import { fixtureFolder } from '../../../core/package-folder.ts';
 import { readKeepalived } from './parse.ts';
 import { translateKeepalived } from './translate.ts';

@@ -5,7 +5,7 @@ import {
   standInHosts,
   standInPrograms,
   standInUsers,
-} from '../../../config-files/stand-ins.ts';
+} from '../../../configuration/text/stand-ins.ts';
 import {
   errorsIn,
   type FilesToCheck,

@@ -1,4 +1,4 @@
-import { isLess, whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 import { amountOf, NGINX_SIZES } from '../units.ts';
 
 export const untestedNginxSettings: typeof inBytes = (name, values, section) =>

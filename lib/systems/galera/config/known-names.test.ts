@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { configTexts } from '../../../config-files/read.ts';
+import { configTexts } from '../../../configuration/text/read.ts';
 import { galeraNames } from './known-names.ts';
 import { readGaleraServer } from './server-settings.ts';
 

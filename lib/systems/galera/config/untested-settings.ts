@@ -1,4 +1,4 @@
-import { isLess, whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 
 /** mariadb.com/docs/galera-cluster, "Flow Control in Galera Cluster" */
 export const untestedGaleraSettings = whyUntestable([

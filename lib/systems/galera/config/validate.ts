@@ -1,4 +1,4 @@
-import { makeFolder, standInFiles, writeFile } from '../../../config-files/stand-ins.ts';
+import { makeFolder, standInFiles, writeFile } from '../../../configuration/text/stand-ins.ts';
 import { errorsIn, type SyntaxChecker, wordsIn } from '../../../core/product/syntax-checker.ts';
 import { REMOVED_OPTIONS } from './translate.ts';
 

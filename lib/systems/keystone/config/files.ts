@@ -1,4 +1,4 @@
-import { volatileFolderCaveats } from '../../../config-files/volatile-folders.ts';
+import { volatileFolderCaveats } from '../../../configuration/text/volatile-folders.ts';
 import { type FileKind, hostSpecificNames } from '../../../core/product/file-kind.ts';
 import { keystoneNames } from './known-names.ts';
 import { uwsgiListeners } from './listeners.ts';

@@ -1,4 +1,4 @@
-import { isLess, whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 
 /**
  * Settings whose effect no run tests. Sources: Keystone's option help (keystone/conf) and

@@ -1,4 +1,4 @@
-import { isLess, whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 
 /** Settings whose effect no run tests. Source: `memcached -h`. */
 export const untestedMemcachedSettings = whyUntestable([

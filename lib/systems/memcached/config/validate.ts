@@ -1,11 +1,11 @@
-import { standInCertificate } from '../../../config-files/stand-in-certificate.ts';
+import { standInCertificate } from '../../../configuration/text/stand-in-certificate.ts';
 import {
   standInFiles,
   standInFolders,
   standInHosts,
   standInUsers,
   writeFile,
-} from '../../../config-files/stand-ins.ts';
+} from '../../../configuration/text/stand-ins.ts';
 import {
   errorsIn,
   type FilesToCheck,

@@ -1,4 +1,4 @@
-import { whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 import type { FileKind } from '../../../core/product/file-kind.ts';
 import { choice, ignored, refused } from '../../../core/product/value-kind.ts';
 import { CIB_FILE, nameOfWhole, readCib } from './parse-cib.ts';

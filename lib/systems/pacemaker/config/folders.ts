@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { assertFolderSize, readFolderFile } from '../../../config-files/read.ts';
+import { assertFolderSize, readFolderFile } from '../../../configuration/text/read.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { type Layers, layeredFiles } from '../../../core/product/layers.ts';
 import type { ConfigTexts } from '../../../core/product/parsed-setting.ts';

@@ -5,7 +5,7 @@ import {
   standInFiles,
   standInFolders,
   standInHosts,
-} from '../../../config-files/stand-ins.ts';
+} from '../../../configuration/text/stand-ins.ts';
 import {
   errorsIn,
   type FilesToCheck,

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/history.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { exchangeName, exchanges, queueName } from '../../../workloads/routing.ts';
+import { exchangeName, exchanges, queueName } from '../../../scenario/workloads/routing.ts';
 import type { Durability } from '../replication.ts';
 import { connectAmqp, declareOn, OUR_LOGIN } from './amqp.ts';
 import { declareQueue, mirror } from './declare.ts';

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { knownLines } from '../../../config-files/known-lines.ts';
+import { knownLines } from '../../../configuration/text/known-lines.ts';
 import type { KnownNames } from '../../../core/product/known-names.ts';
 import type { ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import { ENVIRONMENT } from './environment/parse.ts';

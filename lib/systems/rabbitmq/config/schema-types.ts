@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { knownLines } from '../../../config-files/known-lines.ts';
+import { knownLines } from '../../../configuration/text/known-lines.ts';
 import { numbersWithin, type ValueKind } from '../../../core/product/value-kind.ts';
 
 const INTEGER = String.raw`[+-]?\d+`;

@@ -1,4 +1,4 @@
-import { isLess, whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 
 /**
  * www.rabbitmq.com/docs/3.13/memory. A consumer timeout closes the channel with "delivery

@@ -1,5 +1,5 @@
-import { standInCertificate } from '../../../config-files/stand-in-certificate.ts';
-import { makeFolder, standInFiles, standInFolders } from '../../../config-files/stand-ins.ts';
+import { standInCertificate } from '../../../configuration/text/stand-in-certificate.ts';
+import { makeFolder, standInFiles, standInFolders } from '../../../configuration/text/stand-ins.ts';
 import { errorsIn, type SyntaxChecker, wordsIn } from '../../../core/product/syntax-checker.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { isInSchema } from './known-names.ts';

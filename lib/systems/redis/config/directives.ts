@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { knownLines } from '../../../config-files/known-lines.ts';
+import { knownLines } from '../../../configuration/text/known-lines.ts';
 
 /** The arguments that a directive accepts. */
 interface Directive {

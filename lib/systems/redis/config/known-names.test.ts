@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { configTexts } from '../../../config-files/read.ts';
+import { configTexts } from '../../../configuration/text/read.ts';
 import type { FileKind } from '../../../core/product/file-kind.ts';
 import { redisFiles } from './file-kinds.ts';
 import { UNKNOWN_SETTING } from './known-names.ts';

@@ -1,5 +1,5 @@
 import { matchesGlob } from 'node:path';
-import { readWithIncludes } from '../../../config-files/includes.ts';
+import { readWithIncludes } from '../../../configuration/text/includes.ts';
 import { INCLUDED } from '../../../core/product/file-kind.ts';
 import type {
   ConfigTexts,

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
-import { knownLines } from '../../../config-files/known-lines.ts';
-import { volatileFolderCaveats } from '../../../config-files/volatile-folders.ts';
+import { knownLines } from '../../../configuration/text/known-lines.ts';
+import { volatileFolderCaveats } from '../../../configuration/text/volatile-folders.ts';
 import type { Caveat } from '../../../core/product/caveat.ts';
 import { lastOf, type ParsedSetting } from '../../../core/product/parsed-setting.ts';
 

@@ -1,4 +1,4 @@
-import { isLess, whyUntestable } from '../../../config-files/untestable-settings.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 
 /** redis.conf of 7.0, "MEMORY MANAGEMENT" */
 export const untestedRedisSettings = whyUntestable([

@@ -1,4 +1,4 @@
-import { standInCertificate } from '../../../config-files/stand-in-certificate.ts';
+import { standInCertificate } from '../../../configuration/text/stand-in-certificate.ts';
 import {
   makeFolder,
   standInFiles,
@@ -6,7 +6,7 @@ import {
   standInHosts,
   standInPrograms,
   writeFile,
-} from '../../../config-files/stand-ins.ts';
+} from '../../../configuration/text/stand-ins.ts';
 import {
   errorsIn,
   type FilesToCheck,

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { configTexts } from '../../../../config-files/read.ts';
+import { configTexts } from '../../../../configuration/text/read.ts';
 import { ALIASES, EXTRA_PLUGIN_OPTIONS, UNREPORTED_OPTIONS, WITHOUT_EFFECT } from './names.ts';
 
 /** How mariadbd interprets an option name in a file. */

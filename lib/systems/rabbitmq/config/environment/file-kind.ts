@@ -1,4 +1,4 @@
-import { volatileFolderCaveats } from '../../../../config-files/volatile-folders.ts';
+import { volatileFolderCaveats } from '../../../../configuration/text/volatile-folders.ts';
 import type { Caveat } from '../../../../core/product/caveat.ts';
 import type { FileKind, TranslatedFile } from '../../../../core/product/file-kind.ts';
 import {

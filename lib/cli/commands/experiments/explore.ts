@@ -1,0 +1,226 @@
+import { writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { Command, Option } from 'commander';
+import { withProfile } from '../../../configuration/text/profiles.ts';
+import {
+  assertConfigurable,
+  type Configs,
+  parseConfig,
+  withConfig,
+} from '../../../configuration/text/with-config.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { isInShard, type Shard } from '../../../core/model/shard.ts';
+import type { SurvivalPromise } from '../../../core/product/survival-promise.ts';
+import { type ExploreOptions, explore } from '../../../features/search/explore.ts';
+import {
+  type ExplorationReport,
+  exploredLine,
+  exploreExitCode,
+  exploreJson,
+  exploreReport,
+} from '../../../features/search/report/explore.ts';
+import { exploreOn, searchFolder } from '../../../features/search/runs.ts';
+import { searchSubject } from '../../../features/search/subject.ts';
+import { withUnpromisedMoves } from '../../../features/search/unpromised-moves.ts';
+import {
+  explorationVerdict,
+  type ShardExploration,
+} from '../../../features/shards/commands/explore.ts';
+import { scenarioParts } from '../../../features/shards/inputs/scenarios.ts';
+import { jobOf } from '../../../features/shards/job.ts';
+import { openShard } from '../../../features/shards/open-shard.ts';
+import { newSeed } from '../../../run/run-id.ts';
+import { onInterruption } from '../../interruption.ts';
+import { wholeNumber } from '../../options/numbers.ts';
+import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
+import { timeSpan } from '../../options/time-span.ts';
+import { showActivity } from '../../terminal/activity.ts';
+
+interface ExploreFlags extends ShardFlags {
+  readonly dryRun?: true;
+  readonly for: number;
+  readonly seed?: number;
+  readonly beyond?: true;
+  readonly config: Configs;
+  readonly profile?: string;
+  readonly suites?: string;
+  readonly reports: string;
+  readonly json?: true;
+}
+
+/** `blackstart explore`: runs random schedules until one violates a guarantee or time runs out. */
+export function exploreCommand(exit: (code: number) => void): Command {
+  const command = new Command('explore')
+    .argument('<topology>', 'a topology name, or a scenario whose topology and workloads are used')
+    .addOption(
+      new Option('--for <time>', 'time budget; no run is started that would exceed it')
+        .argParser(timeSpan)
+        .default(30 * 60_000, '30m'),
+    )
+    .option('--seed <number>', 'seed for all schedules and their random choices', wholeNumber)
+    .option('--beyond', 'also inject faults that the topology is not designed to survive')
+    .option(
+      '--config <system=folder>',
+      'add a folder’s files to the configuration of one system, such as galera=./conf',
+      parseConfig,
+      {},
+    )
+    .option(
+      '--profile <name>',
+      'apply a configuration profile from fixtures/profiles, such as kolla',
+    )
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
+    .option('--reports <folder>', 'write scenario files and reports into this folder', 'reports')
+    .option('--dry-run', 'with --on: start nothing; print what would be submitted')
+    .option('--json', 'print the result as JSON')
+    .addHelpText('after', EXAMPLES)
+    .action(async (name: string, flags: ExploreFlags, own: Command) => {
+      const promised = await searchSubject(name, flags.suites);
+      const promise = flags.beyond === true ? withUnpromisedMoves(promised) : promised;
+      const scenario = usableScenario(promise, flags);
+      if (flags.on !== undefined) return exit(await runOn(own));
+      if (flags.dryRun === true)
+        throw new UsageError('--dry-run: expected --on as well, found none', {
+          hint: 'Add --on, or remove --dry-run.',
+        });
+      const { shard } = flags;
+      if (shard !== undefined)
+        return exit(await exploreShard({ name, promise, scenario }, { ...flags, shard }));
+      const report = await exploration({ name, promise }, flags, {
+        folder: searchFolder('explore', flags.reports),
+      });
+      writeFileSync(
+        join(report.folder, 'explore.json'),
+        `${JSON.stringify(exploreJson(report), null, 2)}\n`,
+      );
+      if (flags.json === true) console.log(JSON.stringify(exploreJson(report), null, 2));
+      else console.log(exploreReport(report));
+      exit(exploreExitCode(report));
+    });
+  return withShardOptions(command);
+}
+
+const EXAMPLES = `
+Examples:
+  blackstart explore galera --for 30m --seed 7      the same seed gives the same schedules
+  blackstart explore control-plane --profile kolla  with Kolla-Ansible's configuration
+  blackstart explore galera --config galera=my-change --for 1h
+  blackstart explore incident.yaml                  use this file's topology and workloads
+  blackstart explore redis-sentinel --beyond        include faults that it need not survive
+  blackstart shrink reports/explore-.../runs/...    afterwards, reduce a failing run
+
+Every schedule is saved as a scenario file. docs/explore.md lists the guarantees of each topology.
+Exit codes: 0 no violation, 1 a violation, 2 unknown, 3 error, 64 wrong usage.`;
+
+interface Subject {
+  readonly name: string;
+  readonly promise: SurvivalPromise;
+}
+
+interface Where extends Pick<ExploreOptions, 'isOwn' | 'onRun'> {
+  readonly folder: string;
+}
+
+async function exploration(
+  { name, promise }: Subject,
+  flags: ExploreFlags,
+  { folder, isOwn = () => true, onRun }: Where,
+): Promise<ExplorationReport> {
+  const { seed = newSeed(), config, profile } = flags;
+  const limit = flags.beyond === true ? 'beyond' : 'promised';
+  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using activity = showActivity();
+  const { progress, confirm } = activity;
+  const { signal } = interruption;
+  const run = exploreOn(folder, { config, profile, progress, confirm, signal });
+  const result = await explore({
+    promise,
+    seed,
+    limit,
+    signal,
+    isOwn,
+    forMs: flags.for,
+    clock: monotonicClock,
+    run: (attempt) => {
+      progress(`schedule ${attempt.made.index + 1}: ${attempt.scenario.title}`);
+      return run(attempt);
+    },
+    onRun: (explored, tried) => {
+      progress(exploredLine(explored));
+      onRun?.(explored, tried);
+    },
+  });
+  const { machines, atOnce, without, topology } = promise;
+  return {
+    ...result,
+    topology: topology.name,
+    seed,
+    machines,
+    atOnce,
+    limit,
+    without,
+    folder: relative(process.cwd(), folder) || folder,
+    again: repeatCommand(name, flags, seed),
+  };
+}
+
+/** Each shard has the whole time budget, and takes every nth schedule. */
+async function exploreShard(
+  subject: Subject & { readonly scenario: Scenario },
+  flags: ExploreFlags & { readonly shard: Shard },
+): Promise<number> {
+  const { shard, reports, seed } = flags;
+  const { moves } = subject.promise;
+  const job = jobOf({
+    ...(await scenarioParts([subject.scenario], flags)),
+    seed,
+    'time budget': flags.for,
+    '--beyond': flags.beyond && 'given',
+  });
+  using open = openShard<ShardExploration>({ command: 'explore', shard, job, reports });
+  const earlier = open.earlier?.runs.filter(({ verdict }) => verdict !== 'error') ?? [];
+  const [runs, tried] = [[...earlier], [...(open.earlier?.tried ?? [])]];
+  const {
+    runs: _,
+    coverage: __,
+    violating: ___,
+    ...report
+  } = await exploration(subject, flags, {
+    folder: open.folder,
+    isOwn: (index) => isInShard(shard, index) && !earlier.some((run) => run.index === index),
+    onRun: (run, more) => {
+      runs.push(run);
+      tried.push(...more);
+      open.save({ moves, runs, tried });
+    },
+  });
+  return open.finish(explorationVerdict({ ...report, runs }), { moves, runs, tried, report });
+}
+
+/** A scenario without faults, with the user's files. Rejects wrong usage before any folder is created. */
+function usableScenario(
+  { topology, workloads }: SurvivalPromise,
+  { config, profile }: Pick<ExploreFlags, 'config' | 'profile'>,
+): Scenario {
+  const scenario = {
+    name: topology.name,
+    title: '',
+    topology,
+    workloads,
+    schedule: [],
+    expect: [],
+  };
+  assertConfigurable([scenario], config);
+  return withConfig(profile === undefined ? scenario : withProfile(scenario, profile), config);
+}
+
+const repeatCommand = (name: string, flags: ExploreFlags, seed: number): string =>
+  [
+    `blackstart explore ${name} --for ${flags.for / 1_000}s --seed ${seed}`,
+    ...(flags.beyond === true ? ['--beyond'] : []),
+    ...(flags.suites === undefined ? [] : [`--suites ${flags.suites}`]),
+    ...(flags.profile === undefined ? [] : [`--profile ${flags.profile}`]),
+    ...Object.entries(flags.config).map(([system, folder]) => `--config ${system}=${folder}`),
+  ].join(' ');

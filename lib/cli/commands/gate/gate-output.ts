@@ -1,0 +1,181 @@
+import { relative, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { shellQuote } from '../../../core/text/shell-quote.ts';
+import {
+  type CompareOptions,
+  compareConfigurations,
+} from '../../../features/gate/compare-configurations.ts';
+import type { SyntaxCheck } from '../../../features/gate/diff/syntax/result.ts';
+import type { VerdictWithoutRuns } from '../../../features/gate/diff/verdict-without-runs.ts';
+import type { ArmVersions } from '../../../features/gate/diff/versions.ts';
+import { expectedMs } from '../../../features/gate/plan/expected-time.ts';
+import { formatMargin, type Margin } from '../../../features/gate/plan/margin.ts';
+import type { PreparedGate } from '../../../features/gate/prepare/files-gate.ts';
+import { gateTrials } from '../../../features/gate/prepare/gate-trials.ts';
+import type { FoldersOptions } from '../../../features/gate/prepare/read-folders.ts';
+import type { ReadyGate } from '../../../features/gate/prepare/ready-gate.ts';
+import { gateConsole } from '../../../features/gate/report/console.ts';
+import { gateHtml } from '../../../features/gate/report/html.ts';
+import { gateExitCodes, gateJson } from '../../../features/gate/report/json.ts';
+import { gateMarkdown } from '../../../features/gate/report/markdown.ts';
+import { previewReport } from '../../../features/gate/report/preview.ts';
+import type { GatePreview, GateReport } from '../../../features/gate/report/report.ts';
+import {
+  type FilesVerdict,
+  filesVerdict,
+  writeFilesVerdict,
+} from '../../../features/gate/report/without-runs.ts';
+import { runShardGate, type ShardGate } from '../../../features/shards/commands/gate.ts';
+import type { OpenShard } from '../../../features/shards/open-shard.ts';
+import { newRunId } from '../../../run/run-id.ts';
+import { type VersionChoices, versionFlags } from '../../../run/selection/with-versions.ts';
+import { announceRun, STEP_SUMMARY } from '../../../run/store/announce.ts';
+import { onInterruption } from '../../interruption.ts';
+import type { ShardFlags } from '../../options/shards.ts';
+import { choicesOf } from '../../options/versions.ts';
+import { showActivity } from '../../terminal/activity.ts';
+import { useColour } from '../../terminal/colour.ts';
+
+export interface GateFlags extends ShardFlags {
+  readonly baseline?: string;
+  readonly candidate?: string;
+  readonly baselineVersion?: VersionChoices;
+  readonly baselineImage?: VersionChoices;
+  readonly candidateVersion?: VersionChoices;
+  readonly candidateImage?: VersionChoices;
+  readonly accept?: readonly string[];
+  readonly mutations?: string | true;
+  readonly only?: readonly string[];
+  readonly system?: readonly string[];
+  readonly results: string;
+  readonly tableOnly?: true;
+  readonly topology?: string;
+  readonly scenario?: readonly string[];
+  readonly trials: number;
+  readonly budget?: number;
+  readonly margin: Margin;
+  readonly seed?: number;
+  readonly dryRun?: true;
+  readonly json?: true;
+  readonly format?: Format;
+  readonly suites?: string;
+  readonly reports: string;
+}
+
+export type CandidateFlags = GateFlags &
+  Required<Pick<GateFlags, 'format'>> & {
+    /** With `--shard`: where the results go. */
+    readonly open?: OpenShard<ShardGate>;
+  };
+
+/** A verdict based on the files alone. */
+export interface WithoutRuns {
+  readonly result: VerdictWithoutRuns;
+  readonly syntax: readonly SyntaxCheck[];
+}
+
+type Format = keyof FilesVerdict;
+
+/** Prints a verdict that needs no runs. Writes its reports too, except in a dry run. */
+export function endWithoutRuns(
+  { result, syntax }: WithoutRuns,
+  { format, reports, dryRun, open }: CandidateFlags,
+): number {
+  const reported = filesVerdict(result, syntax);
+  console.log(reported[format]);
+  if (open !== undefined)
+    return open.finish(result.verdict, { withoutRuns: reported, because: result.message });
+  if (dryRun !== true) {
+    const folder = resolve(reports, `gate-${newRunId(new Date())}`);
+    const files = writeFilesVerdict(reported, folder);
+    const env = { [STEP_SUMMARY]: process.env[STEP_SUMMARY] };
+    announceRun({ folder, files }, { env, progress: console.error });
+    if (format === 'console') console.log(`  report: ${relative(process.cwd(), files.html)}`);
+  }
+  return gateExitCodes[result.verdict];
+}
+
+export const formats: Readonly<Record<Format, (report: GateReport) => string>> = {
+  console: (report) => `\n${gateConsole(report, { colour: useColour(process.stdout) })}`,
+  json: (report) => JSON.stringify(gateJson(report), null, 2),
+  markdown: gateMarkdown,
+  html: gateHtml,
+};
+
+/** JSON cannot represent infinity. */
+const infinityAsNever = (_: string, value: unknown): unknown =>
+  value === Number.POSITIVE_INFINITY ? 'never' : value;
+
+/** Shows the progress of a step, and lets Ctrl-C end it. */
+export async function withProgress<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
+  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using activity = showActivity();
+  const { signal } = interruption;
+  const result = await step({ ...activity, signal });
+  if (signal.aborted) return result;
+  // A signal that came while the step was computing is handled only in the next turn of the event loop.
+  await setImmediate().then(() => setImmediate());
+  signal.throwIfAborted();
+  return result;
+}
+
+export const givenVersions = (flags: GateFlags): ArmVersions => ({
+  baseline: choicesOf({ version: flags.baselineVersion, image: flags.baselineImage }),
+  candidate: choicesOf({ version: flags.candidateVersion, image: flags.candidateImage }),
+});
+
+/** The options that choose the folders and the scenarios. A version also chooses the scenarios of its system. */
+export const foldersOptions = (flags: GateFlags): FoldersOptions => ({
+  ...flags,
+  candidate: flags.candidate,
+  systems: Object.keys(givenVersions(flags).candidate).filter((system) => system !== ''),
+});
+
+export function repeatCommand(flags: CandidateFlags, seed: number): string {
+  const { baseline, candidate, topology, scenario, trials, suites, margin, budget } = flags;
+  return [
+    'blackstart gate',
+    ...(baseline === undefined ? [] : [`--baseline ${shellQuote(baseline)}`]),
+    ...(candidate === undefined ? [] : [`--candidate ${shellQuote(candidate)}`]),
+    ...Object.entries(givenVersions(flags)).flatMap(([arm, choices]) =>
+      versionFlags(choices, `--${arm}-`),
+    ),
+    ...(flags.accept ?? []).map((pattern) => `--accept=${shellQuote(pattern)}`),
+    ...(topology === undefined ? [] : [`--topology ${topology}`]),
+    ...(scenario === undefined ? [] : [`--scenario ${scenario.map(shellQuote).join(' ')}`]),
+    `--trials ${trials} --margin ${formatMargin(margin)} --seed ${seed}`,
+    ...(budget === undefined ? [] : [`--budget ${budget / 1_000}s`]),
+    ...(suites === undefined ? [] : [`--suites ${shellQuote(suites)}`]),
+  ].join(' ');
+}
+
+/** Prints what is known before the first run. With another format than the console's, it goes to standard error. */
+export function printPreview(outlook: GatePreview, { format, dryRun }: CandidateFlags): void {
+  const text = previewReport(outlook, { colour: useColour(process.stdout) });
+  if (dryRun === true && format === 'json') {
+    console.log(
+      JSON.stringify({ ...outlook, expectedMs: expectedMs(outlook.plan) }, infinityAsNever, 2),
+    );
+  } else if (dryRun === true || format === 'console') console.log(text);
+  else console.error(text);
+}
+
+/** Runs a gate or its shard, prints the result, and returns the exit code. */
+export async function runToVerdict(
+  prepared: PreparedGate | ReadyGate,
+  flags: CandidateFlags,
+): Promise<number> {
+  const { format, suites, open, shard } = flags;
+  if (open !== undefined && shard !== undefined) {
+    return withProgress((options) => {
+      const run = 'run' in prepared ? prepared.run : gateTrials(prepared, { ...options, suites });
+      return runShardGate(open, { ...options, shard, gate: { ...prepared, run } });
+    });
+  }
+  const { report, files } = await withProgress((options) =>
+    compareConfigurations(prepared, { ...options, suites }),
+  );
+  console.log(formats[format](report));
+  if (format === 'console') console.log(`  report: ${relative(process.cwd(), files.html)}`);
+  return gateExitCodes[report.judgement.kind];
+}

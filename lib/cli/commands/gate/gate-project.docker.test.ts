@@ -1,0 +1,269 @@
+// Dry runs, which build images and start no cluster.
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { beforeAll, describe, expect, test } from 'vitest';
+import type { Difference } from '../../../configuration/changes/difference.ts';
+import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { setUpCompose } from '../../testing/compose-examples.ts';
+import { runInProcess } from '../../testing/run-in-process.ts';
+
+let base: string;
+/** The id of that image, which pins it. */
+let pinned: string;
+beforeAll(async () => {
+  const ready = await setUpCompose();
+  base = ready.base.tag;
+  pinned = (await ready.docker.getImage(base).inspect()).Id;
+});
+
+const SCENARIOS = `
+topology:
+  compose:
+    files: [compose.yaml]
+    systems:
+      kv: { protocol: redis, nodes: [a, b], through: "proxy:6379" }
+workloads: [set: { on: kv }]
+scenarios:
+  - name: failover
+    title: A node loses power
+    schedule: [{ at: 1s, fault: { power-cycle: { offFor: 22s } }, target: { named: [b] } }]
+    expect: [nothing-lost, { measure: rto.all, atMost: 20s }]
+  - name: blackout
+    title: All lose power
+    schedule: [{ at: 1s, fault: { power-cycle: { offFor: 3s } }, target: all }]
+    expect: [nothing-lost]
+`;
+
+const composeWith = (a: string, more = '') => `services:
+  a: { ${a.includes('image:') || a.includes('build:') ? '' : `image: "${pinned}", `}${a} }
+  b: { image: "${pinned}" }
+  proxy: { image: "${pinned}" }
+${more}`;
+
+const git = (cwd: string, ...words: string[]) =>
+  execFileSync(
+    'git',
+    [
+      '-c',
+      'user.name=t',
+      '-c',
+      'user.email=t@localhost',
+      '-c',
+      'protocol.file.allow=always',
+      ...words,
+    ],
+    { cwd, stdio: 'pipe' },
+  );
+
+function commit(cwd: string): void {
+  for (const words of [['init'], ['add', '--all'], ['commit', '-m', 'today']]) git(cwd, ...words);
+}
+
+/** A committed project. `HERE` in a file stands for its folder. */
+function project(files: Readonly<Record<string, string>>, prepare = (_: string) => {}) {
+  const cwd = temporaryFolder();
+  const write = (name: string, text: string) => {
+    mkdirSync(dirname(join(cwd, name)), { recursive: true });
+    writeFileSync(join(cwd, name), text.replaceAll('HERE', cwd));
+  };
+  const all = { 'blackstart.yaml': SCENARIOS, 'compose.yaml': composeWith(''), ...files };
+  for (const [name, text] of Object.entries({ 'conf/x': 'old', ...all })) write(name, text);
+  prepare(cwd);
+  commit(cwd);
+  const env = { XDG_CACHE_HOME: temporaryFolder(), PWD: cwd };
+  const gate = async (...words: string[]) => {
+    const { status, stdout, stderr } = await runInProcess(
+      ['gate', '--baseline', 'HEAD', '--dry-run', '--json', ...words],
+      { cwd, env },
+    );
+    expect(stdout, stdout + stderr).toContain('"differences"');
+    const { differences, because, plan } = JSON.parse(stdout);
+    const lines = differences.map((one: Difference) => `${one.status}: ${one.setting ?? one.file}`);
+    return { status, because, lines, scenarios: plan?.scenarios };
+  };
+  const edit = (name: string, from: string | RegExp, to: string) =>
+    write(name, readFileSync(join(cwd, name), 'utf8').replace(from, to));
+  return { cwd, write, edit, gate };
+}
+
+const IDENTICAL = { status: 0, because: expect.stringContaining('identical') };
+
+describe('each arm is made from its own files', () => {
+  test('PWD is the folder of the arm', async () => {
+    const { write, gate } = project({
+      'compose.yaml': composeWith('volumes: ["$PWD/conf:/conf"], environment: { A: "x=$PWD/y" }'),
+    });
+    expect(await gate()).toMatchObject({ ...IDENTICAL, lines: [] });
+    write('conf/x', 'new');
+    expect((await gate()).lines).toEqual(['exercised: conf/x']);
+  });
+
+  test.for([
+    ['an absolute path', 'volumes: [HERE/conf:/conf]'],
+    ['a variable', 'volumes: ["$CONF:/conf"]'],
+    ['a link', 'volumes: [./link:/conf]'],
+    ['a file that only Compose reads', 'env_file: ["$CONF/x"]'],
+  ])('a file that the baseline gets from the candidate by %s is not judged', async ([, a = '']) => {
+    const { write, gate } = project(
+      { 'compose.yaml': composeWith(a), '.env': 'CONF=HERE/conf', 'conf/x': 'A=old' },
+      (cwd) => symlinkSync(join(cwd, 'conf'), join(cwd, 'link')),
+    );
+    expect(await gate()).toMatchObject(IDENTICAL);
+    write('conf/x', 'A=new');
+    expect(await gate()).toMatchObject({ status: 2, lines: ['not judged: conf/x'] });
+  });
+
+  test('a copy of a folder that still mounts the original is not identical', async () => {
+    const { cwd, gate } = project({ 'compose.yaml': composeWith('volumes: [HERE/conf:/conf]') });
+    const copy = temporaryFolder();
+    cpSync(cwd, copy, { recursive: true });
+    const folders = ['--baseline', cwd, '--candidate', copy];
+    expect(await gate(...folders)).toMatchObject(IDENTICAL);
+    writeFileSync(join(copy, 'conf/x'), 'new');
+    expect(await gate(...folders)).toMatchObject({ status: 2, lines: ['not judged: conf/x'] });
+  });
+
+  test('a submodule is at the commit that the revision records', async () => {
+    const origin = temporaryFolder({ x: 'old', same: 'same' });
+    commit(origin);
+    const { cwd, write, gate } = project(
+      { 'compose.yaml': composeWith('volumes: [./sub:/conf]') },
+      (top) => {
+        git(top, 'init');
+        git(top, 'submodule', 'add', origin, 'sub');
+      },
+    );
+    write('sub/x', 'new');
+    commit(join(cwd, 'sub'));
+    expect((await gate()).lines).toEqual(['exercised: sub/x']);
+    for (const path of ['.git/modules', 'sub/.git']) rmSync(join(cwd, path), { recursive: true });
+    expect((await gate()).lines).toContain('not judged: sub');
+  });
+
+  test('an image that a service builds is the one that FROM gets, from any profile', async () => {
+    const { write, gate } = project({
+      'compose.yaml': composeWith(
+        'build: app',
+        '  base: { build: base, image: blackstart-test/absent, profiles: [build] }',
+      ),
+      'base/Dockerfile': `FROM ${base}\nLABEL version=1\n`,
+      'app/Dockerfile': 'ARG BASE=blackstart-test/absent:latest\nFROM $BASE\nLABEL app=1\n',
+    });
+    expect(await gate('--accept', base)).toMatchObject(IDENTICAL);
+    write('base/Dockerfile', `FROM ${base}\nLABEL version=2\n`);
+    expect((await gate()).lines).toEqual(['exercised: the image of a', `shared: ${base}`]);
+  });
+
+  test('what both arms share and use rules out identical, until it is accepted', async () => {
+    const outside = temporaryFolder({ ca: '' });
+    const { edit, gate } = project({
+      '.gitignore': '.env\n*.key\nunused\n',
+      '.env': 'A=1',
+      'conf/a.key': '',
+      unused: '',
+      'compose.yaml': composeWith(
+        `image: "${base}", command: [$A], volumes: [./conf:/conf, "${outside}:/ca"]`,
+      ),
+    });
+    const shared = ['.env', 'conf/a.key', outside, base].map((one) => `shared: ${one}`);
+    const { status, lines } = await gate();
+    expect([status, lines.toSorted()]).toEqual([2, shared.toSorted()]);
+    expect(await gate('--accept', '.env', '*.key', outside)).toMatchObject({ status: 2 });
+    expect(await gate('--accept', 'shared')).toMatchObject(IDENTICAL);
+    edit('compose.yaml', /^/, '# a comment\n');
+    expect(await gate()).toMatchObject({ status: 0, scenarios: ['failover', 'blackout'] });
+  });
+});
+
+describe('what no run starts is not judged', () => {
+  const override = 'services: { a: { tmpfs: ["$FOLDER"] } }';
+
+  test.for([
+    ['compose.override.yaml', ''],
+    ['docker-compose.override.yml', ''],
+    ['prod.yaml', 'COMPOSE_FILE=compose.yaml:prod.yaml'],
+  ])('%s, which `files` omits', async ([name = '', variable = '']) => {
+    const { edit, gate } = project({ [name]: override, '.env': `FOLDER=/a\n${variable}` });
+    expect(await gate()).toMatchObject({ ...IDENTICAL, lines: [`harmless: ${name}`] });
+    edit('.env', '/a', '/data');
+    expect((await gate()).lines).toContain('not judged: services.a.tmpfs');
+    edit(name, 'a:', 'b:');
+    expect(await gate()).toMatchObject({ status: 2, lines: [`not judged: ${name}`] });
+  });
+
+  test('a service in another profile, and its files', async () => {
+    const { write, edit, gate } = project({
+      'compose.yaml': composeWith('', '  job: { image: j, profiles: [x], volumes: [./conf:/c] }'),
+    });
+    write('conf/x', 'new');
+    edit('compose.yaml', 'image: j', 'image: k');
+    expect(await gate()).toMatchObject({
+      status: 2,
+      lines: ['not judged: services.job.image', 'not judged: conf/x'],
+    });
+    expect(await gate('--accept', 'services.job.*', 'conf/')).toMatchObject({ status: 0 });
+  });
+
+  test('the name of the project', async () => {
+    const { edit, gate } = project({});
+    edit('compose.yaml', /^/, 'name: other\n');
+    expect(await gate()).toMatchObject({ status: 2, lines: ['not judged: name'] });
+  });
+
+  test('a new password, which existing data does not get', async () => {
+    const { write, gate } = project({
+      'blackstart.yaml': SCENARIOS.replace('protocol: redis,', '$& password: $$PASSWORD,'),
+      'compose.yaml': composeWith('env_file: .env'),
+      '.env': 'PASSWORD=old-4f1c9a\n',
+    });
+    write('.env', 'PASSWORD=new-77e0b2\n');
+    expect((await gate()).lines).toContain('not judged: the password of kv');
+  });
+
+  test('and it rules out a pass of the runs', async () => {
+    const { write, gate } = project({});
+    write('compose.yaml', composeWith('ports: ["80:80"], restart: always'));
+    expect(await gate()).toMatchObject({ status: 2, scenarios: ['failover', 'blackout'] });
+    expect(await gate('--accept', 'services.*.ports')).toMatchObject({ status: 0 });
+  });
+});
+
+describe('a change of blackstart.yaml', () => {
+  const BOTH = ['failover', 'blackout'];
+  const ALL = [...BOTH, 'failover-of-baseline', 'blackout-of-baseline'];
+
+  test.for<[string, string | RegExp, string, string, readonly string[]]>([
+    ['a scenario', / {2}- name: blackout.*/s, '', 'scenarios.blackout', BOTH],
+    ['a limit', '20s', '60s', 'scenarios.failover.expect', ALL.slice(0, 3)],
+    ['a fault', '22s', '2s', 'scenarios.failover.schedule', ALL.slice(0, 3)],
+    ['a node', '[a, b]', '[b]', 'topology.systems.kv.nodes', ALL],
+    ['the proxy', ', through: "proxy:6379"', '', 'topology.systems.kv.through', ALL],
+    [
+      'nothing',
+      '[nothing-lost]',
+      '[nothing-lost, { measure: rpo, atMost: 1s }]',
+      'blackstart.yaml',
+      BOTH,
+    ],
+  ])('that weakens %s is named, and run', async ([, from, to, setting, scenarios]) => {
+    const { edit, gate } = project({});
+    edit('blackstart.yaml', from, to);
+    expect(await gate()).toMatchObject({ status: 0, lines: [`exercised: ${setting}`], scenarios });
+  });
+
+  test('is not judged if the baseline’s test cannot run', async () => {
+    const { edit, gate } = project({});
+    edit('blackstart.yaml', / {2}- name: blackout.*/s, '');
+    expect((await gate('--scenario', 'failover')).lines).toEqual([
+      'not judged: scenarios.blackout',
+    ]);
+    edit('blackstart.yaml', '[a, b]', '[b]');
+    edit('compose.yaml', / {2}a:.*\n/, '');
+    expect(await gate()).toMatchObject({
+      status: 2,
+      lines: expect.arrayContaining(['not judged: topology.systems.kv.nodes']),
+      scenarios: BOTH,
+    });
+  });
+});

@@ -1,0 +1,80 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { VerdictWithoutRuns } from '../../../features/gate/diff/verdict-without-runs.ts';
+import { projectArms } from '../../../features/gate/prepare/project-arms.ts';
+import {
+  NEXT_NOT_JUDGED,
+  prepareProjectGate,
+} from '../../../features/gate/prepare/project-gate.ts';
+import { gateExitCodes } from '../../../features/gate/report/json.ts';
+import { newSeed } from '../../../run/run-id.ts';
+import {
+  type CandidateFlags,
+  endWithoutRuns,
+  printPreview,
+  repeatCommand,
+  runToVerdict,
+  withProgress,
+} from './gate-output.ts';
+import { inShard, projectParts } from './gate-shard.ts';
+
+/** The gate on two versions of a Compose project. Resolves to the exit code. */
+export async function gateProject(
+  scenarios: readonly Scenario[],
+  given: CandidateFlags,
+): Promise<number> {
+  const {
+    baseline,
+    candidate = '.',
+    trials: pairs,
+    margin,
+    budget: budgetMs,
+    seed = newSeed(),
+    dryRun,
+  } = given;
+  const unused = (['topology', 'suites'] as const).filter((name) => given[name] !== undefined);
+  if (baseline === undefined || unused.length > 0) {
+    const found = baseline === undefined ? 'none' : `also --${unused.join(' and --')}`;
+    throw new UsageError(
+      `gate: expected --baseline <revision|folder> for a Compose project, found ${found}`,
+      {
+        hint: 'For example: blackstart gate --baseline origin/main. The scenarios are those of blackstart.yaml.',
+      },
+    );
+  }
+  const project = projectArms(scenarios, { ...given, baseline, candidate });
+  const flags = await inShard(given, () => projectParts(project.arms));
+  using _shard = flags.open;
+  using cleanUp = new DisposableStack();
+  const reports =
+    dryRun === true
+      ? cleanUp.adopt(mkdtempSync(join(tmpdir(), 'blackstart-gate-')), (path) =>
+          rmSync(path, { recursive: true }),
+        )
+      : flags.reports;
+  const gate = await withProgress((run) =>
+    prepareProjectGate(project, {
+      accept: given.accept,
+      baseline,
+      pairs,
+      seed,
+      margin,
+      budgetMs,
+      reports,
+      run,
+      again: repeatCommand(flags, seed),
+      candidate: candidate === '.' ? 'in this folder' : candidate,
+    }),
+  );
+  if (gate instanceof VerdictWithoutRuns)
+    return endWithoutRuns({ result: gate, syntax: [] }, flags);
+  printPreview(gate.outlook, flags);
+  if (dryRun !== true) return await runToVerdict(gate, flags);
+  const [notJudged] = gate.outlook.plan.outOfSight ?? [];
+  if (notJudged === undefined) return gateExitCodes.pass;
+  console.error(`unknown: ${notJudged}\n  next: ${NEXT_NOT_JUDGED}`);
+  return gateExitCodes.unknown;
+}

@@ -1,0 +1,174 @@
+import { Command, Option } from 'commander';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { VerdictWithoutRuns } from '../../../features/gate/diff/verdict-without-runs.ts';
+import { defaultMargin, formatMargin, parseMargin } from '../../../features/gate/plan/margin.ts';
+import { DEFAULT_PAIRS } from '../../../features/gate/plan/plan.ts';
+import { candidateScenarios } from '../../../features/gate/prepare/unusable-candidate.ts';
+import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
+import { runOn, withShardOptions } from '../../options/shards.ts';
+import { timeSpan } from '../../options/time-span.ts';
+import { withVersionOptions } from '../../options/versions.ts';
+import { gateFiles } from './gate-files.ts';
+import { gateMutations } from './gate-mutations.ts';
+import { endWithoutRuns, formats, type GateFlags, givenVersions } from './gate-output.ts';
+import { gateProject } from './gate-project.ts';
+import { inShard } from './gate-shard.ts';
+
+/** `blackstart gate`: checks whether a configuration change is safe, before it is merged. */
+export function gateCommand(exit: (code: number) => void): Command {
+  const command = new Command('gate')
+    .option(
+      '--candidate <folder>',
+      'the changed files (docs/gate.md#which-files), or a Compose project with its blackstart.yaml (default: this folder, if it has one)',
+    )
+    .option(
+      '--baseline <folder|profile|revision>',
+      'the current files: a folder, or a built-in profile (hardened, kolla). They are applied on top of Blackstart’s default configuration. For a Compose project: a folder or a git revision',
+    )
+    .option(
+      '--accept <glob|setting...>',
+      'accept changes to these files or settings even though no run tests them. For a Compose project, `shared` accepts the inputs that both versions use',
+    )
+    .option(
+      '--topology <name>',
+      'run the gate’s scenarios for this topology (default: those for the changed systems)',
+    )
+    .option('--scenario <name...>', 'run only these scenarios')
+    .option(
+      '--trials <number>',
+      'maximum number of times that each fault is injected, with each configuration',
+      atLeastOne,
+      DEFAULT_PAIRS,
+    )
+    .option(
+      '--budget <time>',
+      'time budget, such as 30m; no fault is injected that would exceed it',
+      timeSpan,
+    )
+    .addOption(
+      new Option(
+        '--margin <margin>',
+        'extra downtime that is still accepted: a share of the baseline’s, and a time; the larger one applies',
+      )
+        .argParser(parseMargin)
+        .default(defaultMargin, formatMargin(defaultMargin)),
+    )
+    .option(
+      '--seed <number>',
+      'seed of the first run with each configuration; later runs count up from it',
+      wholeNumber,
+    )
+    .addOption(
+      new Option(
+        '--mutations [folder]',
+        'test the gate itself with example changes (mutations) that are known to be harmful or harmless',
+      ).conflicts([
+        'candidate',
+        'baseline',
+        'candidateVersion',
+        'baselineVersion',
+        'accept',
+        'topology',
+        'scenario',
+      ]),
+    )
+    .option('--only <name...>', 'with --mutations: run only these changes')
+    .option('--system <name...>', 'with --mutations: run only the changes of these systems')
+    .option(
+      '--results <file>',
+      'with --mutations: store results here, so that a later call can resume',
+      RESULTS,
+    )
+    .option('--table-only', 'with --mutations: print the stored results and run nothing')
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
+    .option('--reports <folder>', 'write the reports into this folder', 'reports')
+    .option(
+      '--dry-run',
+      'start no cluster; show the differences, the syntax checks and the predicted effect',
+    )
+    .option('--json', 'print the result as JSON')
+    .addOption(
+      new Option('--format <name>', 'print the result in this format')
+        .choices(Object.keys(formats))
+        .conflicts('json'),
+    )
+    .addHelpText('after', EXAMPLES)
+    .action(async (flags: GateFlags, own: Command) => {
+      const { mutations, candidate, only, system, tableOnly } = flags;
+      if (mutations !== undefined) return exit(await gateMutations({ ...flags, mutations }));
+      if ((only ?? system ?? tableOnly) !== undefined) {
+        throw new UsageError(ONLY_MUTATIONS, { hint: 'Add --mutations, or remove these options.' });
+      }
+      const format = flags.json === true ? 'json' : (flags.format ?? 'console');
+      const all = { ...flags, format };
+      const versions = givenVersions(flags);
+      const hasVersion = Object.values(versions).some((choices) => Object.keys(choices).length > 0);
+      const scenarios =
+        hasVersion && candidate === undefined
+          ? []
+          : candidateScenarios(candidate ?? '.', flags.baseline);
+      if (scenarios instanceof VerdictWithoutRuns) {
+        const own = await inShard(all, () => ({ candidate: 'rejected by Compose' }));
+        return exit(endWithoutRuns({ result: scenarios, syntax: [] }, own));
+      }
+      const isProject = scenarios.length > 0;
+      if (isProject && hasVersion)
+        throw new UsageError(NO_VERSIONS, {
+          hint: 'Change the image in its Compose file, and gate that change.',
+        });
+      if (!isProject && candidate === undefined) assertVersionAlone(flags);
+      if (flags.on !== undefined) return exit(await runOn(own));
+      exit(await (isProject ? gateProject(scenarios, all) : gateFiles(all)));
+    });
+  return withShardOptions(withVersionOptions(withVersionOptions(command, 'baseline'), 'candidate'));
+}
+
+/** Without files, the candidate is a version, and something must say of which system. */
+function assertVersionAlone(flags: GateFlags): void {
+  const { '': unnamed, ...named } = givenVersions(flags).candidate;
+  if (unnamed === undefined && Object.keys(named).length === 0)
+    throw new UsageError(NO_CANDIDATE, { hint: CANDIDATE_HINT });
+  if (unnamed === undefined || (flags.topology ?? flags.scenario) !== undefined) return;
+  throw new UsageError(
+    `gate: expected --topology or --scenario for the version ${unnamed}, found neither`,
+    {
+      hint: 'For example blackstart gate --topology galera --candidate-version 11.8.',
+    },
+  );
+}
+
+const NO_VERSIONS = 'gate: expected no version or image option for a Compose project';
+
+const RESULTS = 'reports/mutations.jsonl';
+
+const ONLY_MUTATIONS =
+  'gate: expected --only, --system and --table-only to be used only with --mutations';
+const NO_CANDIDATE =
+  'gate: expected --candidate <folder>, --candidate-version or --mutations, found none';
+const CANDIDATE_HINT =
+  'Give the folder with the changed files; docs/gate.md describes its layout. For a Compose project, run `blackstart init` first.';
+
+const EXAMPLES = `
+Examples:
+  blackstart gate --baseline origin/main                 compare the Compose project in this folder
+  blackstart gate --candidate my-change                  compare with Blackstart's default files
+  blackstart gate --topology galera --candidate-version 11.8
+                                                         compare two versions of the product
+  blackstart gate --baseline hardened --candidate my-change --topology control-plane
+  blackstart gate --baseline production --candidate my-change --budget 30m
+  blackstart gate --baseline today --candidate new --accept 'etc/ssl/**' bind-address
+  blackstart gate --candidate my-change --scenario galera-kill galera-black-start --trials 4
+  blackstart gate --candidate /etc/mysql --dry-run       show how deployed files are interpreted
+  blackstart gate --candidate my-change --format markdown > comment.md
+  blackstart gate --mutations --system redis --budget 30m   test the gate itself
+
+The candidate folder holds files under their usual names (haproxy.cfg, redis.conf, *.cnf), or one
+folder for each system. Baseline and candidate run side by side if this host has room for two
+clusters. Do not put other load on the host meanwhile.
+
+Exit codes: 0 no worse, 1 worse, 2 unknown, 3 error, 64 wrong usage.
+Exit codes with --dry-run:
+  0  no problem was found in the files; the change has not been tested on a cluster
+  1  the files alone show a regression: a product does not start, it listens on an unreachable address,
+     or acknowledged writes may be lost
+  2  a changed file or setting is one that no run can test; review it, and see --accept`;

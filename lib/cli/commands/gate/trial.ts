@@ -1,0 +1,66 @@
+import { once } from 'node:events';
+import { Command } from 'commander';
+import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { executeTrial } from '../../../features/gate/run/execute-trial.ts';
+import type { TrialControl } from '../../../features/gate/run/trial-control.ts';
+import type {
+  TrialMessage,
+  TrialNext,
+  TrialStart,
+} from '../../../features/gate/run/trial-messages.ts';
+import { onInterruption } from '../../interruption.ts';
+
+/** `blackstart trial`: one run of a gate. Internal: `gate` starts it as a child process. */
+export function trialCommand(): Command {
+  return new Command('trial').action(async () => {
+    if (process.send === undefined) {
+      throw new UsageError('trial: expected to be started by `blackstart gate`', {
+        hint: 'To run one scenario, use blackstart run <scenario>.',
+      });
+    }
+    // If the gate is killed, stop this run and undo its faults.
+    const desert = () => process.kill(process.pid, 'SIGTERM');
+    process.once('disconnect', desert);
+    using interruption = onInterruption(() => {});
+    const [order]: TrialStart[] = await once(process, 'message');
+    if (order === undefined) return;
+    const { signal } = interruption;
+    const last = await executeTrial(order, parentAsGuide(order, signal), signal).then(
+      (trial): TrialMessage => ({ says: 'ended', trial }),
+      failed,
+    );
+    await sendToParent(last);
+    process.off('disconnect', desert);
+  });
+}
+
+const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): TrialControl => ({
+  repeats,
+  next: async () => {
+    const answered = once(process, 'message', { signal }).catch(() =>
+      Promise.reject(signal.reason),
+    );
+    const [[answer]]: [TrialNext[], unknown] = await Promise.all([
+      answered,
+      sendToParent({ says: 'ready' }),
+    ]);
+    return answer?.next;
+  },
+  onSample: (sample) => void sendToParent({ says: 'sample', sample }),
+  onRoom: () => void sendToParent({ says: 'room' }),
+  onActivity: (activity) => void sendToParent({ says: 'progress', activity }),
+});
+
+/** Sends a message to the parent. Resolves when it is sent or the parent is gone. */
+const sendToParent = (word: TrialMessage): Promise<void> =>
+  new Promise((resolve) => {
+    process.send?.(word, undefined, undefined, () => resolve());
+  });
+
+const failed = (error: unknown): TrialMessage => ({
+  says: 'failed',
+  message: messageOf(error),
+  ...(error instanceof HarnessError
+    ? { code: error.code, hint: error.hint }
+    : { code: 'UNEXPECTED', hint: 'This is a bug in Blackstart; please report it.' }),
+});

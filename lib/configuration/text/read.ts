@@ -1,0 +1,160 @@
+import { lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { extname, join } from 'node:path';
+import { collectProblems, reportProblem } from '../../core/errors/collect-problems.ts';
+import { codeOf, UsageError } from '../../core/errors/errors.ts';
+import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
+import { asIfDeployed } from './as-if-deployed.ts';
+import { decodeText, encodingOf } from './decode.ts';
+import {
+  controlCharacters,
+  lookalikeCharacters,
+  type TextProblem,
+  withAsciiLookalikes,
+} from './lookalike-characters.ts';
+import { undeployableProblems } from './undeployable.ts';
+import { withoutWrappedSecrets } from './wrapped-secrets.ts';
+
+/** Larger than any real configuration. Bigger input is probably a log or a dump. */
+export const MAX_BYTES_PER_FOLDER = 4 * 1024 * 1024;
+export const MAX_LINES_PER_FILE = 10_000;
+export const MAX_FILES_PER_FOLDER = 1_000;
+
+/**
+ * Reads a folder of the user's configuration files, or several folders as layers. If two files have
+ * the same path, the later one wins.
+ */
+export function configTexts(layers: string | readonly string[]): ConfigTexts {
+  const paths = new Map(
+    [layers].flat().flatMap((folder) => {
+      const names = filesIn(folder);
+      assertFolderSize(folder, names);
+      return names.map((name) => [name, join(folder, name)] as const);
+    }),
+  );
+  return collectProblems(
+    () => new Map([...paths].map(([name, path]) => [name, readFolderFile(path)])),
+  );
+}
+
+const SETTINGS = new Set(['.conf', '.cnf', '.cfg', '.config', '.ini']);
+
+/**
+ * Reads a file of a configuration folder. Scripts and web pages may contain any Unicode character.
+ */
+export const readFolderFile = (path: string): string =>
+  SETTINGS.has(extname(path)) ? readConfig(path) : readText(path);
+
+/**
+ * Reads one configuration file, and removes secrets that ended up on a line of their own. It
+ * reports Unicode look-alikes of spaces, quotes and dashes, because products read them as ordinary
+ * letters.
+ */
+export function readConfig(path: string): string {
+  const text = readText(path);
+  const odd = lookalikeCharacters(text);
+  reportBadCharacters(path, [...undeployableProblems(text), ...odd]);
+  // Continue after reporting a problem, to find the remaining ones too.
+  const meant = asIfDeployed(odd.length === 0 ? text : withAsciiLookalikes(text));
+  return withoutWrappedSecrets(meant);
+}
+
+/** Reads a text file that the user wrote. */
+export function readText(path: string): string {
+  const text = textOf(path);
+  const lines = text.split('\n').length;
+  if (lines > MAX_LINES_PER_FILE) {
+    reportProblem(
+      new UsageError(`${path}: expected at most ${MAX_LINES_PER_FILE} lines, found ${lines}`, {
+        hint: 'Remove parts that your change does not affect from both configurations, such as some proxies, rules or lists.',
+      }),
+    );
+    return '';
+  }
+  reportBadCharacters(path, controlCharacters(text));
+  return text;
+}
+
+/** An encoding that products misread: UTF-8 with a byte-order mark (`marked`), or UTF-16. */
+export type SavedAs = 'marked' | 'UTF-16';
+
+export function savedAs(path: string): SavedAs | undefined {
+  const bytes = bytesOf(path);
+  if (encodingOf(bytes) !== 'utf-8') return 'UTF-16';
+  const [first, second, third] = bytes;
+  return first === 0xef && second === 0xbb && third === 0xbf ? 'marked' : undefined;
+}
+
+function textOf(path: string): string {
+  try {
+    return decodeText(bytesOf(path), path);
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    reportProblem(error);
+    return '';
+  }
+}
+
+function reportBadCharacters(path: string, signs: readonly TextProblem[]): void {
+  for (const { message, hint } of signs) {
+    reportProblem(new UsageError(`${path} ${message}`, { hint }));
+  }
+}
+
+/** Files with passwords are often readable only by their service's user. */
+function bytesOf(path: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (cause) {
+    if (codeOf(cause) === 'EACCES') throw notReadable(path, cause);
+    if (isLink(path)) throw brokenLink(path, cause);
+    throw cause;
+  }
+}
+
+export const notReadable = (path: string, cause?: unknown): UsageError =>
+  new UsageError(`${path} is not readable: permission denied`, {
+    hint: 'Use a copy that you own, or run this as a user that can read the file.',
+    cause,
+  });
+
+export const brokenLink = (path: string, cause?: unknown): UsageError =>
+  new UsageError(`${path}: broken symbolic link`, {
+    hint: 'Use the file itself (cp -L follows links when it copies), or remove the link.',
+    cause,
+  });
+
+const isLink = (path: string): boolean =>
+  lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+
+const filesIn = (folder: string): readonly string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => !entry.isDirectory())
+    .map(({ parentPath, name }) => join(parentPath, name).slice(join(folder, '/').length));
+
+/** Rejects a folder that is too large to be configuration, before any file is read. */
+export function assertFolderSize(folder: string, names: readonly string[]): void {
+  const bytes = names.reduce((sum, name) => sum + sizeOf(join(folder, name)), 0);
+  if (bytes <= MAX_BYTES_PER_FOLDER) return;
+  const found = `${(bytes / 1024 / 1024).toFixed(1)} MB`;
+  throw tooLarge(`${folder}: expected at most 4 MB of configuration, found ${found}`);
+}
+
+/** Rejects a folder that has too many files to be configuration, before any file is read. */
+export function assertFewFiles(folder: string, names: readonly string[]): void {
+  if (names.length <= MAX_FILES_PER_FOLDER) return;
+  throw tooLarge(
+    `${folder}: expected at most ${MAX_FILES_PER_FOLDER} configuration files, found ${names.length}`,
+  );
+}
+
+/** An inaccessible file counts as empty here. The error is reported when the file is read. */
+function sizeOf(path: string): number {
+  try {
+    return statSync(path).size;
+  } catch {
+    return 0;
+  }
+}
+
+const tooLarge = (message: string): UsageError =>
+  new UsageError(message, { hint: 'Use a folder that contains only configuration files.' });

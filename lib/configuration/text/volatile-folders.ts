@@ -1,0 +1,19 @@
+import type { Caveat } from '../../core/product/caveat.ts';
+import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
+
+/**
+ * Folders that are empty after every boot: see file-hierarchy(7). Secrets are exempt, because
+ * Docker or systemd recreates them.
+ */
+const VOLATILE = /^\/(?:(?:var\/)?run(?!\/(?:secrets|credentials)\b)|dev\/shm)(?=\/|$)/;
+
+/** Warns if a data path is in memory. Any other data path is host-specific and not judged. */
+export function volatileFolderCaveats(
+  product: string,
+  setting: ParsedSetting | undefined,
+): readonly Caveat[] {
+  const [folder] = VOLATILE.exec(setting?.value ?? '') ?? [];
+  if (setting === undefined || folder === undefined) return [];
+  const words = `${product} loses what is in ${setting.written} whenever its machine starts: ${folder} is in memory`;
+  return [{ setting, words, stops: true }];
+}

@@ -1,0 +1,174 @@
+import { readFileSync } from 'node:fs';
+import { isIPv4 } from 'node:net';
+import { resolve } from 'node:path';
+import { type ConnectionOptions, checkServerIdentity } from 'node:tls';
+import type { ComposePlan, PlannedContainer } from '../core/cluster/compose-plan.ts';
+import type { Host } from '../core/cluster/machine.ts';
+import { messageOf, UsageError } from '../core/errors/errors.ts';
+import { harnessAddress } from '../platforms/compose/project/addresses.ts';
+import { replicasNamed } from '../platforms/compose/project/placement.ts';
+import { projectFolder } from '../platforms/compose/project/program.ts';
+import type { Endpoint } from '../systems/clients/endpoint.ts';
+import type { TlsOptions } from './options.ts';
+
+/** A server in a project, as its peers and clients know it. */
+export interface Server {
+  readonly machine: string;
+  /** The name of its container, which is also its service's name on the machine. */
+  readonly id: string;
+  /** The name by which a client would connect to it. */
+  readonly host: string;
+  /** Its first address in the project. */
+  readonly address: string;
+  /** All its names and addresses. */
+  readonly aliases: readonly string[];
+  readonly port: number;
+}
+
+type Addressed = Pick<ComposePlan, 'containers' | 'namespaces'>;
+
+/**
+ * The containers of these services as servers.
+ *
+ * @throws UsageError if one has no network, or two are on one machine
+ */
+export function serversOf(
+  plan: Addressed,
+  services: readonly string[],
+  portOf: (service: string) => number,
+): readonly Server[] {
+  const servers = services
+    .flatMap((name) => replicasNamed(plan.containers, name))
+    .map((one) => serverOf(plan, one, portOf(one.service)));
+  const twice = servers.find(
+    ({ machine }, index) => servers.findIndex((other) => other.machine === machine) !== index,
+  );
+  if (twice === undefined) return servers;
+  throw new UsageError(
+    `expected each of ${services.join(', ')} on a machine of its own, found several on ${twice.machine}`,
+    {
+      hint: 'Place them with `machines`; see docs/compose.md.',
+    },
+  );
+}
+
+function serverOf(
+  { namespaces }: Addressed,
+  { id, service, machine, namespace }: PlannedContainer,
+  port: number,
+): Server {
+  const { interfaces = [], hostname = '' } = namespaces.find((one) => one.id === namespace) ?? {};
+  const [first] = interfaces;
+  if (first === undefined) {
+    throw new UsageError(`expected a network for ${id}, found none`, {
+      hint: 'Clients cannot reach a service with network_mode: none.',
+    });
+  }
+  const addresses = interfaces.map(({ address }) => address);
+  const inHostsFiles = namespaces
+    .flatMap(({ hosts }) => hosts)
+    .filter(([, address]) => addresses.includes(address));
+  return {
+    machine,
+    id,
+    port,
+    address: first.address,
+    host: first.names.includes(service) ? service : hostname,
+    aliases: [
+      ...new Set([
+        hostname,
+        ...addresses,
+        ...interfaces.flatMap(({ names }) => names),
+        ...inHostsFiles.map(([name]) => name),
+      ]),
+    ],
+  };
+}
+
+/**
+ * The servers behind `host:port`: the containers of a service, or a virtual IP. A virtual IP may be
+ * given by a name from `extra_hosts`.
+ */
+export function entriesOf(plan: Addressed, through: string): readonly Server[] {
+  const [host = '', port = ''] = through.split(':');
+  const address = isIPv4(host)
+    ? host
+    : plan.namespaces.flatMap(({ hosts }) => hosts).find(([name]) => name === host)?.[1];
+  if (address === undefined || plan.containers.some(({ service }) => service === host)) {
+    return replicasNamed(plan.containers, host).map((one) => serverOf(plan, one, Number(port)));
+  }
+  return [{ machine: host, id: host, host, address, aliases: [], port: Number(port) }];
+}
+
+/** The server that has a name or address; undefined if none or several have it. */
+export function serverAt(servers: readonly Server[], alias: string): Server | undefined {
+  const [found, other] = servers.filter(({ aliases }) => aliases.includes(alias));
+  return other === undefined ? found : undefined;
+}
+
+/** Where the harness connects to reach a server. `inRun` is any machine of the run. */
+export type EndpointOf = (server: Server, inRun: Host) => Endpoint;
+
+/**
+ * @param named the servers whose certificate must have their name: those that clients connect to
+ * @throws UsageError if a TLS file cannot be read
+ */
+export function endpoints(
+  plan: ComposePlan,
+  tls: TlsOptions | undefined,
+  named: readonly Server[],
+): EndpointOf {
+  const files = tls && tlsFiles(tls, projectFolder(plan.source));
+  const optionsFor = (server: Server): ConnectionOptions => {
+    const name = tls?.serverName ?? server.host;
+    return {
+      ...files,
+      rejectUnauthorized: tls?.insecure !== true,
+      ...(!isIPv4(name) && { servername: name }),
+      checkServerIdentity: (_, certificate) =>
+        named.includes(server) ? checkServerIdentity(name, certificate) : undefined,
+    };
+  };
+  return (server, { address }) => ({
+    name: server.machine,
+    address: harnessAddress(address, plan.reachable, server.address),
+    port: server.port,
+    tls: tls && optionsFor(server),
+  });
+}
+
+function tlsFiles(tls: TlsOptions, folder: string): Pick<ConnectionOptions, 'ca' | 'cert' | 'key'> {
+  try {
+    return Object.fromEntries(
+      (['ca', 'cert', 'key'] as const).flatMap((kind) => {
+        const path = tls[kind];
+        return path === undefined ? [] : [[kind, readFileSync(resolve(folder, path), 'utf8')]];
+      }),
+    );
+  } catch (cause) {
+    throw new UsageError(`tls: expected a readable file: ${messageOf(cause)}`, {
+      hint: 'The path is relative to the folder of the Compose file.',
+      cause,
+    });
+  }
+}
+
+/** Each client starts at another server. */
+export const rotated = <T>(items: readonly T[], by: number): readonly T[] => [
+  ...items.slice(by % items.length),
+  ...items.slice(0, by % items.length),
+];
+
+/** The first machine or node of a system, which has at least one. */
+export function firstOf<One>(machines: readonly One[]): One {
+  const [first] = machines;
+  if (first === undefined) throw new RangeError('the system runs on no machine');
+  return first;
+}
+
+/** The server on a machine that is known to have one. */
+export function serverOn(servers: readonly Server[], { name }: Pick<Host, 'name'>): Server {
+  const found = servers.find(({ machine }) => machine === name);
+  if (found === undefined) throw new RangeError(`${name} runs no node of this system`);
+  return found;
+}

@@ -1,0 +1,103 @@
+import { allAfterSettled } from '../core/async/all-after-settled.ts';
+import type { PollResult } from '../core/async/eventually.ts';
+import type { Machine } from '../core/cluster/machine.ts';
+import type { Service } from '../core/cluster/service.ts';
+import { CRASH_LOOP_RESTARTS, exitedError } from '../core/cluster/service-startup.ts';
+import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
+import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
+import type { System } from '../core/model/system.ts';
+import { firstOf, type Server } from './directory.ts';
+import { LoginRefused, type Members, type Protocol } from './protocol.ts';
+
+/** A proxy needs a few health checks, and a virtual IP an election, after the nodes are ready. */
+const ENTRY_WITHIN_MS = 30_000;
+
+/** After this time, a refusal is shown. Only one by TLS ends the wait, because a script may create the user much later. */
+const REFUSED_FOR_MS = 15_000;
+
+/** Waits until a cluster that Compose has started accepts the credentials, is redundant, and is reachable for clients. */
+export const formOf =
+  (members: Members, protocol: Protocol, withinMs: number): System['form'] =>
+  async (machines, options) => {
+    const { name, nodes, sentinels, entries } = members;
+    members.follow(machines);
+    const services = machines
+      .flatMap((machine) => machine.services)
+      .filter(({ system }) => system === name);
+    const waiting = { ...options, services, withinMs, assertAlive: assertAliveSince() };
+    const logInAt = (servers: readonly Server[], how: StartupWaitOptions) =>
+      allAfterSettled(
+        servers.map((server) =>
+          untilLoggedIn(server, firstOf(machines), { members, protocol }, how),
+        ),
+      );
+    options.progress(`waiting for ${name} to form a cluster`);
+    await logInAt([...nodes, ...sentinels], waiting);
+    await protocol.inspect?.(machines);
+    const { watch, redundancy, redundancyWithoutLoad = redundancy } = protocol;
+    await untilRedundant(
+      `${name} has full redundancy`,
+      machines,
+      { watch, redundancy: redundancyWithoutLoad },
+      waiting,
+    );
+    await logInAt(entries, { ...waiting, withinMs: Math.min(withinMs, ENTRY_WITHIN_MS) });
+  };
+
+/** Node's codes for a certificate that is not accepted, and for a peer that does not speak TLS. */
+const TLS_ERROR = /CERT|SIGNATURE|^ERR_SSL_|^HANDSHAKE_(NO_)?SSL/;
+
+async function untilLoggedIn(
+  server: Server,
+  inRun: Machine,
+  { members, protocol: { logIn } }: { readonly members: Members; readonly protocol: Protocol },
+  options: StartupWaitOptions,
+): Promise<void> {
+  if (logIn === undefined) return;
+  const { clock, progress } = options;
+  const place = `${server.id}:${server.port}`;
+  const keys = members.sentinels.includes(server) ? '`sentinelPassword`' : '`user`, `password`';
+  let refusal: { readonly since: number; readonly state: string } | undefined;
+  const refused = (state: string) =>
+    new HarnessError(
+      'LOGIN_REFUSED',
+      `${members.name}: expected to log in at ${place}, but: ${state}`,
+      {
+        hint: `Check ${keys} and \`tls\` of the system ${members.name}. If the project creates the user later, raise \`startWithin\`.`,
+      },
+    );
+  const poll = async (): Promise<PollResult<true>> => {
+    try {
+      await logIn(server, inRun);
+      return { done: true };
+    } catch (error) {
+      const state = members.mask(messageOf(error));
+      const isOfTls = TLS_ERROR.test(codeOf(error));
+      const since = refusal?.since ?? clock.now();
+      refusal = isOfTls || error instanceof LoginRefused ? { since, state } : undefined;
+      if (refusal === undefined || clock.now() - since < REFUSED_FOR_MS) return { state };
+      if (isOfTls) throw refused(state);
+      progress(`${members.name} refuses the login; waiting for the project to create that user`);
+      return { state };
+    }
+  };
+  const what = `${members.name} accepts a login at ${place}`;
+  await whileRunning(what, poll, { ...options, everyMs: 250 }).catch((error: unknown) => {
+    throw refusal !== undefined && codeOf(error) === 'TIMEOUT' ? refused(refusal.state) : error;
+  });
+}
+
+/** A node may exit until its peers are up, if its restart policy starts it again. */
+function assertAliveSince(): (service: Service) => Promise<void> {
+  const restartsAtFirst = new Map<Service, number>();
+  return async (service) => {
+    const { running, exitCode, facts = {} } = await service.state();
+    const restarts = Number(facts['restarts']);
+    const before = restartsAtFirst.get(service) ?? restarts;
+    restartsAtFirst.set(service, before);
+    const isLooping = restarts - before >= CRASH_LOOP_RESTARTS;
+    if (!isLooping && (running || facts['container'] === 'restarting')) return;
+    const what = isLooping ? `exited ${restarts} times` : `exited with code ${exitCode}`;
+    throw exitedError(service, what, await service.lastLines());
+  };
+}

@@ -1,0 +1,161 @@
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { literalProject, literalRead } from '../../platforms/compose/testing/literal-project.ts';
+import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { optionsSchema } from '../options.ts';
+import { findInFiles } from './files/clusters.ts';
+import { projectFileFor } from './project-file.ts';
+
+function init(services: Parameters<typeof literalProject>[0], folder = '/srv/shop') {
+  const read = literalRead(literalProject(services), folder);
+  const { text, found } = projectFileFor(read, findInFiles(read), folder);
+  const { topology, scenarios } = parse(text);
+  return {
+    text,
+    found,
+    scenarios,
+    systems: optionsSchema.shape.systems.parse(topology.compose.systems),
+  };
+}
+
+test('servers, sentinels, tools and jobs of one image are distinguished', () => {
+  const { systems, text } = init({
+    main: {
+      image: 'valkey/valkey:8',
+      command: ['valkey-server', '--port', '6380', '--requirepass', 'literal-secret'],
+    },
+    copy: { image: 'valkey/valkey:8', command: ['valkey-server', '--port', '6381'] },
+    watcher: {
+      image: 'valkey/valkey:8',
+      command: ['valkey-server', '/etc/watch.conf', '--sentinel'],
+      deploy: { replicas: 3 },
+    },
+    fill: { image: 'valkey/valkey:8', command: ['valkey-cli', 'set', 'a', 'b'] },
+    metrics: { image: 'oliver006/redis_exporter' },
+  });
+  expect(systems).toEqual({
+    kv: {
+      protocol: 'redis',
+      nodes: ['main', 'copy'],
+      port: { main: 6380, copy: 6381 },
+      sentinels: ['watcher'],
+      password: { option: 'requirepass' },
+    },
+  });
+  expect(text).not.toContain('literal-secret');
+});
+
+test('an unknown image is recognised by its port, and a password file by its secret', () => {
+  const node = {
+    image: 'registry.example/sql',
+    expose: ['3306'],
+    environment: { MYSQL_ROOT_PASSWORD_FILE: '/run/secrets/root' },
+    secrets: [{ source: 'root' }],
+  };
+  expect(init({ a: node, b: node }).systems).toEqual({
+    db: { protocol: 'mysql', nodes: ['a', 'b'], user: 'root', password: { secret: 'root' } },
+  });
+});
+
+test('clients go through the HAProxy frontend for writes', () => {
+  const folder = temporaryFolder({
+    'haproxy.cfg':
+      'listen reads\n bind *:3307\n server a a:3306\nfrontend sql\n bind *:13306\n default_backend nodes\nbackend nodes\n server a a:3306\n',
+  });
+  const proxy = {
+    image: 'haproxy',
+    volumes: [{ type: 'bind', source: `${folder}/haproxy.cfg`, target: '/haproxy.cfg' }],
+  };
+  const { systems, scenarios } = init({ a: { image: 'mariadb' }, lb: proxy }, folder);
+  expect(systems['db']).toMatchObject({ through: 'lb:13306' });
+  expect(scenarios[2]).toMatchObject({
+    name: 'db-proxy',
+    schedule: [{ target: { named: ['lb'] } }],
+  });
+});
+
+test('what cannot be determined is a marked line', () => {
+  const { text } = init({
+    a: { image: 'mariadb' },
+    proxy: {
+      image: 'proxysql/proxysql',
+      depends_on: { a: { condition: 'service_started' } },
+      expose: ['6032', '6033'],
+    },
+  });
+  expect(text).toMatch(/# through: proxy:6033 +# TODO/);
+  expect(text).toMatch(/# password: \$PASSWORD +# TODO/);
+});
+
+test('a product that is not known gets a system for the own client', () => {
+  const { systems, text } = init({
+    one: { image: 'mongo' },
+    two: { image: 'mongo' },
+    lock: { image: 'etcd' },
+  });
+  expect(systems).toEqual({
+    store: { protocol: 'client', nodes: ['one', 'two'], client: 'client' },
+  });
+  expect(text).toMatch(/client: client +# TODO/);
+});
+
+test('one warning names all services without a restart policy, and an operator starts them', () => {
+  const { found, text } = init({
+    a: { image: 'redis', restart: 'always' },
+    b: { image: 'redis' },
+    app: { image: 'shop', depends_on: { job: { condition: 'service_completed_successfully' } } },
+    job: { image: 'shop' },
+  });
+  expect(found).toEqual([
+    'guessed kv (redis): a, b',
+    expect.stringMatching(/^left out app, job: the files do not show/),
+    expect.stringMatching(/^warning: .* no restart policy.*: b, app$/),
+    expect.stringContaining('restart: always'),
+  ]);
+  expect(text).toContain('operatorStarts: [b, app]');
+});
+
+test('a single server gets short faults, and every limit is marked as a proposal', () => {
+  const { scenarios, text } = init({ a: { image: 'redis' } });
+  expect(scenarios[1]).toMatchObject({
+    name: 'kv-restart',
+    schedule: [
+      { fault: { kill: { downFor: '3s' } } },
+      { fault: { 'power-cycle': { offFor: '3s' } } },
+    ],
+  });
+  expect(text.match(/(atMost|nothing-lost).*/g)).toEqual(
+    Array(3).fill(expect.stringContaining('a proposal')),
+  );
+  expect(text).toMatch(/# password: \$PASSWORD +# TODO/);
+});
+
+test('neither a vendor, a registry nor the value of an option decides the product', () => {
+  const { systems } = init({
+    db: { image: 'host:5000/mariadb:11', command: ['--user=mysql', '--server-id=1'] },
+    documents: { image: 'percona/percona-server-mongodb' },
+    monitor: { image: 'percona/pmm-server' },
+    front: { image: 'mysql/community-router' },
+  });
+  expect(systems).toEqual({ db: { protocol: 'mysql', nodes: ['db'] } });
+});
+
+test('the faults hit the node that serves until clients are served again, and each Sentinel alone', () => {
+  const sentinel = { image: 'redis', command: ['redis-server', '/s.conf', '--sentinel'] };
+  const { scenarios } = init({
+    a: { image: 'redis' },
+    b: { image: 'redis' },
+    // YAML would read these names as other types.
+    '123': sentinel,
+    true: sentinel,
+  });
+  const serving = { until: 'served', target: { role: 'serving', of: 'kv' } };
+  expect(scenarios).toMatchObject([
+    { name: 'blackout' },
+    { name: 'kv-failover', schedule: [serving, serving, serving] },
+    {
+      name: 'kv-sentinel',
+      schedule: [{ target: { named: ['123'] } }, { target: { named: ['true'] } }],
+    },
+  ]);
+});

@@ -1,0 +1,129 @@
+import { globSync, statSync } from 'node:fs';
+import { basename, join, relative } from 'node:path';
+import { filesBelow, textOf } from '../../../platforms/compose/project/mounted-files.ts';
+import { projectFolder } from '../../../platforms/compose/project/program.ts';
+import { unescaped } from '../../../platforms/compose/project/project.ts';
+import { referredFiles } from '../../../platforms/compose/project/referred-files.ts';
+import {
+  lookUp,
+  optionOf,
+  type ReadProject,
+  type Reference,
+  valueAfter,
+} from '../../../platforms/compose/project/secrets.ts';
+import { outsideVariables } from '../../../platforms/compose/project/variables.ts';
+
+/** A value in a project that may be a part of a login, with the way to refer to it. */
+export interface Candidate {
+  readonly value: string;
+  readonly reference: Reference;
+  /** The service in whose definition it is. */
+  readonly service?: string;
+}
+
+export type Candidates = Readonly<Record<'user' | 'password' | 'vhost', readonly Candidate[]>>;
+
+const PASSWORD_NAME = /pass|pwd?$|secret|auth|credential/i;
+
+/** The texts that precede a password in a configuration file, a script, a Dockerfile or a URL. */
+const BEFORE_PASSWORD =
+  /(?<![\w.-])[\w.-]{0,60}(?:pass|passwd|password|pwd|auth)\b|(?:['"`]?[\w-]{1,32}['"`]?@\S{1,60} +)?identified(?: with \S+)? by|add_user +\S+|\buser +\S+ +on\b[^>\n]{0,80}(?= >)|:\/\/[\w.-]*(?=:[^\s@/]+@)/gi;
+
+const USER =
+  /(?:(?:user(?:name)?(?: if not exists)?|\bto)["']?[ \t:=,]+(?:<<)?["'`]?|"name": *"(?=[^}]{0,200}"password)|:\/\/(?=[\w.-]+:[^\s@/]+@))([\w.-]+)/gi;
+
+const VHOST = /(?:vhost|server_?name|hdr\(host\)(?: -i)?)["']?[ \t:=]+["']?([\w./-]+)/gi;
+
+/**
+ * The users and passwords that a project contains, the likely ones first. They need not be right, because
+ * the servers decide.
+ */
+export function candidatesIn(read: ReadProject, scriptPaths: readonly string[]): Candidates {
+  const { project, source } = read;
+  const services = Object.entries(project.services);
+  const variables = [
+    ...services.flatMap(([service, { environment = {} }]) =>
+      Object.entries(environment).map(([name, value]) => ({
+        name,
+        service,
+        value: unescaped(value ?? ''),
+      })),
+    ),
+    ...outsideVariables(source, project).map(([name, value]) => ({ name, value })),
+  ]
+    .filter(({ name }) => /^\w+$/.test(name) && !/_FILE$|^(OLD)?PWD$/.test(name))
+    .toSorted((one, other) => Number(/ROOT/.test(other.name)) - Number(/ROOT/.test(one.name)));
+  const named = (pattern: RegExp): readonly Candidate[] =>
+    variables
+      .filter(({ name }) => pattern.test(name))
+      .map(({ name, ...one }) => ({ ...one, reference: `$${name}` }));
+  const secrets = [
+    ...new Set(services.flatMap(([, one]) => (one.secrets ?? []).map((used) => used.source))),
+  ].map((secret) => ({
+    reference: { secret },
+    value: lookUp({ secret }, [], read) ?? '',
+  }));
+  const options = services.flatMap(([service, definition]) =>
+    ['requirepass', 'default_pass'].map((option) => ({
+      service,
+      reference: { option },
+      value: optionOf(option, definition, read) ?? '',
+    })),
+  );
+  const files = textFilesOf(read, scriptPaths);
+  const inFiles = files.flatMap(({ file, text }) => [
+    ...(PASSWORD_NAME.test(basename(file))
+      ? [{ reference: { file }, value: text.split(/\r?\n/)[0] ?? '' }]
+      : []),
+    ...[...new Set(text.match(BEFORE_PASSWORD))]
+      .slice(0, MOST_IN_A_FILE)
+      .map((after) => ({ reference: { file, after }, value: valueAfter(after, text) ?? '' })),
+  ]);
+  const literals = (pattern: RegExp): readonly Candidate[] =>
+    files.flatMap(({ text }) =>
+      [...text.matchAll(pattern)]
+        .slice(0, MOST_IN_A_FILE)
+        .map(([, value = '']) => ({ value, reference: value })),
+    );
+  const present = (all: readonly Candidate[]) =>
+    all.filter(({ value }) => value !== '' && !/^\$[{($]/.test(value));
+  return {
+    user: present([
+      ...named(/USER(_?NAME)?$|LOGIN$/i),
+      ...secrets.filter(({ reference }) => /user/i.test(reference.secret)),
+      ...literals(USER),
+    ]),
+    password: present([...named(PASSWORD_NAME), ...secrets, ...options, ...inFiles]),
+    vhost: present([...named(/VHOST|VIRTUAL_?HOST/i), ...literals(VHOST)]),
+  };
+}
+
+const MOST_IN_A_FILE = 20;
+const MOST_FILES = 100;
+
+const CONFIGURATION =
+  /\.(conf|config|cfg|cnf|acl|env|sh|sql|ya?ml|template)$|Dockerfile[^/]*$|(definitions|rabbit)[^/]*(\/[^/]*)?\.json$|(pass|secret)[^/]*$/i;
+
+/** The Compose files, and the configuration that the project mounts or builds into its images, without comments. */
+function textFilesOf(
+  { source, project, files }: ReadProject,
+  scriptPaths: readonly string[],
+): readonly { readonly file: string; readonly text: string }[] {
+  const { texts, envFiles } = referredFiles(source);
+  const built = Object.values(project.services).flatMap(({ build }) => {
+    const cwd = unescaped(build?.context ?? '');
+    return cwd.startsWith('/')
+      ? globSync(['*', '*/*'], { cwd }).map((path) => join(cwd, path))
+      : [];
+  });
+  const others = [...[...filesBelow(scriptPaths), ...files].map(({ path }) => path), ...built]
+    .filter((path) => CONFIGURATION.test(path))
+    .toSorted((one, other) => one.split('/').length - other.split('/').length);
+  return [...new Set([...texts.keys(), ...envFiles, ...others])]
+    .slice(0, MOST_FILES)
+    .flatMap((path) => {
+      const stats = statSync(path, { throwIfNoEntry: false });
+      const text = (stats && textOf({ path, stats }))?.replaceAll(/^[ \t]*(#|-- ).*/gm, '');
+      return text === undefined ? [] : { file: relative(projectFolder(source), path), text };
+    });
+}

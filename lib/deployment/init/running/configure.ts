@@ -1,0 +1,177 @@
+import { machineNamed } from '../../../core/cluster/machine.ts';
+import { messageOf } from '../../../core/errors/errors.ts';
+import { shortLine } from '../../../core/text/short-line.ts';
+import { firstOf } from '../../directory.ts';
+import { USUAL_PORTS } from '../../members.ts';
+import type { FoundCluster } from '../findings.ts';
+import { type Line, missingPassword } from '../line.ts';
+import type { Group } from './groups.ts';
+import { acceptedLogins, type Login, logInAt, loginLines, protocolAt } from './logins.ts';
+import type { Listener } from './project.ts';
+import { type RouteOptions, type Routes, serversBehind } from './routes.ts';
+import {
+  databaseChoices,
+  namesOf,
+  portLines,
+  queueChoices,
+  sentinelLines,
+  tlsLine,
+} from './settings.ts';
+import { trySystem } from './try-system.ts';
+import { webLoadFor } from './web-load.ts';
+
+export interface ConfigureOptions extends RouteOptions {
+  readonly routes: Routes;
+  /** Gets the reason for each proxy that is not used, by its service. */
+  readonly reasons: Map<string, string>;
+}
+
+const MOST_ATTEMPTS = 6;
+
+/** Finds settings with which a group works as a system. If there are none, it returns the best with their problem. */
+export async function configure(
+  name: string,
+  group: Group,
+  options: ConfigureOptions,
+): Promise<FoundCluster> {
+  const { protocol, nodes } = group;
+  const entry = await entryOf(group, options);
+  const named = {
+    name,
+    protocol,
+    nodes: namesOf(nodes, options),
+    proxies: proxiesOf(entry, group, options),
+  };
+  const front = entry ?? nodes.find(({ virtualIp }) => virtualIp !== undefined);
+  const { hasTls } = firstOf(nodes);
+  const placed = [
+    ...portLines('port', nodes, USUAL_PORTS[protocol][hasTls ? 1 : 0]),
+    ...(await sentinelLines(group, options)),
+    ...(front === undefined
+      ? []
+      : [{ key: 'through', value: `${front.virtualIp ?? front.service}:${front.port}` }]),
+    ...(hasTls
+      ? [
+          await tlsLine(
+            front === undefined ? nodes : [{ ...front, host: front.virtualIp ?? front.host }],
+            options,
+          ),
+        ]
+      : []),
+  ];
+  if (protocol === 'http') {
+    const found = await webLoadFor(nodes, entry, options);
+    const site = { ...named, lines: placed, hasLeader: false };
+    if (typeof found === 'string')
+      return { ...site, problem: `${found}; the workload \`requests\` needs another \`path\`` };
+    const { vhost, ...load } = found;
+    const tried = {
+      ...site,
+      load,
+      lines: [...placed, ...(vhost ? [{ key: 'vhost', value: vhost }] : [])],
+    };
+    return { ...tried, problem: (await trySystem(tried, options)).problem };
+  }
+  const failed: FoundCluster[] = [];
+  for await (const own of choicesFor(group, entry, options)) {
+    const cluster = { ...named, lines: [...placed, ...own] };
+    const { problem, hasFormed, hasRoles } = await trySystem(cluster, options);
+    const found = { ...cluster, problem, hasLeader: protocol === 'amqp' && hasRoles };
+    if (problem === undefined) return found;
+    failed.push(found);
+    if (!hasFormed || failed.length === MOST_ATTEMPTS) break;
+  }
+  const password = missingPassword(
+    'password',
+    'refer to the password, and set `user` if it has one',
+  );
+  return (
+    failed[0] ?? {
+      ...named,
+      lines: [...placed, password],
+      hasLeader: false,
+      problem: await whyNoLogin(nodes, options),
+    }
+  );
+}
+
+/** Each accepted login with each place for the workload's data. */
+async function* choicesFor(
+  { protocol, nodes }: Group,
+  entry: Listener | undefined,
+  options: ConfigureOptions,
+): AsyncGenerator<readonly Line[]> {
+  if (nodes.some((one) => options.logins.get(one) === undefined)) return;
+  for await (const login of acceptedLogins([...nodes, ...(entry ? [entry] : [])], options)) {
+    const lines = loginLines(login, nodes, options);
+    if (lines === undefined) continue;
+    const tls = login.tls === undefined ? [] : [{ key: 'tls', value: login.tls }];
+    const all = nodes.map((server) => ({ server, login }));
+    const choose =
+      protocol === 'mysql' ? databaseChoices : protocol === 'amqp' ? queueChoices : undefined;
+    for (const place of (await choose?.(all, options)) ?? [[]]) yield [...tls, ...lines, ...place];
+  }
+}
+
+async function whyNoLogin(nodes: readonly Listener[], options: ConfigureOptions): Promise<string> {
+  const refusing = nodes.find((one) => options.logins.get(one) === undefined);
+  if (refusing === undefined) return 'its nodes have no login in common, and a run needs one';
+  const refusal = await logInAt([refusing], {}, options).then(() => 'no answer', messageOf);
+  return `${refusing.id} accepts no login that the project contains: ${shortLine(refusal)}`;
+}
+
+/** The first port of a proxy through which the workload can write. */
+async function entryOf(group: Group, options: ConfigureOptions): Promise<Listener | undefined> {
+  const replicas = group.entries.length === 0 ? [] : await replicasIn(group, options);
+  for (const entry of group.entries) {
+    const why = await whyUnusable(entry, { nodes: group.nodes, replicas }, options);
+    if (why === undefined) return entry;
+    options.reasons.set(
+      entry.service,
+      `a proxy whose port ${entry.port} ${why}, so the load goes to the nodes`,
+    );
+  }
+  return undefined;
+}
+
+async function whyUnusable(
+  entry: Listener,
+  { nodes, replicas }: Readonly<Record<'nodes' | 'replicas', readonly Listener[]>>,
+  options: ConfigureOptions,
+): Promise<string | undefined> {
+  const replica = serversBehind(entry, options.routes).find((one) => replicas.includes(one));
+  if (replica !== undefined) return `sends writes to the replica ${replica.id}`;
+  if (entry.hasTls !== firstOf(nodes).hasTls) return 'differs from the nodes in its use of TLS';
+  if (nodes.some((one) => options.logins.get(one) === undefined)) return undefined;
+  const { done } = await acceptedLogins([...nodes, entry], options).next();
+  return done === true ? 'has no login in common with the nodes' : undefined;
+}
+
+/** The nodes that follow a primary. Every broker takes writes, and so do servers that replicate from each other. */
+async function replicasIn(
+  { protocol, nodes }: Group,
+  options: ConfigureOptions,
+): Promise<readonly Listener[]> {
+  if (protocol !== 'mysql' && protocol !== 'redis') return [];
+  const roleOf = async (node: Listener, login: Login = {}) => {
+    await using watcher = protocolAt(node, login, options).watch(
+      machineNamed(options.machines, node.machine),
+      [],
+    );
+    return (await watcher.observe()).role;
+  };
+  const roles = await Promise.all(nodes.map((one) => roleOf(one, options.logins.get(one))));
+  return roles.includes('primary') ? nodes.filter((_, index) => roles[index] === 'replica') : [];
+}
+
+/** With a virtual IP, the proxies that may get it count too. */
+function proxiesOf(
+  entry: Listener | undefined,
+  { entries }: Group,
+  options: ConfigureOptions,
+): readonly string[] {
+  if (entry?.virtualIp === undefined) return entry === undefined ? [] : [entry.service];
+  const isPeer = (one: Listener) =>
+    one.port === entry.port && (entries.includes(one) || one.virtualIp === entry.virtualIp);
+  return namesOf(options.listeners.filter(isPeer), options);
+}

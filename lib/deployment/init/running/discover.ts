@@ -1,0 +1,196 @@
+import { globSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { PlannedScript } from '../../../core/cluster/compose-plan.ts';
+import { assertNoneExited, describeExit } from '../../../core/cluster/service-startup.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { textOf } from '../../../platforms/compose/project/mounted-files.ts';
+import { workingFolder } from '../../../platforms/compose/project/program.ts';
+import { firstOf } from '../../directory.ts';
+import { START_WITHIN_MS } from '../../plan.ts';
+import { ownClientFor } from '../files/clusters.ts';
+import { recognise } from '../files/recognise.ts';
+import { type Findings, type FoundCluster, SYSTEM_NAMES } from '../findings.ts';
+import type { Line } from '../line.ts';
+import { candidatesIn } from './candidates.ts';
+import { type ConfigureOptions, configure } from './configure.ts';
+import { type Group, groupsOf } from './groups.ts';
+import { acceptedLogins, askRedis, type Login, type LoginSearch } from './logins.ts';
+import type { Listener, RunningProject } from './project.ts';
+import { serversBehind, traceRoutes } from './routes.ts';
+import { type Survey, survey } from './survey.ts';
+
+/**
+ * Finds the systems of a running project, and tries each. What the files suggest decides only how long a silent
+ * container is awaited, and what is proposed if no protocol is known.
+ */
+export async function discover(
+  project: RunningProject,
+  script: PlannedScript | undefined,
+): Promise<Findings> {
+  const { read, progress } = project;
+  const guesses = recognise(read);
+  const expected = guesses
+    .filter(({ kind }) => ['mysql', 'amqp', 'redis', 'sentinel'].includes(kind))
+    .map(({ name }) => name);
+  if (script !== undefined) {
+    await survey(project, { expected, until: 'listening' });
+    await project.inspector.runScript(script);
+  }
+  const state = await survey(project, { expected, until: 'joined' });
+  // On a slow host, a server that cannot start may still have been running when Compose returned.
+  if (state.listeners.length === 0)
+    await assertNoneExited(project.machines.flatMap(({ services }) => services));
+  const search = {
+    ...project,
+    plan: { ...project.plan, reachable: state.reachable },
+    candidates: candidatesIn(read, script?.paths ?? []),
+  };
+  progress('trying the credentials that the project contains');
+  const logins = new Map(await Promise.all(state.listeners.map((one) => loggedIn(one, search))));
+  const listeners = [...logins.keys()];
+  progress('following requests through proxies');
+  const routes = await traceRoutes({ ...search, listeners, logins });
+  const options = { ...search, listeners, logins, routes, reasons: await exitsIn(project) };
+
+  const all = groupsOf({ ...state, listeners }, routes);
+  // Many products have a status page, which says nothing about their data.
+  const main = all.filter(
+    ({ protocol, nodes, entries }) => protocol !== 'http' || nodes.length + entries.length > 1,
+  );
+  const groups = main.length > 0 || guesses.some(({ kind }) => kind === 'database') ? main : all;
+  const clusters: FoundCluster[] = [];
+  for (const group of groups) {
+    const found = await configure(nameOf(group, groups), group, options);
+    if (found.protocol !== 'http' || found.problem === undefined || clusters.length === 0)
+      clusters.push(found);
+    else
+      for (const { service } of [...group.nodes, ...group.entries])
+        options.reasons.set(service, found.problem);
+  }
+  const servicesOf = (some: Survey['containers']) =>
+    project.plan.containers
+      .filter(({ id }) => some.some((one) => one.id === id))
+      .map(({ service }) => service);
+  const listening = servicesOf(state.containers.filter((one) => one.listeners.length > 0));
+  const jobs = Object.keys(read.project.services).filter(
+    (name) => !servicesOf(state.containers).includes(name),
+  );
+  const mayBeUnformed = clusters.some(
+    ({ name, protocol, problem }) => problem !== undefined || name !== SYSTEM_NAMES[protocol],
+  );
+  return {
+    clusters:
+      clusters.length > 0
+        ? clusters
+        : [
+            ownClientFor(
+              guesses.filter(({ name }) => listening.length === 0 || listening.includes(name)),
+            ),
+          ],
+    whyLeftOut: (service) => options.reasons.get(service) ?? whyNoSystem(service, state, options),
+    jobs,
+    lines: [
+      ...(script === undefined && mayBeUnformed ? scriptLines(project) : []),
+      ...startWithinLines(state.changedAt - project.startedAt),
+    ],
+    isFromFiles: false,
+  };
+}
+
+/** Why services are down that are no finished jobs. A node that has crashed would otherwise just be missing. */
+async function exitsIn({ machines, plan }: RunningProject): Promise<Map<string, string>> {
+  const exits = new Map<string, string>();
+  for (const one of machines.flatMap(({ services }) => services)) {
+    const { running, exitCode } = await one.state();
+    const service = plan.containers.find(({ id }) => id === one.name)?.service ?? one.name;
+    if (!running) exits.set(service, `warning: ${one.name} ${await describeExit(one, exitCode)}`);
+  }
+  return exits;
+}
+
+/** A job or a definitions file may create the user some seconds after the server listens. */
+const REFUSED_FOR_MS = 15_000;
+
+/** A listener with its first login. Some versions show only after the login that they are a Sentinel. */
+async function loggedIn(
+  server: Listener,
+  search: LoginSearch,
+): Promise<readonly [Listener, Login | undefined]> {
+  const { clock, signal } = search;
+  for (const waitMs of [0, REFUSED_FOR_MS]) {
+    await clock.sleep(waitMs, signal);
+    for await (const login of acceptedLogins([server], search)) {
+      const isSentinel =
+        server.spoken === 'redis' &&
+        (await askRedis({ server, login }, ['SENTINEL', 'MASTERS'], search).then(
+          Array.isArray,
+          () => false,
+        ));
+      return [isSentinel ? { ...server, spoken: 'sentinel' } : server, login];
+    }
+  }
+  return [server, undefined];
+}
+
+/** `db`, or `db-orders` after its first node if several systems have the protocol. */
+function nameOf(group: Group, all: readonly Group[]): string {
+  const usual = SYSTEM_NAMES[group.protocol];
+  const alike = all.filter(({ protocol }) => protocol === group.protocol);
+  const endings = alike.map(({ nodes }) =>
+    firstOf(nodes)
+      .id.toLowerCase()
+      .replaceAll(/[^a-z0-9]/g, '-'),
+  );
+  const place = alike.indexOf(group);
+  return alike.length === 1
+    ? usual
+    : `${usual}-${new Set(endings).size === alike.length ? endings[place] : place + 1}`;
+}
+
+function whyNoSystem(
+  service: string,
+  { containers }: Survey,
+  { plan, listeners, routes }: ConfigureOptions,
+): string {
+  const running = containers.find(({ id }) =>
+    plan.containers.some((one) => one.id === id && one.service === service),
+  );
+  if (running === undefined) return 'a job that has finished';
+  const own = listeners.filter((one) => one.service === service);
+  const proxy = own.find((one) => routes.has(one));
+  if (proxy !== undefined)
+    return `a proxy for ${shortList(serversBehind(proxy, routes).map(({ id }) => id))}; \`through\` takes one proxy, which leads to one system`;
+  if (own.some(({ spoken }) => spoken === 'sentinel'))
+    return 'a Sentinel without a connection to a server of the project';
+  const unknown = [...new Set(running.listeners.map(({ port }) => port))].filter((port) =>
+    own.every((one) => one.port !== port),
+  );
+  if (unknown.length > 0)
+    return `no built-in protocol answers at port ${shortList(unknown.map(String))}; your own client can test it (docs/compose-client.md)`;
+  return own.length === 0
+    ? 'no TCP port is open to the network'
+    : `a single ${firstOf(own).spoken} server at port ${firstOf(own).port}, with no proxy found before it; to test it, add it to \`systems\``;
+}
+
+/** Runs get twice the time that this start has needed. */
+const startWithinLines = (ms: number): readonly Line[] =>
+  2 * ms > START_WITHIN_MS
+    ? [{ key: 'startWithin', value: `${Math.ceil((2 * ms) / 1_000)}s` }]
+    : [];
+
+/** Points to scripts that act on the containers. Only the user knows whether one forms a cluster, or breaks it. */
+function scriptLines({ read }: RunningProject): readonly Line[] {
+  const cwd = workingFolder(read.source);
+  const scripts = globSync(['*.sh', '*/*.sh'], { cwd })
+    .map((name) => join(cwd, name))
+    .filter((path) => {
+      const stats = statSync(path, { throwIfNoEntry: false });
+      return /(docker|compose).* exec /i.test((stats && textOf({ path, stats })) ?? '');
+    })
+    .map((path) => relative(cwd, path))
+    .toSorted();
+  const [first, other] = scripts;
+  if (first === undefined) return [];
+  const todo = `if ${other === undefined ? first : `one of ${shortList(scripts)}`} forms a cluster, run: blackstart init --force --after-up ${other === undefined ? first : '<script>'}`;
+  return [{ key: 'afterUp', value: first, isExample: true, todo }];
+}

@@ -1,0 +1,40 @@
+import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
+import type { Inspector } from '../../../core/cluster/inspector.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { FormOptions } from '../../../core/model/system.ts';
+import type { ReadProject } from '../../../platforms/compose/project/secrets.ts';
+import type { Endpoint } from '../../../systems/clients/endpoint.ts';
+import { endpoints, firstOf, type Server } from '../../directory.ts';
+import type { ComposeOptions, TlsOptions } from '../../options.ts';
+import type { Handshake } from './handshake.ts';
+
+/** A project that has been started without systems. */
+export interface RunningProject extends FormOptions {
+  readonly read: ReadProject;
+  readonly options: ComposeOptions;
+  readonly plan: ComposePlan;
+  readonly machines: readonly Machine[];
+  readonly inspector: Inspector;
+  /** The clock time at which its start began. */
+  readonly startedAt: number;
+}
+
+/** A port of a container that has answered a handshake. */
+export interface Listener extends Server, Handshake {
+  readonly service: string;
+  /** All addresses on which it listens. */
+  readonly addresses: readonly string[];
+  /** One of them that a service has added, such as keepalived. It is also `address` if there is no other. */
+  readonly virtualIp: string | undefined;
+}
+
+/** TLS without a check of the certificate, if the listener needs TLS. */
+export const anyTls = ({ hasTls }: Handshake): TlsOptions | undefined =>
+  hasTls ? { insecure: true } : undefined;
+
+/** Where the harness reaches a server. */
+export const endpointAt = (
+  server: Server,
+  tls: TlsOptions | undefined,
+  { plan, machines }: RunningProject,
+): Endpoint => endpoints(plan, tls, [server])(server, firstOf(machines));

@@ -1,0 +1,233 @@
+import type { ContainerView } from '../../../core/cluster/inspector.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { isHostIn, parseSubnet } from '../../../platforms/compose/project/addresses.ts';
+import { serversOf } from '../../directory.ts';
+import { type Handshake, handshake } from './handshake.ts';
+import { endpointAt, type Listener, type RunningProject } from './project.ts';
+
+/** A connection from one container to a port of another, which stays open. */
+export interface Link {
+  readonly from: string;
+  readonly to: string;
+  readonly port: number;
+}
+
+/** The state in which a project has settled. */
+export interface Survey {
+  readonly containers: readonly ContainerView[];
+  readonly listeners: readonly Listener[];
+  readonly links: readonly Link[];
+  /** The addresses of the plan, and the virtual IPs. */
+  readonly reachable: readonly string[];
+}
+
+export interface SurveyOptions {
+  /** The services whose files suggest a server. They get all the time to answer. */
+  readonly expected: readonly string[];
+  /** `listening` does not wait for servers to join each other. */
+  readonly until: 'listening' | 'joined';
+}
+
+const POLL_MS = 1_500;
+/** Longer than the first VRRP election, and than two health checks of HAProxy. */
+const QUIET_MS = 5_000;
+const PATIENCE_MS = 20_000;
+const AT_MOST_MS = 150_000;
+/** Time counts this much while the host is overloaded. */
+const BUSY_WEIGHT = 0.5;
+
+/**
+ * Polls until ports, protocols and links have stopped changing. Nothing announces that a project is
+ * complete, so it waits longer while a container may still start to serve, or join another.
+ */
+export async function survey(
+  project: RunningProject,
+  options: SurveyOptions,
+): Promise<Survey & { readonly changedAt: number }> {
+  const { clock, signal, progress, isHostBusy } = project;
+  const handshakes = new Map<string, Handshake>();
+  let last: Survey = {
+    containers: [],
+    listeners: [],
+    links: [],
+    reachable: project.plan.reachable,
+  };
+  let [quietMs, totalMs] = [0, 0];
+  let changedAt = clock.now();
+  for (;;) {
+    const beganAt = clock.now();
+    const now = await poll(project, last, handshakes);
+    const hasChanged = summaryOf(now) !== summaryOf(last);
+    if (hasChanged) [quietMs, changedAt] = [0, clock.now()];
+    const { ids, forMs } = awaitedIn(now, project, options);
+    if (quietMs >= forMs || totalMs >= AT_MOST_MS) return { ...now, changedAt };
+    // What a script does after its sleep needs time too.
+    if (forMs === AT_MOST_MS) quietMs = 0;
+    progress(
+      'asking each port for its protocol',
+      ids.length > 0 ? `waiting for ${shortList(ids)}` : undefined,
+    );
+    await clock.sleep(POLL_MS, signal);
+    const passedMs = (clock.now() - beganAt) * (isHostBusy?.() === true ? BUSY_WEIGHT : 1);
+    [last, quietMs, totalMs] = [now, quietMs + passedMs, totalMs + passedMs];
+  }
+}
+
+/** Galera's own ports. A stray connection there takes the place of a state transfer, or crashes older versions. */
+const NEVER_ASKED: readonly number[] = [4444, 4567, 4568];
+
+async function poll(
+  project: RunningProject,
+  last: Survey,
+  handshakes: Map<string, Handshake>,
+): Promise<Survey> {
+  const containers = await project.inspector.containers();
+  const ports = containers.flatMap((one) => portsOf(one, project));
+  const reachable = [
+    ...new Set([...last.reachable, ...ports.flatMap(({ virtualIp }) => virtualIp ?? [])]),
+  ];
+  if (reachable.length > last.reachable.length) await project.inspector.forward(reachable);
+  const extended = { ...project, plan: { ...project.plan, reachable } };
+  const listeners = await Promise.all(
+    ports.map(async (one) => {
+      const key = `${one.id}:${one.port}`;
+      const found = handshakes.get(key) ?? (await handshake(endpointAt(one, undefined, extended)));
+      if (found === undefined) return [];
+      handshakes.set(key, found);
+      return { ...one, ...found };
+    }),
+  );
+  return {
+    containers,
+    reachable,
+    listeners: listeners.flat(),
+    links: linksIn(containers, last.containers),
+  };
+}
+
+/** The ports that a run could connect to: those at a container's first address, or at a virtual IP. */
+function portsOf(
+  { id, listeners }: ContainerView,
+  { plan }: RunningProject,
+): readonly Omit<Listener, keyof Handshake>[] {
+  const given = plan.namespaces.flatMap(({ interfaces }) =>
+    interfaces.map(({ address }) => address),
+  );
+  const subnets = plan.networks.flatMap(
+    ({ gateway, prefixLength }) => parseSubnet(`${gateway}/${prefixLength}`) ?? [],
+  );
+  const service = plan.containers.find((one) => one.id === id)?.service ?? id;
+  return [...Map.groupBy(listeners, ({ port }) => port)]
+    .filter(([port]) => !NEVER_ASKED.includes(port))
+    .toSorted(([one], [other]) => one - other)
+    .flatMap(([port, own]) => {
+      const addresses = own.map(({ address }) => address);
+      const virtualIp = addresses.find(
+        (one) => !given.includes(one) && subnets.some((subnet) => isHostIn(subnet, one)),
+      );
+      return serversOf(plan, [id], () => port).flatMap((server) => {
+        const address = addresses.includes(server.address) ? server.address : virtualIp;
+        return address === undefined ? [] : { ...server, service, address, addresses, virtualIp };
+      });
+    });
+}
+
+/** A connection counts if two polls have seen it. A health check or a waiting script makes a new one each time. */
+function linksIn(now: readonly ContainerView[], before: readonly ContainerView[]): readonly Link[] {
+  const earlier = new Set(
+    before.flatMap(({ id, connections }) => connections.map((one) => JSON.stringify([id, one]))),
+  );
+  return now.flatMap(({ id: from, connections }) =>
+    connections
+      .filter((one) => earlier.has(JSON.stringify([from, one])))
+      .flatMap(({ address, port }) =>
+        now
+          .filter(({ listeners }) =>
+            listeners.some((one) => one.address === address && one.port === port),
+          )
+          .map(({ id: to }) => ({ from, to, port })),
+      ),
+  );
+}
+
+/** The protocols whose servers can replicate. */
+export const REPLICATING = ['mysql', 'amqp', 'redis'] as const;
+
+/** Divides servers of one protocol into those that keep connections to each other. */
+export function linkedGroups(
+  servers: readonly Listener[],
+  links: readonly Link[],
+): readonly (readonly Listener[])[] {
+  // A shovel or a federation connects two clusters, as a client does.
+  const connects = (one: Listener, other: Listener) =>
+    links.some(
+      ({ from, to, port }) =>
+        from === one.id && to === other.id && (other.spoken !== 'amqp' || port !== other.port),
+    );
+  return groupsBy(
+    servers,
+    (one, other) => one.id === other.id || connects(one, other) || connects(other, one),
+  );
+}
+
+/** The connected components of a symmetric relation, in the order of `all`. */
+export function groupsBy<T>(
+  all: readonly T[],
+  areRelated: (one: T, other: T) => boolean,
+): readonly (readonly T[])[] {
+  const groups: (readonly T[])[] = [];
+  for (const first of all) {
+    if (groups.some((group) => group.includes(first))) continue;
+    const group = new Set([first]);
+    for (const one of group) for (const other of all) if (areRelated(one, other)) group.add(other);
+    groups.push(all.filter((one) => group.has(one)));
+  }
+  return groups;
+}
+
+const groupIds = ({ listeners, links }: Survey): readonly (readonly (readonly string[])[])[] =>
+  REPLICATING.map((protocol) =>
+    linkedGroups(
+      listeners.filter(({ spoken }) => spoken === protocol),
+      links,
+    ).map((group) => group.map(({ id }) => id)),
+  );
+
+/** An application opens and closes connections all the time, so only those between servers count. */
+const summaryOf = (state: Survey): string =>
+  JSON.stringify([
+    state.containers.map(({ id }) => id),
+    state.listeners.map(({ id, port, virtualIp }) => [id, port, virtualIp]),
+    groupIds(state),
+  ]);
+
+/** The containers that may still change, and for how long nothing must happen until that is given up. */
+function awaitedIn(
+  state: Survey,
+  { plan }: RunningProject,
+  { expected, until }: SurveyOptions,
+): { readonly ids: readonly string[]; readonly forMs: number } {
+  const silent = state.containers
+    .filter(({ id, listeners, declaredPorts }) => {
+      const own = state.listeners.filter((one) => one.id === id);
+      if (own.some(({ spoken }) => spoken !== 'http')) return false;
+      return listeners.length === 0
+        ? declaredPorts.length > 0
+        : listeners.some(({ port }) => own.every((one) => one.port !== port));
+    })
+    .map(({ id }) => id);
+  const overdue = plan.containers
+    .filter(({ id, service }) => expected.includes(service) && silent.includes(id))
+    .map(({ id }) => id);
+  if (overdue.length > 0) return { ids: overdue, forMs: AT_MOST_MS / 2 };
+  const apart =
+    until === 'joined'
+      ? groupIds(state)
+          .filter(({ length }) => length > 1)
+          .flat(2)
+      : [];
+  const ids = [...new Set([...silent, ...apart])];
+  if (ids.length === 0) return { ids, forMs: QUIET_MS };
+  const isSleeping = apart.length > 0 && state.containers.some((one) => one.isSleeping);
+  return { ids, forMs: isSleeping ? AT_MOST_MS : PATIENCE_MS };
+}

@@ -1,0 +1,93 @@
+import { eventually, type PollResult } from '../../../core/async/eventually.ts';
+import { messageOf } from '../../../core/errors/errors.ts';
+import type { DataModel } from '../../../core/model/system.ts';
+import type { Workload } from '../../../core/model/workload.ts';
+import { firstOf } from '../../directory.ts';
+import { formOf } from '../../form.ts';
+import { protocolOf } from '../../members.ts';
+import { optionsSchema } from '../../options.ts';
+import { planProject } from '../../plan.ts';
+import type { FoundCluster } from '../findings.ts';
+import { WORKLOADS } from '../scenarios.ts';
+import type { RunningProject } from './project.ts';
+
+/** How far a system got. */
+export interface Attempt {
+  readonly hasFormed: boolean;
+  /** Whether the login may see the roles of the nodes. */
+  readonly hasRoles: boolean;
+  readonly problem?: string;
+}
+
+const FORMS_WITHIN_MS = 60_000;
+
+/** A proxy needs a few health checks until it uses the nodes. */
+const SERVES_WITHIN_MS = 15_000;
+
+/**
+ * Does with the settings of a system what a run does before its first fault: it logs in at every node, waits
+ * for full redundancy, creates the workload's table or queue, and sends an operation.
+ */
+export async function trySystem(
+  {
+    name,
+    protocol: word,
+    nodes,
+    lines,
+    load,
+  }: Pick<FoundCluster, 'name' | 'protocol' | 'nodes' | 'lines' | 'load'>,
+  project: RunningProject,
+): Promise<Attempt> {
+  const settings = lines.flatMap(({ key, value, isExample }) => (isExample ? [] : [[key, value]]));
+  const reached = { hasFormed: false, hasRoles: false };
+  let { mask } = project.plan;
+  try {
+    const systems = optionsSchema.shape.systems.parse({
+      [name]: { protocol: word, nodes, ...Object.fromEntries(settings) },
+    });
+    const planned = planProject({ ...project.options, systems });
+    const { members, options } = firstOf(planned.systems);
+    mask = members.mask;
+    await project.inspector.forward(planned.plan.reachable);
+    const servers = [...members.nodes, ...members.sentinels];
+    const machines = project.machines.filter((one) =>
+      servers.some(({ machine }) => machine === one.name),
+    );
+    const protocol = protocolOf(members, options);
+    await formOf(members, protocol, FORMS_WITHIN_MS)(machines, project);
+    Object.assign(reached, { hasFormed: true, hasRoles: (protocol.notes?.() ?? []).length === 0 });
+    const workload = WORKLOADS[word]({ on: name, ...load });
+    await serveOnce(protocol.vocabularies[workload.vocabulary], workload, { ...project, machines });
+    return reached;
+  } catch (error) {
+    project.signal?.throwIfAborted();
+    return { ...reached, problem: mask(messageOf(error)).replaceAll(/\s+/g, ' ') };
+  } finally {
+    await project.inspector.forward(project.plan.reachable);
+  }
+}
+
+async function serveOnce(
+  model: DataModel | undefined,
+  { vocabulary, settings = {}, timeoutMs, operation }: Workload,
+  { machines, clock, signal }: RunningProject,
+): Promise<void> {
+  if (model === undefined) throw new RangeError(`the protocol has no data model ${vocabulary}`);
+  await model.prepare(machines, settings);
+  await using client = model.open(machines, { clock, lane: 0, timeoutMs, settings });
+  let id = -1;
+  const poll = async (): Promise<PollResult<true>> => {
+    id += 1;
+    const next = operation(id);
+    // An empty queue can be read by a user who may not write.
+    if (next.f === 'receive') return poll();
+    const outcome = await client.invoke(next);
+    return outcome.type === 'ok' ? { done: true } : { state: outcome.error.message };
+  };
+  await eventually('an operation succeeds', poll, {
+    clock,
+    signal,
+    withinMs: SERVES_WITHIN_MS,
+    everyMs: 500,
+  });
+}

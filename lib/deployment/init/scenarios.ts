@@ -1,0 +1,149 @@
+import { isIPv4 } from 'node:net';
+import { cache } from '../../scenario/workloads/cache.ts';
+import { queue } from '../../scenario/workloads/queue.ts';
+import { requests } from '../../scenario/workloads/requests.ts';
+import { set } from '../../scenario/workloads/set.ts';
+import { type FoundCluster, throughHost, valuesOf } from './findings.ts';
+import { inline } from './line.ts';
+
+/** A target for each container of these services, as YAML. */
+type TargetsOf = (services: readonly string[]) => readonly string[];
+
+/** The scenarios that `init` writes, as lines of YAML. The power cut of all machines is first, because it tests all stored data. */
+export const scenarioLines = (
+  clusters: readonly FoundCluster[],
+  targetsOf: TargetsOf,
+): readonly string[] => [
+  ...blackoutLines(clusters),
+  ...clusters.flatMap((one) => {
+    const [first = '', other] = targetsOf(one.nodes);
+    return [
+      ...(other === undefined ? restartLines(one, first) : failoverLines(one)),
+      ...proxyLines(one, targetsOf),
+      ...sentinelLines(one, targetsOf),
+    ];
+  }),
+];
+
+/** The workload for each protocol. */
+export const WORKLOADS = {
+  mysql: set,
+  redis: set,
+  client: set,
+  amqp: queue,
+  memcached: cache,
+  http: requests,
+} as const;
+
+const keepsData = ({ protocol }: FoundCluster): boolean =>
+  protocol !== 'memcached' && protocol !== 'http';
+
+const workloadLine = ({ name, protocol, load }: FoundCluster): string =>
+  `    - ${WORKLOADS[protocol].recipe.word}: ${inline({ on: name, name, ratePerSecond: 50, clients: 3, ...load })}`;
+
+const limitLine = (seconds: number): string =>
+  `    - { measure: rto.all, atMost: ${seconds}s }   # a proposal: write the downtime that you can accept`;
+
+const NOTHING_LOST = '    - nothing-lost   # a proposal: a cache, for example, may lose writes';
+
+/** A single server has no failover. The questions are whether it keeps its data, and when it is back. */
+const restartLines = (cluster: FoundCluster, target: string): readonly string[] =>
+  scenario(cluster, {
+    name: `${cluster.name}-restart`,
+    title: `The only server of ${cluster.name} is killed and loses power, for 3 s each`,
+    faults: [
+      `{ kill: { downFor: 3s } }, target: ${target}`,
+      `{ power-cycle: { offFor: 3s } }, target: { role: serving, of: ${cluster.name} }`,
+    ],
+    limitSeconds: 60,
+  });
+
+/** Each fault outlasts the limit unless clients are served, so a cluster that only waits for its node fails. */
+function failoverLines(cluster: FoundCluster): readonly string[] {
+  const { name, hasLeader } = cluster;
+  const serving = `{ role: serving, of: ${name} }`;
+  // The leader of a queue carries all messages, whichever nodes the clients are connected to.
+  const busiest = hasLeader ? `{ role: primary, of: ${name} }` : serving;
+  return scenario(cluster, {
+    name: `${name}-failover`,
+    title: `The node that serves ${name} is killed, is partitioned, and loses power`,
+    faults: [
+      `{ kill: { downFor: 60s } }, until: served, target: ${serving}`,
+      `{ partition: { lasts: 60s } }, until: served, target: ${busiest}`,
+      `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
+      ...(isIPv4(throughHost(cluster) ?? '')
+        ? [
+            '{ power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project }',
+          ]
+        : []),
+    ],
+  });
+}
+
+function proxyLines(cluster: FoundCluster, targetsOf: TargetsOf): readonly string[] {
+  const targets = targetsOf(cluster.proxies);
+  const isAlone = targets.length === 1;
+  const fault = isAlone ? '{ kill: { downFor: 3s } }' : '{ kill: { downFor: 22s } }, until: served';
+  return scenario(cluster, {
+    name: `${cluster.name}-proxy`,
+    title: isAlone
+      ? `The only proxy of ${cluster.name} is killed, and clients wait until it is back`
+      : `Each proxy of ${cluster.name} is killed alone`,
+    faults: targets.map((target) => `${fault}, target: ${target}`),
+  });
+}
+
+/** Clients should not notice. If they wait for the Sentinel, the RTO is a lower bound, and no pass. */
+const sentinelLines = (cluster: FoundCluster, targetsOf: TargetsOf): readonly string[] =>
+  scenario(cluster, {
+    name: `${cluster.name}-sentinel`,
+    title: `Each Sentinel of ${cluster.name} is killed alone`,
+    faults: targetsOf(valuesOf(cluster, 'sentinels')).map(
+      (target) => `{ kill: { downFor: 5s } }, target: ${target}`,
+    ),
+  });
+
+interface Faults {
+  readonly name: string;
+  readonly title: string;
+  /** Each is the rest of a schedule entry, from the value of `fault`. */
+  readonly faults: readonly string[];
+  readonly limitSeconds?: number;
+}
+
+/** Empty without faults. */
+function scenario(
+  cluster: FoundCluster,
+  { name, title, faults, limitSeconds = 20 }: Faults,
+): readonly string[] {
+  if (faults.length === 0) return [];
+  return [
+    `- name: ${name}`,
+    `  title: ${title}`,
+    '  workloads:',
+    workloadLine(cluster),
+    '  schedule:',
+    ...faults.map(
+      (one, index) => `    - { at: ${index === 0 ? '1s' : 'after recovery'}, fault: ${one} }`,
+    ),
+    '  expect:',
+    limitLine(limitSeconds),
+    ...(keepsData(cluster) ? [NOTHING_LOST] : []),
+    '',
+  ];
+}
+
+function blackoutLines(clusters: readonly FoundCluster[]): readonly string[] {
+  const stores = clusters.filter(keepsData);
+  return [
+    '- name: blackout',
+    '  title: All machines lose power at once',
+    '  workloads:',
+    ...(stores.length > 0 ? stores : clusters).map(workloadLine),
+    '  schedule:',
+    '    - { at: 3s, fault: { power-cycle: { offFor: 3s } }, target: all }',
+    '  expect:   # a service that stays down fails every scenario',
+    stores.length > 0 ? NOTHING_LOST : limitLine(60),
+    '',
+  ];
+}

@@ -1,0 +1,77 @@
+import { monotonicClock } from '../core/async/clock.ts';
+import { within } from '../core/async/within.ts';
+import type { Machine } from '../core/cluster/machine.ts';
+import type { Observation, Redundancy, Watcher } from '../core/model/system.ts';
+
+export const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
+
+/** A node that does not respond within this time counts as unreachable. */
+const POLL_TIMEOUT_MS = 500;
+
+interface Polled {
+  readonly lost: unknown;
+  destroy(): void;
+}
+
+/** Polls over a dedicated connection, which is opened again after an error or a timeout. */
+export function pollOver<Connection extends Polled>(
+  connect: (withinMs: number) => Promise<Connection>,
+  ask: (connection: Connection) => Promise<Observation>,
+): Watcher {
+  let open: Promise<Connection> | undefined;
+  const drop = (): void => {
+    open?.then(
+      (connection) => connection.destroy(),
+      () => 'it never opened',
+    );
+    open = undefined;
+  };
+  const poll = async (): Promise<Observation> => {
+    open ??= connect(POLL_TIMEOUT_MS);
+    const connection = await open;
+    if (connection.lost) throw new Error('the connection is lost');
+    return ask(connection);
+  };
+  return {
+    observe: async () => {
+      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, poll()).catch(
+        () => 'late' as const,
+      );
+      if (answer !== 'late') return answer.value;
+      drop();
+      return unreachable;
+    },
+    [Symbol.asyncDispose]: async () => drop(),
+  };
+}
+
+/** Each poll asks Docker, which costs more than asking a server. */
+export const CONTAINER_POLL_MS = 500;
+
+/** Polls only whether the containers of a system on a machine are running. */
+export const watchContainers =
+  (system: string, role: Observation['role']) =>
+  (machine: Machine): Watcher => ({
+    observe: async () => {
+      const own = machine.services.filter((service) => service.system === system);
+      const states = await Promise.all(
+        own.map(async (service) => {
+          const { facts = {} } = await service.state().catch(() => ({ facts: undefined }));
+          return [service.name, facts['container'] ?? 'unknown'] as const;
+        }),
+      );
+      const reachable = states.every(([, state]) => state === 'running');
+      return { reachable, role, members: [machine.name], state: Object.fromEntries(states) };
+    },
+    [Symbol.asyncDispose]: async () => undefined,
+  });
+
+/** For a system whose replication cannot be seen. That all nodes are up is not known to be redundancy. */
+export function allUp(observations: ReadonlyMap<string, Observation>): Redundancy {
+  const down = [...observations].filter(([, { reachable }]) => !reachable).map(([name]) => name);
+  return {
+    full: down.length === 0,
+    detail: down.length === 0 ? 'all are up' : `down: ${down.join(', ')}`,
+    known: false,
+  };
+}

@@ -1,0 +1,61 @@
+import { allAfterSettled } from '../core/async/all-after-settled.ts';
+import { machineNamed } from '../core/cluster/machine.ts';
+import type { Traffic } from '../core/model/system.ts';
+import type { Server } from './directory.ts';
+import type { Members } from './protocol.ts';
+
+/**
+ * How to find the nodes that serve, if the harness does not connect to them itself. Behind a proxy,
+ * the bytes at the nodes' port are counted. The port of a user's own client is not known, so all bytes
+ * from outside the cluster are.
+ */
+export function trafficOf({ nodes, entries }: Members): Traffic | undefined {
+  const hasOwnClient = nodes.every(({ port }) => port === 0);
+  if (entries.length === 0 && !hasOwnClient) return undefined;
+  const notFrom = nodes.map(({ machine }) => machine);
+  return {
+    includesPolls: hasOwnClient,
+    count: async (machines, forMs) => {
+      const counts = await allAfterSettled(
+        nodes.map(async ({ machine, port }) => {
+          const filter = hasOwnClient ? { forMs, notFrom } : { forMs, port };
+          return {
+            machine,
+            own: 0,
+            virtual: 0,
+            ...(await machineNamed(machines, machine).receivedBytes?.(filter)),
+          };
+        }),
+      );
+      // A proxy on a node's machine may have the same port on the virtual IP. That address counts only
+      // if its bytes are not passed on to a node.
+      const most = (kind: 'own' | 'virtual') => Math.max(...counts.map((one) => one[kind]));
+      const kind = 2 * most('own') >= most('virtual') ? 'own' : 'virtual';
+      const byMachine = Map.groupBy(counts, ({ machine }) => machine);
+      return new Map(
+        [...byMachine].map(([machine, own]) => [machine, Math.max(...own.map((one) => one[kind]))]),
+      );
+    },
+  };
+}
+
+/** How to find the machine that owns a virtual IP through which clients connect. */
+export function virtualTraffic(entries: readonly Server[]): Traffic | undefined {
+  // Every container has names. A virtual IP has none.
+  const ports = entries.filter(({ aliases }) => aliases.length === 0).map(({ port }) => port);
+  if (ports.length === 0) return undefined;
+  return {
+    includesPolls: false,
+    count: async (machines, forMs) =>
+      new Map(
+        await allAfterSettled(
+          machines.map(async ({ name, receivedBytes }) => {
+            const counts = await allAfterSettled(
+              ports.map(async (port) => receivedBytes?.({ forMs, port })),
+            );
+            return [name, counts.reduce((sum, one) => sum + (one?.virtual ?? 0), 0)] as const;
+          }),
+        ),
+      ),
+  };
+}

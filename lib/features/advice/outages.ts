@@ -1,0 +1,34 @@
+import type { Report } from '../../core/verdict/report.ts';
+
+/**
+ * The downtime of one workload after one fault. It is a lower bound if the outage had not ended.
+ */
+export interface MeasuredOutage {
+  readonly blow: number;
+  readonly workload: string;
+  readonly ms: number;
+}
+
+/**
+ * The outages of a run, including those that had not ended. Faults that are injected in steps are
+ * left out, because there is no prediction for them.
+ */
+export const measuredOutages = ({ measurements }: Report): readonly MeasuredOutage[] =>
+  (measurements.find(({ measure }) => measure.name === 'rto.all')?.findings ?? []).flatMap(
+    (finding) => {
+      const { blow, step, workload } = finding.subject;
+      if (finding.status === 'unknown' || step !== undefined) return [];
+      const ms = finding.status === 'known' ? finding.value : finding.atLeast;
+      return blow === undefined || workload === undefined || ms === 0
+        ? []
+        : [{ blow, workload, ms }];
+    },
+  );
+
+/**
+ * Why the outages of this run may be unreliable; undefined if they are reliable. Even a failed run
+ * can have such a reason.
+ */
+export const inconclusiveReasonOf = ({
+  verdict: { kind, because, doubts },
+}: Report): string | undefined => (kind === 'pass' || kind === 'fail' ? doubts[0] : because);

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { historyOf } from '../../../core/history/event-log.ts';
+import { reportOf } from '../../../core/verdict/report.ts';
+import { measures } from '../../../judge/measures/index.ts';
+import { runInMemory } from '../../../platforms/simulated/run-in-memory.ts';
+import { inconclusiveReasonOf, measuredOutages } from '../outages.ts';
+import { adviceConsole } from './console.ts';
+import { adviceHtml } from './html.ts';
+import { adviceJson } from './json.ts';
+
+test('advice from an inconclusive run gives the reason in every output format', async () => {
+  const { history } = await runInMemory();
+  expect(inconclusiveReasonOf(reportOf(history, measures))).toBeUndefined();
+  const events = [...history.events].filter(({ type }) => type !== 'end');
+  const cut = reportOf(historyOf(history.header, events), measures);
+  const report = {
+    run: 'a',
+    scenario: 'b',
+    outages: measuredOutages(cut),
+    doubt: inconclusiveReasonOf(cut),
+    advice: [],
+  };
+  for (const text of [
+    adviceConsole(report),
+    adviceHtml(report, '.'),
+    JSON.stringify(adviceJson(report)),
+  ]) {
+    expect(text).toContain('the history is truncated');
+  }
+});

@@ -1,0 +1,151 @@
+import type { AttachedMachine, AttachedProject } from '../../core/cluster/attached-project.ts';
+import type { Capability } from '../../core/cluster/capability.ts';
+import { CLIENTS } from '../../core/cluster/network.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { FaultSpec } from '../../core/model/fault.ts';
+import { faults } from '../../scenario/faults/index.ts';
+import { cutOf, partitionSettings } from '../../scenario/faults/network/partition.ts';
+import type { TargetedFault } from './active-fault.ts';
+import { missingInKernel } from './capabilities.ts';
+import type { MissingCapability, Refusal } from './manual-faults.ts';
+
+/** What containers that Blackstart did not start support, if the Docker host's kernel allows it. */
+export const ATTACHED_CAPABILITIES: ReadonlySet<Capability> = new Set([
+  'network-rules',
+  'link-quality',
+]);
+
+const DISKS =
+  'Blackstart does not manage their disks, so it cannot cut their power, fill them or make them fail';
+
+/** Capabilities that only machines built by Blackstart have, each with the reason. */
+const UNSUPPORTED: ReadonlyMap<Capability, string> = new Map([
+  ['disks', DISKS],
+  ['faulty-disks', DISKS],
+  ['own-network', 'Blackstart does not manage their network interfaces or their open connections'],
+  ['name-server', 'Docker resolves their names'],
+  [
+    'skewable-clock',
+    'a clock can be skewed only for services that were started with a skewable clock',
+  ],
+]);
+
+/** Fault kinds, grouped by whether an attached project supports them. */
+export const attachedFaults = Map.groupBy(
+  faults.filter(({ kind }) => kind !== 'none'),
+  ({ needs }) => (needs.some((need) => UNSUPPORTED.has(need)) ? 'never' : 'here'),
+);
+
+/** Names of the fault kinds that an attached project supports (`here`) or does not (`never`). */
+export const kindsOf = (which: 'here' | 'never'): readonly string[] =>
+  (attachedFaults.get(which) ?? []).map(({ kind }) => kind);
+
+/** The capabilities that a project's containers lack, each with the reason. */
+export function missingInProject(
+  { project }: Pick<AttachedProject, 'project'>,
+  lacking: ReadonlyMap<Capability, string>,
+): ReadonlyMap<Capability, MissingCapability> {
+  const hint = `Available faults: ${kindsOf('here').join(', ')}. For the others, start a cluster with blackstart up.`;
+  const notThere = [...UNSUPPORTED].map(
+    ([capability, why]) =>
+      [
+        capability,
+        {
+          because: `the containers of ${project} were not started by Blackstart: ${why}`,
+          cure: hint,
+        },
+      ] as const,
+  );
+  const short = [...lacking].filter(([capability]) => ATTACHED_CAPABILITIES.has(capability));
+  return new Map([...notThere, ...missingInKernel(new Map(short))]);
+}
+
+/**
+ * Returns why a fault cannot be injected into its targets in this project, if there is a reason.
+ */
+export const refusalAt =
+  (project: AttachedProject): Refusal =>
+  (fault, meant) =>
+    checkOwnNetwork(fault, meant, project) ??
+    checkSharedNetwork(fault, meant, project) ??
+    checkPartitionSides(fault, meant, project);
+
+const networkReasons: Readonly<Record<Exclude<AttachedMachine['network'], 'own'>, string>> = {
+  host: 'it uses the host network, so a rule would affect the whole host',
+  none: 'it has no network',
+  foreign: 'it shares the network of a container that is outside the project or is not running',
+};
+
+function checkOwnNetwork(
+  { kind }: FaultSpec,
+  { machines: names }: TargetedFault,
+  { machines }: AttachedProject,
+): UsageError | undefined {
+  const needs = faults.find((fault) => fault.kind === kind)?.needs ?? [];
+  if (!needs.includes('network-rules')) return undefined;
+  for (const { name, network } of machines.filter((one) => names.includes(one.name))) {
+    if (network !== 'own') return refused(kind, name, networkReasons[network]);
+  }
+  return undefined;
+}
+
+/** Faults that end a service's process. */
+const ENDING: readonly string[] = ['kill', 'stop', 'restart', 'memory-squeeze'];
+
+/**
+ * Refuses to end only the container that owns a shared network namespace. The containers that
+ * joined it would have no network until they are restarted too.
+ */
+function checkSharedNetwork(
+  { kind }: FaultSpec,
+  { machines: names, service }: TargetedFault,
+  { machines }: AttachedProject,
+): UsageError | undefined {
+  if (!ENDING.includes(kind) || service === undefined) return undefined;
+  const found = machines.find(({ name, network, services }) => {
+    const [owner] = services;
+    return (
+      names.includes(name) && network === 'own' && services.length > 1 && owner?.name === service
+    );
+  });
+  if (found === undefined) return undefined;
+  const joined = found.services.slice(1).map(({ name }) => name);
+  return refused(
+    kind,
+    `${found.name}/${service}`,
+    `its network ends with it and is shared with ${joined.join(' and ')}; to target all of them: blackstart fault ${kind} ${found.name}`,
+  );
+}
+
+function checkPartitionSides(
+  { kind, settings }: FaultSpec,
+  { machines: names }: TargetedFault,
+  { machines }: AttachedProject,
+): UsageError | undefined {
+  if (kind !== 'partition') return undefined;
+  const rest = machines.map(({ name }) => name).filter((name) => !names.includes(name));
+  const cut = cutOf(partitionSettings.parse(settings), names, rest);
+  const known = [...machines.map(({ name }) => name), CLIENTS];
+  const strange = cut.flatMap(({ from, to }) => [from, to]).find((name) => !known.includes(name));
+  if (strange !== undefined) {
+    return new UsageError(`partition: expected one of ${known.join(', ')}, found '${strange}'`, {
+      hint: 'blackstart status lists the machines.',
+    });
+  }
+  const networksOf = (name: string) =>
+    machines.find((one) => one.name === name)?.networks ?? machines.flatMap((one) => one.networks);
+  const isThere = cut.some(({ from, to }) =>
+    networksOf(from).some((network) => networksOf(to).includes(network)),
+  );
+  if (isThere) return undefined;
+  return refused(
+    kind,
+    names.join(', '),
+    'the target shares no network with the other side of the partition',
+  );
+}
+
+const refused = (kind: string, targets: string, why: string): UsageError =>
+  new UsageError(`${kind}: cannot be injected into ${targets}: ${why}`, {
+    hint: 'blackstart attach --project <name> --dry-run shows the networks of each service.',
+  });

@@ -1,0 +1,224 @@
+import { writeFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import type { Progress } from '../../../core/async/progress.ts';
+import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { relativeTo } from '../../../core/schema/folder.ts';
+import type { Environment } from '../../../platforms/docker/api/endpoint.ts';
+import { thisProcess } from '../../../platforms/docker/api/owner.ts';
+import { prepareRun } from '../../../run/prepare-run.ts';
+import { type InteractiveRun, recordRun } from '../../../run/record-run.ts';
+import { type RunResult, reportRun } from '../../../run/report-run.ts';
+import { faultsAndSteps } from '../../../scenario/faults/index.ts';
+import { parseScenario } from '../../../scenario/files/parse-parts.ts';
+import { encodeDocument, yamlOf } from '../../../scenario/files/write-scenario.ts';
+import { ATTACHED_CAPABILITIES, missingInProject, refusalAt } from '../attached-limits.ts';
+import { capabilitiesFor, missingCapabilities } from '../capabilities.ts';
+import { scenarioOfSpec } from '../cluster-scenario.ts';
+import {
+  type ClusterSpec,
+  type Ended,
+  readCluster,
+  removeClusterState,
+  socketIn,
+  writeDaemon,
+  writeEnded,
+} from '../clusters.ts';
+import { type ManualControl, manualControl } from '../manual-control.ts';
+import { handleRequest } from './handle-request.ts';
+import { serveRequests } from './server.ts';
+import { type WatchedRun, watchedRun } from './watched-run.ts';
+
+/** The file in a run's folder that describes the started cluster: a scenario without a schedule. */
+export const BROUGHT_UP = 'brought-up.yaml';
+
+export interface DaemonOptions {
+  readonly env: Environment;
+  readonly progress: Progress;
+  /** Ends the run, undoes everything and writes a report. */
+  readonly interruption: AbortSignal;
+}
+
+/**
+ * The daemon's main function. It starts the cluster requested in a state folder, serves requests,
+ * and returns when the cluster is down and its report is written.
+ *
+ * As in a normal run, one process owns the clock, the load and the faults. Separate commands would
+ * have to synchronise their clocks.
+ */
+export async function runDaemon(place: string, options: DaemonOptions): Promise<void> {
+  const spec = readCluster(place)?.claim;
+  if (spec === undefined) {
+    throw new UsageError(`${place}: expected the state folder of a cluster, found none`, {
+      hint: 'blackstart up galera starts a cluster and its daemon.',
+    });
+  }
+  writeDaemon(place, { owner: thisProcess() });
+  // A command that is waiting when the run ends gets the result. Otherwise it is stored for later.
+  const kept = startSession(spec, place, options);
+  {
+    await using _ = await serveRequests(socketIn(place), kept.answer);
+    await kept.over;
+  }
+  if (kept.wasReported()) removeClusterState(place);
+  else writeEnded(place, await kept.ending);
+}
+
+interface Session {
+  readonly answer: Parameters<typeof serveRequests>[1];
+  /** Settles when the run has ended. Never rejects. */
+  readonly over: Promise<unknown>;
+  /** Why the run ended, as a message. */
+  readonly ending: Promise<Ended>;
+  /** Whether a command has received that message. */
+  wasReported(): boolean;
+}
+
+function startSession(
+  spec: ClusterSpec,
+  place: string,
+  { env, progress, interruption }: DaemonOptions,
+): Session {
+  const { project } = spec;
+  const scenario = scenarioOfSpec(spec);
+  const offer = project === undefined ? capabilitiesFor(spec.clock) : ATTACHED_CAPABILITIES;
+  const watched = watchedRun(spec.name, scenario.title);
+  const calledOff = new AbortController();
+  const listeners = new Set<Progress>([progress, watched.progress]);
+  const opened = Promise.withResolvers<ManualControl>();
+  let control: ManualControl | undefined;
+  let folder = '';
+  let isReported = false;
+
+  const attend = ({ run, folder: made, lacking }: InteractiveRun) => {
+    folder = made;
+    writeDaemon(place, { owner: thisProcess(), run, folder });
+    const { topology } = scenario;
+    if (project === undefined) {
+      const { document } = relativeTo('/', () => parseScenario(spec.document));
+      writeFileSync(join(folder, BROUGHT_UP), yamlOf(encodeDocument(document, folder)));
+      control = manualControl({
+        topology,
+        faults: faultsAndSteps,
+        withheld: missingCapabilities(offer, lacking),
+      });
+    } else {
+      const withheld = missingInProject(project, lacking);
+      control = manualControl({
+        topology,
+        faults: faultsAndSteps,
+        withheld,
+        refusal: refusalAt(project),
+      });
+    }
+    opened.resolve(control);
+    return control.act;
+  };
+  const [workloads, idle] =
+    spec.load === 'none' ? [[], scenario.workloads] : [scenario.workloads, []];
+  const broadcast: Progress = (words) => {
+    for (const listener of listeners) listener(words);
+  };
+  const run = async (): Promise<RunResult> => {
+    const common = {
+      env,
+      progress: broadcast,
+      signal: AbortSignal.any([interruption, calledOff.signal]),
+    };
+    const { config, profile, seed, reports } = spec;
+    const prepared = await prepareRun(
+      { ...scenario, workloads },
+      { ...common, config, profile, offer, attached: project },
+    );
+    const recorded = await recordRun(prepared, {
+      ...common,
+      seed,
+      reports,
+      watch: watched.watch,
+      attend,
+      idle,
+      replay: (made) =>
+        project === undefined
+          ? `blackstart scenario save <name> --from ${relative(process.cwd(), made)}`
+          : `blackstart attach --project ${project.project}`,
+    });
+    return reportRun(recorded, common);
+  };
+  const running = run();
+  const ending = running.then(endOf, failureOf);
+
+  const stand = async () => {
+    const standing = opened.promise.then((one) => one.running());
+    const failed = ending.then(({ code, message, hint }) => {
+      isReported = true;
+      throw new HarnessError(code, message, { hint });
+    });
+    return Promise.race([standing, failed]);
+  };
+  const down = async () => {
+    if (watched.isRunning()) control?.end();
+    else calledOff.abort(cancelledError(spec.name));
+    await ending;
+    isReported = true;
+    return { folder: (await running).folder };
+  };
+  return {
+    answer: async (order, onProgress) => {
+      listeners.add(onProgress);
+      try {
+        switch (order.order) {
+          case 'stand':
+            return await stand();
+          case 'status':
+            return { folder, live: watched.state() };
+          case 'down':
+            return await down();
+          default:
+            return await handleRequest(
+              order,
+              control ?? notYet(spec.name, watched),
+              scenario.topology,
+            );
+        }
+      } finally {
+        listeners.delete(onProgress);
+      }
+    },
+    over: ending,
+    ending,
+    wasReported: () => isReported,
+  };
+}
+
+function notYet(name: string, watched: WatchedRun): never {
+  throw new UsageError(`${name} is not ready yet: ${watched.state().activity}`, {
+    hint: `blackstart status --name ${name} shows its progress.`,
+  });
+}
+
+const cancelledError = (name: string): HarnessError =>
+  new HarnessError('INTERRUPTED', `${name} was taken down before it was ready`, {
+    hint: 'Start it again; nothing was left behind.',
+  });
+
+interface Ending extends Ended {
+  readonly code: string;
+}
+
+function endOf({ report, folder }: RunResult): Ending {
+  const error = report.history.events.of('end').at(-1)?.error;
+  return {
+    code: error?.code ?? 'ENDED',
+    message: error?.message ?? 'it was taken down',
+    hint: `${error?.hint ?? ''} Its report: ${folder}/report.html.`.trim(),
+  };
+}
+
+/** The ending of a run that could not start. */
+function failureOf(error: unknown): Ending {
+  const isKnown = error instanceof HarnessError;
+  return {
+    code: isKnown ? error.code : 'UNEXPECTED',
+    message: messageOf(error),
+    hint: isKnown ? error.hint : 'This is a bug in Blackstart; please report it.',
+  };
+}

@@ -1,0 +1,83 @@
+import type { Capability } from '../../core/cluster/capability.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { AnyFault } from '../../core/model/fault.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import type { Health } from '../../run/phases/health.ts';
+import type { InteractiveDriver, Stage } from '../../run/phases/stage.ts';
+import {
+  type ManualFaults,
+  type MissingCapability,
+  manualFaults,
+  type Refusal,
+} from './manual-faults.ts';
+import { type ManualLoads, manualLoads } from './manual-loads.ts';
+
+export interface ManualControlOptions {
+  readonly topology: Topology;
+  readonly faults: readonly AnyFault[];
+  /** The capabilities that the machines lack. */
+  readonly withheld: ReadonlyMap<Capability, MissingCapability>;
+  /** An additional check that can refuse a fault for particular machines. */
+  readonly refusal?: Refusal;
+}
+
+/**
+ * Manual control of a cluster. An impossible request is refused with a UsageError and changes
+ * nothing.
+ */
+export interface ManualControl {
+  /** Replaces the schedule. Runs until `end` is called, then heals the active faults. */
+  readonly act: InteractiveDriver;
+  /** Resolves when the cluster is ready. Rejects if it never will be. */
+  running(): Promise<Health>;
+  /** Available only while the cluster is running. */
+  blows(): ManualFaults;
+  /** Available only while the cluster is running. */
+  loads(): ManualLoads;
+  end(): void;
+}
+
+/** Creates the control for a cluster that has not started yet. */
+export function manualControl(options: ManualControlOptions): ManualControl {
+  const { topology } = options;
+  const running = Promise.withResolvers<Health>();
+  const ending = Promise.withResolvers<void>();
+  let hands: { readonly blows: ManualFaults; readonly loads: ManualLoads } | undefined;
+
+  const now = () => {
+    if (hands !== undefined) return hands;
+    throw new UsageError(`${topology.name} is not ready: it is starting or shutting down`, {
+      hint: 'blackstart status shows its progress.',
+    });
+  };
+  return {
+    act: async (stage) => {
+      const injections = manualFaults(stage, options);
+      hands = { blows: injections, loads: manualLoads(stage, topology) };
+      running.resolve(stage.steady);
+      try {
+        await endedOr(ending.promise, stage);
+      } finally {
+        hands = undefined;
+        await injections.end();
+      }
+      return injections.calmForMs();
+    },
+    running: () => running.promise,
+    blows: () => now().blows,
+    loads: () => now().loads,
+    end: () => ending.resolve(),
+  };
+}
+
+/** Waits for `ended`. Rejects with the reason if the run is interrupted first. */
+function endedOr(ended: Promise<void>, { striking: { signal } }: Stage): Promise<void> {
+  if (signal === undefined) return ended;
+  const interrupted = Promise.withResolvers<void>();
+  const reject = () => interrupted.reject(signal.reason);
+  if (signal.aborted) reject();
+  signal.addEventListener('abort', reject, { once: true });
+  return Promise.race([ended, interrupted.promise]).finally(() =>
+    signal.removeEventListener('abort', reject),
+  );
+}

@@ -1,0 +1,107 @@
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Json } from '../../core/history/history.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import type { Workload } from '../../core/model/workload.ts';
+import { factsOf } from '../../run/phases/header.ts';
+import type { Load } from '../../run/phases/load/loads.ts';
+import type { Stage } from '../../run/phases/stage.ts';
+
+/** A request to start a workload. `words` is the same in scenario file syntax, for the history. */
+export interface LoadRequest {
+  readonly workload: Workload;
+  readonly words: Json;
+}
+
+/** Starts and stops workloads while a cluster is running. */
+export interface ManualLoads {
+  underWay(): readonly string[];
+  /** Starts a workload. A stopped one resumes where it stopped, with the same settings. */
+  begin(order: LoadRequest): Promise<void>;
+  /** Resumes all stopped workloads and returns their names. */
+  resume(): Promise<readonly string[]>;
+  /** Stops one workload, or all, and returns their names. */
+  end(name: string | undefined): Promise<readonly string[]>;
+}
+
+/** Creates the load control of a running cluster. The stage's workloads are already running. */
+export function manualLoads(
+  { loading, prepare, striking: { timeline, recorder } }: Stage,
+  topology: Topology,
+): ManualLoads {
+  const underWay = () => loading.operators.map(({ workload }) => workload);
+  const note = (workload: string, stage: 'begins' | 'ends', more: object = {}) =>
+    recorder.record({ t: timeline.now(), type: 'load', workload, stage, ...more });
+
+  return {
+    underWay,
+    begin: async ({ workload, words }) => {
+      const { name } = workload;
+      if (underWay().includes(name)) {
+        throw new UsageError(`${name} is already running`, {
+          hint: `blackstart load stop ${name} stops it. To start a second one, give it a name: name=...`,
+        });
+      }
+      const known = loading.loads.find((load) => load.workload.name === name);
+      if (known !== undefined && hasSettings(words)) throw resumeOnlyError(name);
+      assertNoSharedData(workload, loading.loads, topology);
+      const load = known ?? (await prepare(workload));
+      note(
+        name,
+        'begins',
+        known === undefined ? { facts: factsOf(workload, topology), words } : {},
+      );
+      loading.begin(load);
+    },
+    resume: async () => {
+      const stopped = loading.loads.filter(({ workload }) => !underWay().includes(workload.name));
+      for (const load of stopped) {
+        note(load.workload.name, 'begins');
+        loading.begin(load);
+      }
+      return stopped.map(({ workload }) => workload.name);
+    },
+    end: async (name) => {
+      const chosen = underWay().filter((one) => name === undefined || one === name);
+      if (chosen.length === 0) {
+        const found = name === undefined ? 'none' : `'${name}'`;
+        throw new UsageError(`expected a running workload, found ${found}`, {
+          hint: `Running: ${underWay().join(', ') || 'nothing'}.`,
+        });
+      }
+      for (const one of chosen) {
+        await loading.end(one);
+        note(one, 'ends');
+      }
+      return chosen;
+    },
+  };
+}
+
+/** Whether the request has settings in addition to the workload's name. */
+const hasSettings = (words: Json): boolean => typeof words !== 'string';
+
+const resumeOnlyError = (name: string): UsageError =>
+  new UsageError(`${name} was stopped and can only resume unchanged: expected no settings for it`, {
+    hint: `blackstart load start ${name} resumes it. For other settings, run blackstart down, then up with --no-load.`,
+  });
+
+/**
+ * Refuses a second workload on the same stored data. The final read could not attribute an element
+ * to either of them.
+ */
+function assertNoSharedData(
+  { name, system, vocabulary }: Workload,
+  loads: readonly Load[],
+  { systems }: Topology,
+): void {
+  const keeps = systems.find((one) => one.name === system)?.vocabularies[vocabulary]?.readAll;
+  const other = loads.find(
+    ({ workload }) =>
+      workload.name !== name && workload.system === system && workload.vocabulary === vocabulary,
+  );
+  if (keeps === undefined || other === undefined) return;
+  throw new UsageError(
+    `${name}: expected only one ${vocabulary} workload on ${system}, found '${other.workload.name}' as well: they would share the same data`,
+    { hint: 'Choose another workload, or start without load: blackstart up ... --no-load.' },
+  );
+}

@@ -1,0 +1,39 @@
+import { join } from 'node:path';
+import type { RunOptions } from '../../run/run-scenario.ts';
+import { announceRun } from '../../run/store/announce.ts';
+import { type ExecuteOptions, executeGate } from './execute.ts';
+import type { PreparedGate } from './prepare/files-gate.ts';
+import { gateTrials } from './prepare/gate-trials.ts';
+import type { ReadyGate } from './prepare/ready-gate.ts';
+import { type Display, showProgress } from './report/progress.ts';
+import type { GateReport } from './report/report.ts';
+import type { GateFiles } from './report/write.ts';
+import { baselineStore } from './run/baseline-store.ts';
+import { reusingBaseline } from './run/reuse-baseline.ts';
+
+export interface CompareOptions
+  extends Display,
+    Pick<RunOptions, 'suites' | 'confirm'>,
+    Pick<ExecuteOptions, 'goesOn'> {
+  /** Aborts the runs. Each run cleans up after itself. */
+  readonly signal: AbortSignal;
+}
+
+/** Compares two configurations on real containers, and shows the progress. */
+export async function compareConfigurations(
+  prepared: PreparedGate | ReadyGate,
+  options: CompareOptions,
+): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
+  const { outlook, folder } = prepared;
+  const { progress, goesOn } = options;
+  const real = 'run' in prepared ? prepared.run : gateTrials(prepared, options);
+  const store = baselineStore(join(folder, '..', 'baselines'));
+  const run = reusingBaseline(real, store, outlook.plan.margin);
+  const { report, files } = await executeGate(
+    { outlook, folder, run },
+    { goesOn, ...showProgress(outlook.plan, options) },
+  );
+  const { GITHUB_STEP_SUMMARY } = process.env;
+  announceRun({ folder, files }, { env: { GITHUB_STEP_SUMMARY }, progress });
+  return { report, files };
+}

@@ -1,0 +1,91 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { differenceLine } from '../../../configuration/changes/difference.ts';
+import { readLayer } from '../../../configuration/read/read-layer.ts';
+import { chaos } from '../../../core/model/chaos.ts';
+import { fixtureFolder } from '../../../core/package-folder.ts';
+import { redisSentinel } from '../../../systems/redis/topology.ts';
+import { readBaseline } from './baseline.ts';
+import { armsOfScenarios } from './compare-files.ts';
+import { differencesOf } from './differences.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+function folderWith(name: string, text: string): string {
+  const folder = mkdtempSync(join(root, 'files-'));
+  writeFileSync(join(folder, name), `${text}\n`);
+  return folder;
+}
+
+const builtIn = readFileSync(join(fixtureFolder('redis'), 'redis.conf'), 'utf8');
+const mainFile = (lines: string): string => folderWith('redis.conf', `${builtIn}${lines}`);
+
+interface Change {
+  /** The lines of the scenario's own file, which Redis reads after redis.conf. */
+  readonly override: string;
+  readonly before?: string;
+  readonly after: string;
+  readonly accept?: readonly string[];
+}
+
+function linesOf({ override, before, after, accept }: Change): readonly string[] {
+  const topology = redisSentinel({ overlays: [folderWith('redis-own.conf', override)] });
+  const scenario = chaos('a-run', { title: '', topology, workloads: [], schedule: [], expect: [] });
+  const options = {
+    baseline: readBaseline(before === undefined ? undefined : mainFile(before)),
+    candidate: readLayer('--candidate', mainFile(after)),
+    accept,
+  };
+  return differencesOf(armsOfScenarios([scenario], options), options).map(differenceLine);
+}
+
+const override = 'appendfsync always\nhz 50';
+
+test('without a baseline, a change that the scenario overrides is not judged', () => {
+  expect(linesOf({ override, after: 'hz 20' })).toEqual([
+    expect.stringMatching(/^not judged: redis.conf line \d+: hz: .* -> 20/),
+  ]);
+});
+
+test('an overridden change that predicts no loss can be accepted', () => {
+  const change = { override, accept: ['*'], after: 'hz 20\nappendfsync always' };
+  expect(linesOf({ ...change, before: 'appendfsync no' })).toEqual([
+    expect.stringMatching(/^accepted: .*appendfsync/),
+    expect.stringMatching(/^accepted: .*hz/),
+  ]);
+});
+
+test.each<[string, Omit<Change, 'accept'>]>([
+  ['overrides', { override, before: 'appendfsync always', after: 'appendfsync no' }],
+  ['overrides, without a baseline', { override, after: 'appendfsync no' }],
+  [
+    'hides by overriding the setting that it depends on',
+    {
+      override: 'appendfsync no',
+      before: 'appendfsync always',
+      after: 'appendfsync always\nno-appendfsync-on-rewrite yes',
+    },
+  ],
+])('--accept does not apply to a loss that the scenario %s', (_, change) => {
+  expect(linesOf({ ...change, accept: ['*'] })).toContainEqual(
+    expect.stringMatching(/^not judged: .*appendfsync.*it may lose .*--accept does not apply/),
+  );
+});
+
+test.each([
+  [undefined, 'exercised'],
+  [2, 'not judged'],
+])('if the topology sets the quorum to %s, a change of it is %s', (quorum, status) => {
+  const topology = redisSentinel(quorum === undefined ? {} : { quorum });
+  const scenario = chaos('a-run', { title: '', topology, workloads: [], schedule: [], expect: [] });
+  const monitor = (votes: number) =>
+    folderWith('sentinel.conf', `sentinel monitor mymaster 10.0.0.1 6379 ${votes}`);
+  const options = {
+    baseline: readBaseline(monitor(2)),
+    candidate: readLayer('--candidate', monitor(3)),
+  };
+  expect(differencesOf(armsOfScenarios([scenario], options), options)).toMatchObject([{ status }]);
+});

@@ -1,0 +1,124 @@
+import { basename, relative } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import type { Difference } from '../../../../configuration/changes/difference.ts';
+import type { ComposeSource } from '../../../../core/cluster/compose-plan.ts';
+import { isWithin } from '../../../../core/user-files/paths.ts';
+import { definitionsOf, ownNaming } from '../../../../platforms/compose/project/fingerprint.ts';
+import { type Inputs, pathsOfService } from '../../../../platforms/compose/project/inputs.ts';
+import { projectFolder } from '../../../../platforms/compose/project/program.ts';
+import type { Project } from '../../../../platforms/compose/project/project.ts';
+import { withAllProfiles } from '../../../../platforms/compose/project/resolve.ts';
+import { unlistedFiles, usualFiles } from '../../../../platforms/compose/project/unlisted-files.ts';
+import { changedKeys, describeKey } from './changed-keys.ts';
+import { changedTree } from './changed-tree.ts';
+import { counterpart, namingLike, type ProjectFolders } from './folders.ts';
+import { RESOLVED, SETTING_DEPTH } from './resolved-keys.ts';
+
+interface Version {
+  readonly source: ComposeSource;
+  readonly project: Project;
+  readonly inputs: Inputs;
+}
+
+export interface NotStartedOptions {
+  readonly baseline: Version;
+  readonly candidate: Version;
+  readonly folders: ProjectFolders;
+  /** The differences of what the runs start. */
+  readonly known: readonly Difference[];
+}
+
+/** The differences in what no run starts: other profiles, unlisted files, and the project's name. */
+export function notStarted(options: NotStartedOptions): readonly Difference[] {
+  const { baseline, candidate, known } = options;
+  const inProfiles = inVariant(
+    { baseline: baseline.source, candidate: candidate.source },
+    'it is in a profile that no run starts',
+    options,
+  );
+  return [
+    ...projectName(options),
+    ...inProfiles,
+    ...inUnlistedFiles({ ...options, known: [...known, ...inProfiles] }),
+  ];
+}
+
+const notJudged = (
+  about: Pick<Difference, 'file' | 'setting' | 'change' | 'reason'>,
+): Difference => ({
+  ...about,
+  status: 'not judged',
+});
+
+/** Two folders give two names, which is no change. */
+function projectName({ baseline, candidate }: NotStartedOptions): readonly Difference[] {
+  const letters = (name: string) => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
+  const isUsual = ({ source, project }: Version) =>
+    letters(project.name) === letters(basename(projectFolder(source)));
+  if (baseline.project.name === candidate.project.name || [baseline, candidate].every(isUsual))
+    return [];
+  const reason = 'a run has its own name; in your deployment, another name means new volumes';
+  return [notJudged({ file: RESOLVED, setting: 'name', change: 'changed', reason })];
+}
+
+const UNLISTED = '`docker compose up` loads it, but blackstart.yaml does not list it';
+
+function inUnlistedFiles(options: NotStartedOptions): readonly Difference[] {
+  const { baseline, candidate, folders } = options;
+  const moved = (path: string) => counterpart(path, folders.baseline, folders.candidate);
+  const unlisted = [
+    ...unlistedFiles(baseline.source).map(moved),
+    ...unlistedFiles(candidate.source),
+  ];
+  const named = [...new Set(unlisted)].map((path): Difference => {
+    const about = { file: relative(folders.candidate, path), reason: UNLISTED };
+    const [one] = changedTree(counterpart(path, folders.candidate, folders.baseline), path);
+    return one === undefined
+      ? { ...about, change: 'unchanged', status: 'harmless' }
+      : notJudged({ ...about, change: one.change });
+  });
+  if (named.some(({ status }) => status === 'not judged')) return named;
+  const [old, now] = [usualFiles(baseline.source), usualFiles(candidate.source)];
+  if (!isDeepStrictEqual(old.map(moved), now) && !isDeepStrictEqual(now, candidate.source.files)) {
+    const reason = '`docker compose up` loads other files than before, but a run does not follow';
+    return [...named, notJudged({ file: 'COMPOSE_FILE', change: 'changed', reason })];
+  }
+  if (named.length === 0 || old.length === 0 || now.length === 0) return named;
+  // An unchanged file may use a variable or a mounted file that has changed.
+  const usual = (files: readonly string[]) => ({ files, envFiles: [], profiles: [] });
+  const reason = 'only a file that blackstart.yaml does not list uses it';
+  return [...named, ...inVariant({ baseline: usual(old), candidate: usual(now) }, reason, options)];
+}
+
+/** What else differs if Compose resolves these files with all their profiles. */
+function inVariant(
+  sources: Readonly<Record<'baseline' | 'candidate', ComposeSource>>,
+  reason: string,
+  { baseline, candidate, folders, known }: NotStartedOptions,
+): readonly Difference[] {
+  const [old, now] = [withAllProfiles(sources.baseline), withAllProfiles(sources.candidate)];
+  if (old === undefined) return [];
+  if (now === undefined)
+    return [notJudged({ file: RESOLVED, change: 'rejected by Compose', reason })];
+  const wide = { source: sources.candidate, project: now };
+  const keys = changedKeys(
+    definitionsOf({ source: sources.baseline, project: old }, namingLike(wide, folders)),
+    definitionsOf(wide, ownNaming(wide.source)),
+    SETTING_DEPTH,
+  ).map((key) => ({ file: RESOLVED, ...describeKey(key) }));
+  const moved = (path: string) => counterpart(path, folders.baseline, folders.candidate);
+  const pathsOf = (project: Project) =>
+    Object.values(project.services).flatMap((service) => pathsOfService(service, project));
+  const started = [...baseline.inputs.paths.map(moved), ...candidate.inputs.paths];
+  const isStarted = (path: string) => started.some((one) => isWithin(path, one));
+  const files = [...new Set([...pathsOf(old).map(moved), ...pathsOf(now)])]
+    .filter((path) => !isStarted(path))
+    .flatMap((path) => changedTree(counterpart(path, folders.candidate, folders.baseline), path))
+    .filter(({ path }) => !isStarted(path))
+    .map(({ path, change }) => ({ file: relative(folders.candidate, path), change }));
+  return [...keys, ...files]
+    .map((one) => notJudged({ ...one, reason }))
+    .filter(
+      (one) => !known.some(({ file, setting }) => file === one.file && setting === one.setting),
+    );
+}

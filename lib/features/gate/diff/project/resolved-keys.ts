@@ -1,0 +1,128 @@
+import { isDeepStrictEqual } from 'node:util';
+import { ZodError } from 'zod';
+import type { Difference } from '../../../../configuration/changes/difference.ts';
+import type { ComposeSource } from '../../../../core/cluster/compose-plan.ts';
+import { UsageError } from '../../../../core/errors/errors.ts';
+import { shortList } from '../../../../core/text/short-list.ts';
+import {
+  definitionsOf,
+  type Fingerprint,
+  type Naming,
+} from '../../../../platforms/compose/project/fingerprint.ts';
+import { startedProject, takenOver } from '../../../../platforms/compose/project/given.ts';
+import type { PlacementOptions } from '../../../../platforms/compose/project/placement.ts';
+import { type Project, projectSchema } from '../../../../platforms/compose/project/project.ts';
+import {
+  type ChangedKey,
+  changedKeys,
+  describeKey,
+  partsOf,
+  valueAt,
+  withValueAt,
+} from './changed-keys.ts';
+
+/** The `file` of a difference between two resolved projects. */
+export const RESOLVED = 'the resolved project';
+
+/** The depth of a setting, such as `services.db.ports`. */
+export const SETTING_DEPTH = 3;
+
+export interface ResolvedArm {
+  readonly source: ComposeSource;
+  readonly project: Project;
+  readonly placement: PlacementOptions;
+  readonly naming: Naming;
+}
+
+/** An arm as it is resolved, and as a run gets it. */
+interface View {
+  readonly resolved: Fingerprint['project'];
+  readonly started: Fingerprint['project'];
+  readonly provided: unknown;
+  readonly placement: PlacementOptions;
+}
+
+type Views = readonly [baseline: View, candidate: View];
+
+/**
+ * The settings that differ between two resolved projects. One is exercised only if every part of its
+ * change reaches a run: Compose starts it as it is, or Blackstart's machines take it over. No list
+ * says which those are. The code that prepares a run is asked.
+ */
+export function resolvedDifferences(
+  baseline: ResolvedArm,
+  candidate: ResolvedArm,
+): { readonly differences: readonly Difference[]; readonly changesRuns: boolean } {
+  const views: Views = [viewOf(baseline), viewOf(candidate)];
+  const [old, now] = views;
+  const differences = changedKeys(old.resolved, now.resolved, SETTING_DEPTH).map(
+    (key): Difference => {
+      const about = { file: RESOLVED, ...describeKey(key) };
+      const dropped = droppedParts(key, views);
+      if (dropped.length === 0)
+        return { ...about, status: 'exercised', reason: 'the runs get it as it is' };
+      const parts = key.path.length < SETTING_DEPTH ? dropped.flatMap((path) => path[2] ?? []) : [];
+      const what = parts.length === 0 ? 'what changed' : `its ${shortList([...new Set(parts)])}`;
+      return { ...about, status: 'not judged', reason: `a run drops or replaces ${what}` };
+    },
+  );
+  const changesRuns = !isDeepStrictEqual([old.started, old.provided], [now.started, now.provided]);
+  return { differences, changesRuns };
+}
+
+function viewOf({ source, project, placement, naming }: ResolvedArm): View {
+  const resolved = definitionsOf({ source, project }, naming);
+  return {
+    resolved,
+    placement,
+    provided: providedFor(resolved, placement),
+    started: definitionsOf({ source, project: startedProject(project, placement) }, naming),
+  };
+}
+
+/** Undefined if no run could start such a project. */
+function providedFor(resolved: unknown, placement: PlacementOptions): unknown {
+  try {
+    return takenOver(projectSchema.parse(withValueAt(resolved, ['name'], 'project')), placement);
+  } catch (error) {
+    if ([UsageError, RangeError, ZodError].some((kind) => error instanceof kind)) return undefined;
+    throw error;
+  }
+}
+
+/** The paths of the smallest parts of a change that do not reach a run. */
+function droppedParts(key: ChangedKey, views: Views): readonly (readonly string[])[] {
+  const { path, before, after } = key;
+  const started = views.map((view) => valueAt(view.started, path));
+  if (isDeepStrictEqual(started, [before, after])) return [];
+  const [old, now] = [partsOf(before), partsOf(after)];
+  const parts = [...new Set([...old.keys(), ...now.keys()])]
+    .map((name) => ({ path: [...path, name], before: old.get(name), after: now.get(name) }))
+    .filter((part) => !isDeepStrictEqual(part.before, part.after))
+    .filter((part) => !(isWholeMount(key) && namesStorage(part)));
+  if (parts.length > 0) return parts.flatMap((part) => droppedParts(part, views));
+  // What remains of a map or a list is its order, or that it exists.
+  const isStructure = [before, after].every((one) => typeof (one ?? null) === 'object');
+  const isInStarted = started.some((one) => one !== undefined);
+  if (isStructure && (isInStarted || old.size === 0)) return [];
+  return !isInStarted && isTakenOver(key, views) ? [] : [path];
+}
+
+const isWholeMount = ({ path, before, after }: ChangedKey): boolean =>
+  path.length === 4 && path[2] === 'volumes' && (before === undefined || after === undefined);
+
+/** A run shows that a mount is there or not, although it has storage of its own for it. */
+const namesStorage = ({ path, before, after }: ChangedKey): boolean =>
+  path.at(-1) === 'source' || isDeepStrictEqual(before ?? after, { create_host_path: true });
+
+/** Whether Blackstart would provide something else if an arm had the other one's value. */
+function isTakenOver({ path, before, after }: ChangedKey, [old, now]: Views): boolean {
+  const [view, other] = after === undefined ? [old, after] : [now, before];
+  // Compose fills in defaults. Leaving one out has no effect, but another value has.
+  const tried = other === undefined ? [undefined, 'another'] : [other];
+  const isText = typeof (after ?? before) === 'string';
+  return tried
+    .slice(0, isText ? undefined : 1)
+    .map((value) => providedFor(withValueAt(view.resolved, path, value), view.placement))
+    .some((provided) => !isDeepStrictEqual(provided, view.provided));
+}

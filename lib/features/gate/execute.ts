@@ -1,0 +1,42 @@
+import { type Clock, monotonicClock } from '../../core/async/clock.ts';
+import { describeAccepted } from './diff/summary.ts';
+import type { ReadyGate } from './prepare/ready-gate.ts';
+import type { GatePreview, GateReport } from './report/report.ts';
+import { type GateFiles, writeGateReports } from './report/write.ts';
+import { type GateEvents, type GateResult, type RunGateOptions, runGate } from './run/run-gate.ts';
+import { exceededPredictions } from './verdict/exceeded-predictions.ts';
+
+export interface ExecuteOptions extends GateEvents, Pick<RunGateOptions, 'goesOn'> {
+  readonly clock?: Clock;
+}
+
+/** Runs a gate to its verdict, and writes its reports. */
+export async function executeGate(
+  { outlook, folder, run }: ReadyGate,
+  { clock = monotonicClock, ...events }: ExecuteOptions = {},
+): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
+  const { plan, budgetMs, predictions } = outlook;
+  const beganAt = clock.now();
+  const result = await runGate({ plan, predictions, clock, budgetMs, run, ...events });
+  const report = gateReportOf(outlook, result, Math.round(clock.now() - beganAt));
+  return { report, files: writeGateReports(report, folder) };
+}
+
+export function gateReportOf(
+  outlook: GatePreview,
+  result: GateResult,
+  durationMs: number,
+): GateReport {
+  const { versions } = outlook;
+  const which =
+    versions === undefined ? '' : `${versions.candidate} against ${versions.baseline}: `;
+  const because = `${which}${result.judgement.because}${describeAccepted(outlook.differences)}`;
+  const samples = result.trials.flatMap((trial) => trial.samples);
+  return {
+    ...outlook,
+    ...result,
+    durationMs,
+    judgement: { ...result.judgement, because },
+    surprises: exceededPredictions(outlook.predictions, samples),
+  };
+}

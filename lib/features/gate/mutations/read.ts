@@ -1,0 +1,65 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { readText } from '../../../configuration/text/read.ts';
+import { messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { fixtureFolder } from '../../../core/package-folder.ts';
+import { type Mutation, mutationSchema } from './mutation.ts';
+
+/** The folder of the bundled mutations. */
+export const ownMutations = fixtureFolder('mutations');
+
+/** The file in a mutation's folder that describes it. */
+export const MANIFEST = 'mutation.yaml';
+
+/** Reads every mutation in a folder, sorted by name. Each mutation is a subfolder. */
+export function readMutations(folder: string = ownMutations): readonly Mutation[] {
+  const folders = existsSync(folder)
+    ? readdirSync(folder, { withFileTypes: true })
+        .filter((entry) => entry.isDirectory())
+        .map(({ name }) => join(folder, name))
+        .toSorted()
+    : [];
+  if (folders.length > 0) return folders.map(readMutation);
+  throw new UsageError(
+    `--mutations: expected folders with a ${MANIFEST}, found none in ${folder}`,
+    {
+      hint,
+    },
+  );
+}
+
+const hint =
+  'See fixtures/mutations for examples, and docs/mutation.schema.json for the allowed keys.';
+
+function readMutation(folder: string): Mutation {
+  const path = join(folder, MANIFEST);
+  const checked = mutationSchema.safeParse(read(path));
+  if (!checked.success) {
+    throw new UsageError(`${path}: ${z.prettifyError(checked.error)}`, { hint });
+  }
+  const mutation = { ...checked.data, name: basename(folder), folder };
+  if ((mutation.settings === undefined) === existsSync(filesOf(mutation))) return mutation;
+  throw new UsageError(
+    `${path}: expected either settings in it or a folder 'files' beside it, found ${mutation.settings === undefined ? 'neither' : 'both'}`,
+    { hint },
+  );
+}
+
+/** The folder with a mutation's files. It has the same layout as a gate's candidate. */
+export const filesOf = ({ folder }: Pick<Mutation, 'folder'>): string => join(folder, 'files');
+
+function read(path: string): unknown {
+  try {
+    return parse(readText(path));
+  } catch (cause) {
+    throw new UsageError(
+      `${path}: expected a file that describes a mutation: ${messageOf(cause)}`,
+      {
+        hint,
+        cause,
+      },
+    );
+  }
+}

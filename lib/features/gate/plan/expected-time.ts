@@ -1,0 +1,62 @@
+import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
+import type { UsualTimes } from '../../../core/product/product.ts';
+import { healthyForMs } from '../../../run/phases/health.ts';
+import { productNamed } from '../../../systems/index.ts';
+import { type GatePlan, minSamplesOf, type PlannedFault, type PlannedScenario } from './plan.ts';
+import { type PredictedTime, timeOf } from './predicted-times.ts';
+import { mayHealEarly } from './repetition.ts';
+
+/** Defaults for a product that does not define its own times. */
+const USUAL: UsualTimes = { cluster: 30_000, rejoin: 4_000 };
+
+/** The typical wait for the targeted phase of a timer. */
+const AIM_MS = 1_000;
+
+/** The expected time of a pass, in ms, if both arms run side by side on two fast cores. */
+export const expectedMs = ({ sampling }: Pick<GatePlan, 'sampling'>): number =>
+  sum(sampling.map((scenario) => scenarioMs(scenario, usualPairs)));
+
+/**
+ * The expected number of pairs. Because of noise, a compared time often needs one more than the
+ * minimum.
+ */
+const usualPairs = (fault: PlannedFault): number => minSamplesOf(fault) + Number(fault.isCompared);
+
+/** The time that the given number of pairs of each fault takes, including their clusters. */
+export function scenarioMs(
+  { repeats, clusterMs, faults }: PlannedScenario,
+  pairsOf: (fault: PlannedFault) => number,
+): number {
+  const most = Math.max(0, ...faults.map(pairsOf));
+  if (!repeats) return most * (clusterMs + sum(faults.map(({ sampleMs }) => sampleMs)));
+  return clusterMs + sum(faults.map((fault) => pairsOf(fault) * fault.sampleMs));
+}
+
+export const clusterMsOf = (scenario: Scenario): number =>
+  Math.max(...usualTimesOf(scenario).map(({ cluster }) => cluster));
+
+/** From one injection to the next: the fault, the return of the node, and the wait for a stable cluster. */
+export function sampleMsOf(
+  scenario: Scenario,
+  index: number,
+  times: readonly PredictedTime[],
+): number {
+  const stableMs = healthyForMs(timingOf(scenario));
+  const lastsMs = scenario.schedule[index]?.fault.lastsMs ?? 0;
+  const predicted = times.flatMap(({ of }) => timeOf(of.baseline) ?? []);
+  const failoverMs = Math.max(...predicted.map(({ minMs, maxMs }) => (minMs + maxMs) / 2));
+  const isCutShort = predicted.length > 0 && mayHealEarly(scenario, index);
+  const heldMs = isCutShort ? Math.min(lastsMs, failoverMs + stableMs) : lastsMs;
+  const rejoinMs = Math.max(...usualTimesOf(scenario).map(({ rejoin }) => rejoin));
+  return Math.round(AIM_MS + heldMs + rejoinMs + stableMs);
+}
+
+/** A topology of several systems, such as the control plane, may state times of its own. */
+function usualTimesOf({ topology }: Scenario): readonly UsualTimes[] {
+  const own = productNamed(topology.name)?.usualMs;
+  const ofSystems = topology.systems.flatMap(({ name }) => productNamed(name)?.usualMs ?? []);
+  if (own !== undefined) return [own];
+  return ofSystems.length > 0 ? ofSystems : [USUAL];
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);

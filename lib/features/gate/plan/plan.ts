@@ -1,0 +1,69 @@
+import type { ChangedSetting } from '../../../configuration/changes/settings.ts';
+import type { Arm } from '../diff/arms.ts';
+import type { Margin } from './margin.ts';
+
+/** Everything that is decided before the first run. */
+export interface GatePlan {
+  /** Their names, in the order of `sampling`. */
+  readonly scenarios: readonly string[];
+  readonly sampling: readonly PlannedScenario[];
+  /** The maximum number of samples of a fault, and of runs of a scenario, for each arm. */
+  readonly pairs: number;
+  /** The seed of a scenario's first pair of runs. Each further pair adds 1. */
+  readonly seed: number;
+  readonly margin: Margin;
+  /**
+   * Known or possible regressions that runs may not show. If there is one, the gate cannot pass.
+   */
+  readonly outOfSight?: readonly string[];
+  /** The changed settings that a pass needs to have been in effect, with secrets masked. */
+  readonly changed?: readonly ChangedSetting[];
+  /** Whether the runs start the user's own Compose project. */
+  readonly isProject?: boolean;
+  /**
+   * Whether the candidate has a misspelt setting, or names its version. If its product then fails to start, a version
+   * difference is not the cause.
+   */
+  readonly hasSlip?: boolean;
+}
+
+export interface PlannedScenario {
+  readonly name: string;
+  /** Whether one cluster gives many samples. If not, each run is the whole schedule on a new cluster. */
+  readonly repeats: boolean;
+  /** The expected time of a pair of runs without any fault. */
+  readonly clusterMs: number;
+  readonly faults: readonly PlannedFault[];
+}
+
+export interface PlannedFault {
+  /** Its position in the schedule, from 0. */
+  readonly index: number;
+  /** For display: `kill on role primary`. */
+  readonly name: string;
+  /** Whether it has a time limit, so that the time must be shown to be no worse. */
+  readonly isCompared: boolean;
+  /** The predicted effect of the change on this fault. A fault with a risk is sampled first. */
+  readonly risk?: 'slower' | 'loss';
+  /** The expected time from one injection to the next. */
+  readonly sampleMs: number;
+}
+
+export const DEFAULT_PAIRS = 20;
+
+/** An assertion must hold in this many samples of each fault. */
+export const MIN_SAMPLES = 3;
+
+/** The fewest pairs that can show that a time is no worse, or that a loss is not random. */
+export const MIN_PAIRS = 4;
+
+/** This many pairs can show that a time is no worse even if one sample is an outlier. */
+export const PAIRS_WITH_OUTLIER = 6;
+
+/** The number of samples that a fault needs if all of them are clear. */
+export const minSamplesOf = ({ isCompared }: PlannedFault): number =>
+  isCompared ? MIN_PAIRS : MIN_SAMPLES;
+
+/** A, B, B, A, A, B ...: a host that gets slower or faster affects both arms alike. */
+export const orderOf = (pair: number): readonly [Arm, Arm] =>
+  pair % 2 === 0 ? ['baseline', 'candidate'] : ['candidate', 'baseline'];

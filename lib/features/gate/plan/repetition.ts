@@ -1,0 +1,52 @@
+// Which faults of a scenario can be repeated on one cluster, and which assertions belong to each of them.
+import type { Assertion } from '../../../core/history/history.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { isStep } from '../../../core/model/step.ts';
+
+/** Recovery times that are compared between the arms. */
+export const comparedTimes: readonly string[] = ['rto.all', 'rto.redundancy', 'longest-outage'];
+
+/** Measures that are known as soon as the cluster has recovered from a fault. */
+export const recoveryTimes: readonly string[] = [...comparedTimes, 'rto.any', 'rto.servers'];
+
+const isPerFault = ({ measure }: Assertion): boolean =>
+  recoveryTimes.includes(measure) || measure === 'rpo';
+
+/**
+ * Whether each fault can be injected on its own and repeated. That is not so for faults at fixed
+ * times, which may overlap, for steps and other changes that no heal undoes, or with a limit that depends on the length of the run, such as "at most
+ * one fencing" or "99 % available".
+ */
+export function canRepeat({ schedule, expect }: Scenario): boolean {
+  const isOneByOne = schedule.slice(1).every(({ when }) => 'recoveredWithinMs' in when);
+  const holdsForAnyLength = (one: Assertion): boolean =>
+    one.rate === undefined && (isPerFault(one) || (one.atMost === 0 && one.blow === undefined));
+  const isUndone = schedule.every(
+    ({ fault: { kind, settings } }) =>
+      !isStep(kind) && !('services' in settings || 'hostname' in settings),
+  );
+  return schedule.length > 0 && isOneByOne && isUndone && expect.every(holdsForAnyLength);
+}
+
+/** The assertions about one fault, by its position. */
+export const limitsOf = ({ expect }: Scenario, index: number): readonly Assertion[] =>
+  expect.filter((one) => isPerFault(one) && (one.blow ?? index) === index);
+
+/** The assertions about a whole run. */
+export const runAssertions = ({ expect }: Scenario): readonly Assertion[] =>
+  expect.filter((one) => !isPerFault(one));
+
+/**
+ * Whether a fault may be healed as soon as service is back and stable. This is allowed only if the
+ * scenario limits the failover time and has no assertion about the rest of the fault's duration.
+ */
+export function mayHealEarly(scenario: Scenario, index: number): boolean {
+  const injection = scenario.schedule[index];
+  const limits = limitsOf(scenario, index);
+  if (injection?.target.order.order !== 'together') return false;
+  const isSettledByThen = ({ measure, atMost }: Assertion): boolean =>
+    measure === 'rto.redundancy'
+      ? atMost >= injection.fault.lastsMs
+      : ['rto.all', 'rto.any'].includes(measure);
+  return limits.some(({ measure }) => measure === 'rto.all') && limits.every(isSettledByThen);
+}

@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { afterRecovery, at, type Injection } from '../../../core/model/schedule.ts';
+import { all, one, rolling } from '../../../core/model/target.ts';
+import { seconds } from '../../../core/text/duration.ts';
+import { ofFault } from '../../../core/verdict/scoped-assertions.ts';
+import { availability, nothingLost, rto } from '../../../judge/measures/assertions.ts';
+import { partition } from '../../../scenario/faults/network/partition.ts';
+import { powerCycle } from '../../../scenario/faults/power/power-cycle.ts';
+import { kill } from '../../../scenario/faults/process/kill.ts';
+import { galera } from '../../../systems/galera/topology.ts';
+import { expectedMs } from './expected-time.ts';
+import { planSampling } from './sampling.ts';
+
+const scenario = (name: string, schedule: Injection[], more: Partial<Scenario> = {}): Scenario => ({
+  name,
+  title: '',
+  topology: galera({ nodes: 3 }),
+  workloads: [],
+  expect: [],
+  schedule,
+  ...more,
+});
+const off = powerCycle({ offFor: seconds(5) });
+const killed = afterRecovery(kill({ downFor: seconds(30) }), one());
+const scenarios = [
+  scenario('killed', [killed]),
+  scenario('rolling', [at(0, off, rolling(all()))]),
+  scenario('all', [killed, afterRecovery(off, all())]),
+  scenario('cut off', [at(0, partition({ lasts: seconds(5) }), one())]),
+];
+const predicted = (all: readonly Scenario[], longer?: string) =>
+  all.map((scenario) => ({
+    scenario,
+    times: [
+      {
+        scenario: scenario.name,
+        blow: 0,
+        workload: 'set',
+        of: {
+          baseline: { minMs: 5_000, maxMs: 5_000, parts: [] },
+          candidate: { minMs: 5_000, maxMs: scenario.name === longer ? 9_000 : 5_000, parts: [] },
+        },
+      },
+    ],
+  }));
+const setting = (loses: string) => ({ system: 'galera', knob: 'flush', value: loses, loses });
+const losing = (loses: string) => [
+  {
+    system: 'galera',
+    knob: 'flush',
+    before: setting('nothing that was acknowledged'),
+    after: setting(loses),
+  },
+];
+const planOf = (one: Scenario) => planSampling(predicted([one]), []);
+
+test('scenarios keep their order if nothing is at risk', () => {
+  expect(planSampling(predicted(scenarios), []).scenarios).toEqual(
+    scenarios.map(({ name }) => name),
+  );
+});
+
+test('a fault that is predicted to take longer comes first', () => {
+  const [first] = planSampling(predicted(scenarios, 'rolling'), losing('a second')).sampling;
+  expect(first).toMatchObject({ name: 'rolling', faults: [{ risk: 'slower' }] });
+});
+
+test.each([
+  ['a second when all lose power', 'all', [undefined, 'loss']],
+  ['what one side of a partition took', 'cut off', ['loss']],
+])('for a change that may lose %s, the matching fault comes first', (loses, name, risks) => {
+  const [first] = planSampling(predicted(scenarios), losing(loses)).sampling;
+  expect([first?.name, first?.faults.map(({ risk }) => risk)]).toEqual([name, risks]);
+});
+
+test.each([
+  ['faults that wait for recovery', [killed, killed], [nothingLost, rto.all.atMost(9)], true],
+  ['faults at fixed times', [killed, at(seconds(9), off, one())], [nothingLost], false],
+  ['a limit on a share of the run', [killed], [availability.atLeast(80)], false],
+])(
+  'a scenario with %s repeats its faults on one cluster: %s',
+  (_, schedule, assertions, repeats) => {
+    const [planned] = planOf(scenario('a', schedule, { expect: assertions })).sampling;
+    expect(planned?.repeats).toBe(repeats);
+  },
+);
+
+test('a fault with a time limit is compared, and is expected to end early', () => {
+  const limited = planOf(scenario('a', [killed], { expect: [ofFault(1, rto.all.atMost(9_000))] }));
+  const unlimited = planOf(scenario('a', [killed], { expect: [nothingLost] }));
+  const [one, other] = [limited, unlimited].map(({ sampling }) => sampling[0]?.faults[0]);
+  expect([one?.isCompared, other?.isCompared]).toEqual([true, false]);
+  expect((other?.sampleMs ?? 0) - (one?.sampleMs ?? 0)).toBe(30_000 - 5_000 - 4_000);
+  expect(expectedMs(limited)).toBe(
+    (limited.sampling[0]?.clusterMs ?? 0) + 5 * (one?.sampleMs ?? 0),
+  );
+});

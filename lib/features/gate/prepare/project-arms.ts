@@ -1,0 +1,105 @@
+import { existsSync, statSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
+import { checkOut } from '../../../platforms/compose/project/revision.ts';
+import { chooseScenarios } from '../../../run/selection/suites.ts';
+import { withTopologyOptions } from '../../../scenario/files/changed-scenario.ts';
+import { readScenarios } from '../../../scenario/files/read-scenario.ts';
+import { changedTree } from '../diff/project/changed-tree.ts';
+import type { ProjectFolders } from '../diff/project/folders.ts';
+import { exercised } from '../diff/project-differences.ts';
+import { type KeptScenarios, keptScenarios } from './project-scenarios.ts';
+
+/** The scenarios of a gate, the changes of blackstart.yaml, and where the two versions lie. */
+export interface ProjectArms extends KeptScenarios {
+  readonly folders: ProjectFolders;
+}
+
+export interface ProjectArmsOptions {
+  /** A folder, or a git revision of the candidate's repository. */
+  readonly baseline: string;
+  /** The folder with blackstart.yaml. */
+  readonly candidate: string;
+  /** By default, all of that file. */
+  readonly scenario?: readonly string[] | undefined;
+}
+
+/** The scenarios of a folder's blackstart.yaml that start a Compose project. Empty if it has no such file. */
+export const projectScenariosIn = (folder: string): readonly Scenario[] =>
+  existsSync(join(folder, PROJECT_FILE))
+    ? readScenarios(join(folder, PROJECT_FILE)).filter(
+        ({ topology }) => topology.compose !== undefined,
+      )
+    : [];
+
+/**
+ * Both arms get the candidate's scenarios, and those of the baseline that it has changed or removed.
+ * The baseline keeps its own topology if it has a blackstart.yaml, because its services may have other names.
+ */
+export function projectArms(
+  candidates: readonly Scenario[],
+  { baseline, candidate, scenario: chosen }: ProjectArmsOptions,
+): ProjectArms {
+  const isFolder = statSync(baseline, { throwIfNoEntry: false })?.isDirectory() === true;
+  const checkout = isFolder ? undefined : checkOut(baseline, candidate);
+  const folder = checkout?.folder ?? resolve(baseline);
+  const folders = { baseline: folder, candidate: resolve(candidate), checkout };
+  const own = ofBaseline(baseline, () => projectScenariosIn(folder));
+  const removed = own.filter(({ name }) => !candidates.some((one) => one.name === name));
+  const scenarios =
+    chosen === undefined ? candidates : chooseScenarios([...candidates, ...removed], chosen);
+  const arms = scenarios
+    .filter((one) => candidates.includes(one))
+    .map((scenario) => {
+      const { topology } =
+        own.find(({ name }) => name === scenario.name) ??
+        own[0] ??
+        ofBaseline(baseline, () => movedTo(folder, scenario, candidate));
+      return { baseline: { ...scenario, topology }, candidate: scenario };
+    });
+  const kept = keptScenarios(own, { candidates, chosen, folders });
+  if (arms.length + kept.arms.length === 0) {
+    throw new UsageError(
+      `--scenario: expected one that fits the candidate, found ${chosen?.join(', ')}`,
+      {
+        hint: 'Only the baseline has it, and it names a service or a system that the candidate lacks.',
+      },
+    );
+  }
+  const edits = changedTree(join(folder, PROJECT_FILE), join(folders.candidate, PROJECT_FILE));
+  return {
+    folders,
+    arms: [...arms, ...kept.arms],
+    differences:
+      kept.differences.length > 0
+        ? kept.differences
+        : edits.map(({ change }) => exercised({ file: PROJECT_FILE, change })),
+  };
+}
+
+/** The scenario with the Compose files of another folder. The change may have added a file. */
+function movedTo(folder: string, scenario: Scenario, from: string): Scenario {
+  const { files = [], envFiles = [] } = scenario.topology.compose?.source ?? {};
+  const moved = (paths: readonly string[]) =>
+    paths.map((path) => join(folder, relative(from, path))).filter((path) => existsSync(path));
+  if (moved(files).length > 0)
+    return withTopologyOptions(scenario, { files: moved(files), envFiles: moved(envFiles) });
+  throw new UsageError(
+    `expected ${files.map((path) => relative(from, path)).join(' or ')}, found no such file`,
+    {
+      hint: 'The baseline must be another version of the same project.',
+    },
+  );
+}
+
+/** Says that a problem is the baseline's, because its files have the same names as the candidate's. */
+export function ofBaseline<T>(name: string, act: () => T): T {
+  try {
+    return act();
+  } catch (cause) {
+    if (!(cause instanceof UsageError)) throw cause;
+    throw new UsageError(`--baseline ${name}: ${cause.message}`, { hint: cause.hint, cause });
+  }
+}

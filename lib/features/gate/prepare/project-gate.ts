@@ -1,0 +1,196 @@
+import { mkdirSync } from 'node:fs';
+import { join, relative, resolve } from 'node:path';
+import type { Difference } from '../../../configuration/changes/difference.ts';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { optionsSchema } from '../../../deployment/options.ts';
+import { setUpProject } from '../../../run/preflight/set-up-docker.ts';
+import { newRunId } from '../../../run/run-id.ts';
+import { saveScenario } from '../../../run/selection/save.ts';
+import { readScenario } from '../../../scenario/files/read-scenario.ts';
+import { withAccepted } from '../diff/accept.ts';
+import { SHARED } from '../diff/project/shared-inputs.ts';
+import {
+  exercised,
+  type ProjectArm,
+  type ProjectDifferences,
+  projectDifferences,
+} from '../diff/project-differences.ts';
+import { describeAccepted, describeNotJudged, inOrder } from '../diff/summary.ts';
+import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
+import { planSampling } from '../plan/sampling.ts';
+import type { GatePreview } from '../report/report.ts';
+import { type TrialRunOptions, trialRunner } from '../run/trial-runner.ts';
+import type { PrepareGateOptions } from './files-gate.ts';
+import { ofBaseline, type ProjectArms } from './project-arms.ts';
+import { optionsOf } from './project-scenarios.ts';
+import type { ReadyGate } from './ready-gate.ts';
+import { unusableCandidate } from './unusable-candidate.ts';
+
+export interface ProjectGateOptions
+  extends Pick<
+    PrepareGateOptions,
+    'pairs' | 'seed' | 'margin' | 'budgetMs' | 'again' | 'reports' | 'accept'
+  > {
+  /** The names of the two versions in reports. */
+  readonly baseline: string;
+  readonly candidate: string;
+  readonly run: TrialRunOptions;
+}
+
+/** Compares two versions of a Compose project, after building their images. Runs are needed if they would differ. */
+export async function prepareProjectGate(
+  project: ProjectArms,
+  options: ProjectGateOptions,
+): Promise<ReadyGate | VerdictWithoutRuns> {
+  const {
+    baseline,
+    candidate,
+    pairs,
+    seed,
+    margin,
+    budgetMs,
+    again,
+    reports,
+    accept = [],
+  } = options;
+  const { arms } = project;
+  const compared = await compare(project, options.run);
+  if (compared instanceof VerdictWithoutRuns) return compared;
+  const { changes, changesRuns, edited, ...found } = compared;
+  const listed = [...project.differences, ...found.differences].map((one) =>
+    withAccepted(one, accept),
+  );
+  const notJudged = describeNotJudged(listed);
+  const isExercised = changesRuns || listed.some(({ status }) => status === 'exercised');
+  // An edit without an effect, such as a comment, is run if the project cannot be called identical.
+  const rerun =
+    isExercised || notJudged !== undefined || sharedIn(listed).length === 0 ? [] : edited;
+  const differences = inOrder([
+    ...listed,
+    ...rerun.map((file) => exercised({ file, change: 'changed' })),
+  ]);
+  if (!isExercised && rerun.length === 0) return withoutRuns(differences);
+  const startedAt = new Date();
+  const id = newRunId(startedAt);
+  const folder = resolve(reports, `gate-${id}`);
+  // Each run is a process of its own, which reads its scenario from a file.
+  const saved = (scenario: Scenario, arm: string, name: string): Scenario => {
+    const path = join(folder, 'files', scenario.name, `${arm}.yaml`);
+    mkdirSync(join(path, '..'), { recursive: true });
+    saveScenario(path, scenario, [`On the project of the ${arm}: ${name.replaceAll('\n', ' ')}.`]);
+    return readScenario(relative(process.cwd(), path));
+  };
+  const written = arms.map((one) => ({
+    baseline: ofBaseline(baseline, () => saved(one.baseline, 'baseline', baseline)),
+    candidate:
+      one.candidate.file === undefined
+        ? saved(one.candidate, 'candidate', candidate)
+        : one.candidate,
+  }));
+  const outlook: GatePreview = {
+    id,
+    startedAt: startedAt.toISOString(),
+    budgetMs,
+    again,
+    baseline,
+    candidate,
+    changes,
+    differences,
+    plan: {
+      ...planSampling(
+        arms.map((one) => ({ scenario: one.candidate, times: [] })),
+        [],
+      ),
+      pairs,
+      seed,
+      margin,
+      isProject: true,
+      outOfSight: notJudged === undefined ? [] : [notJudged],
+    },
+    settings: [],
+    caveats: [],
+    translations: [],
+    notRead: [],
+    kept: [],
+    gone: [],
+    predictions: [],
+    notForetold: [],
+    durability: [],
+  };
+  const run = trialRunner(
+    arms.map((one) => one.candidate),
+    options.run,
+    ({ scenario: name, arm }) => {
+      const scenario = written.find((one) => one.candidate.name === name)?.[arm];
+      if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
+      return { scenario, reports: join(folder, 'runs'), profile: undefined };
+    },
+  );
+  return { outlook, folder, run };
+}
+
+const sharedIn = (differences: readonly Difference[]): readonly string[] =>
+  differences.filter(({ status }) => status === 'shared').map(({ file }) => file);
+
+/** The verdict if both arms would run the same. Such runs could not fail because of the change. */
+function withoutRuns(differences: readonly Difference[]): VerdictWithoutRuns {
+  const notJudged = describeNotJudged(differences);
+  if (notJudged !== undefined)
+    return new VerdictWithoutRuns('unknown', notJudged, differences, NEXT_NOT_JUDGED);
+  const shared = sharedIn(differences);
+  if (shared.length > 0) {
+    const because = `no run would differ, but a change may be in what both versions share: ${shortList(shared)}`;
+    return new VerdictWithoutRuns('unknown', because, differences, NEXT_SHARED);
+  }
+  const differs = differences.some(
+    ({ status, change }) => status === 'accepted' && change !== SHARED,
+  );
+  const because = differs
+    ? 'no run is needed for these differences'
+    : 'the resolved project, its mounted files and its images are identical';
+  return new VerdictWithoutRuns('pass', `${because}${describeAccepted(differences)}`, differences);
+}
+
+/** The next step for a difference that no run of a Compose project can show. */
+export const NEXT_NOT_JUDGED =
+  'Review what is not judged, and add --accept. docs/compose-gate.md says what a run leaves out.';
+
+const NEXT_SHARED =
+  'If none of these has changed, add --accept shared. Otherwise give each version its own: commit the file, or pin the image by its digest.';
+
+/** Scenarios usually share their topology, which is then compared once. */
+async function compare(
+  { arms, folders }: ProjectArms,
+  { progress = () => {}, confirm, signal }: TrialRunOptions,
+): Promise<ProjectDifferences | VerdictWithoutRuns> {
+  const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
+    const { compose: plan, name } = scenario.topology;
+    if (plan === undefined) throw new RangeError(`${name} is no Compose project`);
+    const { machines = {} } = optionsSchema.parse(optionsOf(scenario));
+    const clients = plan.containers.filter(({ machine }) => machine === CLIENTS);
+    return {
+      plan,
+      placement: { machines, clients: clients.map(({ service }) => service) },
+      images: await setUpProject(plan, { env: process.env, progress, confirm, signal }),
+    };
+  };
+  const distinct = new Map(
+    arms.map((one) => [JSON.stringify([one.baseline, one.candidate].map(optionsOf)), one]),
+  );
+  const all: ProjectDifferences[] = [];
+  for (const one of distinct.values()) {
+    const baseline = await armOf(one.baseline);
+    const candidate = await armOf(one.candidate).catch(unusableCandidate);
+    if (candidate instanceof VerdictWithoutRuns) return candidate;
+    all.push(projectDifferences(baseline, candidate, folders));
+  }
+  const changes = all.flatMap((one) => one.changes);
+  return {
+    differences: all.flatMap((one) => one.differences),
+    changes: [...new Map(changes.map((one) => [JSON.stringify(one), one])).values()],
+    changesRuns: all.some((one) => one.changesRuns),
+    edited: all.flatMap((one) => one.edited),
+  };
+}

@@ -1,0 +1,179 @@
+import { existsSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import type { Difference } from '../../../configuration/changes/difference.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { originOf } from '../../../core/schema/recipe.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
+import { documentOf } from '../../../scenario/files/document-of.ts';
+import { scenarioOf } from '../../../scenario/files/scenario-of.ts';
+import { documentSchema, type ScenarioDocument } from '../../../scenario/files/syntax/document.ts';
+import {
+  type ChangedKey,
+  changedKeys,
+  describeKey,
+  withValueAt,
+} from '../diff/project/changed-keys.ts';
+import { counterpart, type ProjectFolders } from '../diff/project/folders.ts';
+
+/** One scenario on the two projects. */
+export interface ScenarioArms {
+  readonly baseline: Scenario;
+  readonly candidate: Scenario;
+}
+
+/** Scenarios for a gate, and the changes of blackstart.yaml that are the reason for them. */
+export interface KeptScenarios {
+  readonly arms: readonly ScenarioArms[];
+  readonly differences: readonly Difference[];
+}
+
+export interface KeptScenariosOptions {
+  /** All scenarios of the candidate. */
+  readonly candidates: readonly Scenario[];
+  /** The names of `--scenario`. */
+  readonly chosen: readonly string[] | undefined;
+  readonly folders: ProjectFolders;
+}
+
+type Options = Readonly<Record<string, unknown>>;
+
+/**
+ * The baseline's scenarios that the candidate has removed or changed, on both projects. A change must
+ * not choose its own test. Nothing decides whether a change is weaker, so only one that adds is trusted.
+ */
+export function keptScenarios(
+  baselines: readonly Scenario[],
+  options: KeptScenariosOptions,
+): KeptScenarios {
+  const all = baselines.map((one) => keep(one, options));
+  return {
+    arms: all.flatMap(({ arms }) => arms),
+    differences: all.flatMap(({ differences }) => differences),
+  };
+}
+
+function keep(old: Scenario, { candidates, chosen, folders }: KeptScenariosOptions): KeptScenarios {
+  const namesake = candidates.find(({ name }) => name === old.name);
+  const isChosen = ({ name }: Scenario) => chosen?.includes(name) ?? true;
+  // A scenario may only have got another name.
+  const same =
+    namesake ?? candidates.find((one) => isChosen(one) && weakenedParts(old, one).length === 0);
+  const now = optionsOf(same ?? candidates[0] ?? old);
+  const before = onCandidate(optionsOf(old), now, folders);
+  const keys = changedKeys(before, now, 3).filter((key) => !isTrusted(key));
+  const parts =
+    same === undefined ? [{ path: [], before: old, after: same }] : weakenedParts(old, same);
+  if (keys.length + parts.length === 0) return { arms: [], differences: [] };
+  const about = (top: readonly string[], key: ChangedKey) => ({
+    file: PROJECT_FILE,
+    ...describeKey({ ...key, path: [...top, ...key.path] }),
+  });
+  const ofScenario = (judged: Pick<Difference, 'status' | 'reason'>) =>
+    parts.map((part): Difference => ({ ...about(['scenarios', old.name], part), ...judged }));
+  if (!isChosen(same ?? old)) {
+    const reason = "--scenario leaves the baseline's scenario out";
+    return { arms: [], differences: ofScenario({ status: 'not judged', reason }) };
+  }
+  const name = namesake === undefined ? old.name : `${old.name}-of-baseline`;
+  const { scenario, left } = withOldOptions({ ...documentIn(old), name }, { before, now, keys });
+  const isNeeded = scenario !== undefined && parts.length + keys.length > left.length;
+  const impossible = {
+    status: 'not judged',
+    reason: "the baseline's test does not fit the candidate's project",
+  } as const;
+  const kept = { status: 'exercised', reason: "the baseline's test is run too" } as const;
+  const { file: _, ...unsaved } = old;
+  return {
+    arms: isNeeded ? [{ baseline: { ...unsaved, name }, candidate: scenario }] : [],
+    differences: [
+      ...ofScenario(scenario === undefined ? impossible : kept),
+      ...keys.map((key) => ({
+        ...about(['topology'], key),
+        ...(left.includes(key) ? impossible : kept),
+      })),
+    ],
+  };
+}
+
+/** The parts of a scenario that differ, except its topology, and assertions that were only added. */
+function weakenedParts(old: Scenario, now: Scenario): readonly ChangedKey[] {
+  const [before, after] = [old, now].map((one) => {
+    const { name: _, title: __, topology: ___, ...test } = documentIn(one);
+    return test;
+  });
+  const hasAll = old.expect.every((one) => now.expect.some((its) => isDeepStrictEqual(one, its)));
+  return changedKeys(before, after, 1).filter(({ path: [part] }) => !(part === 'expect' && hasAll));
+}
+
+function documentIn(scenario: Scenario): ScenarioDocument {
+  const document = documentOf(scenario);
+  if ('because' in document) throw new RangeError(document.because.join('; '));
+  return document;
+}
+
+/** The options of a scenario's topology. */
+export function optionsOf({ topology }: Scenario): Options {
+  const origin = originOf(topology);
+  if ('because' in origin) throw new RangeError(origin.because);
+  return { ...origin.given };
+}
+
+/** The baseline's options with the candidate's files. A file that is gone is a change of the project. */
+function onCandidate(before: Options, now: Options, folders: ProjectFolders): Options {
+  const moved = (key: string) => {
+    const paths = z.array(z.string()).optional().parse(before[key]);
+    const own = paths?.map((path) => counterpart(path, folders.baseline, folders.candidate));
+    return own === undefined ? {} : { [key]: own.every(existsSync) ? own : now[key] };
+  };
+  const { afterUp } = before;
+  const script =
+    typeof afterUp === 'string' && counterpart(afterUp, folders.baseline, folders.candidate);
+  return {
+    ...before,
+    ...moved('files'),
+    ...moved('envFiles'),
+    ...(script && { afterUp: existsSync(script) ? script : (now['afterUp'] ?? afterUp) }),
+  };
+}
+
+/** A new system, a longer list or another login takes nothing from a test. */
+function isTrusted({ path, before, after }: ChangedKey): boolean {
+  // A longer list here would hide a restart policy that the same change removes.
+  if (path[0] === 'operatorStarts') return false;
+  if (Array.isArray(after)) {
+    const old: readonly unknown[] = Array.isArray(before) ? before : [];
+    return isDeepStrictEqual(
+      after.filter((one) => old.includes(one)),
+      old,
+    );
+  }
+  const [top, , key] = path;
+  if (top !== 'systems') return false;
+  return key === undefined ? before === undefined : /^(user|password|sentinelPassword)$/.test(key);
+}
+
+interface OptionChanges {
+  readonly before: Options;
+  readonly now: Options;
+  readonly keys: readonly ChangedKey[];
+}
+
+/** A scenario on the candidate's project, with as many of the baseline's options as fit it. */
+function withOldOptions(
+  document: ScenarioDocument,
+  { before, now, keys }: OptionChanges,
+): { readonly scenario: Scenario | undefined; readonly left: readonly ChangedKey[] } {
+  const build = (options: unknown): Scenario | undefined => {
+    const changed = { ...document, topology: { compose: Object(options) } };
+    const built = z.safeEncode(documentSchema(), changed).success ? scenarioOf(changed) : [];
+    return 'name' in built ? built : undefined;
+  };
+  const undoing = (some: readonly ChangedKey[]) =>
+    build(some.reduce<unknown>((all, key) => withValueAt(all, key.path, key.before), now));
+  const whole = undoing(keys) ?? build(before);
+  if (whole !== undefined) return { scenario: whole, left: [] };
+  const undone: ChangedKey[] = [];
+  for (const key of keys) if (undoing([...undone, key]) !== undefined) undone.push(key);
+  return { scenario: undoing(undone), left: keys.filter((key) => !undone.includes(key)) };
+}

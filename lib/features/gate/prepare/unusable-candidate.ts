@@ -1,0 +1,33 @@
+import { statSync } from 'node:fs';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { REJECTED } from '../../../platforms/compose/project/resolve.ts';
+import { checkOut } from '../../../platforms/compose/project/revision.ts';
+import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
+import { ofBaseline, projectScenariosIn } from './project-arms.ts';
+
+/**
+ * The verdict on a candidate whose project or images cannot be made, although the baseline's were. Rethrows a failure of
+ * the harness.
+ */
+export function unusableCandidate(error: unknown): VerdictWithoutRuns {
+  if (!(error instanceof UsageError)) throw error;
+  return new VerdictWithoutRuns('fail', `the candidate cannot start: ${error.message}`, []);
+}
+
+/** The candidate's scenarios, or the verdict if Compose rejects its project and accepts the baseline's. */
+export function candidateScenarios(
+  candidate: string,
+  baseline: string | undefined,
+): readonly Scenario[] | VerdictWithoutRuns {
+  try {
+    return projectScenariosIn(candidate);
+  } catch (error) {
+    const isRejected = error instanceof UsageError && error.message.includes(REJECTED);
+    if (!isRejected || baseline === undefined) throw error;
+    const isFolder = statSync(baseline, { throwIfNoEntry: false })?.isDirectory() === true;
+    const folder = isFolder ? baseline : checkOut(baseline, candidate).folder;
+    if (ofBaseline(baseline, () => projectScenariosIn(folder)).length === 0) throw error;
+    return unusableCandidate(error);
+  }
+}

@@ -1,0 +1,201 @@
+import { styleText } from 'node:util';
+import Table from 'cli-table3';
+import { differenceLine } from '../../../configuration/changes/difference.ts';
+import { type ChangedSetting, isNotUnderstood } from '../../../configuration/changes/settings.ts';
+import { shortLine } from '../../../core/text/short-line.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import type { ConsoleOptions } from '../../../report/console/run.ts';
+import { describeBaseline } from '../diff/baseline.ts';
+import { canPredict } from '../diff/can-predict.ts';
+import type { DurabilityChange } from '../diff/durability-changes.ts';
+import type { Change } from '../diff/patches.ts';
+import { syntaxLines } from '../diff/syntax/result.ts';
+import { areUntestable } from '../diff/untestable-settings.ts';
+import { expectedMs } from '../plan/expected-time.ts';
+import { describeMargin } from '../plan/margin.ts';
+import { MIN_SAMPLES } from '../plan/plan.ts';
+import { changedPhases, type PredictedTime } from '../plan/predicted-times.ts';
+import {
+  formatCaveat,
+  formatChangedPhase,
+  formatDurabilityChange,
+  formatFaults,
+  formatMinutes,
+  formatPrediction,
+} from './format.ts';
+import { hostSpecificLines } from './host-specific-lines.ts';
+import { shortPatchLines } from './patch-lines.ts';
+import { previewSummary } from './preview-summary.ts';
+import type { GatePreview } from './report.ts';
+
+/** A longer diff is not printed. The HTML report and `candidate.diff` have it. */
+const PATCH_LINES = 40;
+
+/** Longer than any sentence that Blackstart writes. */
+const LONGEST = 1_000;
+
+/**
+ * What a gate prints before the first run: the differences, their predicted effect, and the plan.
+ */
+export function previewReport(outlook: GatePreview, { colour }: ConsoleOptions): string {
+  const { baseline, candidate, changes, settings, caveats, plan, budgetMs, versions } = outlook;
+  const patches = (): readonly string[] =>
+    changes
+      .map(({ patch }) => shortPatchLines(patch).join('\n'))
+      .map((patch) => (colour === 'yes' ? painted(patch) : patch));
+  const isLong = changes.flatMap(({ patch }) => patch.split('\n')).length > PATCH_LINES;
+  const limit = budgetMs === undefined ? '' : `, for at most ${formatBudget(budgetMs)}`;
+  const unread = caveats.flatMap((one) => one.unread ?? []);
+  const read = settings.filter(
+    (one) =>
+      !isNotUnderstood(one) && !unread.some((program) => one.where.startsWith(`${program}: `)),
+  );
+  const isBeyond = areUntestable(read);
+  const lacksBaseline =
+    baseline === describeBaseline({ kind: 'own' }) && outlook.translations.length > 0;
+  return [
+    versions === undefined
+      ? `candidate ${candidate} against ${baseline}`
+      : `candidate ${versions.candidate} (${candidate}) against ${versions.baseline} (${baseline})`,
+    '',
+    ...(isLong ? [] : [...patches(), '']),
+    'differences:',
+    ...(versions === undefined || versions.baseline === versions.candidate
+      ? []
+      : [`  version: ${versions.baseline} → ${versions.candidate}`]),
+    ...outlook.differences.map((one) => `  ${differenceLine(one)}`),
+    ...(isMostlyDropped(read, caveats) && shrinksExistingFile(changes) ? [REPLACES_FILE_HINT] : []),
+    ...syntaxLines(outlook.syntax),
+    '',
+    ...caveats.map((one) => `found in the files: ${shortLine(formatCaveat(one), LONGEST)}`),
+    ...(caveats.length === 0 ? [] : ['']),
+    ...(canPredict(caveats)
+      ? [
+          predictionTable(outlook.predictions, isBeyond),
+          ...(isBeyond || outlook.notForetold.length === 0 || outlook.predictions.length === 0
+            ? []
+            : [
+                `no prediction for some or all workloads, so runs will measure: ${formatFaults(outlook.notForetold)}`,
+              ]),
+          ...outlook.durability.map(lineOfDurability),
+        ]
+      : []),
+    ...hostSpecificLines(outlook.translations).map(
+      (line) => `host-specific: ${shortLine(line, LONGEST)}`,
+    ),
+    ...namesIn('kept from the baseline, because the candidate has no such file', outlook.kept),
+    ...namesIn(
+      'removed, because the candidate has the product’s main file but not these',
+      outlook.gone,
+    ),
+    ...(lacksBaseline ? [NO_BASELINE] : []),
+    '',
+    ...previewSummary(outlook).map((line) => shortLine(line, LONGEST)),
+    `up to ${plan.pairs} ${plan.pairs === 1 ? 'sample' : 'samples'} of each fault of ${plan.scenarios.join(', ')}${limit}; a regression is a recovery that is slower by more than ${describeMargin(plan.margin)}`,
+    formatExpectedTime(outlook),
+  ].join('\n');
+}
+
+function formatExpectedTime({ plan, budgetMs = Number.POSITIVE_INFINITY }: GatePreview): string {
+  if (plan.pairs < MIN_SAMPLES) return `the gate cannot pass with --trials below ${MIN_SAMPLES}`;
+  const ms = expectedMs(plan);
+  const short = ms > budgetMs ? '; --budget is too short for that' : '';
+  const until = plan.outOfSight?.length ? 'if no run shows a regression' : 'to a pass';
+  return `expected time ${until}: about ${formatMinutes(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
+}
+
+const lineOfDurability = (one: DurabilityChange): string =>
+  `durability: ${shortLine(formatDurabilityChange(one), LONGEST)}`;
+
+/** Usually shown to a user who gives a file with only the changed lines. */
+const REPLACES_FILE_HINT =
+  'most settings are no longer set: a candidate file replaces the whole file of the same name. Give the complete file, not only the changed lines.';
+
+/** Whether one of the files existed before and has more lines removed than added. */
+const shrinksExistingFile = (changes: readonly Change[]): boolean =>
+  changes.some(({ patch }) => {
+    const count = (sign: string) =>
+      patch.split('\n').filter((line) => line.startsWith(sign) && !line.startsWith(sign.repeat(3)))
+        .length;
+    return !patch.startsWith('--- /dev/null') && count('-') > count('+');
+  });
+
+/**
+ * Whether most changes are removed settings. One or two may be removed on purpose, and a misspelt
+ * setting does not count as removed.
+ */
+function isMostlyDropped(
+  settings: readonly ChangedSetting[],
+  caveats: GatePreview['caveats'],
+): boolean {
+  const meant = new Set(caveats.map((one) => one.meant));
+  const dropped = settings.filter(
+    ({ where, after, byDefault }) =>
+      (after === undefined || byDefault === 'after') && !meant.has(where.split(': ').at(-1)),
+  );
+  return dropped.length > 2 && dropped.length > settings.length / 2;
+}
+
+/** Formats a budget in whole minutes if possible, as it was probably typed. */
+const formatBudget = (ms: number): string =>
+  ms % 60_000 === 0 ? `${ms / 60_000} min` : `${ms / 1_000} s`;
+
+const namesIn = (what: string, names: readonly string[]): readonly string[] =>
+  names.length === 0 ? [] : [`${what}: ${shortList(names)}`];
+
+const NO_BASELINE =
+  'These files seem to come from your deployment, but they are compared with bundled files that recover faster than most. Give your current files with --baseline to see the effect of the change alone.';
+
+const LINES: Readonly<Record<string, 'green' | 'red' | 'cyan'>> = {
+  '+': 'green',
+  '-': 'red',
+  '@': 'cyan',
+};
+
+const painted = (patch: string): string =>
+  patch
+    .split('\n')
+    .map((line) => {
+      const colour = LINES[line[0] ?? ''];
+      return colour === undefined ? line : styleText(colour, line, { validateStream: false });
+    })
+    .join('\n');
+
+const isChanged = (time: PredictedTime): boolean => {
+  const { baseline, candidate } = time.of;
+  const isUnknown = (one: typeof baseline) => 'why' in one && one.else === undefined;
+  // If the fault ends before either arm detects it, the two predictions may be the same.
+  const isSame = formatPrediction(baseline) === formatPrediction(candidate);
+  return changedPhases(time).length > 0 || !isSame || isUnknown(baseline) || isUnknown(candidate);
+};
+
+/**
+ * A table of the predictions that change or could not be made. The unchanged ones are counted in
+ * one line.
+ */
+function predictionTable(predictions: readonly PredictedTime[], isBeyond: boolean): string {
+  const moved = predictions.filter(isChanged);
+  const same = predictions.length - moved.length;
+  const rest = `${same} predicted recovery ${same === 1 ? 'time' : 'times'}: the same for baseline and candidate`;
+  if (moved.length === 0) {
+    return predictions.length === 0
+      ? 'predicted: no formula is known for these faults'
+      : `${isBeyond ? 'not predicted' : 'not predicted, runs will measure it'}: no formula uses the changed settings; ${rest}`;
+  }
+  const table = new Table({
+    head: ['predicted', 'subject', 'baseline', 'candidate', 'caused by'],
+    style: { head: [], border: [], compact: true },
+    wordWrap: true,
+    colWidths: [20, 18, 18, 18, 34],
+  });
+  table.push(
+    ...moved.map((time) => [
+      time.scenario,
+      `${time.workload}, fault ${time.blow + 1}`,
+      formatPrediction(time.of.baseline),
+      formatPrediction(time.of.candidate),
+      changedPhases(time).map(formatChangedPhase).join('\n'),
+    ]),
+  );
+  return [table.toString(), ...(same > 0 ? [rest] : [])].join('\n');
+}

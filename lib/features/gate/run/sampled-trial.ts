@@ -1,0 +1,107 @@
+import type { History } from '../../../core/history/events.ts';
+import { inconclusiveReasonsOf } from '../../../core/verdict/inconclusive.ts';
+import { judge } from '../../../core/verdict/judge.ts';
+import type { Report } from '../../../core/verdict/report.ts';
+import { lossesByFault } from '../../../judge/measures/durability/lost-to-fault.ts';
+import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
+import { isSame } from '../verdict/assertions.ts';
+import {
+  type AssertionResult,
+  aboutFault,
+  filterResults,
+  type Results,
+  type Sample,
+} from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
+import { LIVE_MEASURES } from './sample-report.ts';
+import { gateTrialOf } from './trial.ts';
+
+interface SampledRun {
+  readonly key: TrialKey;
+  /** The samples as they were reported while the cluster was running, in order. */
+  readonly samples: readonly Sample[];
+  readonly folder?: string;
+}
+
+/**
+ * The trial of a run that took many samples, after its final read. Each loss is attributed to the
+ * sample that caused it. A failure that the samples account for is removed from the run, so that it
+ * counts only once.
+ */
+export function sampledTrialOf(report: Report, { key, samples, folder }: SampledRun): GateTrial {
+  const run = gateTrialOf(ignoringUnprovenFaults(report), key, folder);
+  const losses = run.findings.filter(({ measure }) => measure.name === 'lost-writes');
+  const attributed = losses.map((loss) => attribute(loss, run.assertions, report.history));
+  const whole = samples.map((sample, index): Sample => {
+    const final = run.samples.find(({ fault }) => fault === index) ?? NOTHING;
+    const added = [
+      filterResults(final, ({ measure }) => !LIVE_MEASURES.includes(measure.name)),
+      ...attributed.map((lossOf) => lossOf(index)),
+    ].map((shown) => aboutFault(shown, sample.fault));
+    // A fault that is not proven can show a failure, but not its absence.
+    const counts = (isFailure: boolean): boolean => sample.isProven || isFailure;
+    const assertions = added
+      .flatMap((one) => one.assertions)
+      .filter((one) => counts(one.verdict === 'fail'));
+    const findings = added.flatMap((one) => one.findings).filter((one) => counts(isAboveZero(one)));
+    return {
+      ...sample,
+      assertions: [...sample.assertions, ...assertions],
+      findings: [...sample.findings, ...findings],
+    };
+  });
+  const inSamples = whole
+    .flatMap(({ findings }) => findings.filter(isAboveZero))
+    .map(({ measure, subject: { blow: _, ...subject } }) => ({ measure, subject }));
+  return {
+    ...run,
+    verdict: report.verdict.kind,
+    because: report.verdict.because,
+    samples: whole,
+    ...filterResults(run, (one) => !inSamples.some((found) => isSame(found, one))),
+  };
+}
+
+const NOTHING: Results = { assertions: [], findings: [] };
+
+const isAboveZero = ({ span }: TrialFinding): boolean => (span?.atLeast ?? 0) > 0;
+
+/**
+ * Judges the run again, ignoring unproven faults. Each sample records whether its own fault was
+ * proven, and the final read is valid either way.
+ */
+function ignoringUnprovenFaults({ history, measurements }: Report): Report {
+  const reasons = inconclusiveReasonsOf({
+    ...history,
+    header: { ...history.header, schedule: [] },
+  });
+  const measures = measurements.map(({ measure }) => measure);
+  return { history, measurements, verdict: judge({ history, measures, doubts: reasons }) };
+}
+
+/** The part of a workload's lost writes that each sample caused; nothing if that can't be determined. */
+function attribute(
+  loss: TrialFinding,
+  assertions: readonly AssertionResult[],
+  history: History,
+): (index: number) => Results {
+  const { subject, span, finding } = loss;
+  const counts = span && lossesByFault(history, subject.workload ?? '');
+  return (index) => {
+    const value = counts?.get(index);
+    if (value === undefined || finding.status !== 'known') return NOTHING;
+    const because = `lost-writes is ${value}, expected none`;
+    return {
+      findings: [
+        {
+          ...loss,
+          finding: { ...finding, value, note: '' },
+          span: { atLeast: value, atMost: value },
+        },
+      ],
+      assertions: assertions
+        .filter((assertion) => isSame(assertion, loss))
+        .map((assertion) => ({ ...assertion, because, verdict: value > 0 ? 'fail' : 'pass' })),
+    };
+  };
+}

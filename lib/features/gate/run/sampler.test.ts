@@ -1,0 +1,172 @@
+import { expect, test } from 'vitest';
+import { seededRandom } from '../../../core/async/random.ts';
+import { afterRecovery, at } from '../../../core/model/schedule.ts';
+import { role } from '../../../core/model/target.ts';
+import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
+import { seconds } from '../../../core/text/duration.ts';
+import { reportOf } from '../../../core/verdict/report.ts';
+import { longestOutage, nothingLost, rto } from '../../../judge/measures/assertions.ts';
+import { measures } from '../../../judge/measures/index.ts';
+import { type MemoryRunOptions, runInMemory } from '../../../platforms/simulated/run-in-memory.ts';
+import { none } from '../../../scenario/faults/none.ts';
+import { kill } from '../../../scenario/faults/process/kill.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import { injectionTimeOf, phaseOf } from './injection-time.ts';
+import { sampledTrialOf } from './sampled-trial.ts';
+import { samplerOf } from './sampler.ts';
+
+const key = { scenario: 'toy-kill', arm: 'candidate', pair: 0, seed: 1 } as const;
+const killed = at(0, kill({ downFor: seconds(15) }), role('primary'));
+const calm = afterRecovery(none({ lasts: seconds(6) }), role('primary'));
+
+/** Samples these faults, in this order, on one toy cluster. */
+async function sampled(
+  faults: readonly number[],
+  options: MemoryRunOptions = {},
+  timers: readonly SystemTimer[] = [],
+) {
+  const orders = faults.map((fault, place) => ({
+    fault,
+    pair: faults.slice(0, place).filter((one) => one === fault).length,
+  }));
+  const live: Sample[] = [];
+  const guide = { next: async () => orders.shift(), onSample: (one: Sample) => live.push(one) };
+  const { history } = await runInMemory({
+    schedule: [killed, calm],
+    expect: [rto.all.atMost(seconds(2)), nothingLost],
+    ...options,
+    sampler: (scenario) => samplerOf(scenario, { key, guide, timersOf: () => timers }),
+  });
+  const report = reportOf(history, measures);
+  const { events } = history;
+  const heldMs = events
+    .of('healed')
+    .map(({ t }, index) => t - (events.of('injected')[index]?.t ?? 0));
+  return { report, events, heldMs, trial: sampledTrialOf(report, { key, samples: live }) };
+}
+
+const valuesOf = (samples: readonly Sample[], measure: string) =>
+  samples.map(({ findings }) => {
+    const found = findings.find((one) => one.measure.name === measure)?.finding;
+    return found?.status === 'known' ? found.value : undefined;
+  });
+
+test('one cluster gives many samples, and is read and restarted once', async () => {
+  const { trial, events, report } = await sampled([0, 1, 0, 0]);
+  expect(trial.samples.map(({ fault, pair, isFirst }) => [fault, pair, isFirst])).toEqual([
+    [0, 0, true],
+    [1, 0, true],
+    [0, 1, false],
+    [0, 2, false],
+  ]);
+  expect(events.of('final-read')).toHaveLength(2 * 3);
+  expect([report.verdict.kind, report.verdict.judgements.length]).toEqual(['pass', 4 + 1]);
+});
+
+test.each(['rto.all', 'rto.redundancy'])(
+  'a sample has the %s that the whole history gives later',
+  async (name) => {
+    const { trial, report } = await sampled([0, 1, 0]);
+    const whole = report.measurements.find(({ measure }) => measure.name === name)?.findings ?? [];
+    expect(valuesOf(trial.samples, name)).toEqual(whole.map((one) => 'value' in one && one.value));
+    expect(valuesOf(trial.samples, name)[0]).toBeGreaterThan(500);
+  },
+);
+
+test('a fault is healed once service is back and stable, but lasts in full if no client noticed it', async () => {
+  const { heldMs, trial } = await sampled([0, 1]);
+  const [rtoMs = 0] = valuesOf(trial.samples, 'rto.all');
+  expect(((heldMs[0] ?? 0) - rtoMs) / 1_000).toBeCloseTo(4, 0);
+  expect(heldMs[1]).toBeGreaterThanOrEqual(seconds(6));
+});
+
+test.each([
+  ['no limit', [nothingLost]],
+  ['a limit on its longest outage', [rto.all.atMost(seconds(2)), longestOutage.atMost(seconds(2))]],
+  [
+    'redundancy due before its end',
+    [rto.all.atMost(seconds(2)), rto.redundancy.atMost(seconds(9))],
+  ],
+])('a fault with %s lasts in full', async (_, assertions) => {
+  expect((await sampled([0], { expect: assertions })).heldMs[0]).toBeGreaterThanOrEqual(
+    seconds(15),
+  );
+});
+
+test('each loss is attributed to the sample that caused it, and counts once', async () => {
+  const { trial, report } = await sampled([0, 1, 0, 1], { dials: { replication: 'late' } });
+  const lost = valuesOf(trial.samples, 'lost-writes');
+  expect(lost.map((writes = -1) => Math.sign(writes))).toEqual([1, 0, 1, 0]);
+  expect(report.verdict.because).toContain(`lost-writes is ${(lost[0] ?? 0) + (lost[2] ?? 0)},`);
+  expect(trial.assertions.filter(({ verdict }) => verdict === 'fail')).toEqual([]);
+});
+
+test('a cluster that does not recover takes no further sample', async () => {
+  const { trial } = await sampled([0, 0, 0], { dials: { recovery: 'never' } });
+  expect(trial.samples).toMatchObject([{ notRecovered: expect.stringContaining('last state') }]);
+});
+
+test('a fault that is not proven gives a sample without any time', async () => {
+  const { trial } = await sampled([0], { dials: { harms: 'ignored' } });
+  expect(trial.samples).toMatchObject([{ isProven: false }]);
+  expect(
+    trial.samples.flatMap(({ findings }) => findings.flatMap(({ span }) => span ?? [])),
+  ).toEqual([]);
+});
+
+const timer = (ticks: 'seen' | 'missing'): SystemTimer => ({
+  system: 'toy',
+  name: 'ping',
+  tick: 'a ping',
+  periodMs: 1_000,
+  isRelevantTo: () => true,
+  sources: () => [
+    async (onTick, clock) => {
+      let cancel = () => {};
+      const wait = () => {
+        cancel = clock.alarm(1_000 - (clock.now() % 1_000), () => {
+          if (ticks === 'seen') onTick({ at: clock.now(), uncertaintyMs: 0 });
+          wait();
+        });
+      };
+      wait();
+      return { [Symbol.asyncDispose]: async () => cancel() };
+    },
+  ],
+});
+
+test('the pair determines the phase of the timer, whatever the arm and the seed', async () => {
+  const phasesOf = async (seed: number, electionMs: number) => {
+    const { events } = await sampled([0, 0, 0, 0], { seed, dials: { electionMs } }, [
+      timer('seen'),
+    ]);
+    return events.of('injected').map(({ sinceTick }) => Math.round((sinceTick?.ms ?? -1) / 20));
+  };
+  const planned = [0, 1, 2, 3].map((pair) => Math.round(phaseOf(pair) * 50));
+  expect([await phasesOf(1, 1_000), await phasesOf(2, 1_730)]).toEqual([planned, planned]);
+});
+
+test.each([4, 7, 20])('the phases of %i pairs leave no gap of twice their share', (pairs) => {
+  const phases = Array.from({ length: pairs }, (_, pair) => phaseOf(pair)).toSorted(
+    (a, b) => a - b,
+  );
+  const gaps = phases.map((phase, place) => (phases[place + 1] ?? 1 + (phases[0] ?? 0)) - phase);
+  expect(Math.max(...gaps)).toBeLessThan(2 / pairs);
+});
+
+test('a timer whose ticks do not appear invalidates no sample, and is waited for only once', async () => {
+  const { trial, events } = await sampled([0, 0], {}, [timer('missing')]);
+  expect(trial.samples.map(({ isProven }) => isProven)).toEqual([true, true]);
+  expect(events.of('ordered').map(({ blow }) => blow.tick?.of)).toEqual(['ping', undefined]);
+});
+
+test('a timer whose ticks cannot be observed gets a random phase of its whole period', () => {
+  const timers = [{ name: 'net_ticktime', tick: '', periodMs: 2_500, isRelevantTo: () => true }];
+  const random = seededRandom(1, 'moments');
+  const delays = Array.from(
+    { length: 100 },
+    () => injectionTimeOf(killed, { timers, pair: 0, random }).delayMs,
+  );
+  const fifths = new Set(delays.map((ms) => Math.floor(ms / 500)));
+  expect(fifths).toEqual(new Set([0, 1, 2, 3, 4]));
+});

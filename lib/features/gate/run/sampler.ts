@@ -1,0 +1,164 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { seededRandom } from '../../../core/async/random.ts';
+import type { Header, HistoryEvent, Recorder } from '../../../core/history/history.ts';
+import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
+import type { Injection } from '../../../core/model/schedule.ts';
+import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
+import { idleTargetsIn } from '../../../core/verdict/fault-reach.ts';
+import { checkSchedule } from '../../../run/phases/chaos/check-schedule.ts';
+import { plannedFault } from '../../../run/phases/header.ts';
+import { awaitHealthy, type Health, healthyForMs } from '../../../run/phases/health.ts';
+import type { Injector, SteadyStage } from '../../../run/phases/stage.ts';
+import { faultsAndSteps } from '../../../scenario/faults/index.ts';
+import { limitsOf, mayHealEarly, runAssertions } from '../plan/repetition.ts';
+import { aboutFault, resultsIn, type Sample } from '../verdict/outcome.ts';
+import type { TrialKey } from '../verdict/trial.ts';
+import { setUpOf } from './baseline-store.ts';
+import { injectFault } from './inject-fault.ts';
+import { injectionTimeOf } from './injection-time.ts';
+import { sampleReport } from './sample-report.ts';
+import { slowHostEffectIn } from './slow-host.ts';
+import type { SampleRequest, TrialControl } from './trial-control.ts';
+
+export interface SamplerOptions {
+  readonly key: TrialKey;
+  readonly guide: Pick<TrialControl, 'next' | 'onSample'>;
+  /** The timers that affect a fault, the most important first. */
+  readonly timersOf: (injection: Injection) => readonly SystemTimer[];
+}
+
+/** Takes many samples from one cluster. */
+export interface Sampler {
+  /** The scenario to run. It has no schedule, because the gate requests its faults one by one. */
+  readonly scenario: Scenario;
+  readonly watch: (header: Header) => Recorder;
+  readonly inject: Injector;
+  /** In the order of injection. */
+  readonly taken: readonly TakenSample[];
+}
+
+export interface TakenSample {
+  readonly sample: Sample;
+  /** The fault as it was injected, with the time that it lasted. */
+  readonly blow: Injection;
+}
+
+/**
+ * Repeats these steps: inject the fault that the gate requests, wait for full recovery, and report
+ * the sample.
+ */
+export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerOptions): Sampler {
+  const timing = timingOf(scenario);
+  const stableMs = healthyForMs(timing);
+  const schedule = checkSchedule(scenario, faultsAndSteps);
+  const taken: TakenSample[] = [];
+  const unseenTimers = new Set<number>();
+  const recent: HistoryEvent[] = [];
+  let header: Header | undefined;
+
+  const take = async ({ fault, pair }: SampleRequest, stage: SteadyStage): Promise<Injection> => {
+    const { clock, timeline, recorder, signal } = stage;
+    const checked = schedule[fault];
+    if (checked === undefined) throw new RangeError(`${scenario.name} has no fault ${fault + 1}`);
+    const index = taken.length;
+    const timers = unseenTimers.has(fault) ? [] : timersOf(checked.blow);
+    const random = seededRandom(key.seed, `moment ${key.arm} ${index}`);
+    const { delayMs, ...tick } = injectionTimeOf(checked.blow, { timers, pair, random });
+    const when = { recoveredWithinMs: timing.recoverWithinMs };
+    const early = mayHealEarly(scenario, fault) && { until: 'served' as const };
+    const injection = { ...checked.blow, ...tick, ...early, when, jitterMs: 0 };
+    const expect = limitsOf(scenario, fault).map((one) => ({ ...one, blow: index }));
+    recorder.record({
+      t: timeline.now(),
+      type: 'ordered',
+      index,
+      blow: plannedFault(injection),
+      expect,
+    });
+    await clock.sleep(delayMs, signal);
+    const lastsMs = await injectFault(
+      {
+        index,
+        timers,
+        checked: { ...checked, blow: injection },
+        purpose: `fault ${fault} ${pair}`,
+        onMissedTick: checked.blow.tick === undefined ? () => unseenTimers.add(fault) : undefined,
+      },
+      stage,
+    );
+    return { ...injection, fault: { ...injection.fault, lastsMs } };
+  };
+
+  const sampleOf = (order: SampleRequest, { steady, detail }: Health): Sample => {
+    if (header === undefined) throw new RangeError('the run is not watched');
+    const report = sampleReport(header, recent.splice(0));
+    const limits = limitsOf(scenario, order.fault);
+    const limited = limits.map(({ measure }) => measure);
+    return {
+      ...order,
+      scenario: key.scenario,
+      arm: key.arm,
+      run: key.pair,
+      isFirst: !taken.some(({ sample }) => sample.fault === order.fault),
+      isProven: report.verdict.doubts.length === 0,
+      ...(idleTargetsIn(report.history).length > 0 && { isTargetIdle: true }),
+      notRecovered: steady ? undefined : detail,
+      heldUp: slowHostEffectIn(report, limited),
+      setUp: setUpOf(header, [order.fault, scenario.schedule[order.fault], limits]),
+      ...aboutFault(resultsIn(report), order.fault),
+    };
+  };
+
+  const inject: Injector = async (stage) => {
+    const { timeline, recorder } = stage;
+    for (let order = await guide.next(); order !== undefined; order = await guide.next()) {
+      // The cluster may have waited for the other arm.
+      const before = await awaitHealthy(stage, {
+        forMs: stableMs,
+        withinMs: timing.recoverWithinMs,
+      });
+      recorder.record({ t: timeline.now(), type: 'steadiness', index: taken.length, ...before });
+      if (!before.steady) return timing.recoverWithinMs;
+      const injection = await take(order, stage);
+      const after = await recovery(stage, stableMs, recoverWithinMs(scenario, order.fault));
+      const sample = sampleOf(order, after);
+      taken.push({ sample, blow: injection });
+      guide.onSample(sample);
+      if (!after.steady) return timing.recoverWithinMs;
+    }
+    return 0;
+  };
+
+  return {
+    scenario: { ...scenario, schedule: [], expect: runAssertions(scenario), timing },
+    watch: (watched) => {
+      header = watched;
+      return { record: (event) => void recent.push(event) };
+    },
+    inject,
+    taken,
+  };
+}
+
+/**
+ * Waits until the cluster has fully recovered, has flushed its data to disk, and has stayed
+ * healthy.
+ */
+async function recovery(stage: SteadyStage, forMs: number, withinMs: number): Promise<Health> {
+  const { clock, cluster, signal } = stage;
+  const endBy = clock.now() + withinMs;
+  const whole = await awaitHealthy(stage, { forMs: 1, withinMs });
+  if (!whole.steady) return whole;
+  // A state transfer may be in the page cache only. The next power cut would destroy it, and be blamed for that.
+  await allAfterSettled(cluster.machines.map((machine) => machine.sync()));
+  // Healing can cause an outage of its own.
+  await clock.sleep(forMs, signal);
+  return awaitHealthy(stage, { forMs, withinMs: Math.max(forMs, endBy - clock.now()) });
+}
+
+/** The time allowed for recovery from a fault: as long as the scenario's next fault would wait. */
+function recoverWithinMs(scenario: Scenario, index: number): number {
+  const when = scenario.schedule[index + 1]?.when;
+  const isGiven = when !== undefined && 'recoveredWithinMs' in when;
+  return isGiven ? when.recoveredWithinMs : timingOf(scenario).recoverWithinMs;
+}

@@ -1,0 +1,53 @@
+import { busyHostIn } from '../../../core/verdict/host-overload.ts';
+import {
+  type InconclusiveReason,
+  inconclusiveReasonsWithCause,
+} from '../../../core/verdict/inconclusive.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+import type { Report } from '../../../core/verdict/report.ts';
+import { hostDelayOf, stallEffectOf } from '../../../core/verdict/stall-effects.ts';
+
+/**
+ * Describes how a slow host (CPU shortage, or a late harness) made a result unknown or less precise. Undefined if it did
+ * not, or if the run is also inconclusive for another reason.
+ *
+ * @param times names of the measures whose times are compared
+ */
+export function slowHostEffectIn(
+  { history, verdict, measurements }: Report,
+  times: readonly string[],
+): string | undefined {
+  const end = history.events.of('end').at(-1);
+  if (end?.error !== undefined) {
+    return end.error.code === 'TIMEOUT' ? busyHostIn(history)?.because : undefined;
+  }
+  const reasons = inconclusiveReasonsWithCause(history);
+  const unknown = verdict.judgements.filter((one) => one.verdict === 'unknown');
+  const isAboutHostAlone =
+    reasons.every(isOfHost) &&
+    (reasons.length > 0 ||
+      unknown.every(
+        ({ heldUpBy, measure, finding }) =>
+          heldUpBy === 'host' || blurOf(measure, finding, history) !== undefined,
+      ));
+  if (!isAboutHostAlone) return undefined;
+  const blurs = measurements
+    .filter(({ measure }) => times.includes(measure.name))
+    .flatMap(({ measure, findings }) => findings.map((one) => blurOf(measure, one, history)));
+  return [...reasons, ...unknown][0]?.because ?? blurs.find((one) => one !== undefined);
+}
+
+/** A reason has a hint if the host was slow while the harness waited for the cluster. */
+const isOfHost = ({ about, hint }: InconclusiveReason): boolean =>
+  about === 'host' || hint !== undefined;
+
+function blurOf(
+  measure: Measure,
+  finding: Finding,
+  history: Report['history'],
+): string | undefined {
+  const caution = stallEffectOf(measure, finding, history);
+  return caution.kind === 'none'
+    ? hostDelayOf(measure, finding, history)?.because
+    : caution.because;
+}

@@ -1,0 +1,43 @@
+import type { Configs } from '../../../configuration/text/with-config.ts';
+import type { VersionChoices } from '../../../run/selection/with-versions.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
+import type { SampleRequest } from './trial-control.ts';
+
+/**
+ * The request to a child process for one run. It has only values that a command line could give.
+ */
+export interface TrialRequest {
+  readonly key: TrialKey;
+  /** A scenario's name or file path. */
+  readonly scenario: string;
+  readonly suites: string | undefined;
+  readonly profile: string | undefined;
+  readonly config: Configs;
+  readonly versions?: VersionChoices;
+  readonly reports: string;
+}
+
+/** The first message to the child process. */
+export interface TrialStart extends TrialRequest {
+  readonly repeats: boolean;
+}
+
+/** The response to `ready`. */
+export interface TrialNext {
+  readonly next: SampleRequest | undefined;
+}
+
+/** A message from the child process: a call of its `TrialControl`, or its result. */
+export type TrialMessage =
+  | { readonly says: 'progress'; readonly activity: string }
+  | { readonly says: 'room' }
+  | { readonly says: 'ready' }
+  | { readonly says: 'sample'; readonly sample: Sample }
+  | { readonly says: 'ended'; readonly trial: GateTrial }
+  | {
+      readonly says: 'failed';
+      readonly code: string;
+      readonly message: string;
+      readonly hint: string;
+    };

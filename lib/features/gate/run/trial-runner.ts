@@ -1,0 +1,46 @@
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
+import type { RunOptions } from '../../../run/run-scenario.ts';
+import { withUpgrades } from '../../../run/selection/with-versions.ts';
+import { STEP_SUMMARY } from '../../../run/store/announce.ts';
+import type { TrialKey } from '../verdict/trial.ts';
+import { startTrial } from './start-trial.ts';
+import type { RunTrial } from './trial-control.ts';
+import type { TrialRequest } from './trial-messages.ts';
+
+export type TrialRunOptions = Pick<RunOptions, 'suites' | 'progress' | 'confirm' | 'signal'>;
+
+/** What differs from run to run. */
+export interface ArmOfRun extends Pick<TrialRequest, 'profile' | 'reports' | 'versions'> {
+  readonly scenario: Scenario;
+  readonly config?: TrialRequest['config'];
+}
+
+/**
+ * Runs a gate's trials on real containers. The shared set-up is done once, before the first run.
+ */
+export function trialRunner(
+  scenarios: readonly Scenario[],
+  { suites, progress = () => {}, confirm, signal }: TrialRunOptions,
+  armOf: (key: TrialKey) => ArmOfRun,
+): RunTrial {
+  const env = { ...process.env };
+  // The gate writes one step summary. Its runs must not write their own.
+  delete env[STEP_SUMMARY];
+  const topologies = scenarios.map((scenario) => withUpgrades(scenario).topology);
+  // If the user has fixed the subnet, only one cluster can run at a time.
+  const hasSubnets = env['BLACKSTART_SUBNET'] === undefined;
+  let ready: Promise<unknown> | undefined;
+  return async (key, guide) => {
+    const { scenario, config = {}, ...rest } = armOf(key);
+    ready ??= setUpFor(topologies, { env, progress, confirm, signal });
+    await ready;
+    signal?.throwIfAborted();
+    const order = { key, scenario: scenario.file ?? scenario.name, suites, config, ...rest };
+    return startTrial(order, {
+      env,
+      signal,
+      guide: hasSubnets ? guide : { ...guide, onRoom: () => {} },
+    });
+  };
+}

@@ -1,0 +1,104 @@
+import type { HarnessError } from '../../../core/errors/errors.ts';
+import { bypassedNodes } from '../../../core/verdict/bypassed-nodes.ts';
+import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
+import { aimsIn } from '../../../core/verdict/fault-reach.ts';
+import { busyHostIn } from '../../../core/verdict/host-overload.ts';
+import type { Report } from '../../../core/verdict/report.ts';
+import { reportedSettings } from '../../../report/facts/ignored-settings.ts';
+import { comparedTimes } from '../plan/repetition.ts';
+import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
+import { slowHostEffectIn } from './slow-host.ts';
+
+/** Reduces a run to what a comparison needs, with one sample for each fault of its schedule. */
+export function gateTrialOf(report: Report, key: TrialKey, folder?: string): GateTrial {
+  const { history, verdict } = report;
+  const end = history.events.of('end').at(-1);
+  const steadiness = history.events.of('steadiness').filter(({ index }) => index === undefined);
+  const heldUp = slowHostEffectIn(report, comparedTimes);
+  const unrecovered = notRecoveredIn(report);
+  const onSlowHost = busyHostIn(history) !== undefined;
+  const { assertions, findings } = resultsIn(report);
+  const shown = {
+    findings,
+    assertions: assertions.map((assertion) => unlessDown(assertion, unrecovered)),
+  };
+  const injected = new Set(history.events.of('injected').map(({ index }) => index));
+  const { scenario, arm, pair } = key;
+  const [bypassed] = bypassedNodes(history).values();
+  const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.blow.index));
+  return {
+    ...key,
+    folder,
+    heldUp,
+    onSlowHost,
+    bypassed,
+    notInEffect: reportedSettings(history).flatMap(({ others }) => others),
+    verdict: verdict.kind,
+    because: verdict.because,
+    steady: steadiness.every(({ steady }) => steady) ? 'yes' : onSlowHost ? 'slow host' : 'no',
+    error: end?.outcome === 'complete' ? undefined : end?.error,
+    unrecovered: heldUp === undefined || verdict.kind === 'fail' ? unrecovered : undefined,
+    ...filterResults(shown, ({ subject }) => subject.blow === undefined),
+    samples: [...injected].map((fault) => ({
+      scenario,
+      arm,
+      pair,
+      fault,
+      heldUp,
+      run: pair,
+      isFirst: true,
+      isProven: verdict.doubts.length === 0,
+      ...(idle.includes(fault) && { isTargetIdle: true as const }),
+      ...filterResults(shown, ({ subject }) => subject.blow === fault),
+    })),
+    replay: history.header.replay,
+  };
+}
+
+/**
+ * A run in which the cluster did not recover can show that an assertion fails, but not that it
+ * holds.
+ */
+const unlessDown = (
+  assertion: AssertionResult,
+  unrecovered: string | undefined,
+): AssertionResult =>
+  assertion.verdict === 'pass' && unrecovered !== undefined
+    ? { ...assertion, verdict: 'unknown', because: `${assertion.because}, but ${unrecovered}` }
+    : assertion;
+
+/**
+ * The trial of a run that could not start. A failed preflight check means that the host lacks the
+ * resources for a second cluster.
+ */
+export const brokenTrial = ({ code, message }: HarnessError, key: TrialKey): GateTrial => ({
+  ...key,
+  verdict: 'error',
+  because: message,
+  steady: 'yes',
+  error: { code, message },
+  heldUp: code === 'PREFLIGHT' ? message : undefined,
+  assertions: [],
+  findings: [],
+  samples: [],
+  replay: `blackstart run ${key.scenario} --seed ${key.seed}`,
+});
+
+/**
+ * Describes what did not recover in time after a fault. Undefined if all recovered, or if a fault
+ * or its healing is not proven.
+ */
+export function notRecoveredIn({ history, verdict }: Report): string | undefined {
+  const { events } = history;
+  const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
+  if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
+  const isDown = verdict.judgements.some((one) => one.measure.implied && one.verdict !== 'pass');
+  const down = isDown ? downNodesIn(history).map(describeDown) : [];
+  const unwell = events
+    .of('steadiness')
+    .flatMap(({ index, steady, detail }) =>
+      steady || index === undefined ? [] : `before fault ${index + 1}: ${detail}`,
+    );
+  return [...down, ...unwell][0];
+}

@@ -1,0 +1,143 @@
+import type { Clock } from '../../../core/async/clock.ts';
+import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
+import { defaultMargin } from '../plan/margin.ts';
+import { DEFAULT_PAIRS, type GatePlan, type PlannedFault } from '../plan/plan.ts';
+import type { RunTrial } from '../run/trial-control.ts';
+import type { AssertionResult, Results, Sample } from '../verdict/outcome.ts';
+import type { GateTrial, TrialKey } from '../verdict/trial.ts';
+
+/** A fault whose cost is computed instead of measured. */
+export interface SimulatedFault extends Pick<PlannedFault, 'risk'> {
+  /** The limit of `rto.all`. Without one, the time is only reported. */
+  readonly limitMs?: number | undefined;
+  readonly costs: (sample: Pick<Sample, 'arm' | 'pair' | 'isFirst'>) => Cost;
+}
+
+export interface Cost
+  extends Partial<Pick<Sample, 'isProven' | 'notRecovered' | 'heldUp' | 'setUp'>> {
+  readonly rtoMs: number;
+  readonly redundancyMs?: number;
+  readonly lost?: number;
+}
+
+export interface Simulation {
+  /** The faults of each scenario, by its name. */
+  readonly scenarios: Readonly<Record<string, readonly SimulatedFault[]>>;
+  readonly room?: 'for two' | 'for one';
+  /** Overrides for a run. A run with an error, or without a steady cluster, takes no sample. */
+  readonly runs?: (key: TrialKey) => Partial<GateTrial> | undefined;
+}
+
+export const FORMING_MS = 10_000;
+const ENDING_MS = 15_000;
+/** From the end of an outage to the next injection. */
+const SETTLING_MS = 8_000;
+const RESOLUTION_MS = 10;
+
+export function simulatedPlan(
+  { scenarios }: Simulation,
+  changes: Partial<GatePlan> = {},
+): GatePlan {
+  const sampling = Object.entries(scenarios).map(([name, faults]) => ({
+    name,
+    repeats: true,
+    clusterMs: 2 * FORMING_MS + ENDING_MS,
+    faults: faults.map(({ limitMs, risk }, index) => ({
+      index,
+      name: `fault ${index + 1}`,
+      isCompared: limitMs !== undefined,
+      sampleMs: 15_000,
+      ...(risk && { risk }),
+    })),
+  }));
+  const defaults = { pairs: DEFAULT_PAIRS, seed: 1, margin: defaultMargin };
+  return { scenarios: Object.keys(scenarios), sampling, ...defaults, ...changes };
+}
+
+/**
+ * Simulated runs that take time on the given clock and need no cluster. As in a real run, losses
+ * are known only at the end.
+ */
+export const simulatedRuns =
+  ({ scenarios, room = 'for two', runs }: Simulation, clock: Clock): RunTrial =>
+  async (key, guide) => {
+    const changes = runs?.(key) ?? {};
+    const samples: Sample[] = [];
+    guide.onActivity('forming');
+    await clock.sleep(FORMING_MS);
+    const isUp = changes.error === undefined && (changes.steady ?? 'yes') === 'yes';
+    if (isUp && room === 'for two') guide.onRoom();
+    for (let order = isUp && (await guide.next()); order; order = await guide.next()) {
+      const { fault: injection } = order;
+      const fault = scenarios[key.scenario]?.[injection];
+      if (fault === undefined) throw new RangeError(`${key.scenario} has no fault ${injection}`);
+      const place = { ...key, ...order, run: key.pair };
+      const isFirst = !samples.some((one) => one.fault === injection);
+      const { rtoMs, redundancyMs, lost = 0, ...rest } = fault.costs({ ...place, isFirst });
+      await clock.sleep(Math.max(rtoMs + SETTLING_MS, redundancyMs ?? 0));
+      const times = [
+        figure('rto.all', injection, rtoMs, fault.limitMs),
+        ...(redundancyMs === undefined ? [] : [figure('rto.redundancy', injection, redundancyMs)]),
+      ];
+      const sample = { ...place, isFirst, isProven: true, ...rest };
+      const known = (all: readonly Results[]) => together(sample.isProven ? all : []);
+      guide.onSample({ ...sample, ...known(times) });
+      samples.push({ ...sample, ...known([...times, figure('lost-writes', injection, lost, 0)]) });
+      if (rest.notRecovered !== undefined) break;
+    }
+    await clock.sleep(ENDING_MS);
+    return {
+      ...key,
+      verdict: 'pass',
+      because: '',
+      steady: 'yes',
+      error: undefined,
+      replay: '',
+      assertions: [],
+      findings: [],
+      samples,
+      ...changes,
+    };
+  };
+
+const together = (all: readonly Results[]): Results => ({
+  assertions: all.flatMap(({ assertions }) => assertions),
+  findings: all.flatMap(({ findings }) => findings),
+});
+
+/**
+ * A finding, and its assertion if it has a limit. A measure whose name does not begin with `rto` is
+ * a count.
+ */
+export function figure(
+  name: string,
+  injection: number | undefined,
+  value: number,
+  atMost?: number,
+): Results {
+  const isTime = name.startsWith('rto');
+  const measure: TrialFinding['measure'] = isTime
+    ? { name, unit: 'ms', kind: 'timing' }
+    : { name, unit: 'count', kind: 'safety' };
+  const subject = { workload: 'set', ...(injection === undefined ? {} : { blow: injection }) };
+  const resolution = isTime ? RESOLUTION_MS : 0;
+  const assertionWith = (limit: number): AssertionResult => ({
+    measure,
+    subject,
+    atMost: limit,
+    verdict: value > limit ? 'fail' : 'pass',
+    because: `${name} is ${value}, expected at most ${limit}`,
+  });
+  return {
+    assertions: atMost === undefined ? [] : [assertionWith(atMost)],
+    findings: [
+      {
+        measure,
+        subject,
+        caution: '',
+        finding: { status: 'known', subject, evidence: [], note: '', value, resolution },
+        span: { atLeast: Math.max(0, value - resolution), atMost: value + resolution },
+      },
+    ],
+  };
+}

@@ -1,0 +1,29 @@
+import { formatSubject } from '../../../core/verdict/format-subject.ts';
+import type { Subject } from '../../../core/verdict/measure.ts';
+import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
+import type { AssertionResult, Outcome } from './outcome.ts';
+
+type About = Pick<TrialFinding, 'measure' | 'subject'>;
+
+/** The subject as a prefix for a sentence; empty for a whole run. */
+export function subjectPrefix({ subject }: { readonly subject: Subject }): string {
+  const words = formatSubject(subject);
+  return words === '' ? '' : `${words}: `;
+}
+
+/** Whether two results have the same measure and subject. */
+export const isSame = (one: About, other: About): boolean => labelOf(one) === labelOf(other);
+
+/** `rto.all of set, fault 1`. */
+export const labelOf = ({ measure, subject }: About): string =>
+  `${measure.name} of ${formatSubject(subject) || 'the run'}`;
+
+/** The same assertion in another run or sample. */
+export const assertionIn = (
+  { assertions }: Outcome,
+  assertion: AssertionResult,
+): AssertionResult | undefined => assertions.find((one) => keyOf(one) === keyOf(assertion));
+
+/** A key that identifies an assertion. */
+export const keyOf = (assertion: AssertionResult): string =>
+  `${labelOf(assertion)} ${assertion.atMost}`;

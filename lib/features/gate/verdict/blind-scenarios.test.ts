@@ -1,0 +1,135 @@
+import { describe, expect, test } from 'vitest';
+import type { EventOf, HistoryEvent } from '../../../core/history/history.ts';
+import { reportOf } from '../../../core/verdict/report.ts';
+import { rto } from '../../../judge/measures/assertions.ts';
+import { measures } from '../../../judge/measures/index.ts';
+import {
+  faultAt,
+  goodProbes,
+  literalHistory,
+  probeEvents,
+} from '../../../judge/measures/testing/literal-history.ts';
+import { consoleReport } from '../../../report/console/run.ts';
+import { gateTrialOf } from '../run/trial.ts';
+import { simulatedPlan } from '../testing/simulated-gate.ts';
+import { judgeGate } from './judge.ts';
+
+const NODES = ['a/db', 'b/db', 'c/db'];
+
+/** The machines are killed from 5 s to 9 s. Clients fail for `downMs`. */
+function run({
+  machines = ['a'],
+  downMs = 1_000,
+  limitMs = 20_000,
+  serving = ['a'],
+  succeeded = 0,
+  parts = { nodes: NODES } as { nodes?: string[]; proxies?: string[] },
+}) {
+  const failed = goodProbes(5_000, 5_000 + downMs).map((one) => ({
+    ...one,
+    type: 'fail' as const,
+  }));
+  const kill = { fault: 'kill', settings: {}, target: 'some' };
+  const { proofs } = faultAt(0) as EventOf<'injected'>;
+  const events: HistoryEvent[] = [
+    { t: 4_000, type: 'steadiness', steady: true, detail: '' },
+    { t: 4_990, type: 'blow', index: 0, ...kill, machines, serving: { toy: serving } },
+    { t: 5_000, type: 'injected', index: 0, uncertaintyMs: 1, provenAt: 5_200, proofs },
+    { t: 9_100, type: 'healed', index: 0, orderedAt: 9_000, proofs },
+    ...probeEvents([...goodProbes(0, 5_000), ...failed, ...goodProbes(5_000 + downMs, 15_000)]),
+    { t: 15_100, type: 'phase', phase: 'final', down: [] },
+    {
+      t: 16_000,
+      type: 'end',
+      outcome: 'complete',
+      nodesOff: [{ workload: 'set', sent: 15, succeeded }],
+    },
+  ];
+  const [workload] = literalHistory([]).header.workloads;
+  const history = literalHistory(events, {
+    workloads: workload ? [{ ...workload, ...parts }] : [],
+  });
+  return reportOf(history, measures, [rto.all.atMost(limitMs)]);
+}
+
+type Run = Parameters<typeof run>[0];
+
+function gate(baseline: Run, candidate: Run) {
+  const trials = Object.entries({ baseline, candidate }).flatMap(([arm, one]) =>
+    [0, 1, 2, 3, 4, 5, 6].map((pair) =>
+      gateTrialOf(run(one), { scenario: 'a', arm: arm as 'baseline', pair, seed: pair }),
+    ),
+  );
+  const plan = simulatedPlan({
+    scenarios: { a: [{ limitMs: 20_000, costs: () => ({ rtoMs: 0 }) }] },
+  });
+  return judgeGate({ plan, trials });
+}
+
+test('a failover of the serving node passes, and the report lists the proofs', () => {
+  expect(gate({}, {}).kind).toBe('pass');
+  expect(consoleReport(run({}), { colour: 'no' })).toContain(
+    [
+      'What this run could and could not show:',
+      '  shown: the load set depends on the nodes of toy; with all of them killed, 0 of 15 operations succeeded',
+      '  shown: fault 1 (a) hit a node that carried the load of toy',
+    ].join('\n'),
+  );
+});
+
+describe('a load that is served while every node is off', () => {
+  test.for([
+    ['by a fault', { machines: ['a', 'b', 'c'], downMs: 0 }],
+    ['at the end', { succeeded: 3 }],
+  ] as const)('%s is no pass', ([, how]) => {
+    const because = expect.stringContaining('does not reach this cluster');
+    expect(run(how as Run).verdict).toMatchObject({ kind: 'unknown', because });
+    expect(gate({}, how as Run)).toMatchObject({ kind: 'unknown', because });
+  });
+});
+
+describe('a target without load', () => {
+  const idle = { serving: ['b'], downMs: 0 };
+
+  test('is named in the verdict', () => {
+    expect(run(idle).verdict.because).toMatch(/shows no failover of toy: a carried no load$/);
+    expect(gate(idle, idle).because).toContain('hit no node that carried load');
+  });
+
+  test('is no improvement over a baseline whose target had load', () => {
+    expect(gate({}, idle)).toMatchObject({
+      kind: 'unknown',
+      because: expect.stringContaining('none under the candidate'),
+    });
+  });
+});
+
+describe('a recovery after the end of the fault', () => {
+  const waited = { downMs: 4_500 };
+
+  test('is a lower bound, which can fail a limit but not keep it', () => {
+    expect(run(waited).verdict).toMatchObject({
+      kind: 'unknown',
+      because: expect.stringMatching(/^rto.all is at least 4.5\d s.*no failover/),
+    });
+    expect(run({ ...waited, limitMs: 3_000 }).verdict.kind).toBe('fail');
+  });
+
+  test.for([
+    ['most nodes are down', { machines: ['a', 'b'] }],
+    ['the only proxy is down', { machines: ['p'], parts: { nodes: NODES, proxies: ['p/lb'] } }],
+    ['the system is built in', { parts: {} }],
+  ] as const)('is an ordinary time if %s', ([, how]) => {
+    expect(run({ ...waited, ...(how as Run) }).verdict.kind).toBe('pass');
+  });
+
+  test('under both arms cannot be compared, and is not sampled further', () => {
+    const late = { ...waited, limitMs: 3_000 };
+    expect(gate(late, late)).toMatchObject({
+      kind: 'unknown',
+      because: expect.stringContaining('Two lower bounds cannot be compared'),
+      needs: [],
+    });
+    expect(gate(late, { limitMs: 3_000 }).kind).toBe('pass');
+  });
+});

@@ -1,0 +1,127 @@
+import type { Span } from '../../../judge/statistics/sample.ts';
+import type { Arm } from '../diff/arms.ts';
+import { type Margin, withMargin } from '../plan/margin.ts';
+import { estimateOf, intervalOf, median } from './difference.ts';
+import type { Series, Value } from './groups.ts';
+import {
+  lacksOnlyBaseline,
+  type SpanPair,
+  shownWithinAfter,
+  shownWorseAfter,
+  type TestOptions,
+} from './sequential-tests.ts';
+
+export interface Comparison extends Series {
+  readonly spans: Readonly<Record<Arm, readonly Span[]>>;
+  /** How many pairs count for a pass. */
+  readonly pairs: number;
+  /** Candidate minus baseline; undefined if there is no pair. */
+  readonly estimate: Span | undefined;
+  /**
+   * The confidence interval of the difference. Its upper end is the smallest regression that the
+   * samples could have detected.
+   */
+  readonly interval: Span | undefined;
+  readonly verdict: 'no worse' | 'worse' | 'open';
+  /** Whether the candidate was worse by more than the margin in most pairs. */
+  readonly leansWorse: boolean;
+  /** Whether more samples of the baseline alone may confirm a regression. */
+  readonly awaitsBaseline: boolean;
+  /** After how many pairs the verdict was certain. */
+  readonly decidedAfter: number | undefined;
+  /**
+   * Set if an undecided comparison is shown to be within the margin plus this value: the range of
+   * the baseline's own samples.
+   */
+  readonly withinNoise?: number;
+}
+
+/** Compares one figure of the candidate with the baseline's. It may be called after every sample. */
+export function compare(series: Series, given: TestOptions): Comparison {
+  const { measure, of } = series;
+  // The margin in ms does not apply to counts.
+  const margin = measure.unit === 'ms' ? given.margin : { ...given.margin, ms: 0 };
+  const spans = { baseline: spansOf(of.baseline), candidate: spansOf(of.candidate) };
+  const all = pairsOf(of.baseline, of.candidate);
+  const worse = all.filter(
+    (one) => one.candidate.atLeast > withMargin(margin, one.baseline.atMost),
+  );
+  const noise = margin.scatter ? noiseOf(of.baseline, margin) : undefined;
+  const usable = pairsOf(withoutImprecise(of.baseline, margin, noise ?? 0), of.candidate);
+  const found = {
+    ...series,
+    spans,
+    pairs: usable.length,
+    awaitsBaseline: lacksOnlyBaseline(spans, { ...given, margin }, measure.unit),
+    estimate: estimateOf(usable.length > 0 ? usable : all),
+    interval: intervalOf(usable, given.planned),
+    leansWorse: 2 * worse.length > all.length,
+  };
+  const worseAfter = shownWorseAfter({ ...spans, pairs: all }, { ...given, margin }, measure.unit);
+  if (worseAfter !== undefined) return { ...found, verdict: 'worse', decidedAfter: worseAfter };
+  const within = (moreMs: number) =>
+    shownWithinAfter(usable, (baseline) => withMargin(margin, baseline) + moreMs, given.planned);
+  const decidedAfter = found.leansWorse ? undefined : within(0);
+  if (decidedAfter !== undefined) return { ...found, verdict: 'no worse', decidedAfter };
+  const isWithinNoise = noise && isFoundWithin(spans, margin) && within(noise);
+  return {
+    ...found,
+    verdict: 'open',
+    decidedAfter,
+    ...(isWithinNoise && { withinNoise: noise }),
+  };
+}
+
+/**
+ * Whether this comparison still prevents a pass: it is undecided, and it has an assertion or the
+ * candidate was worse in most pairs.
+ */
+export const blocksPass = ({
+  hasAssertion,
+  leansWorse,
+  verdict,
+  withinNoise,
+}: Comparison): boolean =>
+  verdict === 'open' && withinNoise === undefined && (leansWorse || hasAssertion);
+
+const spansOf = (values: readonly Value[]): readonly Span[] =>
+  values.flatMap(({ span }) => span ?? []);
+
+const pairsOf = (before: readonly Value[], after: readonly Value[]): readonly SpanPair[] =>
+  before.flatMap(({ pair, span: baseline }) => {
+    const candidate = after.find((one) => one.pair === pair)?.span;
+    return baseline === undefined || candidate === undefined ? [] : [{ baseline, candidate }];
+  });
+
+/**
+ * Drops baseline times that a slow host has made uncertain by more than the margin. A time of "up
+ * to 6 s" would count against an identical candidate. Candidate times are never dropped, because
+ * the candidate may be what slows the host.
+ */
+function withoutImprecise(
+  baseline: readonly Value[],
+  margin: Margin,
+  noise: number,
+): readonly Value[] {
+  const usual = median(spansOf(baseline).map(({ atMost }) => atMost));
+  const limit = withMargin(margin, usual) - usual + noise;
+  return baseline.filter(
+    ({ caution, span }) => caution === '' || !(span && span.atMost - span.atLeast > limit),
+  );
+}
+
+/** The range of the baseline's own times; undefined if it is within the margin, or one of them never ended. */
+function noiseOf(baseline: readonly Value[], margin: Margin): number | undefined {
+  const clear = spansOf(baseline.filter(({ caution }) => caution === ''));
+  const shortest = Math.min(...clear.map(({ atLeast }) => atLeast));
+  const longest = Math.max(...clear.map(({ atMost }) => atMost));
+  const isNoisy = Number.isFinite(longest) && longest > withMargin(margin, shortest);
+  return isNoisy ? longest - shortest : undefined;
+}
+
+/** Whether the medians are within the margin, regardless of statistical confidence. */
+function isFoundWithin({ baseline, candidate }: Comparison['spans'], margin: Margin): boolean {
+  const middleOf = (spans: readonly Span[]): number =>
+    median(spans.map(({ atLeast, atMost }) => (atLeast + atMost) / 2));
+  return middleOf(candidate) <= withMargin(margin, middleOf(baseline));
+}

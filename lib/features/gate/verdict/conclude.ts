@@ -1,0 +1,153 @@
+import { formatValue } from '../../../core/verdict/format-value.ts';
+import { RUN_IT_AS_IT_IS } from '../diff/summary.ts';
+import type { GatePlan } from '../plan/plan.ts';
+import { labelOf } from './assertions.ts';
+import { blocksPass, type Comparison } from './comparison.ts';
+import { median } from './difference.ts';
+import type { Series } from './groups.ts';
+import { nameOf, ofArm, runsOf } from './groups.ts';
+import type { Conclusion, GateJudgement } from './judgement.ts';
+import { changesNotInEffect } from './not-in-effect.ts';
+import type { GateTrial } from './trial.ts';
+
+export type Found = Pick<
+  GateJudgement,
+  'comparisons' | 'regressions' | 'rates' | 'unshown' | 'pairs' | 'faults'
+>;
+
+type Concluded = Conclusion & Pick<GateJudgement, 'isSure'>;
+
+/**
+ * Combines the comparisons into one verdict. It is a pass only if nothing is worse and no evidence
+ * is missing.
+ */
+export function conclude(found: Found, plan: GatePlan, trials: readonly GateTrial[]): Concluded {
+  const sure = { isSure: true, evidence: [] };
+  const worse = regressionReason(found, trials);
+  if (worse !== undefined) return { ...sure, kind: 'fail', next: NEXT_WORSE, ...worse };
+  const open = inconclusiveReason(found, trials);
+  if (open !== undefined)
+    return { kind: 'unknown', isSure: false, evidence: [], next: '', ...open };
+  const [hidden] = [...(plan.outOfSight ?? []), ...changesNotInEffect(plan, trials)];
+  if (hidden !== undefined)
+    return {
+      ...sure,
+      kind: 'unknown',
+      because: hidden,
+      next: plan.isProject ? NEXT_HIDDEN : `${NEXT_HIDDEN} ${RUN_IT_AS_IT_IS}`,
+    };
+  const samples = ofArm(trials, 'candidate').flatMap((trial) => trial.samples).length;
+  const reused = trials.flatMap((trial) => trial.samples).filter((one) => one.isReused).length;
+  const earlier = reused > 0 ? `; ${reused} samples of the baseline are from an earlier gate` : '';
+  const seen = `in ${samples} samples. ${timesOf(found.comparisons)}${earlier}${plan.isProject ? EMPTY_VOLUMES : ''}`;
+  const [fault, ...others] = found.faults;
+  if (fault === undefined) {
+    const because = `no regression ${seen}`;
+    return { ...sure, kind: 'pass', because, next: 'Nothing more to do.' };
+  }
+  const because = `the candidate is no worse than the baseline ${seen}. The baseline itself fails: ${fault}${andMore(others)}`;
+  return { ...sure, kind: 'pass', because, next: NEXT_FAULT };
+}
+
+const EMPTY_VOLUMES =
+  '. Not shown: that the candidate finds and accepts your existing data, because each run starts with empty volumes';
+
+const NEXT_HIDDEN =
+  'The runs found no regression, but they do not cover the whole change. Choose a scenario that tests the rest (--scenario), or review what is not judged and --accept it.';
+const NEXT_FAULT =
+  'This change can be released. The baseline fails that assertion even without the change.';
+const NEXT_WORSE =
+  'See above which setting causes the regression, or allow a larger difference with --margin.';
+
+type Reason = Pick<Conclusion, 'because'> & Partial<Pick<Conclusion, 'evidence'>>;
+
+function regressionReason(
+  { comparisons, rates }: Found,
+  trials: readonly GateTrial[],
+): Reason | undefined {
+  const worse = comparisons.find(({ verdict }) => verdict === 'worse');
+  if (worse !== undefined) {
+    const { measure, spans, scenario } = worse;
+    const [before, after] = [spans.baseline, spans.candidate].map((all) => {
+      const [atLeast, atMost] = (['atLeast', 'atMost'] as const).map((end) =>
+        median(all.map((span) => span[end])),
+      );
+      return Number.isFinite(atMost)
+        ? formatValue(measure, atMost ?? 0)
+        : `more than ${formatValue(measure, atLeast ?? 0)}`;
+    });
+    const because = `regression: ${named(worse)} rises from ${before} (baseline) to ${after} (candidate), which is more than the margin allows`;
+    const run = ofArm(trials, 'candidate').findLast((trial) => trial.scenario === scenario);
+    return { because, evidence: run === undefined ? [] : [{ trial: run, words: because }] };
+  }
+  const oftener = rates.find(({ verdict }) => verdict === 'more often');
+  if (oftener === undefined) return undefined;
+  const { baseline, candidate } = oftener.of;
+  return {
+    because: `regression: ${named(oftener)} occurs in ${candidate.events} of ${candidate.n} runs of the candidate, and in ${baseline.events} of ${baseline.n} of the baseline`,
+  };
+}
+
+function inconclusiveReason(found: Found, trials: readonly GateTrial[]): Reason | undefined {
+  const [suspected] = found.regressions;
+  if (suspected !== undefined) {
+    const { words, outcomes } = suspected;
+    return {
+      because: `${words}. This is inconclusive: the difference may be random, and not caused by the change`,
+      evidence: runsOf(outcomes, trials).map((trial) => ({ trial, words })),
+    };
+  }
+  const [open, ...others] = found.comparisons.filter(blocksPass);
+  if (open === undefined) return found.unshown[0] && { because: found.unshown[0].why };
+  const pairs = open.pairs === 1 ? 'one pair' : `${open.pairs} pairs`;
+  return {
+    because: `inconclusive: ${pairs} of samples cannot determine whether ${named(open)} is worse by more than the margin${andMore(others)}${slowHostNote(open)}`,
+  };
+}
+
+/** Names a slow host as the cause, so that the reader does not search for it in the product. */
+function slowHostNote({ of }: Comparison): string {
+  const all = [...of.baseline, ...of.candidate];
+  const blurred = all.filter(({ caution }) => caution !== '');
+  const [first] = blurred;
+  return first === undefined
+    ? ''
+    : `. In ${blurred.length} of ${all.length} samples that time is imprecise, because ${first.caution}`;
+}
+
+/** What a pass has shown about recovery times, and what it has not. */
+function timesOf(comparisons: readonly Comparison[]): string {
+  const noisy = comparisons.flatMap((one) =>
+    one.hasAssertion && one.withinNoise !== undefined
+      ? `${named(one)} with a range of ${formatValue(one.measure, one.withinNoise)}`
+      : [],
+  );
+  const watched = comparisons.filter(
+    ({ hasAssertion, verdict }) => !hasAssertion && verdict === 'open',
+  );
+  const least = smallestVisible(comparisons);
+  return [
+    least === undefined
+      ? 'No recovery time has a limit, so the pass does not cover recovery times'
+      : `For every recovery time with a limit, the samples rule out a slowdown of more than ${formatValue({ unit: 'ms' }, least)}`,
+    ...(noisy.length > 0 ? [`${WITHIN_NOISE}: ${noisy.join(', ')}`] : []),
+    ...(watched.length > 0 ? [`${NOT_RULED_OUT} ${watched.length} without a limit`] : []),
+  ].join('; ');
+}
+
+const WITHIN_NOISE = 'only shown to be within the margin plus the baseline’s own noise';
+const NOT_RULED_OUT = 'a regression is not ruled out for';
+
+/** The largest slowdown that the samples have not ruled out for some time with a limit, in ms. */
+export function smallestVisible(comparisons: readonly Comparison[]): number | undefined {
+  const ends = comparisons
+    .filter(({ hasAssertion, measure }) => hasAssertion && measure.unit === 'ms')
+    .map(({ interval }) => interval?.atMost ?? Number.POSITIVE_INFINITY);
+  return ends.length === 0 ? undefined : Math.max(0, ...ends);
+}
+
+const andMore = ({ length }: readonly unknown[]): string =>
+  length > 0 ? `, and ${length} more` : '';
+
+const named = (one: Pick<Series, 'scenario' | 'fault' | 'part' | 'measure' | 'subject'>): string =>
+  `${labelOf(one)} (${nameOf(one)})`;

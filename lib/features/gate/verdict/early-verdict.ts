@@ -1,0 +1,140 @@
+import { products } from '../../../systems/index.ts';
+import type { GatePlan } from '../plan/plan.ts';
+import { runsOf } from './groups.ts';
+import type { Conclusion } from './judgement.ts';
+import { isUnformed, type Regression } from './regressions.ts';
+import type { GateTrial } from './trial.ts';
+import { unrecoveredRuns } from './unrecovered-runs.ts';
+
+/**
+ * A verdict that does not depend on comparing times; undefined if there is none. A harness error is
+ * no evidence about either arm. A candidate with a confirmed regression fails, even if the baseline
+ * has other problems. A baseline that does not run or is not steady allows no comparison.
+ */
+export function earlyVerdict(
+  trials: readonly GateTrial[],
+  { hasSlip, isProject }: Pick<GatePlan, 'hasSlip' | 'isProject'>,
+  regressions: readonly Regression[],
+): Conclusion | undefined {
+  return (
+    brokenHarness(trials) ??
+    skipped(trials) ??
+    // A project runs the versions of its own deployment.
+    (hasSlip || isProject ? undefined : ofOtherVersion(trials)) ??
+    candidateFails(trials, regressions) ??
+    badBaseline(trials)
+  );
+}
+
+/** The product exited, stayed unhealthy, or rejected its clients' login. This is not a harness failure. */
+const isRefused = ({ error }: GateTrial): boolean =>
+  ['SERVICE_ENDED', 'NOT_STARTED', 'LOGIN_REFUSED'].includes(error?.code ?? '');
+
+/** Whether the harness failed in a run, which then says nothing about its arm. */
+export const isHarnessError = (trial: GateTrial): boolean =>
+  trial.verdict === 'error' && !isRefused(trial) && !isUnformed(trial);
+
+function brokenHarness(trials: readonly GateTrial[]): Conclusion | undefined {
+  const broken = trials.find(isHarnessError);
+  if (broken === undefined) return undefined;
+  return {
+    kind: 'error',
+    because: `${nameOf(broken)}: ${broken.error?.message ?? broken.because}`,
+    next: 'The harness failed, so there is no result for the candidate. Run the gate again.',
+    evidence: [{ trial: broken, words: broken.because }],
+  };
+}
+
+function skipped(trials: readonly GateTrial[]): Conclusion | undefined {
+  const open = trials.find(({ verdict }) => verdict === 'skipped');
+  if (open === undefined) return undefined;
+  return {
+    kind: 'unknown',
+    because: `${open.scenario} can't be run here: ${open.because}`,
+    next: '`blackstart doctor` shows what this host lacks, and how to fix it.',
+    evidence: [{ trial: open, words: open.because }],
+  };
+}
+
+/**
+ * An `unknown` verdict if the tested version does not know a setting. The user's version may behave
+ * differently.
+ */
+function ofOtherVersion(trials: readonly GateTrial[]): Conclusion | undefined {
+  for (const trial of trials.filter(({ arm }) => arm === 'candidate')) {
+    const words = refusal(trial, trials);
+    const setting = words === undefined ? undefined : unknownSettingIn(words);
+    if (words === undefined || setting === undefined) continue;
+    return {
+      kind: 'unknown',
+      because: `the tested version has no setting '${setting}': it belongs to another version, or it is misspelt (${trial.scenario}: ${words})`,
+      next: 'If your version has this setting, remove it from the files that you give to the gate. If not, correct it: the product will not start in your deployment either.',
+      evidence: [{ trial, words }],
+    };
+  }
+  return undefined;
+}
+
+const unknownSettingIn = (words: string): string | undefined =>
+  products.flatMap(({ unknownSetting }) => unknownSetting?.exec(words)?.[1] ?? [])[0];
+
+function candidateFails(
+  trials: readonly GateTrial[],
+  regressions: readonly Regression[],
+): Conclusion | undefined {
+  for (const trial of trials.filter(({ arm }) => arm === 'candidate')) {
+    const words = refusal(trial, trials);
+    if (words !== undefined) return failed(`${trial.scenario}: ${words}`, [trial]);
+  }
+  const sure = regressions.find(({ isSure }) => isSure);
+  if (sure !== undefined) return failed(sure.words, runsOf(sure.outcomes, trials));
+  for (const [scenario, runs] of Map.groupBy(trials, (trial) => trial.scenario)) {
+    const unrecovered = unrecoveredRuns(runs);
+    if (unrecovered?.isSure) return failed(`${scenario}: ${unrecovered.words}`, unrecovered.runs);
+  }
+  return undefined;
+}
+
+const failed = (words: string, runs: readonly GateTrial[]): Conclusion => ({
+  kind: 'fail',
+  because: words,
+  next: 'Inspect the run that shows it, or repeat that run with its command.',
+  evidence: runs.map((trial) => ({ trial, words })),
+});
+
+/**
+ * Why the product did not start with the candidate's files. Undefined if it started, or if no
+ * baseline run was free of errors.
+ */
+export function refusal(trial: GateTrial, trials: readonly GateTrial[]): string | undefined {
+  if (!isRefused(trial) || baselinesOf(trial, trials).every(isBroken)) return undefined;
+  return `under the candidate ${trial.error?.message}`;
+}
+
+function badBaseline(trials: readonly GateTrial[]): Conclusion | undefined {
+  const own = trials.filter(({ arm }) => arm === 'baseline');
+  const broken = own.find(({ error }) => error !== undefined);
+  if (broken !== undefined) {
+    const words = broken.error?.message ?? broken.because;
+    return noBaseline(`the baseline itself does not run: ${broken.scenario}: ${words}`, [broken]);
+  }
+  const unsteady = own.find(({ pair, steady }) => pair === 0 && steady !== 'yes');
+  if (unsteady === undefined) return undefined;
+  const words = `the baseline is not steady before the first fault: ${unsteady.scenario}`;
+  return noBaseline(`${words}: ${unsteady.because}`, [unsteady]);
+}
+
+const noBaseline = (because: string, runs: readonly GateTrial[]): Conclusion => ({
+  kind: 'unknown',
+  because,
+  next: 'No comparison is possible with this baseline. Fix it, or choose other scenarios.',
+  evidence: runs.map((trial) => ({ trial, words: trial.because })),
+});
+
+const baselinesOf = ({ scenario }: GateTrial, trials: readonly GateTrial[]) =>
+  trials.filter((other) => other.arm === 'baseline' && other.scenario === scenario);
+
+const isBroken = ({ error }: GateTrial): boolean => error !== undefined;
+
+const nameOf = ({ scenario, arm, pair }: GateTrial): string =>
+  `${scenario}, ${arm}, pair ${pair + 1}`;

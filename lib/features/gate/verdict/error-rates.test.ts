@@ -1,0 +1,101 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { type Random, seededRandom } from '../../../core/async/random.ts';
+import { fixtureFolder } from '../../../core/package-folder.ts';
+import { virtualClock } from '../../../platforms/simulated/virtual-clock.ts';
+import { defaultMargin, withMargin } from '../plan/margin.ts';
+import { runGate } from '../run/run-gate.ts';
+import { type SimulatedFault, simulatedPlan, simulatedRuns } from '../testing/simulated-gate.ts';
+
+/** The RTO of one workload after one fault, in all samples of real gates of harmless changes. */
+interface Recorded {
+  readonly limitMs?: number;
+  readonly rtoMs: readonly number[];
+}
+
+const { systems }: { systems: Record<string, Recorded[]> } = JSON.parse(
+  readFileSync(fixtureFolder('gate-times.json'), 'utf8'),
+);
+
+/**
+ * Draws from the recorded times. A little noise makes two draws of the same value differ, as two
+ * real samples would.
+ */
+const replayed = (
+  { limitMs, rtoMs }: Recorded,
+  random: Random,
+  change = (ms: number) => ms,
+): SimulatedFault => ({
+  limitMs,
+  costs: ({ arm }) => {
+    const drawn = random.pick(rtoMs) + 100 * random.next();
+    return { rtoMs: arm === 'candidate' ? change(drawn) : drawn };
+  },
+});
+
+/** The share of whole gates with each verdict, in percent. */
+async function verdictsOf(gates: readonly (readonly SimulatedFault[])[]) {
+  const counts = { pass: 0, fail: 0, unknown: 0, error: 0 };
+  for (const faults of gates) {
+    const simulation = { scenarios: { a: faults } };
+    const clock = virtualClock();
+    const [plan, run] = [simulatedPlan(simulation), simulatedRuns(simulation, clock)];
+    counts[(await clock.run(() => runGate({ plan, clock, run }))).judgement.kind] += 1;
+  }
+  const percent = (count: number) => Math.round((1_000 * count) / gates.length) / 10;
+  return { gates: gates.length, pass: percent(counts.pass), fail: percent(counts.fail) };
+}
+
+const times = <T>(count: number, all: readonly T[]): T[] => Array(count).fill(all).flat();
+const limited = Object.values(systems)
+  .flat()
+  .filter(({ limitMs }) => limitMs !== undefined);
+
+test('an unchanged system fails in at most 5 of 100 gates, and passes in at least 90', async () => {
+  const random = seededRandom(1, 'unchanged');
+  const gates = times(20, Object.values(systems));
+  const found = await verdictsOf(gates.map((all) => all.map((one) => replayed(one, random))));
+  expect(found.fail).toBeLessThanOrEqual(5);
+  expect(found.pass).toBeGreaterThanOrEqual(90);
+  expect(found).toMatchInlineSnapshot(`
+    {
+      "fail": 0,
+      "gates": 120,
+      "pass": 96.7,
+    }
+  `);
+}, 120_000);
+
+// Each gate has only this fault, without its limit. Other faults and the limit could only prevent a
+// pass.
+test('a time that is worse by just the margin passes in at most 5 of 100 gates', async () => {
+  const random = seededRandom(1, 'at the margin');
+  const atMargin = (ms: number) => withMargin(defaultMargin, ms);
+  const found = await verdictsOf(
+    times(15, limited).map((one) => [replayed({ ...one, limitMs: 1e9 }, random, atMargin)]),
+  );
+  expect(found.pass).toBeLessThanOrEqual(5);
+  expect(found).toMatchInlineSnapshot(`
+    {
+      "fail": 1.6,
+      "gates": 315,
+      "pass": 1.3,
+    }
+  `);
+}, 120_000);
+
+test('a doubled failover of 2 s or more fails in at least 95 of 100 gates', async () => {
+  const random = seededRandom(1, 'doubled');
+  const failovers = limited.filter(({ rtoMs }) => Math.min(...rtoMs) >= 2_000);
+  const found = await verdictsOf(
+    times(10, failovers).map((one) => [replayed(one, random, (ms) => 2 * ms)]),
+  );
+  expect(found.fail).toBeGreaterThanOrEqual(95);
+  expect(found).toMatchInlineSnapshot(`
+    {
+      "fail": 100,
+      "gates": 190,
+      "pass": 0,
+    }
+  `);
+}, 120_000);

@@ -1,0 +1,88 @@
+import type { Subject } from '../../../core/verdict/measure.ts';
+import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
+import type { Arm } from '../diff/arms.ts';
+import type { PlannedFault, PlannedScenario } from '../plan/plan.ts';
+import type { Outcome, Sample } from './outcome.ts';
+import type { GateTrial } from './trial.ts';
+
+/** Outcomes that are compared with each other: the runs of a scenario, or the samples of one of its faults. */
+export type Group = { readonly scenario: string; readonly planned: PlannedScenario } & (
+  | { readonly fault: undefined; readonly outcomes: readonly GateTrial[] }
+  | { readonly fault: PlannedFault; readonly outcomes: readonly Sample[] }
+);
+
+/** The samples of each fault, and then the runs. */
+export function groupsOf(
+  planned: PlannedScenario,
+  trials: readonly GateTrial[],
+  live: readonly Sample[],
+): readonly Group[] {
+  const { name: scenario, faults } = planned;
+  const runs = trials.filter((trial) => trial.scenario === scenario);
+  const samples = [...runs.flatMap((run) => run.samples), ...live]
+    .filter((sample) => sample.scenario === scenario)
+    .toSorted((one, other) => one.pair - other.pair);
+  return [
+    ...faults.map((fault) => ({
+      scenario,
+      planned,
+      fault,
+      outcomes: samples.filter((sample) => sample.fault === fault.index),
+    })),
+    { scenario, planned, fault: undefined, outcomes: runs },
+  ];
+}
+
+export const ofArm = <T extends Pick<Outcome, 'arm'>>(
+  outcomes: readonly T[],
+  arm: Arm,
+): readonly T[] => outcomes.filter((outcome) => outcome.arm === arm);
+
+/** The outcomes for which the other arm has an outcome of the same pair. */
+export const paired = <T extends Outcome>(outcomes: readonly T[]): readonly T[] =>
+  outcomes.filter(({ arm, pair }) => outcomes.some((one) => one.pair === pair && one.arm !== arm));
+
+const PARTS = { first: 'first time on a cluster', later: 'repeated on a cluster' } as const;
+
+/** `galera-gate, kill on role primary`. */
+export const nameOf = ({
+  scenario,
+  fault,
+  part,
+}: Pick<Series, 'scenario' | 'fault' | 'part'>): string =>
+  [scenario, fault?.name ?? [], part === undefined ? [] : PARTS[part]].flat().join(', ');
+
+/** The finished runs that these outcomes are from. */
+export const runsOf = (
+  outcomes: readonly (GateTrial | Sample)[],
+  trials: readonly GateTrial[],
+): readonly GateTrial[] =>
+  trials.filter((trial) =>
+    outcomes.some(
+      (one) =>
+        one.scenario === trial.scenario &&
+        one.arm === trial.arm &&
+        ('run' in one ? one.run : one.pair) === trial.pair,
+    ),
+  );
+
+/** One figure of one fault or scenario, under both arms. */
+export interface Series {
+  readonly scenario: string;
+  /** Undefined for a figure of whole runs. */
+  readonly fault?: PlannedFault | undefined;
+  readonly measure: TrialFinding['measure'];
+  readonly subject: Subject;
+  /** Whether the scenario has an assertion about it; only then must it be shown to be no worse. */
+  readonly hasAssertion: boolean;
+  /** If a sample depends on the one before: which samples of each cluster these are. */
+  readonly part?: 'first' | 'later';
+  /** In the order of the pairs. */
+  readonly of: Readonly<Record<Arm, readonly Value[]>>;
+}
+
+export interface Value extends TrialFinding {
+  readonly pair: number;
+  /** Whether its cluster had not had this fault before. */
+  readonly isFirst: boolean;
+}

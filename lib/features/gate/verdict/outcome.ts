@@ -1,0 +1,104 @@
+import type { Measure, Subject } from '../../../core/verdict/measure.ts';
+import type { Report } from '../../../core/verdict/report.ts';
+import type { Judgement } from '../../../core/verdict/verdict.ts';
+import {
+  briefMeasure,
+  type TrialFinding,
+  trialFindings,
+} from '../../../judge/statistics/trial-findings.ts';
+import type { Arm } from '../diff/arms.ts';
+import { comparedTimes } from '../plan/repetition.ts';
+
+/** What a run or a sample showed. Two with the same scenario, fault and `pair` are compared with each other. */
+export interface Outcome {
+  readonly scenario: string;
+  readonly arm: Arm;
+  /** From 0. */
+  readonly pair: number;
+  readonly assertions: readonly AssertionResult[];
+  readonly findings: readonly TrialFinding[];
+}
+
+/** One injection of one fault, from a steady cluster to full recovery. */
+export interface Sample extends Outcome {
+  /** The position of the fault in its scenario, from 0. */
+  readonly fault: number;
+  /** The `pair` of the run that took this sample. */
+  readonly run: number;
+  /** Whether this is the first injection of this fault on its cluster. */
+  readonly isFirst: boolean;
+  /** Whether the fault and its healing are proven. */
+  readonly isProven: boolean;
+  /** Set if the fault hit only nodes that carried no load. */
+  readonly isTargetIdle?: true;
+  /** The last state of a cluster that did not recover. */
+  readonly notRecovered?: string | undefined;
+  /** How a slow host made a time with a limit less precise. */
+  readonly heldUp?: string | undefined;
+  /** A digest that is equal for interchangeable samples. */
+  readonly setUp?: string;
+  /** Whether an earlier gate took it. */
+  readonly isReused?: boolean;
+}
+
+/** An assertion, and whether it held. */
+export interface AssertionResult {
+  readonly measure: Pick<Measure, 'name' | 'unit' | 'kind'>;
+  readonly subject: Subject;
+  readonly atMost: number;
+  readonly verdict: 'pass' | 'fail' | 'unknown';
+  readonly because: string;
+}
+
+export type Results = Pick<Outcome, 'assertions' | 'findings'>;
+
+/** The assertions of a report, and the findings that a gate compares. */
+export function resultsIn(report: Report): Results {
+  const { history, verdict, measurements } = report;
+  const isAsserted = ({ name }: Measure): boolean =>
+    history.header.expect.some(({ measure }) => measure === name);
+  const isJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
+  return {
+    assertions: verdict.judgements
+      // Nodes that stay down are compared separately, in `stayedAway`.
+      .filter(({ measure }) => !measure.implied || isAsserted(measure))
+      .map(assertionResultOf),
+    findings: (isJudged ? measurements : [])
+      .filter(({ measure }) => measure.kind === 'safety' || comparedTimes.includes(measure.name))
+      .flatMap(({ measure }) => trialFindings(measure, report)),
+  };
+}
+
+const assertionResultOf = ({
+  measure,
+  finding,
+  expectation,
+  verdict,
+  because,
+}: Judgement): AssertionResult => ({
+  measure: briefMeasure(measure),
+  subject: finding.subject,
+  atMost: expectation.atMost,
+  verdict,
+  because,
+});
+
+type About = Pick<AssertionResult, 'measure' | 'subject'>;
+
+/** The assertions and findings that match. */
+export const filterResults = (
+  { assertions, findings }: Results,
+  matches: (one: About) => boolean,
+): Results => ({
+  assertions: assertions.filter(matches),
+  findings: findings.filter(matches),
+});
+
+/** The same results, attributed to this fault of the scenario. */
+export function aboutFault({ assertions, findings }: Results, injection: number): Results {
+  const moved = <T extends About>(one: T): T => ({
+    ...one,
+    subject: { ...one.subject, blow: injection },
+  });
+  return { assertions: assertions.map(moved), findings: findings.map(moved) };
+}

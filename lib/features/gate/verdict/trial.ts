@@ -1,0 +1,40 @@
+import type { EffectiveSettings } from '../../../core/history/history.ts';
+import type { VerdictKind } from '../../../core/verdict/verdict.ts';
+import type { Arm } from '../diff/arms.ts';
+import type { Outcome, Sample } from './outcome.ts';
+
+/** Identifies a run of a gate. Pairs count from 0, and both arms of a pair have the same seed. */
+export interface TrialKey {
+  readonly scenario: string;
+  readonly arm: Arm;
+  readonly pair: number;
+  readonly seed: number;
+}
+
+/**
+ * The result of one run, which is the lifetime of one cluster. Results about a single fault are in
+ * `samples`.
+ */
+export interface GateTrial extends TrialKey, Outcome {
+  readonly verdict: VerdictKind;
+  readonly because: string;
+  /** Whether the cluster was steady before the first fault, if the run got that far. */
+  readonly steady: 'yes' | 'no' | 'slow host';
+  /** Why the harness did not finish it. */
+  readonly error: { readonly code: string; readonly message: string } | undefined;
+  /** How a slow host made a result unknown or less precise. */
+  readonly heldUp?: string | undefined;
+  /** What did not recover after a fault, unless a slow host is the only cause. */
+  readonly unrecovered?: string | undefined;
+  /** Why its load says nothing about its nodes, if it was served without them. */
+  readonly bypassed?: string | undefined;
+  /** Whether this host was short of CPUs during the run. */
+  readonly onSlowHost?: boolean;
+  /** The settings for which a running product reported another value than its files have. */
+  readonly notInEffect?: EffectiveSettings['others'];
+  readonly samples: readonly Sample[];
+  /** The command that runs its scenario again. */
+  readonly replay: string;
+  /** The folder with its report and history; undefined for an in-memory run. */
+  readonly folder?: string | undefined;
+}

@@ -1,0 +1,30 @@
+import { withOperatorsFiles } from '../../configuration/apply/user-files.ts';
+import { withProfile } from '../../configuration/text/profiles.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { headerOf } from '../../run/phases/header.ts';
+import { configurationOf } from '../../run/recording/configuration.ts';
+import { setupVersions } from '../../run/recording/setup-versions.ts';
+import type { SetUp } from './differences.ts';
+import type { StoredRun } from './stored-run.ts';
+
+/** The scenario of a stored run, with its profile and configuration applied. */
+export function fullScenario({ scenario, asked }: Pick<StoredRun, 'scenario' | 'asked'>): Scenario {
+  const { profile, config } = asked;
+  return withOperatorsFiles(
+    profile === undefined ? scenario : withProfile(scenario, profile),
+    config,
+  );
+}
+
+/** The set-up that a repeat would have now, except for the versions of Docker and the images. */
+export function currentSetUp(stored: Pick<StoredRun, 'scenario' | 'asked' | 'seed'>): SetUp {
+  const scenario = fullScenario(stored);
+  const { configuration, versions } = configurationOf(scenario.topology);
+  return headerOf(scenario, {
+    run: '',
+    seed: stored.seed,
+    startedAt: 0,
+    configuration,
+    versions: { ...setupVersions(scenario), ...versions },
+  });
+}

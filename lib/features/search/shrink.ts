@@ -1,0 +1,112 @@
+import type { Scenario } from '../../core/model/scenario.ts';
+import { faultsOf, type KeptFault, withSchedule } from '../../core/model/with-schedule.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import { ddmin } from './ddmin.ts';
+import { pinned } from './pinned.ts';
+import { type RepeatResult, type Repeats, repeated } from './repeats.ts';
+import { shortest } from './shortest-duration.ts';
+import { reproduces, type Violation, violationIn } from './violation.ts';
+
+/** One candidate and the result of its runs. */
+export interface Step extends RepeatResult {
+  /** A description of the change. */
+  readonly what: string;
+}
+
+export interface ShrinkOptions {
+  readonly scenario: Scenario;
+  readonly seed: number;
+  /** The violation to reproduce. Defaults to that of the first run that fails. */
+  readonly violation?: Violation | undefined;
+  readonly repeats: Repeats;
+  /** Runs a scenario. Each repeat gets the next seed. */
+  readonly run: (scenario: Scenario, seed: number) => Promise<Pick<Report, 'verdict'>>;
+  readonly onStep?: (step: Step) => void;
+  /** Called with each smaller scenario that still shows the violation. */
+  readonly onSmaller?: (scenario: Scenario) => void;
+}
+
+export interface Shrunk {
+  /** The smallest scenario that shows the violation, or the original if it was not reproduced. */
+  readonly scenario: Scenario;
+  /** `not-shown`: the violation was not reproduced, so nothing could be shrunk. */
+  readonly outcome: 'shrunk' | 'not-shown';
+  readonly violation: Violation | undefined;
+  readonly steps: readonly Step[];
+  /** How many runs it took. */
+  readonly runs: number;
+}
+
+/**
+ * Drops and shortens faults as long as the same assertion fails in k of n runs. The result for each
+ * schedule is cached.
+ */
+export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
+  const { seed, repeats, run, onStep = () => {}, onSmaller = () => {} } = options;
+  const whole = pinned(options.scenario, seed);
+  let { violation } = options;
+  const steps: Step[] = [];
+  const known = new Map<string, boolean>();
+
+  const shows = async (scenario: Scenario, what: string): Promise<boolean> => {
+    const key = JSON.stringify(scenario.schedule);
+    const before = known.get(key);
+    if (before !== undefined) return before;
+    const step = {
+      what,
+      ...(await repeated(repeats, async (repeat) => {
+        const report = await run(scenario, seed + repeat);
+        violation ??= violationIn(report);
+        return violation !== undefined && reproduces(report, violation);
+      })),
+    };
+    steps.push(step);
+    onStep(step);
+    known.set(key, step.enough === 'yes');
+    if (step.enough === 'yes') onSmaller(scenario);
+    return step.enough === 'yes';
+  };
+  const end = (outcome: Shrunk['outcome'], scenario: Scenario): Shrunk => ({
+    scenario,
+    outcome,
+    violation,
+    steps,
+    runs: steps.reduce((sum, { runs }) => sum + runs, 0),
+  });
+
+  if (!(await shows(whole, 'with all faults'))) return end('not-shown', options.scenario);
+  const fewer = await ddmin(faultsOf(whole), (part) =>
+    shows(withSchedule(whole, part), `with only ${faultsInWords(part)}`),
+  );
+  const shorter = await shortened(fewer, (injections, what) =>
+    shows(withSchedule(whole, injections), what),
+  );
+  return end('shrunk', withSchedule(whole, shorter));
+}
+
+/** Shortens each fault in turn as far as possible. */
+async function shortened(
+  injections: readonly KeptFault[],
+  shows: (injections: readonly KeptFault[], what: string) => Promise<boolean>,
+): Promise<readonly KeptFault[]> {
+  let all = injections;
+  for (const position of injections.keys()) {
+    const lasting = (lastsMs: number) =>
+      all.map((one, index) => (index === position ? lastingFor(one, lastsMs) : one));
+    const { was, blow } = all[position] ?? {};
+    if (blow === undefined || was === undefined) continue;
+    const lastsMs = await shortest(blow.fault.lastsMs, (tried) =>
+      shows(lasting(tried), `with fault ${was + 1} lasting ${tried / 1_000} s`),
+    );
+    all = lasting(lastsMs);
+  }
+  return all;
+}
+
+const lastingFor = ({ was, blow }: KeptFault, lastsMs: number): KeptFault => ({
+  was,
+  blow: { ...blow, fault: { ...blow.fault, lastsMs } },
+});
+
+const faultsInWords = (injections: readonly KeptFault[]): string =>
+  `${injections.length === 1 ? 'fault' : 'faults'} ${injections.map(({ was }) => was + 1).join(', ')}`;

@@ -1,0 +1,96 @@
+import type { Completion } from '../../core/history/history.ts';
+import { type Counted, counted } from './examples.ts';
+
+/** One request through a proxy or to a virtual IP. Times are ms on one monotonic clock. */
+export interface Request {
+  readonly id: number;
+  readonly lane: number;
+  readonly due: number;
+  /** Infinity while open. */
+  readonly settledAt: number;
+  /** `open` is treated as `info`: the request may or may not have been served. */
+  readonly outcome: Completion['type'] | 'open';
+  /** The backend that responded, as named in the response. */
+  readonly backend?: string;
+  /** The backends that are allowed to respond. Absent: any backend. Empty: none. */
+  readonly expectedBackends?: readonly string[];
+  /** The status of the response, for example 503. */
+  readonly status?: number;
+}
+
+export interface FailedRequest extends Pick<Request, 'id' | 'lane' | 'due' | 'status'> {}
+
+export interface MisroutedRequest extends FailedRequest {
+  readonly backend: string;
+  readonly expectedBackends: readonly string[];
+}
+
+export interface RequestsResult {
+  readonly attempted: number;
+  /** Requests with the outcome `ok`, whatever their status. */
+  readonly succeeded: number;
+  /** Requests that definitely failed, in order of due time. */
+  readonly failed: Counted<FailedRequest>;
+  /** Requests with an unknown outcome. They count neither as served nor as failed. */
+  readonly indeterminate: Counted<FailedRequest>;
+  /**
+   * Requests (successful or not) that got a response from a backend that is not allowed to respond.
+   */
+  readonly misrouted: Counted<MisroutedRequest>;
+  /** Request counts per backend, sorted by name. Responses that name no backend are not counted. */
+  readonly byBackend: readonly { readonly backend: string; readonly count: number }[];
+  /** Request counts per status, ascending. Requests without a status are not counted. */
+  readonly byStatus: readonly { readonly status: number; readonly count: number }[];
+}
+
+/**
+ * Counts requests by outcome. It uses only recorded facts: it never derives an outcome from a
+ * status, or a backend from a client. A request with an unknown outcome never counts as misrouted.
+ */
+export function checkRequests({
+  requests,
+}: {
+  readonly requests: readonly Request[];
+}): RequestsResult {
+  const ordered = requests.toSorted((one, other) => one.due - other.due || one.id - other.id);
+  const succeeded = ordered.filter(({ outcome }) => outcome === 'ok');
+  const failed = ordered.filter(({ outcome }) => outcome === 'fail');
+  const open = ordered.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'fail');
+  return {
+    attempted: requests.length,
+    succeeded: succeeded.length,
+    failed: counted(failed.map(reference)),
+    indeterminate: counted(open.map(reference)),
+    misrouted: counted(ordered.flatMap(misrouted)),
+    byBackend: tally(ordered, ({ backend }) => backend)
+      .map(([backend, count]) => ({ backend, count }))
+      .sort((one, other) => (one.backend < other.backend ? -1 : 1)),
+    byStatus: tally(ordered, ({ status }) => status)
+      .map(([status, count]) => ({ status, count }))
+      .sort((one, other) => one.status - other.status),
+  };
+}
+
+function reference({ id, lane, due, status }: Request): FailedRequest {
+  return { id, lane, due, ...(status === undefined ? {} : { status }) };
+}
+
+function misrouted(request: Request): readonly MisroutedRequest[] {
+  const { outcome, backend, expectedBackends } = request;
+  if (outcome !== 'ok' && outcome !== 'fail') return [];
+  if (backend === undefined || expectedBackends === undefined) return [];
+  if (expectedBackends.includes(backend)) return [];
+  return [{ ...reference(request), backend, expectedBackends }];
+}
+
+function tally<Key>(
+  requests: readonly Request[],
+  keyOf: (request: Request) => Key | undefined,
+): readonly (readonly [Key, number])[] {
+  const counts = new Map<Key, number>();
+  for (const request of requests) {
+    const key = keyOf(request);
+    if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + 1);
+  }
+  return [...counts];
+}

@@ -1,0 +1,135 @@
+import type { History } from '../../../core/history/events.ts';
+import type { OperationError, WorkloadFacts } from '../../../core/history/history.ts';
+import { injectedFaults } from '../history/injections.ts';
+import { loadPeriods, probesDueIn } from '../history/load-periods.ts';
+import { type Probe, probesAffectedAt, probesOf } from '../history/probes.ts';
+import { outageSpans } from '../recovery/outages.ts';
+
+/** What the clients of a workload had in all outages since the first fault. */
+export interface ClientImpact {
+  readonly outages: number;
+  /** The length of all outages. Each counts from its first bad operation, and not from a fault. */
+  readonly duringMs: number;
+  /** The operations that were due in the outages. */
+  readonly operations: number;
+  /** Those that got an error or no response. */
+  readonly failed: number;
+  /** How many of the failed ones may still have taken effect. */
+  readonly unknown: number;
+  /** Those that succeeded after their deadline. */
+  readonly slow: number;
+  /** Each error code with its most frequent message and its count, the most frequent code first. */
+  readonly errors: readonly CountedError[];
+  /** The lengths of the periods in which no operation succeeded, longest first. */
+  readonly unservedMs: readonly number[];
+  /** A kind of operation that had no success for much longer, such as `send` while `receive` works. */
+  readonly unservedKind: { readonly f: string; readonly ms: number } | undefined;
+}
+
+export interface CountedError extends OperationError {
+  readonly count: number;
+  /** Whether some errors with this code had another message. */
+  readonly isExample: boolean;
+}
+
+/** Undefined if every operation since the first fault was good. */
+export function clientImpactOf(
+  history: History,
+  workload: WorkloadFacts,
+): ClientImpact | undefined {
+  const outages = outagesOf(history, workload);
+  if (outages.length === 0) return undefined;
+  const { deadlineMs } = workload;
+  const all = outages.flatMap(({ probes }) => probes);
+  const failed = all.filter(({ outcome }) => outcome !== 'ok');
+  const unserved = (counts: (probe: Probe) => boolean): readonly number[] =>
+    outages
+      .flatMap((outage) =>
+        unservedIn({ ...outage, probes: outage.probes.filter(counts) }, deadlineMs),
+      )
+      .sort((one, other) => other - one);
+  const unservedMs = unserved(() => true);
+  const [unservedKind] = [...new Set(all.map(({ f }) => f))]
+    .map((f) => ({ f, ms: unserved((probe) => probe.f === f)[0] ?? 0 }))
+    .filter(({ ms }) => ms > 1.5 * (unservedMs[0] ?? 0) + deadlineMs)
+    .sort((one, other) => other.ms - one.ms);
+  return {
+    outages: outages.length,
+    duringMs: outages.reduce((sum, { from, until }) => sum + until - from, 0),
+    operations: all.length,
+    failed: failed.length,
+    unknown: failed.filter(({ outcome }) => outcome !== 'fail').length,
+    slow: all.filter(({ outcome, good }) => outcome === 'ok' && !good).length,
+    errors: errorsOf(failed),
+    unservedMs,
+    unservedKind,
+  };
+}
+
+interface Outage {
+  readonly from: number;
+  readonly until: number;
+  /** In order of due time. */
+  readonly probes: readonly Probe[];
+}
+
+function outagesOf(history: History, workload: WorkloadFacts): readonly Outage[] {
+  const [first] = injectedFaults(history);
+  if (first === undefined) return [];
+  // An operation that a truncated history leaves open within its deadline has not failed.
+  const decided = probesAffectedAt(probesOf(history, workload), first.from).filter(
+    ({ outcome, due }) => outcome !== 'open' || due + workload.deadlineMs < history.events.endMs,
+  );
+  return loadPeriods(history, workload.name).flatMap((period) => {
+    const probes = probesDueIn(decided, period);
+    return outageSpans(probes, history.header.stabilityMs).map(({ from, until }) => {
+      const start = Math.max(first.from, from.due);
+      return {
+        from: start,
+        until: Math.max(start, until?.settledAt ?? probes.at(-1)?.due ?? start),
+        probes: probes.slice(probes.indexOf(from), until && probes.indexOf(until)),
+      };
+    });
+  });
+}
+
+/** Fewer bad operations in a row are single errors, however far apart they are. */
+const IN_A_ROW = 3;
+
+/**
+ * The periods from a bad operation until the next success of any. If a share of the operations
+ * fails, short ones occur by chance. So a period must last for a deadline, or for half the outage.
+ */
+function unservedIn({ from, until, probes }: Outage, deadlineMs: number): readonly number[] {
+  const successes = probes
+    .flatMap(({ outcome, settledAt }) => (outcome === 'ok' && settledAt < until ? settledAt : []))
+    .sort((one, other) => one - other);
+  const bad = probes.filter(({ good }) => !good).map(({ due }) => Math.max(from, due));
+  const shortestMs = Math.min(deadlineMs, (until - from) / 2);
+  let next = 0;
+  return [...successes, until].flatMap((end) => {
+    const first = next;
+    while ((bad[next] ?? end) < end) next += 1;
+    const ms = end - (bad[first] ?? end);
+    return next - first >= IN_A_ROW && ms >= shortestMs ? ms : [];
+  });
+}
+
+function errorsOf(failed: readonly Probe[]): ClientImpact['errors'] {
+  const errors = failed.flatMap(({ error }) => error ?? []);
+  return byFrequency(errors, 'code').flatMap((same) => {
+    const messages = byFrequency(same, 'message');
+    const example = messages[0]?.[0];
+    return example === undefined
+      ? []
+      : { ...example, count: same.length, isExample: messages.length > 1 };
+  });
+}
+
+const byFrequency = (
+  errors: readonly OperationError[],
+  key: 'code' | 'message',
+): readonly OperationError[][] =>
+  [...Map.groupBy(errors, (error) => error[key]).values()].sort(
+    (one, other) => other.length - one.length,
+  );

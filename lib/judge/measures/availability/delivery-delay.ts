@@ -1,0 +1,89 @@
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+import { notificationsOf, parseAlerts, rangesOf } from '../data-models/monitoring.ts';
+import { parseQueue } from '../data-models/queue-records.ts';
+
+/**
+ * The longest time from the confirm of a message to its first delivery. A link between clusters can
+ * be down for long while every publisher and consumer is served.
+ */
+export const deliveryDelay: Measure = {
+  name: 'delivery-delay',
+  unit: 'ms',
+  kind: 'timing',
+  stalls: 'blur',
+  meaning:
+    'longest time from the confirm of a message to its delivery, or from an alert to its notification',
+  of: (history) =>
+    history.header.workloads.flatMap((workload) => {
+      if (workload.vocabulary === 'alerts') return notificationDelayOf(history, workload);
+      return workload.vocabulary === 'queue' ? delayOf(history, workload) : [];
+    }),
+};
+
+const unknownFor = ({ name: workload }: WorkloadFacts, reason: string): Finding => ({
+  status: 'unknown',
+  subject: { workload },
+  evidence: [],
+  note: '',
+  reason,
+});
+
+/** An alert without a notification is lost, and not late. */
+function notificationDelayOf(history: History, workload: WorkloadFacts): Finding {
+  const records = parseAlerts(history, workload);
+  if (typeof records === 'string') return unknownFor(workload, records);
+  const notified = notificationsOf(records);
+  const delays = records.exposed.flatMap((probe) => {
+    const [first] = notified.get(probe.value) ?? [];
+    return first === undefined ? [] : [{ probe, ms: first[1] }];
+  });
+  const [worst] = delays.toSorted((one, other) => other.ms - one.ms);
+  if (worst === undefined) return unknownFor(workload, records.missing ?? 'no alert was notified');
+  const late = delays.filter(({ ms }) => ms > workload.deadlineMs).map(({ probe }) => probe);
+  return {
+    status: 'known',
+    subject: { workload: workload.name },
+    value: worst.ms,
+    resolution: 1,
+    evidence: [worst.probe.settled],
+    note: `${late.length} of ${delays.length} notifications took longer than the deadline${late.length === 0 ? '' : `: ${rangesOf(late)}`}`,
+  };
+}
+
+function delayOf(history: History, workload: WorkloadFacts): Finding {
+  const subject = { workload: workload.name };
+  const records = parseQueue(history, workload);
+  if (typeof records === 'string') return unknownFor(workload, records);
+  const { sends, receives, deliveredAt, reads, missing } = records;
+  const lastPoll = receives.reduce((last, { probe }) => Math.max(last, probe.settledAt), 0);
+  const queued = new Set(reads.flatMap(({ elements }) => elements));
+  const delays = sends.flatMap(({ outcome, value, settled, settledAt }) => {
+    const [position] = deliveredAt.get(value) ?? [];
+    // A lost message is not late.
+    const isLost = position === undefined && missing === undefined && !queued.has(value);
+    if (outcome !== 'ok' || isLost) return [];
+    const at = position === undefined ? lastPoll : (history.events.at(position)?.t ?? lastPoll);
+    return [{ ms: Math.max(0, at - settledAt), settled, position }];
+  });
+  const [first] = delays;
+  if (first === undefined || receives.length === 0)
+    return unknownFor(workload, 'no message was confirmed, or no client consumed');
+  const { ms, settled, position } = delays.reduce((one, other) =>
+    other.ms > one.ms ? other : one,
+  );
+  const late = delays.filter((one) => one.ms > workload.deadlineMs).length;
+  const base = {
+    subject,
+    // Consumers poll, so a message waits for the next poll.
+    resolution: Math.round(
+      (workload.intervalMs * (sends.length + receives.length)) / receives.length,
+    ),
+    evidence: position === undefined ? [settled] : [settled, position],
+    note: `${late} of ${delays.length} messages took longer than the deadline`,
+  };
+  return position === undefined
+    ? { ...base, status: 'censored', atLeast: Math.round(ms) }
+    : { ...base, status: 'known', value: Math.round(ms) };
+}

@@ -1,0 +1,62 @@
+import type { History } from '../../../core/history/events.ts';
+import {
+  type DownNode,
+  downNodesIn,
+  dueFrom,
+  summarizeDown,
+  wasIdle,
+} from '../../../core/verdict/down-nodes.ts';
+import { busyHostIn } from '../../../core/verdict/host-overload.ts';
+import type { Measure } from '../../../core/verdict/measure.ts';
+
+/**
+ * A running process counts as hung only after this long, because a scenario may wait only briefly
+ * for recovery.
+ */
+const HUNG_AFTER_MS = 30_000;
+
+/**
+ * Counts the services that did not come back. Every scenario asserts this implicitly. Otherwise a
+ * dead node would not fail the run: the other nodes may serve all clients in time, and unreadable
+ * data is only unknown.
+ */
+export const nodesDown: Measure = {
+  name: 'nodes-down',
+  unit: 'count',
+  kind: 'timing',
+  stalls: 'none',
+  implied: true,
+  meaning: 'services that did not come back after the faults, or after the final restart',
+  excuse: (history) => {
+    const nodes = stayingDown(history);
+    if (nodes.some((node) => wasIdle(node, history))) return undefined;
+    const busy = nodes.map((node) =>
+      busyHostIn(history, { from: dueFrom(node, history), until: node.untilMs }),
+    );
+    return busy.includes(undefined) ? undefined : busy[0]?.because;
+  },
+  of: (history) => {
+    if (!history.events.of('phase').some(({ down }) => down !== undefined)) return [];
+    const nodes = stayingDown(history);
+    return [
+      {
+        status: 'known',
+        subject: {},
+        value: nodes.length,
+        resolution: 0,
+        evidence: [...new Set(nodes.map(({ evidence }) => evidence))],
+        note: nodes.length === 0 ? '' : summarizeDown(nodes),
+      },
+    ];
+  },
+};
+
+/** The final restart has its own time limit, which the product sets. */
+const stayingDown = (history: History): readonly DownNode[] =>
+  downNodesIn(
+    history,
+    (node) =>
+      node.state === 'exited' ||
+      node.after === 'restart' ||
+      node.untilMs - dueFrom(node, history) >= HUNG_AFTER_MS,
+  );

@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { formatMs } from '../../../core/text/duration.ts';
+import type { Measure } from '../../../core/verdict/measure.ts';
+import {
+  type CheckResult,
+  checkDataModel,
+  type ParsedOperation,
+} from '../history/parse-operations.ts';
+
+/**
+ * The data model `held-tokens`. An operation has a result if an unexpired token was accepted or
+ * rejected.
+ */
+const showSchema = z.object({
+  f: z.literal('show'),
+  value: z.null(),
+  answer: z.object({ refused: z.boolean(), ageMs: z.number() }).optional(),
+});
+
+/**
+ * Counts the responses that rejected a valid token. An error or a missing response counts as
+ * downtime instead.
+ */
+export const refusedTokens: Measure = {
+  name: 'refused-tokens',
+  unit: 'count',
+  kind: 'safety',
+  meaning: 'tokens that were rejected although they had neither expired nor been revoked',
+  of: (history) => checkDataModel(history, 'held-tokens', showSchema, check),
+};
+
+function check(spoken: readonly ParsedOperation<z.infer<typeof showSchema>>[]): CheckResult {
+  const shown = spoken.flatMap(({ probe: { id }, operation: { answer } }) =>
+    answer === undefined ? [] : [{ ...answer, id }],
+  );
+  if (shown.length === 0) {
+    return {
+      status: 'unknown',
+      reason: 'no token was kept long enough and then validated with a response',
+    };
+  }
+  const refused = shown.filter((one) => one.refused);
+  const youngest = Math.min(...refused.map(({ ageMs }) => ageMs));
+  const age =
+    refused.length === 0 ? '' : `; the newest rejected token was ${formatMs(youngest)} old`;
+  return {
+    status: 'known',
+    value: refused.length,
+    ids: refused.map(({ id }) => id),
+    note: `of ${shown.length} token validations${age}`,
+  };
+}

@@ -1,0 +1,65 @@
+import { z } from 'zod';
+import { isolationLevels } from '../../../core/verdict/isolation-level.ts';
+import type { Measure } from '../../../core/verdict/measure.ts';
+import {
+  checkListAppend,
+  type MicroOp,
+  type Transaction,
+} from '../../checkers/list-append/index.ts';
+import { checkDataModel, outcomeOf, type ParsedOperation } from '../history/parse-operations.ts';
+
+const microOps = z.array(
+  z.union([
+    z.tuple([z.literal('append'), z.int(), z.number()]),
+    z.tuple([z.literal('r'), z.int(), z.array(z.number()).nullable()]),
+  ]),
+);
+
+/**
+ * The data model `list-append`: a transaction of appends and reads. The result contains the lists
+ * that were read.
+ */
+export const listAppendSchema = z.object({
+  f: z.literal('txn'),
+  value: microOps,
+  answer: microOps.optional(),
+});
+
+const levelSchema = z.enum(isolationLevels).default('serializable');
+
+/** Counts the anomalies that are forbidden at the level in the workload's `isolation` setting. */
+export const transactionAnomalies: Measure = {
+  name: 'transaction-anomalies',
+  unit: 'count',
+  kind: 'safety',
+  meaning: 'transaction anomalies that the expected isolation level forbids (Adya, Elle)',
+  of: (history) =>
+    checkDataModel(history, 'list-append', listAppendSchema, (spoken, { settings = {} }) => {
+      const level = levelSchema.parse(settings['isolation']);
+      const { anomalies, counts } = checkListAppend(spoken.map(transactionOf), { level });
+      const violations = anomalies.filter(({ violation }) => violation);
+      const types = new Set(violations.map(({ type }) => type));
+      return {
+        status: 'known',
+        value: [...types].reduce((sum, type) => sum + (counts[type] ?? 0), 0),
+        ids: violations.flatMap(({ transactions }) => transactions),
+        note: violations
+          .slice(0, 3)
+          .map(({ type, explanation }) => `${type}: ${explanation}`)
+          .join(' '),
+      };
+    }),
+};
+
+function transactionOf({
+  probe,
+  operation: { value, answer = value },
+}: ParsedOperation<z.infer<typeof listAppendSchema>>): Transaction {
+  const { id, lane, invokedAt, settledAt } = probe;
+  const outcome = outcomeOf(probe);
+  const ops = (outcome === 'ok' ? answer : value).map(
+    ([f, key, of]): MicroOp =>
+      f === 'append' ? { f, key, value: of } : { f, key, value: of ?? undefined },
+  );
+  return { id, lane, invokedAt, settledAt, outcome, ops };
+}

@@ -1,0 +1,44 @@
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/history.ts';
+import { block } from './block.ts';
+import { cache } from './cache.ts';
+import type { CheckName, Count, DataModelChecks } from './checks.ts';
+import { alerts, samples } from './monitoring.ts';
+import { objects } from './objects.ts';
+import { orders } from './orders.ts';
+import { queue } from './queue.ts';
+import { requests } from './requests.ts';
+import { routing } from './routing.ts';
+import { rpc } from './rpc.ts';
+import { set } from './set.ts';
+import { tcp } from './tcp.ts';
+
+/**
+ * The checks of all data models. To add a data model, add a file in this folder and list it here.
+ */
+const dataModels: readonly DataModelChecks[] = [
+  set,
+  queue,
+  routing,
+  objects,
+  block,
+  requests,
+  cache,
+  tcp,
+  rpc,
+  orders,
+  alerts,
+  samples,
+];
+
+/** Runs a check on each workload whose data model supports it. */
+export function runCheck(
+  question: CheckName,
+  history: History,
+): readonly { readonly workload: WorkloadFacts; readonly count: Count }[] {
+  return history.header.workloads.flatMap((workload) => {
+    const account = dataModels.find(({ vocabulary }) => vocabulary === workload.vocabulary);
+    const count = account?.answer(question, history, workload);
+    return count === undefined ? [] : [{ workload, count }];
+  });
+}

@@ -1,0 +1,169 @@
+import { formatMs } from '../../../core/text/duration.ts';
+import type { Judged } from '../../checkers/objects/check.ts';
+import { latestEffect } from '../../checkers/objects/timeline.ts';
+import { placeOf } from '../history/final-reads.ts';
+import type { Probe } from '../history/probes.ts';
+import { type ChecksDefinition, type Count, defineChecks } from './checks.ts';
+import { differing, whyNeverDiffering } from './differing.ts';
+import { isInLastPass, lossAmong, whyNeverLost } from './loss.ts';
+import { type ObjectsRecords, parseObjects } from './objects-records.ts';
+
+/** Each node must have the latest version of each object. */
+export const objectsChecks: ChecksDefinition<ObjectsRecords>['answers'] = {
+  lost: lostOf,
+  phantoms: phantomsOf,
+  divergence: divergenceOf,
+  staleReads: staleReadsOf,
+  corrupt: corruptOf,
+};
+
+/** The checks for named objects. */
+export const objects = defineChecks<ObjectsRecords>({
+  vocabulary: 'objects',
+  open: (history, workload) => parseObjects(history, workload),
+  answers: objectsChecks,
+});
+
+/**
+ * An object's last acknowledged write counts as lost if no write explains a final read of that
+ * object.
+ */
+function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
+  const acknowledged = writes.filter(({ outcome }) => outcome === 'ok');
+  const byName = Map.groupBy(acknowledged, ({ name }) => name);
+  const last = [...byName.values()].map((all) =>
+    all.reduce((one, other) => (other.invokedAt > one.invokedAt ? other : one)),
+  );
+  const names = new Map(last.map(({ probe, name }) => [probe, name]));
+  const outdated = judged.filter((one) => one.read.isFinal && byName.has(one.name)).filter(isLost);
+  const places = reads.map((read) => {
+    const lacking = new Set(
+      outdated
+        .filter(({ read: { seen } }) => !('read' in seen) && seen.evidence === read.evidence)
+        .map(({ name }) => name),
+    );
+    return {
+      name: placeOf(read),
+      isLastCopy: isInLastPass(read, reads),
+      evidence: [read.evidence],
+      lacks: (write: Probe) => lacking.has(names.get(write) ?? ''),
+    };
+  });
+  const loss = lossAmong([...names.keys()], places);
+  const gone = outdated.flatMap(({ name, held }) => {
+    const all = byName.get(name) ?? [];
+    return held === undefined
+      ? last.filter((write) => write.name === name)
+      : all.filter(({ invokedAt }) => invokedAt > latestEffect(held));
+  });
+  return {
+    ...loss,
+    gone: [...new Set(gone.map(({ probe }) => probe))],
+    note: [loss.note, ...kindsOf(outdated)].join('; '),
+    notApplicable: whyNeverLost(writes),
+    missing,
+  };
+}
+
+function isLost({ held, staleFor, deletedBy }: Judged): boolean {
+  return held === undefined || staleFor !== undefined || deletedBy !== undefined;
+}
+
+function kindsOf(lost: readonly Judged[]): readonly string[] {
+  const objectsIn = (some: readonly Judged[]) => new Set(some.map(({ name }) => name)).size;
+  const unexplained = lost.filter(({ held }) => held === undefined);
+  const outdated = lost.filter(({ held }) => held !== undefined);
+  const isAbsent = ({ read }: Judged) => read.checksum === undefined;
+  const kinds = [
+    ['missing', outdated.filter(isAbsent)],
+    ['reverted or undeleted', outdated.filter((one) => !isAbsent(one))],
+    ['with unexpected contents', unexplained],
+  ] as const;
+  return kinds
+    .filter(([, some]) => some.length > 0)
+    .map(([words, some]) => `objects ${words}: ${objectsIn(some)}`);
+}
+
+function phantomsOf(records: ObjectsRecords): Count {
+  const written = namesOf(records);
+  const found = records.judged.filter(
+    ({ name, phantom, corrupt }) => phantom !== undefined || (corrupt && !written.has(name)),
+  );
+  return contentsFound(found, ({ name, read }) => `${name} ${read.checksum}`, records);
+}
+
+function corruptOf(records: ObjectsRecords): Count {
+  const written = namesOf(records);
+  const found = records.judged.filter(({ name, corrupt }) => corrupt && written.has(name));
+  return contentsFound(found, ({ name }) => name, records);
+}
+
+function namesOf({ writes }: ObjectsRecords): ReadonlySet<string> {
+  return new Set(writes.map(({ name }) => name));
+}
+
+/**
+ * Counts contents that no read should have returned. Several reads of the same contents count once.
+ */
+function contentsFound(
+  found: readonly Judged[],
+  keyOf: (one: Judged) => string,
+  records: ObjectsRecords,
+): Count {
+  const words = found.map(({ name, read, phantom }) => {
+    const content = read.checksum === 'damaged' ? 'damaged' : `version ${read.checksum}`;
+    return `object ${name}: ${content}${phantom === undefined ? '' : `, ${phantom.kind}`}`;
+  });
+  return {
+    value: new Set(found.map(keyOf)).size,
+    evidence: positionsOf(found, records),
+    note: [...new Set(words)].slice(0, 5).join('; '),
+    missing: records.missing,
+  };
+}
+
+/** One read can have several anomalies, but is listed once. */
+function positionsOf(found: readonly Judged[], { positions }: ObjectsRecords): readonly number[] {
+  const all = found.flatMap(({ read: { seen } }) =>
+    'read' in seen ? (positions.get(seen.read) ?? []) : seen.evidence,
+  );
+  return [...new Set(all)].sort((one, other) => one - other);
+}
+
+function divergenceOf({ reads, missing }: ObjectsRecords): Count {
+  const differences = differing(reads, (element) => element.join(' version '));
+  const names = new Set(differences.map((words) => words.split(' ')[0]));
+  return {
+    value: names.size,
+    evidence: names.size > 0 ? reads.map(({ evidence }) => evidence) : [],
+    note: names.size > 0 ? `objects ${[...names].slice(0, 5).join(', ')}` : '',
+    missing,
+    notApplicable: whyNeverDiffering(reads),
+  };
+}
+
+/** A version that a completed read has returned counts like an acknowledged write. */
+function staleReadsOf(records: ObjectsRecords): Count {
+  const during = records.judged.filter(({ read }) => !read.isFinal);
+  const acknowledged = during.filter((one) => (one.staleFor ?? one.deletedBy) !== undefined);
+  const inverted = during.filter((one) => one.invertedBy !== undefined);
+  const stale = [...new Set([...acknowledged, ...inverted])];
+  const worst = acknowledged
+    .map(({ read, staleFor, deletedBy }) => {
+      const since = Math.min(staleFor?.settledAt ?? Infinity, deletedBy?.settledAt ?? Infinity);
+      return read.invokedAt - since;
+    })
+    .reduce((one, other) => Math.max(one, other), 0);
+  const undone = during.filter(({ deletedBy }) => deletedBy !== undefined).length;
+  return {
+    value: stale.length,
+    evidence: positionsOf(stale, records),
+    note: [
+      `of ${records.answered} reads`,
+      ...(worst > 0 ? [`worst lag: ${formatMs(worst)}`] : []),
+      ...(undone > 0 ? [`reads of deleted objects: ${undone}`] : []),
+      ...(inverted.length > 0 ? [`reads older than an earlier read: ${inverted.length}`] : []),
+    ].join('; '),
+    missing: records.answered === 0 ? 'no object was read during the run' : undefined,
+  };
+}

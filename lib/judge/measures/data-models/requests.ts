@@ -1,0 +1,116 @@
+import { z } from 'zod';
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/history.ts';
+import { checkRequests, type Request, type RequestsResult } from '../../checkers/requests.ts';
+import { type ParsedOperation, parseOperations } from '../history/parse-operations.ts';
+import { type Count, defineChecks } from './checks.ts';
+
+/**
+ * The responding backend, its status, and the backends that are allowed to respond. Null if none
+ * responded.
+ */
+const answerSchema = z.object({
+  backend: z.string().nullable(),
+  status: z.int().nullable(),
+  expected: z.array(z.string()).optional(),
+});
+
+/**
+ * The data model `requests`: `get` requests a path, or the system's default if the value is null.
+ */
+export const requestsSchema = z.object({
+  f: z.literal('get'),
+  value: z.string().nullable(),
+  answer: answerSchema.optional(),
+});
+
+interface Records {
+  readonly requests: readonly Request[];
+  readonly result: RequestsResult;
+  /** The machines of the system, if the history names them. */
+  readonly backends: readonly string[] | undefined;
+  /** The position in the history of each request, by id. */
+  readonly positions: ReadonlyMap<number, number>;
+}
+
+/** The checks for requests. Requests store nothing, so there is no final read. */
+export const requests = defineChecks<Records>({
+  vocabulary: 'requests',
+  open,
+  answers: { failed: failedOf, misrouted: misroutedOf },
+});
+
+function open(history: History, workload: WorkloadFacts): Records | string {
+  const spoken = parseOperations(history, workload, requestsSchema);
+  if (typeof spoken === 'string') return spoken;
+  const all = spoken.map(requestOf);
+  return {
+    requests: all,
+    backends: workload.machines,
+    result: checkRequests({ requests: all }),
+    positions: new Map(spoken.map(({ probe: { id, settled } }) => [id, settled])),
+  };
+}
+
+function requestOf({ probe, operation }: ParsedOperation<z.infer<typeof requestsSchema>>): Request {
+  const { id, lane, due, settledAt, outcome } = probe;
+  const { backend = null, status = null, expected } = operation.answer ?? {};
+  return {
+    id,
+    lane,
+    due,
+    settledAt,
+    outcome,
+    ...(backend === null ? {} : { backend }),
+    ...(status === null ? {} : { status }),
+    ...(expected === undefined ? {} : { expectedBackends: expected }),
+  };
+}
+
+function failedOf({ requests: all, result, positions }: Records): Count {
+  const failed = all.filter(({ outcome }) => outcome === 'fail');
+  const statuses = Map.groupBy(failed, ({ status }) => status);
+  const words = [...statuses]
+    .toSorted(([one = 0], [other = 0]) => one - other)
+    .map(([status, { length }]) => `${status ?? 'without a status'}: ${length}`);
+  return {
+    value: failed.length,
+    evidence: failed.flatMap(({ id }) => positions.get(id) ?? []),
+    note: [
+      `of ${all.length} requests`,
+      ...words,
+      ...(result.indeterminate.count > 0 ? [`unknown outcome: ${result.indeterminate.count}`] : []),
+    ].join('; '),
+    missing: all.length === 0 ? 'the workload sent no requests' : undefined,
+  };
+}
+
+function misroutedOf({ requests: all, backends, result, positions }: Records): Count {
+  const { count, examples } = result.misrouted;
+  const judged = all.filter(
+    (one) => one.backend !== undefined && one.expectedBackends !== undefined,
+  );
+  return {
+    value: count,
+    evidence: examples.flatMap(({ id }) => positions.get(id) ?? []),
+    note: [
+      ...examples
+        .slice(0, 3)
+        .map(
+          ({ id, backend, expectedBackends }) =>
+            `#${id} served by ${backend}, expected ${expectedBackends.join(' or ') || 'no backend'}`,
+        ),
+      `responses from ${result.byBackend.map((one) => `${one.backend}: ${one.count}`).join(', ')}`,
+    ].join('; '),
+    missing:
+      judged.length === 0
+        ? 'no response records both its backend and the allowed backends'
+        : undefined,
+    notApplicable: judged.every(
+      ({ expectedBackends }) =>
+        backends?.every((name) => expectedBackends?.includes(name)) === true,
+    )
+      ? 'every backend is allowed to serve every request'
+      : undefined,
+  };
+}

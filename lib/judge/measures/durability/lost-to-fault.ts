@@ -1,0 +1,54 @@
+import type { History } from '../../../core/history/events.ts';
+import { runCheck } from '../data-models/index.ts';
+import { type InjectedFault, injectedFaults } from '../history/injections.ts';
+import type { Probe } from '../history/probes.ts';
+
+/** The wait for recovery lasts this much longer than the stability window (phases/health.ts). */
+const QUIET_MS = 1_000;
+
+/**
+ * The lost writes that a fault may have destroyed, judged by the time of their acknowledgement.
+ *
+ * If the cluster recovered between two faults, and no write from the first second after that is
+ * lost, that second separates their losses. Otherwise a write between two faults counts for both.
+ */
+export function lostTo(
+  fault: InjectedFault,
+  lost: readonly Probe[],
+  { header, events }: History,
+): readonly Probe[] {
+  const gapBetween = (from: number, until: number): number | undefined => {
+    const recovered = events
+      .of('steadiness')
+      .find(({ t, index, steady }) => steady && index !== undefined && t > from && t <= until);
+    if (recovered === undefined || !Number.isFinite(from)) return undefined;
+    const gap = recovered.t - header.stabilityMs;
+    const isQuiet = !lost.some(({ settledAt }) => settledAt > gap - QUIET_MS && settledAt <= gap);
+    return isQuiet && gap > from ? gap : undefined;
+  };
+  const from = gapBetween(fault.previousAt, fault.at) ?? fault.previousAt;
+  const isLast = !Number.isFinite(fault.nextFrom);
+  const until = (isLast ? undefined : gapBetween(fault.at, fault.nextFrom)) ?? fault.nextFrom;
+  return lost.filter(({ settledAt }) => settledAt > from && settledAt < until);
+}
+
+/**
+ * How many writes of a workload each fault lost, keyed by the fault's position in the schedule.
+ * Undefined if a final read is missing, or if a lost write cannot be attributed to exactly one
+ * fault.
+ */
+export function lossesByFault(
+  history: History,
+  workload: string,
+): ReadonlyMap<number, number> | undefined {
+  const count = runCheck('lost', history).find((one) => one.workload.name === workload)?.count;
+  if (count === undefined || count.missing !== undefined) return undefined;
+  const { gone = [], value } = count;
+  const faults = Map.groupBy(injectedFaults(history), ({ index }) => index);
+  const losses = [...faults].map(([index, steps]): [number, number] => [
+    index,
+    new Set(steps.flatMap((step) => lostTo(step, gone, history))).size,
+  ]);
+  const attributed = losses.reduce((sum, [, writes]) => sum + writes, 0);
+  return attributed === value ? new Map(losses) : undefined;
+}

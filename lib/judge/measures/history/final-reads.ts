@@ -1,0 +1,115 @@
+import type { History } from '../../../core/history/events.ts';
+import { rebuiltMachinesOf } from '../../../core/history/harness-log.ts';
+import type { EventOf, Json, WorkloadFacts } from '../../../core/history/history.ts';
+import { unreadableMachinesIn } from '../../../core/verdict/down-nodes.ts';
+
+/** The data on one machine at the end of the run. */
+export interface FinalRead<Element = Json> {
+  readonly machine: string;
+  readonly pass: EventOf<'final-read'>['pass'];
+  readonly elements: readonly Element[];
+  /** The time of the read, on the history's clock. */
+  readonly at: number;
+  /** Position of the event. */
+  readonly evidence: number;
+}
+
+export interface FinalReads<Element = Json> {
+  readonly reads: readonly FinalRead<Element>[];
+  /**
+   * What the nodes that Blackstart rebuilt held until then. Such a node had not caught up, so it may
+   * lack the latest writes. `pass` is that of the node's next read.
+   */
+  readonly beforeRebuild: readonly FinalRead<Element>[];
+  /** The passes in which every node was read. */
+  readonly whole: readonly FinalRead['pass'][];
+  /** Why the final reads are incomplete. Undefined if every node was read in every pass. */
+  readonly missing: string | undefined;
+}
+
+/** The passes of final reads that a run makes. */
+export const passesOf = ({ finalRestart }: History['header']): readonly FinalRead['pass'][] =>
+  finalRestart === false ? ['live'] : ['live', 'restarted'];
+
+/**
+ * The final reads of a workload, and whether they are complete: every node, in every pass, and
+ * before its rebuild. A read with an element that does not fit the data model counts as missing.
+ */
+export function finalReads<Element extends Json>(
+  history: History,
+  { name, machines = history.header.topology.machines }: WorkloadFacts,
+  isElement: (element: Json) => element is Element,
+): FinalReads<Element> {
+  const { header, events } = history;
+  const recorded = events
+    .recorded('final-read')
+    .filter(({ event: { workload } }) => workload === name);
+  const readsIn = (elementsOf: (event: EventOf<'final-read'>) => readonly Json[] | undefined) =>
+    recorded.flatMap(({ event, position: evidence }) => {
+      const { machine, pass, t: at } = event;
+      const elements = elementsOf(event);
+      return elements?.every(isElement) === true ? [{ machine, pass, elements, at, evidence }] : [];
+    });
+  const reads = readsIn(({ elements }) => elements);
+  const beforeRebuild = readsIn((event) => event.beforeRebuild?.elements);
+  const passes = passesOf(header);
+  const gone = reads.length === 0 ? [] : unreadableMachinesIn(history);
+  const absent = passes.flatMap((pass) =>
+    machines
+      .filter((machine) => !gone.includes(machine))
+      .filter((machine) => !reads.some((read) => read.machine === machine && read.pass === pass))
+      .map((machine) => {
+        const failed = recorded.find(
+          ({ event }) => event.machine === machine && event.pass === pass,
+        );
+        const why = failed?.event.error?.message;
+        const place = placeOf({ machine, pass });
+        return { pass, place: why === undefined ? place : `${place}: ${why}` };
+      }),
+  );
+  const places = [
+    ...absent.map(({ place }) => place),
+    ...[...new Set(rebuiltMachinesOf(history))]
+      .filter((machine) => machines.includes(machine))
+      .flatMap((machine) => unreadBeforeRebuild(machine, recorded, beforeRebuild)),
+  ];
+  const neverSteady = events
+    .of('steadiness')
+    .some(({ index, steady }) => index === undefined && !steady);
+  return {
+    reads,
+    beforeRebuild,
+    whole: passes.filter((pass) => !absent.some((one) => one.pass === pass)),
+    missing:
+      places.length === 0
+        ? undefined
+        : neverSteady && recorded.length === 0
+          ? 'no final reads were made, because the cluster never became steady and no fault was injected'
+          : `no final read of ${places.join(', ')}`,
+  };
+}
+
+/** Names the reads that a rebuilt machine should have had first, and has not. */
+function unreadBeforeRebuild(
+  machine: string,
+  recorded: readonly { readonly event: EventOf<'final-read'>; readonly position: number }[],
+  made: readonly FinalRead<unknown>[],
+): readonly string[] {
+  const place = placeBeforeRebuild({ machine });
+  const tried = recorded.filter(({ event }) => event.machine === machine && event.beforeRebuild);
+  if (tried.length === 0) return [place];
+  return tried
+    .filter(({ position }) => !made.some(({ evidence }) => evidence === position))
+    .map(({ event }) => event.beforeRebuild?.error?.message)
+    .map((why) => (why === undefined ? place : `${place}: ${why}`));
+}
+
+export const isNumber = (element: Json): element is number => typeof element === 'number';
+
+/** Names a final read in notes, for example `galera-1 (live)`. */
+export const placeOf = ({ machine, pass }: Pick<FinalRead, 'machine' | 'pass'>): string =>
+  `${machine} (${pass})`;
+
+/** The same for a read of `beforeRebuild`. */
+export const placeBeforeRebuild = ({ machine }: Pick<FinalRead, 'machine'>): string =>
+  `${machine} (before its rebuild)`;

@@ -1,0 +1,95 @@
+import type { ZodType } from 'zod';
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { Finding } from '../../../core/verdict/measure.ts';
+import { type Probe, probesOf } from './probes.ts';
+
+/** A probe with its operation, parsed according to the workload's data model. */
+export interface ParsedOperation<Operation> {
+  readonly probe: Probe;
+  readonly operation: Operation;
+}
+
+/** A checker's evidence: operations by id, and other events by their position in the history. */
+interface Evidence {
+  readonly ids: readonly number[];
+  readonly positions?: readonly number[];
+  readonly note: string;
+}
+
+/** The result of a checker. */
+export type CheckResult =
+  | (Evidence & { readonly status: 'known'; readonly value: number })
+  | (Evidence & { readonly status: 'censored'; readonly atLeast: number })
+  | { readonly status: 'unknown'; readonly reason: string };
+
+/**
+ * Parses the operations of a workload according to its data model. Returns a message if an
+ * operation does not fit. Skipping such an operation could make an incorrect history pass.
+ */
+export function parseOperations<Operation>(
+  history: History,
+  workload: WorkloadFacts,
+  schema: ZodType<Operation>,
+): readonly ParsedOperation<Operation>[] | string {
+  const spoken: ParsedOperation<Operation>[] = [];
+  for (const probe of probesOf(history, workload)) {
+    const { id, f, value, answer } = probe;
+    const operation = schema.safeParse({ f, value, answer });
+    if (operation.success) {
+      spoken.push({ probe, operation: operation.data });
+      continue;
+    }
+    const words = `${f} ${JSON.stringify(value)}, result ${JSON.stringify(answer)}`;
+    return `operation ${id} does not fit the data model ${workload.vocabulary}: ${words}`;
+  }
+  return spoken;
+}
+
+/** Describes the first successful operation that lacks its result, if there is one. */
+export function findMissingResult(
+  spoken: readonly ParsedOperation<{ readonly f: string; readonly answer?: unknown }>[],
+): string | undefined {
+  const silent = spoken.find(
+    ({ probe, operation }) => probe.outcome === 'ok' && operation.answer === undefined,
+  );
+  return silent && `${silent.operation.f} ${silent.probe.id} succeeded, but has no recorded result`;
+}
+
+/**
+ * One finding for each workload with the given data model. For data models that only one measure
+ * checks.
+ */
+export function checkDataModel<Operation>(
+  history: History,
+  name: string,
+  schema: ZodType<Operation>,
+  check: (spoken: readonly ParsedOperation<Operation>[], workload: WorkloadFacts) => CheckResult,
+): readonly Finding[] {
+  return history.header.workloads
+    .filter(({ vocabulary }) => vocabulary === name)
+    .map((workload) => {
+      const spoken = parseOperations(history, workload, schema);
+      const checked: CheckResult =
+        typeof spoken === 'string'
+          ? { status: 'unknown', reason: spoken }
+          : check(spoken, workload);
+      return finding(workload, probesOf(history, workload), checked);
+    });
+}
+
+function finding(workload: WorkloadFacts, probes: readonly Probe[], checked: CheckResult): Finding {
+  const base = { subject: { workload: workload.name }, resolution: 0 };
+  if (checked.status === 'unknown') return { ...base, ...checked, evidence: [], note: '' };
+  const { ids, positions = [], ...rest } = checked;
+  const wanted = new Set(ids);
+  const settled = probes.filter(({ id }) => wanted.has(id)).map((probe) => probe.settled);
+  const evidence = [...settled, ...positions].sort((one, other) => one - other);
+  return { ...base, ...rest, evidence };
+}
+
+/**
+ * Converts an outcome for the checkers: an open operation may have happened, so it becomes `info`.
+ */
+export const outcomeOf = ({ outcome }: Probe): 'ok' | 'fail' | 'info' =>
+  outcome === 'open' ? 'info' : outcome;

@@ -1,0 +1,81 @@
+import type { Measure } from '../../core/verdict/measure.ts';
+import { cacheMisses } from './availability/cache-misses.ts';
+import { deaf } from './availability/deaf.ts';
+import { deliveryDelay } from './availability/delivery-delay.ts';
+import { failedRequests } from './availability/failed-requests.ts';
+import { latencyAfter, latencyBefore, latencyDuring } from './availability/latency.ts';
+import { misrouted } from './availability/misrouted.ts';
+import { nodesDown } from './availability/nodes-down.ts';
+import { operatorLateness } from './availability/operator-lateness.ts';
+import { refusedTokens } from './availability/refused-tokens.ts';
+import { unavailability } from './availability/unavailability.ts';
+import { bankErrors } from './consistency/bank-errors.ts';
+import { flicker } from './consistency/flicker.ts';
+import { linearizability } from './consistency/linearizability.ts';
+import { outOfOrder } from './consistency/out-of-order.ts';
+import { staleReads } from './consistency/stale-reads.ts';
+import { transactionAnomalies } from './consistency/transaction-anomalies.ts';
+import { asyncFallback } from './durability/async-fallback.ts';
+import { corruptObjects } from './durability/corrupt-objects.ts';
+import { divergence } from './durability/divergence.ts';
+import { duplicates } from './durability/duplicates.ts';
+import { lostWrites } from './durability/lost-writes.ts';
+import { phantoms } from './durability/phantoms.ts';
+import { rpo } from './durability/rpo.ts';
+import { unheardAnswers } from './durability/unheard-answers.ts';
+import { vanishedMessages } from './durability/vanished-messages.ts';
+import { failedSteps } from './recovery/failed-steps.ts';
+import { longestOutage } from './recovery/longest-outage.ts';
+import { outages } from './recovery/outages.ts';
+import { rtoAll, rtoAny, rtoServers } from './recovery/rto.ts';
+import { rtoPerformance } from './recovery/rto-performance.ts';
+import { rtoRedundancy } from './recovery/rto-redundancy.ts';
+import { damagedDisks } from './split-brain/damaged-disks.ts';
+import { fenced } from './split-brain/fenced.ts';
+import { lostDisks } from './split-brain/lost-disks.ts';
+import { twoCopies } from './split-brain/two-copies.ts';
+import { twoPrimaries } from './split-brain/two-primaries.ts';
+
+/** Every measure, in the order in which a report shows them. */
+export const measures: readonly Measure[] = [
+  rtoAny,
+  rtoAll,
+  rtoServers,
+  rtoPerformance,
+  rtoRedundancy,
+  nodesDown,
+  failedSteps,
+  lostWrites,
+  rpo,
+  asyncFallback,
+  phantoms,
+  divergence,
+  vanishedMessages,
+  unheardAnswers,
+  duplicates,
+  flicker,
+  staleReads,
+  outOfOrder,
+  corruptObjects,
+  misrouted,
+  linearizability,
+  transactionAnomalies,
+  bankErrors,
+  twoPrimaries,
+  fenced,
+  damagedDisks,
+  twoCopies,
+  lostDisks,
+  refusedTokens,
+  deaf,
+  longestOutage,
+  outages,
+  unavailability,
+  deliveryDelay,
+  failedRequests,
+  cacheMisses,
+  latencyBefore,
+  latencyDuring,
+  latencyAfter,
+  operatorLateness,
+];

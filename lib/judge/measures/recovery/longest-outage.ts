@@ -1,0 +1,104 @@
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/history.ts';
+import { afterEntry } from '../../../core/verdict/format-subject.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+import { eachFault } from '../history/each-fault.ts';
+import { type InjectedFault, subjectOf } from '../history/injections.ts';
+import { type Probe, probesAffectedAt } from '../history/probes.ts';
+import { effectiveAt, isWithinDeadline } from './find-outage.ts';
+import { type OutageSpan, outageSpans } from './outages.ts';
+
+/**
+ * The longest outage that begins between a fault and the next fault. This is the downtime when
+ * machines fail or the downtime when they return, whichever is longer. RTO spans both outages only
+ * if clients noticed both.
+ */
+export const longestOutage: Measure = {
+  name: 'longest-outage',
+  unit: 'ms',
+  kind: 'timing',
+  stalls: 'blur',
+  meaning: 'longest single period of downtime that began between a fault and the next fault',
+  of: (history) =>
+    eachFault(history, (injection, workload, probes) => {
+      const { stabilityMs } = history.header;
+      const concerned = probesAffectedAt(probes, injection.from);
+      const spans = outageSpans(concerned, stabilityMs).filter(
+        ({ from }) => !isWithinDeadline(from, injection.nextFrom, workload.deadlineMs),
+      );
+      const lastDue = concerned.at(-1)?.due ?? Number.NEGATIVE_INFINITY;
+      return spans.length === 0 &&
+        lastDue < injection.at + stabilityMs &&
+        injection.nextFrom === Number.POSITIVE_INFINITY
+        ? recordingTooShort(injection, workload, stabilityMs)
+        : finding({ history, injection }, workload, spans, lastDue);
+    }),
+};
+
+function finding(
+  { history, injection }: { readonly history: History; readonly injection: InjectedFault },
+  workload: WorkloadFacts,
+  spans: readonly OutageSpan[],
+  lastDue: number,
+): Finding {
+  const lengthOf = ({ from, until }: OutageSpan): number =>
+    Math.max(
+      0,
+      (until?.settledAt ?? lastDue) - Math.max(effectiveAt(injection.at, from), from.due),
+    );
+  const longest = spans.toSorted((one, other) => lengthOf(other) - lengthOf(one))[0];
+  const subject = { ...subjectOf(injection), workload: workload.name };
+  const base = { subject, resolution: round(workload.intervalMs + injection.uncertaintyMs) };
+  if (longest === undefined) {
+    return {
+      ...base,
+      status: 'known',
+      value: 0,
+      evidence: [injection.evidence],
+      note: 'no downtime observed',
+    };
+  }
+  const { from, until } = longest;
+  const late = until === undefined ? 0 : Math.max(0, until.invokedAt - until.due);
+  const found = {
+    ...base,
+    resolution: round(base.resolution + late),
+    evidence: [injection.evidence, ...evidenceOf(from), ...evidenceOf(until)],
+    note: noteOf(injection, longest, spans.length, history),
+  };
+  // An outage that has not ended may still become the longest, however short it is so far.
+  const lasting = spans.some((span) => span.until === undefined);
+  return lasting
+    ? { ...found, status: 'censored', atLeast: round(lengthOf(longest)) }
+    : { ...found, status: 'known', value: round(lengthOf(longest)) };
+}
+
+const evidenceOf = (probe: Probe | undefined): readonly number[] =>
+  probe === undefined ? [] : [probe.settled];
+
+function noteOf(
+  injection: InjectedFault,
+  { from, until }: OutageSpan,
+  spans: number,
+  history: History,
+): string {
+  const start = `began ${(Math.max(0, from.due - injection.at) / 1_000).toFixed(2)} s ${afterEntry(subjectOf(injection), history)}`;
+  const which = spans === 1 ? 'the only outage' : `the longest of ${spans} outages`;
+  return until === undefined
+    ? `${start}, not recovered when the recording ended`
+    : `${start}, ${which}`;
+}
+
+const recordingTooShort = (
+  injection: InjectedFault,
+  { name }: WorkloadFacts,
+  stabilityMs: number,
+): Finding => ({
+  status: 'unknown',
+  subject: { ...subjectOf(injection), workload: name },
+  evidence: [injection.evidence],
+  note: '',
+  reason: `the recording ended less than ${stabilityMs} ms after the fault`,
+});
+
+const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;

@@ -1,0 +1,70 @@
+import { formatMs } from '../../../core/text/duration.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+import { loadPeriods, probesDueIn } from '../history/load-periods.ts';
+import { noOperations, type Probe, probesOf } from '../history/probes.ts';
+
+/** A period in which a workload was not served. */
+export interface OutageSpan {
+  /** The first probe that was not good. */
+  readonly from: Probe;
+  /**
+   * The first probe of the period that stayed good. Undefined if the recording ended before such a
+   * period.
+   */
+  readonly until: Probe | undefined;
+}
+
+/** Counts all outages of a workload, whatever caused them. The note gives their lengths. */
+export const outages: Measure = {
+  name: 'outages',
+  unit: 'count',
+  kind: 'timing',
+  meaning: 'number of periods of downtime, each lasting until the service was stable again',
+  of: (history) =>
+    history.header.workloads.flatMap((workload): readonly Finding[] => {
+      const probes = probesOf(history, workload);
+      if (probes.length === 0) return [noOperations({ workload: workload.name })];
+      const spans = loadPeriods(history, workload.name).flatMap((asked) =>
+        outageSpans(probesDueIn(probes, asked), history.header.stabilityMs),
+      );
+      return [
+        {
+          status: 'known',
+          subject: { workload: workload.name },
+          value: spans.length,
+          resolution: 0,
+          evidence: spans.flatMap(({ from, until }) =>
+            until === undefined ? [from.settled] : [from.settled, until.settled],
+          ),
+          note: spans.map(describe).join('; '),
+        },
+      ];
+    }),
+};
+
+function describe({ from, until }: OutageSpan): string {
+  const start = `at ${(from.due / 1_000).toFixed(2)} s`;
+  return until === undefined
+    ? `${start}, not recovered when the recording ended`
+    : `${start} for ${formatMs(until.settledAt - from.due)}`;
+}
+
+/** @param probes in order of due time */
+export function outageSpans(probes: readonly Probe[], stabilityMs: number): readonly OutageSpan[] {
+  const spans: OutageSpan[] = [];
+  let from: Probe | undefined;
+  let until: Probe | undefined;
+  for (const probe of probes) {
+    if (!probe.good) {
+      from ??= probe;
+      until = undefined;
+    } else if (from !== undefined) {
+      until ??= probe;
+      if (probe.due - until.due < stabilityMs) continue;
+      spans.push({ from, until });
+      from = undefined;
+      until = undefined;
+    }
+  }
+  return from === undefined ? spans : [...spans, { from, until: undefined }];
+}

@@ -1,0 +1,126 @@
+import type { History } from '../../../core/history/events.ts';
+import type { EventOf } from '../../../core/history/history.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+import { type InjectedFault, injectedFaults, subjectOf } from '../history/injections.ts';
+
+/** The recovery time until the system could survive the same fault again. */
+export const rtoRedundancy: Measure = {
+  name: 'rto.redundancy',
+  unit: 'ms',
+  kind: 'timing',
+  stalls: 'blur-until-recovered',
+  meaning: 'from the fault until the system reports full redundancy again and keeps it',
+  of: (history) => {
+    const injections = injectedFaults(history);
+    const systems = Map.groupBy(reports(history), ({ system }) => system);
+    return [...systems].flatMap(([system, all]) =>
+      injections.map((injection) => redundancyAfter(injection, system, all, history)),
+    );
+  },
+};
+
+type Report = EventOf<'redundancy'> & { readonly position: number };
+
+/**
+ * The redundancy reports before the final phase, in which the harness itself restarts everything.
+ */
+function reports({ events }: History): readonly Report[] {
+  const final = events.of('phase').find(({ phase }) => phase === 'final');
+  const until = final?.t ?? Number.POSITIVE_INFINITY;
+  return events
+    .recorded('redundancy')
+    .filter(({ event }) => event.t < until)
+    .map(({ event, position }) => ({ ...event, position }));
+}
+
+function redundancyAfter(
+  injection: InjectedFault,
+  system: string,
+  all: readonly Report[],
+  history: History,
+): Finding {
+  const { stabilityMs } = history.header;
+  const base = { subject: { ...subjectOf(injection), system }, note: '' };
+  const resolutionAt = (t: number) =>
+    round(pollGapBefore(t, system, history) + injection.uncertaintyMs);
+  const evidence = [injection.evidence];
+  const after = all.filter(({ t }) => t >= injection.from);
+  const last = after.at(-1);
+  if (last === undefined) {
+    return {
+      ...base,
+      status: 'unknown',
+      evidence,
+      reason: 'the system did not report its redundancy after the fault',
+    };
+  }
+  const first = after.findIndex(({ full }) => !full);
+  const lost = after[first];
+  const isOpen =
+    injection.nextFrom === Number.POSITIVE_INFINITY && last.t < injection.at + stabilityMs;
+  if (lost === undefined && isOpen) {
+    const reason = `the recording ended less than ${stabilityMs} ms after the fault`;
+    return { ...base, status: 'unknown', evidence, reason };
+  }
+  if (lost === undefined || lost.t >= injection.nextFrom) {
+    const resolution = resolutionAt(last.t);
+    return {
+      ...base,
+      status: 'known',
+      value: 0,
+      resolution,
+      evidence,
+      note: 'no loss of redundancy was observed',
+    };
+  }
+  const back = firstStableReport(after.slice(first), stabilityMs);
+  if (back === undefined) {
+    const note = `last report${last.full ? `, full for less than ${stabilityMs} ms` : ''}: ${last.detail}`;
+    const atLeast = last.t - injection.at;
+    return {
+      ...base,
+      status: 'censored',
+      atLeast,
+      resolution: resolutionAt(last.t),
+      evidence: [...evidence, last.position],
+      note,
+    };
+  }
+  return {
+    ...base,
+    status: 'known',
+    value: round(Math.max(0, back.t - injection.at)),
+    resolution: resolutionAt(back.t),
+    evidence: [...evidence, lost.position, back.position],
+    note: `while degraded: ${lost.detail}`,
+  };
+}
+
+/**
+ * How long before `t` a machine may already have been in the observed state. This is the longest
+ * interval between the last two polls of any machine, including polls without a response.
+ */
+function pollGapBefore(t: number, system: string, { header, events }: History): number {
+  const seen = events.of('observation').filter((event) => event.system === system && event.t <= t);
+  const pauses = [...Map.groupBy(seen, ({ machine }) => machine).values()].map((polls) => {
+    const [previous, latest] = polls.slice(-2);
+    return previous === undefined || latest === undefined ? 0 : latest.t - previous.t;
+  });
+  return Math.max(header.observeEveryMs, ...pauses);
+}
+
+const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;
+
+/**
+ * The first report of full redundancy after which every report stays full for the whole stability
+ * window.
+ */
+function firstStableReport(all: readonly Report[], stabilityMs: number): Report | undefined {
+  let start: Report | undefined;
+  for (const report of all) {
+    if (!report.full) start = undefined;
+    else if (start === undefined) start = report;
+    if (start !== undefined && report.t - start.t >= stabilityMs) return start;
+  }
+  return undefined;
+}

@@ -1,0 +1,37 @@
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+
+/** The resource that a machine reports in `holds` while it has the shared disk mounted. */
+export const SHARED_DISK = 'the shared disk';
+
+/**
+ * Counts the shared disks that a machine reported as damaged. If the damage keeps a database from
+ * starting, its lost rows cannot be counted. Damage is found only when a disk is mounted, so a
+ * result of 0 needs the final restart.
+ */
+export const damagedDisks: Measure = {
+  name: 'damaged-disks',
+  unit: 'count',
+  kind: 'safety',
+  stalls: 'none',
+  meaning: 'shared disks that the file system check or the database reported as damaged',
+  of: ({ events }) =>
+    [...Map.groupBy(events.recorded('observation'), ({ event }) => event.system)]
+      .filter(([, polls]) => polls.some(({ event }) => event.holds?.includes(SHARED_DISK)))
+      .map(([system, polls]): Finding => {
+        const base = { subject: { system }, resolution: 0, evidence: [], note: '' };
+        const found = polls.find(({ event }) => 'damage' in event.state);
+        if (found !== undefined) {
+          const note = `${found.event.machine}: ${found.event.state['damage']}`;
+          return { ...base, status: 'known', value: 1, evidence: [found.position], note };
+        }
+        return events
+          .of('final-read')
+          .some(({ pass, error }) => pass === 'restarted' && error === undefined)
+          ? { ...base, status: 'known', value: 0 }
+          : {
+              ...base,
+              status: 'unknown',
+              reason: 'the shared disk was not remounted and read after the final restart',
+            };
+      }),
+};

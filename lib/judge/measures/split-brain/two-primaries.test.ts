@@ -1,0 +1,120 @@
+import { expect, test } from 'vitest';
+import type { HistoryEvent } from '../../../core/history/history.ts';
+import { literalHistory } from '../testing/literal-history.ts';
+import { twoPrimaries } from './two-primaries.ts';
+
+const asPrimary = (t: number, machine: string, members: string[]): HistoryEvent => ({
+  t,
+  type: 'observation',
+  system: 'toy',
+  machine,
+  reachable: true,
+  role: 'primary',
+  members,
+  state: {},
+});
+
+const none = (t: number, machine: string): HistoryEvent => ({
+  t,
+  type: 'observation',
+  system: 'toy',
+  machine,
+  reachable: false,
+  role: 'none',
+  members: [],
+  state: {},
+});
+
+const measure = (...events: readonly HistoryEvent[]) => twoPrimaries.of(literalHistory(events));
+
+test('two primaries of groups without a common member are a split brain', () => {
+  const found = measure(
+    asPrimary(0, 'a', ['a']),
+    asPrimary(1_000, 'a', ['a']),
+    asPrimary(300, 'b', ['b', 'c']),
+    asPrimary(1_500, 'b', ['b', 'c']),
+  );
+  expect(found).toMatchObject([{ status: 'known', value: 700, resolution: 100 }]);
+});
+
+test('members of one group, or of overlapping groups, are not a split brain', () => {
+  const found = measure(
+    asPrimary(0, 'a', ['a', 'b', 'c']),
+    asPrimary(1_000, 'a', ['a', 'b', 'c']),
+    asPrimary(0, 'b', ['b', 'c']),
+    asPrimary(1_000, 'b', ['b', 'c']),
+  );
+  expect(found).toMatchObject([{ value: 0 }]);
+});
+
+test('the result is unknown if roles cannot be determined', () => {
+  const seen = asPrimary(0, 'a', ['a']);
+  expect(measure({ ...seen, type: 'observation', role: 'unknown' } as HistoryEvent)).toMatchObject([
+    { status: 'unknown', reason: expect.stringContaining('role') },
+  ]);
+});
+
+test('a primary that takes over from a stopped primary is not a split brain', () => {
+  const found = measure(
+    asPrimary(0, 'a', ['a']),
+    asPrimary(100, 'a', ['a']),
+    none(200, 'a'),
+    asPrimary(300, 'b', ['b']),
+    asPrimary(900, 'b', ['b']),
+  );
+  expect(found).toMatchObject([{ value: 0 }]);
+});
+
+test('an overlap seen at a single instant counts as one poll interval', () => {
+  const found = measure(
+    asPrimary(0, 'a', ['a']),
+    asPrimary(1_000, 'a', ['a']),
+    asPrimary(500, 'b', ['b']),
+  );
+  expect(found).toMatchObject([{ value: 100 }]);
+});
+
+/** A write that a machine acknowledged, 5 ms after it was sent. */
+const written = (t: number, machine: string, id: number): HistoryEvent[] => [
+  { t, type: 'invoke', workload: 'set', id, lane: 0, due: t, f: 'add', value: id },
+  { t: t + 5, type: 'ok', workload: 'set', id, machine },
+];
+
+test('a machine that acknowledges writes counts as primary until the last of them was sent', () => {
+  const found = measure(
+    asPrimary(0, 'a', ['a']),
+    ...written(180, 'a', 1),
+    ...written(190, 'a', 2),
+    none(200, 'a'),
+    asPrimary(40, 'b', ['b', 'c']),
+    asPrimary(400, 'b', ['b', 'c']),
+  );
+  expect(found).toMatchObject([{ value: 150 }]);
+  expect(found[0]?.evidence).toHaveLength(4);
+});
+
+test('a write acknowledged after the machine reported another role is no evidence', () => {
+  const found = measure(
+    asPrimary(0, 'a', ['a']),
+    ...written(198, 'a', 1),
+    none(200, 'a'),
+    ...written(300, 'a', 2),
+    asPrimary(150, 'b', ['b', 'c']),
+    asPrimary(400, 'b', ['b', 'c']),
+  );
+  expect(found).toMatchObject([{ value: 0 }]);
+});
+
+test('there is no finding without observations', () => {
+  expect(measure()).toEqual([]);
+});
+
+test('with several resources, only a resource that is active on two machines counts, whatever their roles', () => {
+  const holding = (machine: string, ...holds: string[]) =>
+    [0, 500].map((t) => ({ ...none(t, machine), reachable: true, holds }));
+  const apart = [...holding('a', 'address 1'), ...holding('b', 'address 2')];
+  expect(measure(...apart)).toMatchObject([{ value: 0 }]);
+  expect(measure(...apart, ...holding('c', 'address 2'))).toMatchObject([
+    { value: 500, note: 'b and c, first at 0.00 s; active on two machines: address 2' },
+  ]);
+});

@@ -1,0 +1,202 @@
+import type { History } from '../../../core/history/events.ts';
+import type { EventOf } from '../../../core/history/history.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+import { firstSentFrom, type Probe, probesOf } from '../history/probes.ts';
+
+/**
+ * The duration of split brain: two machines act as primary at the same time, for groups with no
+ * common member.
+ *
+ * A machine's period as primary lasts from the first to the last evidence of it. Evidence is the
+ * role that the machine reports in consecutive polls, and the writes that it acknowledged before it
+ * reported another role. A write counts at the time when it was sent. Unobserved time is not
+ * counted, so the value is a lower bound. Any observed overlap counts as at least one poll
+ * interval.
+ */
+export const twoPrimaries: Measure = {
+  name: 'two-primaries',
+  unit: 'ms',
+  kind: 'safety',
+  stalls: 'pause',
+  meaning: 'duration of split brain: two machines acted as primary for separate groups of nodes',
+  of: (history) => {
+    const systems = Map.groupBy(observations(history), ({ system }) => system);
+    return [...systems].map(([system, seen]) => {
+      if (seen.every(({ role }) => role === UNKNOWN)) return rolesUnknown(system);
+      const overlaps = overlapsIn(seen, writesOf(history, system));
+      const found = find(system, overlaps, history.header.observeEveryMs);
+      const notApplicable = whyNotApplicable(system, seen, history);
+      return notApplicable === undefined ? found : { ...found, notApplicable };
+    });
+  },
+};
+
+/**
+ * Why split brain is impossible, if it is. A cluster that was steady has shown all its roles. One
+ * that never was may just have failed to elect a primary.
+ */
+function whyNotApplicable(
+  system: string,
+  seen: readonly Poll[],
+  { events }: History,
+): string | undefined {
+  if (!events.of('steadiness').some(({ steady }) => steady)) return undefined;
+  const hasRoles = seen.some(({ role, holds = [] }) => role !== 'none' || holds.length > 0);
+  if (!hasRoles) return `${system} has no primary`;
+  return new Set(seen.map(({ machine }) => machine)).size < 2
+    ? `${system} has only one node`
+    : undefined;
+}
+
+/** The role of a machine whose product the harness does not know. */
+const UNKNOWN = 'unknown';
+
+const rolesUnknown = (system: string): Finding => ({
+  status: 'unknown',
+  subject: { system },
+  evidence: [],
+  note: '',
+  reason: 'the roles of the machines in this system cannot be determined',
+});
+
+type Poll = EventOf<'observation'> & { readonly position: number };
+
+/** A time at which a machine is known to act as primary. */
+interface Evidence {
+  readonly t: number;
+  readonly position: number;
+}
+
+interface PrimaryPeriod {
+  readonly machine: string;
+  readonly members: readonly string[];
+  readonly from: Evidence;
+  readonly until: Evidence;
+}
+
+interface Overlap {
+  readonly from: number;
+  readonly until: number;
+  readonly periods: readonly [PrimaryPeriod, PrimaryPeriod];
+  readonly resource?: string;
+}
+
+const observations = ({ events }: History): readonly Poll[] =>
+  events.recorded('observation').map(({ event, position }) => ({ ...event, position }));
+
+/** A system's acknowledged writes, grouped by the acknowledging machine and sorted by send time. */
+function writesOf(history: History, system: string): ReadonlyMap<string, readonly Probe[]> {
+  const writes = history.header.workloads
+    .filter((workload) => workload.system === system)
+    .flatMap((workload) => probesOf(history, workload))
+    .filter(({ f, outcome }) => f !== 'read' && outcome === 'ok')
+    .sort((one, other) => one.invokedAt - other.invokedAt);
+  return Map.groupBy(writes, ({ machine }) => machine ?? '');
+}
+
+/**
+ * If machines report the resources that they own, each resource counts as a separate primary role.
+ * Writes are then not used, because a response does not identify the resource.
+ */
+function overlapsIn(
+  seen: readonly Poll[],
+  writes: ReadonlyMap<string, readonly Probe[]>,
+): readonly Overlap[] {
+  const resources = new Set(seen.flatMap(({ holds = [] }) => holds));
+  if (resources.size === 0) return overlapsOf(primaryPeriodsOf(seen, writes));
+  return [...resources]
+    .flatMap((resource) => {
+      const roles = seen.map((poll) => ({
+        ...poll,
+        role: poll.holds?.includes(resource) ? 'primary' : 'none',
+      }));
+      return overlapsOf(primaryPeriodsOf(roles, new Map())).map((overlap) => ({
+        ...overlap,
+        resource,
+      }));
+    })
+    .sort((one, other) => one.from - other.from);
+}
+
+function find(system: string, overlaps: readonly Overlap[], resolution: number): Finding {
+  const resources = [...new Set(overlaps.flatMap(({ resource }) => resource ?? []))];
+  const twice = resources.length === 0 ? '' : `; active on two machines: ${resources.join(', ')}`;
+  const value = overlaps.length > 0 ? Math.max(resolution, coveredMs(overlaps)) : 0;
+  const [first] = overlaps;
+  return {
+    status: 'known',
+    subject: { system },
+    value: Math.round(value * 1_000) / 1_000,
+    resolution,
+    evidence: overlaps.flatMap(({ periods }) =>
+      periods.flatMap(({ from, until }) => [from.position, until.position]),
+    ),
+    note:
+      first === undefined
+        ? ''
+        : `${first.periods[0].machine} and ${first.periods[1].machine}, first at ${(first.from / 1_000).toFixed(2)} s${twice}`,
+  };
+}
+
+function primaryPeriodsOf(
+  seen: readonly Poll[],
+  writes: ReadonlyMap<string, readonly Probe[]>,
+): readonly PrimaryPeriod[] {
+  const machines = Map.groupBy(seen, ({ machine }) => machine);
+  return [...machines].flatMap(([machine, all]) => {
+    const periods: PrimaryPeriod[] = [];
+    const own = writes.get(machine) ?? [];
+    let previous: Poll | undefined;
+    for (const [index, now] of all.entries()) {
+      if (now.role === 'primary') {
+        const open = previous?.role === 'primary' ? periods.at(-1) : undefined;
+        const until = lastEvidence(now, all[index + 1]?.t ?? Number.POSITIVE_INFINITY, own);
+        if (open !== undefined && same(open.members, now.members)) {
+          periods[periods.length - 1] = { ...open, until };
+        } else {
+          periods.push({ machine, members: now.members, from: now, until });
+        }
+      }
+      previous = now;
+    }
+    return periods;
+  });
+}
+
+/**
+ * The latest write that was sent and acknowledged between two polls, or else the first poll itself.
+ */
+function lastEvidence(poll: Poll, nextAt: number, writes: readonly Probe[]): Evidence {
+  const until = firstSentFrom(writes, nextAt);
+  const from = firstSentFrom(writes, poll.t);
+  const last = writes.slice(from, until).findLast(({ settledAt }) => settledAt <= nextAt);
+  return last === undefined ? poll : { t: last.invokedAt, position: last.settled };
+}
+
+const same = (one: readonly string[], other: readonly string[]): boolean =>
+  one.length === other.length && one.every((name) => other.includes(name));
+
+function overlapsOf(periods: readonly PrimaryPeriod[]): readonly Overlap[] {
+  return periods
+    .flatMap((one, index) => periods.slice(index + 1).map((other) => [one, other] as const))
+    .filter(([one, other]) => one.machine !== other.machine)
+    .filter(([one, other]) => !one.members.some((name) => other.members.includes(name)))
+    .map((pair) => ({
+      from: Math.max(...pair.map(({ from }) => from.t)),
+      until: Math.min(...pair.map(({ until }) => until.t)),
+      periods: pair,
+    }))
+    .filter(({ from, until }) => from <= until)
+    .sort((one, other) => one.from - other.from);
+}
+
+/** The total length of the union of overlaps, which must be sorted by start time. */
+function coveredMs(overlaps: readonly Overlap[]): number {
+  let covered = 0;
+  let reached = Number.NEGATIVE_INFINITY;
+  for (const { from, until } of overlaps) {
+    covered += Math.max(0, until - Math.max(from, reached));
+    reached = Math.max(reached, until);
+  }
+  return covered;
+}

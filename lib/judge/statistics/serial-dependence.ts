@@ -1,0 +1,21 @@
+import { type Random, shuffled } from '../../core/async/random.ts';
+
+const SHUFFLES = 1_999;
+
+/**
+ * A permutation test for serial dependence. Returns the probability that neighbouring values are
+ * this similar if their order is random. The statistic is the sum of the rank differences between
+ * neighbours, compared with shuffles. Unlike a correlation, it also detects a sawtooth, wherever
+ * its jump is.
+ */
+export function serialDependenceP(row: readonly number[], random: Random): number {
+  const ranks = row.map((value) =>
+    row.reduce((sum, other) => sum + Number(other < value) + Number(other <= value), 0),
+  );
+  const found = steps(ranks);
+  const others = Array.from({ length: SHUFFLES }, () => steps(shuffled(ranks, random)));
+  return (1 + others.filter((one) => one <= found).length) / (1 + SHUFFLES);
+}
+
+const steps = (ranks: readonly number[]): number =>
+  ranks.reduce((sum, rank, index) => sum + Math.abs(rank - (ranks[index - 1] ?? rank)), 0);

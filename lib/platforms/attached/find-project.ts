@@ -1,0 +1,156 @@
+import type Docker from 'dockerode';
+import type { AttachedProject, PublishedPort } from '../../core/cluster/attached-project.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import { labels } from '../docker/api/labels.ts';
+import { ownerState } from '../docker/api/owner.ts';
+import { type FoundContainer, groupIntoMachines } from './group-machines.ts';
+
+/** The labels that Compose puts on its containers. */
+export const composeLabels = {
+  project: 'com.docker.compose.project',
+  service: 'com.docker.compose.service',
+  number: 'com.docker.compose.container-number',
+  oneOff: 'com.docker.compose.oneoff',
+} as const;
+
+/** The names of the Compose projects on this Docker daemon, except Blackstart's own. */
+export async function composeProjects(docker: Docker): Promise<readonly string[]> {
+  const all = await docker.listContainers({
+    all: true,
+    filters: { label: [composeLabels.project] },
+  });
+  const foreign = all.filter(({ Labels }) => !(labels.run in Labels));
+  return [...new Set(foreign.map(({ Labels }) => Labels[composeLabels.project] ?? ''))].toSorted();
+}
+
+/**
+ * Finds a Compose project by name, in its current state. Changes nothing.
+ *
+ * @throws UsageError if the project does not exist, has no running container, is Blackstart's own,
+ * or is already attached
+ */
+export async function findProject(docker: Docker, project: string): Promise<AttachedProject> {
+  const found = await docker.listContainers({
+    all: true,
+    filters: { label: [`${composeLabels.project}=${project}`] },
+  });
+  if (found.length === 0) throw await unknownProject(docker, project);
+  assertForeign(project, found);
+  await assertFree(docker, project);
+  const containers = await Promise.all(found.map(({ Id }) => foundContainer(docker, Id)));
+  const arranged = groupIntoMachines(
+    project,
+    containers.filter((one) => one !== undefined),
+  );
+  if (arranged.machines.length > 0) return arranged;
+  const why = arranged.leftAlone.map(({ name, because }) => `${name}: ${because}`).join('; ');
+  throw new UsageError(`${project}: expected running containers, found none (${why})`, {
+    hint: `Start it: docker compose -p ${project} start`,
+  });
+}
+
+async function unknownProject(docker: Docker, project: string): Promise<UsageError> {
+  const names = await composeProjects(docker);
+  return names.length === 0
+    ? new UsageError(
+        `expected the Compose project '${project}', found no Compose project on this Docker host`,
+        {
+          hint: 'Start it with docker compose up -d, or start a Blackstart cluster: blackstart up galera.',
+        },
+      )
+    : new UsageError(`expected a Compose project (${names.join(', ')}), found '${project}'`, {
+        hint: 'Name one of those in parentheses: blackstart attach --project <name>.',
+      });
+}
+
+function assertForeign(project: string, found: readonly Docker.ContainerInfo[]): void {
+  if (!found.some(({ Labels }) => labels.run in Labels)) return;
+  throw new UsageError(
+    `${project}: expected one of your own projects, found one that Blackstart started`,
+    {
+      hint: "To inject faults into Blackstart's own containers, use blackstart up or blackstart run.",
+    },
+  );
+}
+
+/**
+ * Rejects if any run except `but` is attached to the project. Two runs that heal the same
+ * containers would undo each other's faults.
+ */
+export async function assertFree(docker: Docker, project: string, but?: string): Promise<void> {
+  const helpers = await docker.listContainers({
+    all: true,
+    filters: { label: [`${labels.project}=${project}`] },
+  });
+  const other = helpers.find(
+    ({ Labels }) => Labels[labels.run] !== but && ownerState(Labels[labels.owner] ?? '') !== 'dead',
+  );
+  if (other === undefined) return;
+  throw new UsageError(
+    `${project} is attached already, by run ${other.Labels[labels.run]} of another process`,
+    { hint: 'blackstart status shows it, if it is yours; blackstart down ends it.' },
+  );
+}
+
+/** Undefined if the container has just been removed. */
+async function foundContainer(docker: Docker, id: string): Promise<FoundContainer | undefined> {
+  const info = await docker.getContainer(id).inspect().catch(unlessGone);
+  if (info === undefined) return undefined;
+  const { Config, HostConfig, NetworkSettings, State, Name } = info;
+  const label = (name: string) => Config.Labels[name] ?? '';
+  return {
+    container: info.Id,
+    containerName: Name.replace(/^\//, ''),
+    image: Config.Image,
+    service: label(composeLabels.service),
+    number: label(composeLabels.number),
+    oneOff: label(composeLabels.oneOff).toLowerCase() === 'true',
+    state: State.Status,
+    networkMode: HostConfig.NetworkMode ?? '',
+    networks: Object.entries(NetworkSettings.Networks)
+      .filter(([, { NetworkID }]) => NetworkID !== '')
+      .map(([name]) => name),
+    ports: portsIn({ ...Config.ExposedPorts, ...NetworkSettings.Ports }),
+    published: publishedIn(NetworkSettings.Ports),
+    terminal: Config.Tty,
+    limits: {
+      nanoCpus: HostConfig.NanoCpus ?? 0,
+      cpuQuota: HostConfig.CpuQuota ?? 0,
+      cpuPeriod: HostConfig.CpuPeriod ?? 0,
+      memory: HostConfig.Memory ?? 0,
+      memorySwap: HostConfig.MemorySwap ?? 0,
+    },
+  };
+}
+
+/** Parses Docker's notation `8080/tcp`. */
+const tcpPort = (text: string): number | undefined => {
+  const [port, protocol] = text.split('/');
+  return protocol === 'tcp' ? Number(port) : undefined;
+};
+
+const portsIn = (ports: object): number[] =>
+  Object.keys(ports)
+    .flatMap((text) => tcpPort(text) ?? [])
+    .toSorted((one, other) => one - other);
+
+/** The published TCP ports. A port that is published for both IPv4 and IPv6 is listed once. */
+function publishedIn(
+  ports: Docker.ContainerInspectInfo['NetworkSettings']['Ports'],
+): PublishedPort[] {
+  const all = Object.entries(ports ?? {}).flatMap(([text, bindings]) => {
+    const to = tcpPort(text);
+    if (to === undefined) return [];
+    return (bindings ?? []).map(({ HostIp, HostPort }) => ({
+      address: HostIp === '' || HostIp === '::' ? '0.0.0.0' : HostIp,
+      port: Number(HostPort),
+      to,
+    }));
+  });
+  return [...new Map(all.map((one) => [`${one.address}:${one.port}`, one])).values()];
+}
+
+function unlessGone(error: unknown): undefined {
+  const status = error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
+  if (status !== 404) throw error;
+}

@@ -1,0 +1,189 @@
+import type Docker from 'dockerode';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { serialQueue } from '../../core/async/serial-queue.ts';
+import type { MachineNetwork, NetworkObserver, NetworkRule } from '../../core/cluster/network.ts';
+import { messageOf } from '../../core/errors/errors.ts';
+import type { Instant } from '../../core/history/instant.ts';
+import { type Agent, startAgent } from '../docker/machines/agent.ts';
+import { machineNetwork } from '../docker/network/machine-network.ts';
+import { PROBE_PORT } from '../docker/network/observer.ts';
+import type { AddressBook } from './address-book.ts';
+import { type HelperOptions, joinHelper } from './helper-container.ts';
+import { attachedObserver } from './observer.ts';
+import { REMOVE_RULES, removeRules } from './remove-rules.ts';
+
+export interface AttachedNetworkOptions {
+  readonly docker: Docker;
+  readonly machine: string;
+  /** The container that owns the network namespace. */
+  readonly owner: Docker.Container;
+  /** The helper container that joins it. It is created here and removed by its labels. */
+  readonly helper: HelperOptions;
+  readonly book: AddressBook;
+  /** Writes a note to the history. */
+  readonly note: (line: string) => void;
+}
+
+/** Controls the network of an attached container, through an agent in a helper container. */
+export interface AttachedNetwork extends MachineNetwork {
+  readonly vantage: NetworkObserver;
+  /** Removes all rules. */
+  leave(): Promise<void>;
+  /**
+   * Records the container's current incarnation (its start time); undefined if it is not running.
+   */
+  lives(life: string | undefined): void;
+  /** Applies the active rules again after addresses have changed. Never rejects. */
+  renew(): Promise<void>;
+  /** Resolves when the active rules are applied to the container's current incarnation. */
+  settled(): Promise<void>;
+  /** The TCP ports that are listening on other addresses than loopback. */
+  listening(): Promise<readonly number[]>;
+}
+
+interface Joined {
+  readonly life: string;
+  readonly agent: Agent;
+  readonly network: MachineNetwork;
+}
+
+/**
+ * A namespace and its rules end when the container stops, so active rules are applied again after a
+ * restart. If this process is killed, the agent exits and its clean-up script removes all rules.
+ */
+export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwork {
+  const { docker, machine, owner, book, note } = options;
+  const { degrader } = options.helper;
+  const inForce = new Map<string, NetworkRule>();
+  const inTurn = serialQueue();
+  let helper: Docker.Container | undefined;
+  let life: string | undefined;
+  let joined: Joined | undefined;
+
+  const part = () => {
+    joined?.agent[Symbol.dispose]();
+    joined = undefined;
+  };
+  /** Joins the container's current incarnation; undefined if it is not running. */
+  const join = async (): Promise<Joined | undefined> => {
+    if (life === undefined) return undefined;
+    if (joined?.life === life) return joined;
+    part();
+    const joining = life;
+    helper = await joinHelper(docker, owner, options.helper, helper);
+    await removeRules(docker, helper);
+    const agent = await startAgent(docker, helper, {
+      hearingPort: PROBE_PORT,
+      finally: REMOVE_RULES,
+    });
+    const devices = await devicesOf(agent);
+    const network = machineNetwork({
+      agent,
+      machine,
+      addresses: book.addresses,
+      degrader,
+      devices,
+    });
+    joined = { life: joining, agent, network };
+    for (const [name, rule] of inForce) await network.impose(name, rule);
+    return joined;
+  };
+  /** A container that has just exited is joined when it restarts. */
+  const joinIfItRuns = () =>
+    join().catch(async (error: unknown) => {
+      part();
+      const { State: state } = await owner.inspect();
+      if (state.Running && state.StartedAt === life) throw error;
+      return undefined;
+    });
+  const renew = async () => {
+    const before = joined;
+    const now = await joinIfItRuns();
+    if (now === undefined || inForce.size === 0) return;
+    if (now === before) {
+      for (const [name, rule] of inForce) {
+        await now.network.lift(name);
+        await now.network.impose(name, rule);
+      }
+    }
+    note(`it or a peer was restarted: ${inForce.size} rules were applied again`);
+  };
+  return {
+    impose: (name, rule, when) =>
+      inTurn(async () => {
+        const now = await joinIfItRuns();
+        inForce.set(name, rule);
+        return now === undefined ? thisInstant() : now.network.impose(name, rule, when);
+      }),
+    lift: (name) =>
+      inTurn(async () => {
+        inForce.delete(name);
+        // The rules of an earlier incarnation ended with it.
+        if (joined === undefined || joined.life !== life) return thisInstant();
+        return joined.network.lift(name).catch(async () => {
+          // The helper was stopped from outside. Joining again removes all rules that are not
+          // active.
+          part();
+          await joinIfItRuns();
+          return thisInstant();
+        });
+      }),
+    hasRule: (name) => inTurn(async () => (await joinIfItRuns())?.network.hasRule(name) ?? false),
+    connectionsWith: (peers) =>
+      inTurn(async () => (await joinIfItRuns())?.network.connectionsWith(peers) ?? []),
+    isLinkUp: () => inTurn(async () => (await joinIfItRuns())?.network.isLinkUp() ?? false),
+    longestDelayMs: () => joined?.network.longestDelayMs() ?? 0,
+    vantage: attachedObserver(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
+    lives: (now) => {
+      if (now === life) return;
+      life = now;
+      if (inForce.size > 0 && now !== undefined) inTurn(renew).catch(noteFailure(note));
+    },
+    renew: async () => {
+      if (inForce.size > 0) await inTurn(renew).catch(noteFailure(note));
+    },
+    settled: () => inTurn(async () => undefined),
+    listening: () => inTurn(async () => listeningAt((await joinIfItRuns())?.agent)),
+    leave: () =>
+      inTurn(async () => {
+        inForce.clear();
+        const last = helper;
+        if (last === undefined || joined === undefined || joined.life !== life) return;
+        part();
+        await removeRules(docker, last).catch(async () => {
+          helper = await joinHelper(docker, owner, options.helper, last);
+          await removeRules(docker, helper);
+        });
+      }),
+  };
+}
+
+const noteFailure = (note: (line: string) => void) => (error: unknown) =>
+  note(`the active rules could not be applied again: ${messageOf(error)}`);
+
+function thisInstant(): Instant {
+  return { at: monotonicClock.now(), uncertaintyMs: 0 };
+}
+
+/**
+ * The interfaces with an address, except loopback. ip(8) prints `2: eth0 inet 172.18.0.2/16 ...`.
+ */
+async function devicesOf(agent: Agent): Promise<readonly string[]> {
+  const { output } = await agent.exec(['ip', '-o', 'address', 'show', 'scope', 'global']);
+  const names = [...output.matchAll(/^\d+: (\S+)/gm)].map(([, name = '']) => name);
+  return [...new Set(names)].filter((name) => name !== 'lo');
+}
+
+/**
+ * The listening TCP ports, except on loopback. ss(8) prints `LISTEN 0 511 0.0.0.0:8080 0.0.0.0:*`.
+ */
+async function listeningAt(agent: Agent | undefined): Promise<readonly number[]> {
+  if (agent === undefined) return [];
+  const { output } = await agent.exec(['ss', '-Hltn']);
+  const ports = output.split('\n').flatMap((line) => {
+    const [, address = '', port] = line.match(/^LISTEN\s+\d+\s+\d+\s+(\S+):(\d+)\s/) ?? [];
+    const isLocal = address.startsWith('127.') || address === '[::1]';
+    return port === undefined || isLocal ? [] : [Number(port)];
+  });
+  return [...new Set(ports)].toSorted((one, other) => one - other);
+}

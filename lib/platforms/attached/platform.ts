@@ -1,0 +1,98 @@
+import type Docker from 'dockerode';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { type AttachedProject, servicesWithMachines } from '../../core/cluster/attached-project.ts';
+import { type Journal, noJournal } from '../../core/model/journal.ts';
+import type { Cluster, Platform, ProvisionOptions } from '../../core/model/platform.ts';
+import { machineContainerName } from '../docker/api/container-names.ts';
+import { labels, runLabels } from '../docker/api/labels.ts';
+import { thisProcess } from '../docker/api/owner.ts';
+import { removeRun } from '../docker/cleanup/leftovers.ts';
+import { monitorDocker } from '../docker/host/monitor.ts';
+import { useRealTimePriority } from '../docker/host/real-time.ts';
+import type { LinkDegrader } from '../docker/network/machine-network.ts';
+import { AddressBook } from './address-book.ts';
+import { assertFree } from './find-project.ts';
+import { hostAddresses, hostObservers } from './host-addresses.ts';
+import { attachedMachine, type BorrowedMachine } from './machine.ts';
+
+export interface AttachedPlatformOptions {
+  readonly docker: Docker;
+  readonly project: AttachedProject;
+  /** The tags of our helper images, by folder name under images/. */
+  readonly images: ReadonlyMap<string, string>;
+  readonly versions: Readonly<Record<string, string>>;
+  readonly degrader: LinkDegrader;
+  readonly journal?: Journal;
+}
+
+/** A platform for containers that the user has started. It neither creates nor removes them. */
+export function attachedPlatform(options: AttachedPlatformOptions): Platform {
+  const { docker, versions, project } = options;
+  const containers = new Map(
+    servicesWithMachines(project).map(({ machine, service }) => [
+      service.container,
+      `${machine.name}/${service.name}`,
+    ]),
+  );
+  return {
+    versions,
+    ...monitorDocker({ docker, containers, hint: DOCKER_GONE_HINT }),
+    provision: async (_, provisioning) => {
+      await using unfinished = new AsyncDisposableStack();
+      // Our labelled helper containers are removed last.
+      unfinished.defer(() => removeRun(docker, provisioning.run));
+      unfinished.use(useRealTimePriority());
+      const built = await attach(options, provisioning, unfinished);
+      const attached = unfinished.move();
+      return {
+        ...built,
+        journal: options.journal ?? noJournal,
+        borrowed: true,
+        [Symbol.asyncDispose]: () => attached.disposeAsync(),
+      } satisfies Cluster;
+    },
+  };
+}
+
+async function attach(
+  { docker, project, images, degrader }: AttachedPlatformOptions,
+  { run, needs, onLog, progress, signal }: ProvisionOptions,
+  cleanUp: AsyncDisposableStack,
+): Promise<Pick<Cluster, 'machines' | 'clients'>> {
+  const book = new AddressBook();
+  const marks = {
+    ...runLabels({ run, owner: thisProcess(), keep: 'no' }),
+    [labels.project]: project.project,
+  };
+  progress(`joining the networks of ${project.machines.length} machines`);
+  const networks = [...new Set(project.machines.flatMap((machine) => machine.networks))];
+  const clients = cleanUp.use(await hostObservers(book, await hostAddresses(docker, networks)));
+  const machines: BorrowedMachine[] = project.machines.map((found) =>
+    attachedMachine({
+      docker,
+      found,
+      book,
+      onLog,
+      helper: {
+        degrader: needs.has('link-quality') ? degrader : 'none',
+        image: images.get('machine') ?? '',
+        name: machineContainerName(run, found.name),
+        labels: { ...marks, [labels.machine]: found.name },
+      },
+      moved: () => {
+        for (const machine of machines) void machine.renew();
+      },
+    }),
+  );
+  cleanUp.defer(async () => {
+    await allAfterSettled(machines.map((machine) => machine.letGo()));
+  });
+  signal?.throwIfAborted();
+  await allAfterSettled(machines.map((machine) => machine.join()));
+  // If two processes attached at the same time, at least one now sees the other's helpers.
+  await assertFree(docker, project.project, run);
+  return { machines, clients };
+}
+
+const DOCKER_GONE_HINT =
+  "See the Docker daemon's log. `blackstart clean` heals the faults that are left in the project's containers.";

@@ -1,0 +1,53 @@
+import type Docker from 'dockerode';
+import type { AttachedService } from '../../core/cluster/attached-project.ts';
+import { statusOf, unlessAlready } from '../docker/api/refusals.ts';
+import { limitAttached, limitsNow, sameLimits } from './limits.ts';
+
+/**
+ * Restores a container to its original state: running, not paused, with its original limits.
+ * Returns what had to be done. A removed container cannot be restored.
+ */
+export async function restore(
+  docker: Docker,
+  found: Pick<AttachedService, 'container' | 'limits'>,
+): Promise<readonly string[]> {
+  const container = docker.getContainer(found.container);
+  const info = await container.inspect().catch(unlessGone);
+  if (info === undefined) return ['it was removed from outside and cannot be restored'];
+  const done: string[] = [];
+  if (info.State.Paused) {
+    await container.unpause();
+    done.push('it was paused: it was resumed');
+  }
+  if (!info.State.Running) {
+    await container.start().catch(unlessAlready);
+    done.push(`it had exited with code ${info.State.ExitCode}: it was started again`);
+  }
+  const { MemTotal } = await docker.info();
+  if (!sameLimits(limitsNow(info), found.limits, MemTotal)) {
+    await limitAttached(docker, container, found.limits, {});
+    done.push('it had been limited: its original limits were restored');
+  }
+  return done;
+}
+
+/** How a container differs from its original state; empty if it does not. Changes nothing. */
+export async function changesSinceAttach(
+  docker: Docker,
+  found: Pick<AttachedService, 'container' | 'limits'>,
+): Promise<readonly string[]> {
+  const info = await docker.getContainer(found.container).inspect().catch(unlessGone);
+  if (info === undefined) return ['it was removed'];
+  const { MemTotal } = await docker.info();
+  return [
+    ...(info.State.Running
+      ? []
+      : [`it is not running: it exited with code ${info.State.ExitCode}`]),
+    ...(info.State.Paused ? ['it is paused'] : []),
+    ...(sameLimits(limitsNow(info), found.limits, MemTotal) ? [] : ['it is limited']),
+  ];
+}
+
+function unlessGone(error: unknown): undefined {
+  if (statusOf(error) !== 404) throw error;
+}

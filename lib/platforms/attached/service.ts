@@ -1,0 +1,153 @@
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import type Docker from 'dockerode';
+import { type Clock, monotonicClock } from '../../core/async/clock.ts';
+import { ATTACHED_SYSTEM, type AttachedService } from '../../core/cluster/attached-project.ts';
+import type { Service } from '../../core/cluster/service.ts';
+import { HarnessError, UsageError } from '../../core/errors/errors.ts';
+import { serviceStateOf } from '../docker/api/container-state.ts';
+import { demultiplex } from '../docker/api/demultiplex.ts';
+import { exec } from '../docker/api/exec.ts';
+import { PauseLock } from '../docker/api/pause-lock.ts';
+import { pauseWithRetry, statusOf, unlessAlready, unlessEnded } from '../docker/api/refusals.ts';
+import { runUserCommand } from '../docker/api/user-command.ts';
+import { cpuShare } from '../docker/machines/heartbeat.ts';
+import { reach } from '../docker/network/tcp.ts';
+import { hasProcess, memoryLimit, watchFreezer, watchProcess } from './kernel-view.ts';
+import { limitAttached } from './limits.ts';
+
+export interface AttachedServiceOptions {
+  readonly docker: Docker;
+  readonly machine: string;
+  readonly found: AttachedService;
+  /** For a container that can be created anew: a handle by name. `found` then has its current id. */
+  readonly container?: Docker.Container;
+  /** Whether its container owns the machine's network namespace. */
+  readonly ownsNetwork: boolean;
+  /** The current address of its machine. */
+  readonly address: () => string;
+  /** The listening port that its clients use. */
+  readonly port: () => number | undefined;
+  /** Called with the result of every `docker inspect` of its container. */
+  readonly seen: (info: Docker.ContainerInspectInfo) => void;
+  /** Called after it has been started. */
+  readonly started: () => Promise<void>;
+}
+
+const LAST_LINES = 100;
+const REACH_WITHIN_MS = 1_000;
+const MIB = 2 ** 20;
+
+/** A service in a container that the user has started, and that is restored at the end. */
+export function attachedService(options: AttachedServiceOptions): Service {
+  const { docker, machine, found, address, ownsNetwork } = options;
+  const clock: Clock = monotonicClock;
+  const container = options.container ?? docker.getContainer(found.container);
+  const pauseLock = new PauseLock();
+  const inspect = async (): Promise<Docker.ContainerInspectInfo> => {
+    const info = await container.inspect().catch(unlessRemoved(found.containerName));
+    options.seen(info);
+    return info;
+  };
+  const watched = async () => ({
+    container: found.container,
+    pid: (await inspect()).State.Pid,
+  });
+  return {
+    name: found.name,
+    system: ATTACHED_SYSTEM,
+    machine,
+    get port() {
+      return options.port();
+    },
+    ...(ownsNetwork ? { takesAddress: true as const } : {}),
+    start: async () => {
+      await container.start().catch(unlessAlready).catch(unlessRemoved(found.containerName));
+      await inspect();
+      await options.started();
+    },
+    // Uses the container's own stop timeout, like `docker compose stop`. The exit code shows a
+    // kill.
+    stop: async () => {
+      await container.stop().catch(unlessAlready);
+    },
+    kill: async () => {
+      await container.kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+    },
+    pause: async () => {
+      await pauseLock.close(() => pauseWithRetry(container, clock));
+    },
+    resume: async () => {
+      if ((await inspect()).State.Paused) await container.unpause();
+    },
+    limit: (limits) => limitAttached(docker, container, found.limits, limits),
+    memoryLimitMiB: async () => {
+      const bytes = memoryLimit(await watched());
+      if (bytes === undefined) throw unseen(found.containerName, 'memory limit');
+      const { MemTotal: total } = await docker.info();
+      return bytes / MIB >= total / MIB - 1 ? undefined : bytes / MIB;
+    },
+    cpuShare: (how) =>
+      pauseLock.enter(async () => {
+        const tools = ['sh', '-c', 'command -v date && command -v getconf'];
+        const isThere = await exec(docker, container, tools).then(
+          ({ exitCode }) => exitCode === 0,
+          () => false,
+        );
+        if (isThere) return cpuShare(docker, container, how);
+        throw new UsageError(
+          `${machine}/${found.name}: expected an image with sh, date and getconf, found none`,
+          { hint: 'Its share of the CPUs is measured by a busy loop in its container.' },
+        );
+      }),
+    hasProcess: (pid) => hasProcess({ container: found.container, pid }),
+    state: async () => {
+      const info = await inspect();
+      const { Status: status, Health: health } = info.State;
+      return {
+        ...serviceStateOf(info),
+        facts: {
+          container: status,
+          ...(health === undefined ? {} : { health: health.Status }),
+        },
+      };
+    },
+    lastLines: async () => {
+      const reported = await container
+        .logs({ stdout: true, stderr: true, tail: LAST_LINES })
+        .catch(unlessRemoved(found.containerName));
+      if (found.terminal) return reported.toString().split('\n');
+      const outputs = demultiplex(docker, Readable.from([reported]));
+      return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');
+    },
+    exec: (command) => pauseLock.enter(() => exec(docker, container, command)),
+    run: (command, how) => runUserCommand(docker, container, command, how),
+    reach: (port = options.port()) => {
+      if (port === undefined) throw new RangeError(`${machine}/${found.name} has no port`);
+      return reach({ address: address(), port }, { withinMs: REACH_WITHIN_MS });
+    },
+    watchDeath: async () => watchProcess(await watched(), clock),
+    watchPulse: async () => {
+      const pulse = watchFreezer(await watched(), clock);
+      if (pulse === undefined) throw unseen(found.containerName, 'freezer');
+      return pulse;
+    },
+  };
+}
+
+/** Turns a 404 into a clear error: a removed container can neither be healed nor given a fault. */
+export const unlessRemoved =
+  (container: string) =>
+  (error: unknown): never => {
+    if (statusOf(error) !== 404) throw error;
+    throw new HarnessError('CONTAINER_GONE', `the container ${container} is gone: it was removed`, {
+      hint: 'blackstart down releases the other containers. Then attach again.',
+      cause: error,
+    });
+  };
+
+/** The error for a fault that could not be verified, and is therefore not injected. */
+const unseen = (container: string, what: string): UsageError =>
+  new UsageError(`expected to see the ${what} of ${container} in its control group, found none`, {
+    hint: 'This host must have its control groups under /sys/fs/cgroup and its processes under /proc.',
+  });

@@ -1,0 +1,302 @@
+import type Docker from 'dockerode';
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import type { Capability } from '../../core/cluster/capability.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import { firstInstant } from '../../core/history/instant.ts';
+import type { LogLine } from '../../core/model/platform.ts';
+import type { MachinePlan } from '../../core/model/topology.ts';
+import { serviceContainerName } from '../docker/api/container-names.ts';
+import { labels } from '../docker/api/labels.ts';
+import { isUserDefined } from '../docker/disks/data-folders.ts';
+import { dockerDisk, type PoweredDisk } from '../docker/disks/disk.ts';
+import { machineData } from '../docker/disks/machine-data.ts';
+import { writesOffDisk } from '../docker/disks/missing-data.ts';
+import { noDisk } from '../docker/disks/no-disk.ts';
+import type { DiskStore } from '../docker/disks/store.ts';
+import { FAKE_CLOCK_FOLDER, fakeClockEnvironment, setSkew } from '../docker/machines/clock-skew.ts';
+import { destroyConnections, removeAddedAddresses } from '../docker/machines/forget-network.ts';
+import { identityOf } from '../docker/machines/identity.ts';
+import type { Network } from '../docker/network/create.ts';
+import { type LinkDegrader, machineNetwork } from '../docker/network/machine-network.ts';
+import type { NameServers } from '../docker/network/name-servers.ts';
+import { agentObserver } from '../docker/network/observer.ts';
+import { watchPackets } from '../docker/network/watch-packets.ts';
+import type { HostBook, KnownHost } from './host-book.ts';
+import { type NetworkStack, startNetworkStack } from './network-stack.ts';
+import { type DockerService, dockerService } from './service.ts';
+import { bindsOf } from './shared-folder.ts';
+
+export interface DockerMachineOptions {
+  readonly docker: Docker;
+  readonly plan: MachinePlan;
+  readonly self: KnownHost;
+  readonly book: HostBook;
+  readonly nameServers: NameServers | undefined;
+  readonly network: Network;
+  /** The disk store for its disk; undefined if the run has no fault that needs disks. */
+  readonly diskStore: Promise<DiskStore> | undefined;
+  /** The volume of the folder that machines share, if there is one. */
+  readonly shared?: string | undefined;
+  readonly degrader: LinkDegrader;
+  readonly needs: ReadonlySet<Capability>;
+  /** Tag of an image by its folder. */
+  readonly imageOf: (name: string) => string;
+  /** All images of the run, by name. */
+  readonly images?: ReadonlyMap<string, string>;
+  /** The name prefix of its containers and volumes, which includes the run. */
+  readonly name: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly onLog: (line: LogLine) => void;
+  readonly onContainer: (service: string, id: string) => void;
+}
+
+const SILENCE = 'power';
+const STOP_WITHIN_MS = 30_000;
+
+/**
+ * A machine as containers: one for its network namespace, one for its disk, and one per service.
+ */
+export async function dockerMachine(
+  options: DockerMachineOptions,
+): Promise<Machine & AsyncDisposable> {
+  const { docker, self, book, degrader } = options;
+  const marked = { ...options.labels, [labels.machine]: self.name };
+  const [{ stack, clock }, disk] = await allAfterSettled([
+    networkOf(options, marked),
+    diskOf(options, marked),
+  ]);
+  const { container: netns, agent } = stack;
+  const { addresses } = book;
+  const services = servicesOf(options, { netns, disk, marked, clock });
+  const network = machineNetwork({ agent, machine: self.name, addresses, degrader });
+  // The services that can add IP addresses to the machine.
+  const givers = new Set(
+    options.plan.services
+      .filter(({ capabilities = [] }) => capabilities.includes('NET_ADMIN'))
+      .map(({ name }) => name),
+  );
+  const usersOwn = new Set(options.plan.services.filter(isUserDefined).map(({ name }) => name));
+  const off = async (kill: (service: DockerService) => Promise<void>) => {
+    // Kill these first, so that the machine loses its addresses at once. On a busy host, killing
+    // all other services takes longer than another machine needs to take the addresses over.
+    await allAfterSettled(services.filter(({ name }) => givers.has(name)).map(kill));
+    await removeAddedAddresses(agent, [{ device: 'eth0', address: self.address }]);
+    await allAfterSettled(services.filter(({ name }) => !givers.has(name)).map(kill));
+    await disk.cut();
+  };
+  const killOf = (service: DockerService) => service.cutPower();
+  let powered = true;
+  /** A boot that ended after a later power cut would leave the machine off for good, so that cut waits for it. */
+  let booting: Promise<unknown> = Promise.resolve();
+  return {
+    name: self.name,
+    get address() {
+      return self.address;
+    },
+    get hostname() {
+      return self.hostname;
+    },
+    ...(options.plan.outOfBand ? { outOfBand: true } : {}),
+    services,
+    network,
+    disk,
+    data: machineData({
+      docker,
+      disk,
+      volumes: disk.volumes,
+      image: options.imageOf('machine'),
+      labels: marked,
+      afterErase: async () => {
+        for (const service of services) service.renew({ disk: 'empty' });
+      },
+    }),
+    names: options.nameServers?.namesOf(self.name),
+    vantage: {
+      ...agentObserver(self.name, self.address, agent),
+      // A replaced machine may have a new address.
+      send: (to, datagrams) => agentObserver(self.name, self.address, agent).send(to, datagrams),
+      get address() {
+        return self.address;
+      },
+    },
+    hasPower: () => powered,
+    identity: () => identityOf(netns, agent),
+    replace: async (replacement) => {
+      if (powered) return;
+      book.change(self.name, replacement);
+      await stack.renew();
+      for (const service of services) service.renew();
+    },
+    powerOff: async ({ cache, ...when } = {}) => {
+      await booting;
+      powered = false;
+      const silence = await network.impose(SILENCE, { kind: 'silence' }, when);
+      const cacheLoss = await disk.snapshot(cache);
+      await off(killOf);
+      return { ...silence, cacheLoss };
+    },
+    shutDown: async () => {
+      await booting;
+      powered = false;
+      const ran = services.filter((service) => service.wasStarted());
+      const from = monotonicClock.now();
+      await allAfterSettled(ran.map((service) => service.shutDown({ withinMs: STOP_WITHIN_MS })));
+      const silence = await network.impose(SILENCE, { kind: 'silence' });
+      await disk.sync();
+      await off(killOf);
+      return firstInstant([{ at: from, uncertaintyMs: 0 }, silence]);
+    },
+    powerOn: async (how) => {
+      if (powered) return;
+      const boot = (async () => {
+        await disk.mount();
+        await destroyConnections(agent, self.name);
+        await network.lift(SILENCE);
+        for (const service of services) await service.restorePower(how);
+        powered = true;
+      })();
+      booting = boot.catch(() => undefined);
+      await boot;
+    },
+    packets: (filter) => watchPackets(options.docker, netns, filter),
+    sync: () => disk.sync(),
+    missingData: async () => {
+      const checks = services
+        .filter(({ name }) => usersOwn.has(name))
+        .map(async (one) => writesOffDisk(one, { folders: await one.foldersOffDisk() }));
+      return (await allAfterSettled(checks)).flat();
+    },
+    giveWay: async (yes) => {
+      await allAfterSettled(services.map((service) => service.giveWay(yes)));
+    },
+    skew: (skew) => {
+      if (!options.needs.has('skewable-clock'))
+        throw missingCapabilityError(self.name, 'skewable-clock');
+      return setSkew(agent, skew);
+    },
+    [Symbol.asyncDispose]: async () => {
+      agent[Symbol.dispose]();
+    },
+  };
+}
+
+export const missingCapabilityError = (machine: string, capability: Capability): HarnessError =>
+  new HarnessError('CAPABILITY', `${machine} was created without the capability ${capability}`, {
+    hint: 'A fault must list the capabilities that it uses in `needs`.',
+  });
+
+/** Starts the machine's network container and the agent in it. */
+async function networkOf(
+  options: DockerMachineOptions,
+  marked: Readonly<Record<string, string>>,
+): Promise<{ stack: NetworkStack; clock: FakeClock }> {
+  const { docker, network, plan, self, book, nameServers, imageOf, name, degrader } = options;
+  const clock = await fakeClock(options, marked);
+  const stack = await startNetworkStack({
+    docker,
+    network,
+    self,
+    book,
+    nameServers,
+    image: imageOf('machine'),
+    name,
+    labels: marked,
+    binds: [...clock.binds, ...bindsOf(options.shared, '/shared')],
+    sysctls: Object.assign({}, ...plan.services.map(({ sysctls }) => sysctls)),
+    devices: degrader === 'wire' ? ['/dev/net/tun'] : [],
+  });
+  return { stack, clock };
+}
+
+async function diskOf(
+  options: DockerMachineOptions,
+  marked: Readonly<Record<string, string>>,
+): Promise<PoweredDisk> {
+  const { docker, plan, self, diskStore, imageOf, name } = options;
+  if (diskStore === undefined) return noDisk(self.name);
+  const folders = plan.services.flatMap(({ data }) => data).length;
+  return dockerDisk({
+    docker,
+    diskStore: await diskStore,
+    machine: self.name,
+    image: imageOf('machine'),
+    name,
+    labels: marked,
+    folders,
+    barriers: plan.barriers ?? 'on',
+  });
+}
+
+interface FakeClock {
+  readonly binds: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
+}
+
+/** Creates a volume that Docker fills with the clock skew library from the machine image. */
+async function fakeClock(
+  { docker, needs, name }: DockerMachineOptions,
+  marked: Readonly<Record<string, string>>,
+): Promise<FakeClock> {
+  if (!needs.has('skewable-clock')) return { binds: [], environment: {} };
+  const Name = `${name}-skew`;
+  await docker.createVolume({ Name, Labels: { ...marked } });
+  return { binds: [`${Name}:${FAKE_CLOCK_FOLDER}`], environment: fakeClockEnvironment };
+}
+
+interface Parts {
+  readonly netns: Docker.Container;
+  readonly disk: PoweredDisk;
+  readonly marked: Readonly<Record<string, string>>;
+  readonly clock: FakeClock;
+}
+
+function servicesOf(
+  {
+    docker,
+    plan,
+    self,
+    book,
+    imageOf,
+    images,
+    name,
+    shared,
+    onLog,
+    onContainer,
+  }: DockerMachineOptions,
+  { netns, disk, marked, clock }: Parts,
+): readonly DockerService[] {
+  const volumes = [...disk.volumes];
+  const dataBinds = new Map(
+    plan.services.map(({ name, data }) => [
+      name,
+      volumes.splice(0, data.length).map((volume, index) => `${volume}:${data[index]}`),
+    ]),
+  );
+  return plan.services.map((service) =>
+    dockerService({
+      docker,
+      clock: monotonicClock,
+      plan: {
+        ...service,
+        environment: (...where) => ({ ...service.environment(...where), ...clock.environment }),
+      },
+      self,
+      hosts: book.hosts,
+      netns,
+      image: imageOf(service.image),
+      tagOf: (image) => images?.get(image),
+      containerName: serviceContainerName(name, service.name),
+      labels: { ...marked, [labels.service]: service.name },
+      binds: [
+        ...clock.binds,
+        ...bindsOf(shared, service.sharedFolder),
+        ...[service.name, service.seesDataOf ?? ''].flatMap((owner) => dataBinds.get(owner) ?? []),
+      ],
+      layersOn: isUserDefined(service) ? disk : undefined,
+      onLog,
+      onContainer: (id) => onContainer(service.name, id),
+    }),
+  );
+}

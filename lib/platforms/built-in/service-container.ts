@@ -1,0 +1,110 @@
+import type Docker from 'dockerode';
+import { GenericContainer, Wait } from 'testcontainers';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { StartChanges } from '../../core/cluster/service.ts';
+import { configFiles } from '../../core/model/copied-files.ts';
+import type { ServicePlan } from '../../core/model/topology.ts';
+import { cgroupParent } from '../docker/machines/cgroup-parent.ts';
+
+export interface ServiceContainerOptions {
+  readonly docker: Docker;
+  readonly plan: ServicePlan;
+  readonly self: Host;
+  readonly hosts: readonly Host[];
+  readonly image: string;
+  /** The container whose network namespace it joins. */
+  readonly netns: Docker.Container;
+  readonly containerName: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** `<volume>:<folder>`. */
+  readonly binds: readonly string[];
+  /** Prepares a new container before its first start. */
+  readonly onCreated?: (container: Docker.Container) => Promise<void>;
+}
+
+export interface Variation extends Partial<StartChanges> {
+  readonly shares: number;
+  /**
+   * With `empty`, its volumes do not get the prepared data of the image. The variable
+   * BLACKSTART_EMPTY_DISK is for an image that would otherwise unpack such data itself.
+   */
+  readonly disk: 'prepared' | 'empty';
+  /** Set for a container that only waits for commands. */
+  readonly idle?: true;
+}
+
+const FUSE = '/dev/fuse';
+
+/** Docker's default ranges from 1,024 to a billion, by version. Docker in a container may not be able to give more. */
+const OPEN_FILES = 20_000;
+
+/** Creates and starts the container of a service. */
+export async function startServiceContainer(
+  options: ServiceContainerOptions,
+  { shares, disk, idle, arguments: more = [], environment = {} }: Variation,
+): Promise<Docker.Container> {
+  const { docker, plan, self, hosts, image, netns, containerName, labels, binds } = options;
+  const service = new ServiceContainer(image).withBinds(
+    binds.map((bind) => `${bind}:${disk === 'empty' ? 'nocopy' : 'rw'}`),
+  );
+  if (plan.seesProcesses === true) service.withProcessesOf(netns);
+  if (plan.mountsFuse === true) service.withFuse().withMounts();
+  if (plan.makesNamespaces === true) service.withMounts();
+  if (plan.sharedMemoryMiB !== undefined)
+    service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
+  if (idle) service.withEntrypoint(['sleep']);
+  else service.containerCreated = async (id) => options.onCreated?.(docker.getContainer(id));
+  const started = await service
+    .withShares(shares, await cgroupParent(docker))
+    .withName(containerName)
+    .withLabels({ ...labels })
+    .withEnvironment({
+      ...plan.environment(self, hosts),
+      ...(disk === 'empty' && { BLACKSTART_EMPTY_DISK: '1' }),
+      ...environment,
+    })
+    .withAddedCapabilities(...(plan.capabilities ?? []))
+    .withNetworkMode(`container:${netns.id}`)
+    .withCommand(idle ? ['infinity'] : [...plan.arguments(self, hosts), ...more])
+    .withCopyFilesToContainer([...configFiles(plan.config)])
+    .withUlimits({ nofile: { soft: OPEN_FILES, hard: OPEN_FILES } })
+    // By default testcontainers waits for the image's HEALTHCHECK, which may pass only in a formed cluster.
+    .withWaitStrategy(Wait.forAll([]))
+    .withAutoCleanup(false)
+    .start();
+  return docker.getContainer(started.getId());
+}
+
+/** testcontainers has no options for CPU shares, devices, `nocopy` or the PID namespace. */
+class ServiceContainer extends GenericContainer {
+  override containerCreated?: (id: string) => Promise<void>;
+
+  withProcessesOf(machine: Docker.Container): this {
+    this.hostConfig.PidMode = `container:${machine.id}`;
+    return this;
+  }
+
+  withBinds(binds: readonly string[]): this {
+    this.hostConfig.Binds = [...binds];
+    return this;
+  }
+
+  withFuse(): this {
+    this.hostConfig.Devices = [
+      { PathOnHost: FUSE, PathInContainer: FUSE, CgroupPermissions: 'rwm' },
+    ];
+    return this;
+  }
+
+  withMounts(): this {
+    // Docker's default AppArmor profile forbids all mounts.
+    this.hostConfig.SecurityOpt = ['apparmor=unconfined'];
+    return this.withAddedCapabilities('SYS_ADMIN');
+  }
+
+  withShares(shares: number, of: string | undefined): this {
+    this.hostConfig.CpuShares = shares;
+    if (of !== undefined) this.hostConfig.CgroupParent = of;
+    return this;
+  }
+}

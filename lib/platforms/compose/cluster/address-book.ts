@@ -1,0 +1,91 @@
+import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
+import type { Replacement } from '../../../core/cluster/machine.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { NameRecord } from '../../docker/network/name-servers.ts';
+import { parseSubnet, sizeOf, toAddress } from '../project/addresses.ts';
+
+/** The current names and addresses of a project's namespaces. A replaced machine changes them. */
+export interface AddressBook {
+  current(id: string): PlannedNamespace;
+  /** The names that a namespace can resolve: each from the first of its own networks that has it. */
+  recordsFor(id: string): readonly NameRecord[];
+  change(id: string, replacement: Replacement): void;
+  /** The address that an interface had before this one, or else one that no container has. */
+  oldAddressOf(address: string): string;
+}
+
+export function addressBook({
+  namespaces,
+  networks,
+  reachable,
+}: Pick<ComposePlan, 'namespaces' | 'networks' | 'reachable'>): AddressBook {
+  const all = new Map(namespaces.map((planned) => [planned.id, planned]));
+  const interfaces = () =>
+    [...all.values()].flatMap(({ machine, interfaces }) =>
+      interfaces.map((one) => ({ ...one, machine })),
+    );
+  const taken = new Set([
+    ...reachable,
+    ...networks.flatMap(({ gateway, reserved }) => [gateway, ...reserved]),
+    ...interfaces().map(({ address }) => address),
+  ]);
+  const old = new Map<string, string>();
+  /** Starts in the middle of the subnet: Docker fills it from the start, and virtual IPs tend to be at its end. */
+  const unusedIn = (network: string | undefined): string => {
+    const { gateway, prefixLength } = networks.find(({ name }) => name === network) ?? {};
+    const subnet = parseSubnet(`${gateway}/${prefixLength}`) ?? { first: 0, prefixLength: 32 };
+    for (let offset = sizeOf(subnet) / 2; offset >= 1; offset -= 1) {
+      const address = toAddress(subnet.first + offset);
+      if (!taken.has(address) && taken.add(address)) return address;
+    }
+    throw new UsageError(`expected a free address in the network ${network}, found none`, {
+      hint: 'Give the network a larger subnet.',
+    });
+  };
+  const current = (id: string): PlannedNamespace => {
+    const found = all.get(id);
+    if (found === undefined) throw new RangeError(`${id} is no namespace of the project`);
+    return found;
+  };
+  return {
+    current,
+    recordsFor: (id) => {
+      const records: NameRecord[] = [];
+      for (const network of current(id).lookupOrder) {
+        const answered = new Set(records.flatMap(({ names }) => names));
+        for (const one of interfaces().filter((other) => other.network === network))
+          records.push({ ...one, names: one.names.filter((name) => !answered.has(name)) });
+      }
+      return records;
+    },
+    change: (id, { hostname, address }) => {
+      const was = current(id);
+      const moved = new Map(
+        was.interfaces.map((one) => [
+          one.address,
+          address === 'new' ? unusedIn(one.network) : one.address,
+        ]),
+      );
+      if (address === 'new') for (const [from, to] of moved) old.set(to, from);
+      const renamed = (name: string): string => (name === was.hostname ? (hostname ?? name) : name);
+      all.set(id, {
+        ...was,
+        hostname: renamed(was.hostname),
+        hosts: was.hosts.map(([name, at]) =>
+          moved.has(at) ? [renamed(name), moved.get(at) ?? at] : [name, at],
+        ),
+        interfaces: was.interfaces.map((one) => ({
+          ...one,
+          address: moved.get(one.address) ?? one.address,
+          // The name of the service stays, because the Compose file has it.
+          names: [...new Set([...one.names, ...(hostname === undefined ? [] : [hostname])])],
+        })),
+      });
+    },
+    oldAddressOf: (address) => {
+      const network = interfaces().find((one) => one.address === address)?.network;
+      if (!old.has(address)) old.set(address, unusedIn(network));
+      return old.get(address) ?? '';
+    },
+  };
+}

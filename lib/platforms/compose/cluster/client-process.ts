@@ -1,0 +1,49 @@
+import { createInterface } from 'node:readline';
+import type Docker from 'dockerode';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import type { ClientProcess } from '../../../core/cluster/compose-plan.ts';
+import { demultiplex } from '../../docker/api/demultiplex.ts';
+import { startIn } from '../../docker/api/exec.ts';
+import { type ComposeService, unescaped } from '../project/project.ts';
+import type { ProjectImage } from './images.ts';
+
+export interface ClientProcessOptions {
+  readonly docker: Docker;
+  readonly container: Docker.Container;
+  readonly service: ComposeService;
+  readonly image: ProjectImage;
+  /** Returns false for a line that is no answer. */
+  readonly onLine: (line: string) => boolean;
+  /** Gets all other output. */
+  readonly onLog: (line: string) => void;
+}
+
+/** Runs the entry point and the command of a client service once more, in its idle container. */
+export async function startClientProcess(options: ClientProcessOptions): Promise<ClientProcess> {
+  const {
+    docker,
+    container,
+    service: { entrypoint, command },
+    image,
+    onLine,
+    onLog,
+  } = options;
+  const words = [
+    ...(entrypoint?.map(unescaped) ?? image.entrypoint),
+    // As in Docker, another entry point also drops the image's command.
+    ...(command?.map(unescaped) ?? (entrypoint ? [] : image.command)),
+  ];
+  const { stream } = await startIn(container, words, monotonicClock, { input: 'open' });
+  const outputs = demultiplex(docker, stream).map((input, index) => {
+    const lines = createInterface({ input }).on('line', (line) => {
+      if (index > 0 || !onLine(line)) onLog(line);
+    });
+    return new Promise((resolve) => lines.once('close', resolve));
+  });
+  const closed = new Promise((resolve) => stream.once('close', resolve));
+  return {
+    send: (line) => void stream.write(`${line}\n`, () => 'an exit is reported by `ended`'),
+    ended: Promise.race([Promise.all(outputs), closed]).then(() => undefined),
+    close: () => stream.destroy(),
+  };
+}

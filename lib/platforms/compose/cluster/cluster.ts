@@ -1,0 +1,271 @@
+import type Docker from 'dockerode';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import type { PlannedContainer, StartClient } from '../../../core/cluster/compose-plan.ts';
+import type { Inspector } from '../../../core/cluster/inspector.ts';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import { awaitStartup } from '../../../core/cluster/service-startup.ts';
+import type { Cluster, ProvisionOptions } from '../../../core/model/platform.ts';
+import type { Topology } from '../../../core/model/topology.ts';
+import { writesOffDisk } from '../../docker/disks/missing-data.ts';
+import { reach } from '../../docker/network/tcp.ts';
+import { harnessAddress } from '../project/addresses.ts';
+import { declaredPorts, projectOf, serviceIn } from '../project/project.ts';
+import { projectForRun } from '../project/rewrite.ts';
+import { copiedFilesOf } from '../project/storage.ts';
+import { startClientProcess } from './client-process.ts';
+import { type ContainerLog, containerLog } from './container-log.ts';
+import { watchContainers } from './events.ts';
+import { buildHardware, type Hardware, type HardwareOptions } from './hardware.ts';
+import { type Inspected, inspectContainers } from './inspector.ts';
+import { projectMachine } from './machine.ts';
+import { projectObserver } from './observers.ts';
+import { untilDependenciesRun } from './operator.ts';
+import { runScript } from './script/run-script.ts';
+import { type ProjectService, projectService } from './service.ts';
+import { BUSYBOX } from './tools.ts';
+import { composeUp } from './up.ts';
+
+export interface ProjectClusterOptions
+  extends HardwareOptions,
+    Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog'> {
+  readonly topology: Topology;
+  readonly isHostBusy?: (() => boolean) | undefined;
+  /** Called with the id of each container, and its name as `machine/service`. */
+  readonly onContainer: (id: string, name: string) => void;
+}
+
+/** A container of the project, with what the topology says about it. */
+interface Member {
+  readonly planned: PlannedContainer;
+  readonly machine: string;
+  readonly name: string;
+  readonly container: Docker.Container;
+  readonly log: ContainerLog;
+  readonly system: string;
+  /** Undefined unless it is a node or a proxy of a system. */
+  readonly port: number | undefined;
+  readonly mayFinish: boolean;
+}
+
+/** Builds machines for a user's Compose project, and lets Compose start it on them. */
+export async function startProject(
+  options: ProjectClusterOptions,
+  cleanUp: AsyncDisposableStack,
+): Promise<Pick<Cluster, 'machines' | 'clients' | 'inspector'>> {
+  const { docker, run, plan, topology, progress, signal, isHostBusy } = options;
+  const hardware = await buildHardware(options, cleanUp);
+  signal?.throwIfAborted();
+  const members = plan.containers.map((planned) => memberOf(planned, hardware, options));
+  const services = new Map<Member, ProjectService>();
+  cleanUp.use(
+    await watchContainers(docker, run, (name, event) => {
+      const member = members.find(({ planned }) => hardware.placeOf(planned).name === name);
+      member?.log.onEvent(event);
+      if (member !== undefined && event.action === 'die')
+        services.get(member)?.exited(event.exitCode);
+    }),
+  );
+  progress('starting the project with Compose');
+  const project = projectForRun(plan, hardware.placeOf);
+  let areLayersOnDisk = true;
+  await composeUp({
+    plan,
+    project,
+    name: `blackstart-${run}`,
+    containers: members,
+    signal,
+    isHostBusy,
+    onCreated: async () => {
+      const moves = topology.machines.map(({ name }) =>
+        hardware
+          .partsOf(name)
+          .disk.takeLayers(members.flatMap((one) => (one.machine === name ? one.container : []))),
+      );
+      areLayersOnDisk = !(await allAfterSettled(moves)).includes(false);
+    },
+  });
+  const targets = members.filter(({ machine }) => machine !== CLIENTS);
+  await allAfterSettled(
+    targets.map(async (member) => {
+      services.set(member, await serviceOf(member, hardware, { ...options, services }));
+    }),
+  );
+  const inspector: Inspector = {
+    ...inspectContainers(
+      targets.map((member) => inspected(member, hardware, options)),
+      options,
+    ),
+    forward: hardware.networkSwitch.forward,
+    runScript: (script) => runScript(script, { ...options, targets }),
+  };
+  if (plan.afterUp !== undefined) {
+    const nodes = [...services.values()].filter(({ name }) => plan.storesData.includes(name));
+    await allAfterSettled(nodes.map((one) => awaitStartup(one, { clock: monotonicClock, signal })));
+    await inspector.runScript(plan.afterUp);
+  }
+  const startClient = clientStarter(members, options);
+  const { networkSwitch, addresses, listeners } = hardware;
+  const machines = topology.machines.map(({ name }, number) => {
+    const own = members.filter(({ machine }) => machine === name);
+    return projectMachine({
+      name,
+      number,
+      networkSwitch,
+      addresses,
+      startClient,
+      degrader: options.degrader,
+      ...hardware.partsOf(name),
+      gateways: plan.networks.map(({ gateway }) => gateway),
+      address: addressOf(own[0]?.planned, hardware, options),
+      services: own.flatMap((member) => services.get(member) ?? []),
+      vantage: projectObserver(name, listeners),
+      hasSkewableClock: options.needs.has('skewable-clock'),
+      missingData: async () => {
+        const checks = own.map(async (member) => {
+          const service = services.get(member);
+          const isNode = plan.storesData.includes(member.name);
+          const folders = [
+            ...(isNode && !areLayersOnDisk ? ['/'] : []),
+            ...hardware.sharedMountsOf(member.planned),
+          ];
+          if (service === undefined || folders.length === 0) return [];
+          const { State: state } = await member.container.inspect();
+          if (state.Status !== 'running') return [];
+          return writesOffDisk(service, { folders, busybox: BUSYBOX });
+        });
+        return (await allAfterSettled(checks)).flat();
+      },
+    });
+  });
+  return { machines, inspector, clients: projectObserver(CLIENTS, listeners) };
+}
+
+function memberOf(
+  planned: PlannedContainer,
+  hardware: Hardware,
+  options: ProjectClusterOptions,
+): Member {
+  const { docker, plan, topology, onLog } = options;
+  const { id: name, machine } = planned;
+  const container = docker.getContainer(hardware.placeOf(planned).name);
+  const { system = '', port = 0 } =
+    topology.machines.flatMap(({ services }) => services).find((one) => one.name === name) ?? {};
+  const log = containerLog({
+    docker,
+    container,
+    mask: plan.mask,
+    terminal: serviceIn(projectOf(plan), planned.service)['tty'] === true,
+    onLine: (line) => onLog({ machine, service: name, line }),
+  });
+  return {
+    planned,
+    machine,
+    name,
+    container,
+    log,
+    system,
+    port: port || undefined,
+    mayFinish: !plan.storesData.includes(name) && port === 0,
+  };
+}
+
+function inspected(
+  { planned: { id, service, machine, namespace }, container }: Member,
+  hardware: Hardware,
+  { plan, images }: ProjectClusterOptions,
+): Inspected {
+  const own = hardware.partsOf(machine).namespaces.find(({ planned }) => planned.id === namespace);
+  if (own === undefined) throw new RangeError(`${id} has no network namespace`);
+  return {
+    id,
+    container,
+    agent: own.agent,
+    sharesNetwork: plan.containers.filter((one) => one.namespace === namespace).length > 1,
+    declaredPorts: [
+      ...declaredPorts(serviceIn(projectOf(plan), service)),
+      ...(images.get(service)?.ports ?? []),
+    ],
+  };
+}
+
+async function serviceOf(
+  member: Member,
+  hardware: Hardware,
+  options: ProjectClusterOptions & { readonly services: ReadonlyMap<Member, ProjectService> },
+): Promise<ProjectService> {
+  const { docker, plan, services, onContainer } = options;
+  const { planned, machine, name } = member;
+  const address = addressOf(planned, hardware, options);
+  const { sharesNetwork, declaredPorts: declared } = inspected(member, hardware, options);
+  // In a shared namespace, a port that accepts connections may be another container's.
+  const port = member.port ?? (sharesNetwork ? undefined : await firstListening(address, declared));
+  const { depends_on: needed = {} } = serviceIn(projectOf(plan), planned.service);
+  const operatorsTurn = () =>
+    untilDependenciesRun(
+      [...services].flatMap(([other, service]) => {
+        const condition = needed[other.planned.service]?.condition;
+        return condition === undefined ? [] : { service, condition };
+      }),
+    );
+  const info = await member.container.inspect();
+  onContainer(info.Id, `${machine}/${name}`);
+  return projectService({
+    ...member,
+    docker,
+    info,
+    namespace: hardware.placeOf(planned).namespace,
+    disk: hardware.partsOf(machine).disk,
+    copiedFiles: copiedFilesOf(projectOf(plan), planned.service),
+    mask: plan.mask,
+    onContainer: (id) => onContainer(id, `${machine}/${name}`),
+    address,
+    port,
+    operatorsTurn: plan.operatorStarts?.includes(name) ? operatorsTurn : undefined,
+    mayFinish: member.mayFinish && port === undefined,
+  });
+}
+
+const CONNECTS_WITHIN_MS = 500;
+
+async function firstListening(
+  address: string,
+  ports: readonly number[],
+): Promise<number | undefined> {
+  const results = await Promise.all(
+    ports.map((port) => reach({ address, port }, { withinMs: CONNECTS_WITHIN_MS })),
+  );
+  return ports[results.indexOf('accepts')];
+}
+
+/** A container without a network gets the switch's address, at which nothing listens. */
+function addressOf(
+  planned: PlannedContainer | undefined,
+  { networkSwitch }: Hardware,
+  { plan }: ProjectClusterOptions,
+): string {
+  const own = plan.namespaces.find(({ id }) => id === planned?.namespace)?.interfaces[0]?.address;
+  return own === undefined
+    ? networkSwitch.address
+    : harnessAddress(networkSwitch.address, plan.reachable, own);
+}
+
+const clientStarter =
+  (
+    members: readonly Member[],
+    { docker, plan, images, onLog }: ProjectClusterOptions,
+  ): StartClient =>
+  (service, onLine) => {
+    const member = members.find(({ planned }) => planned.service === service);
+    const image = images.get(service);
+    if (member === undefined || image === undefined)
+      throw new RangeError(`${service} is not a client`);
+    return startClientProcess({
+      docker,
+      container: member.container,
+      image,
+      onLine,
+      service: serviceIn(projectOf(plan), service),
+      onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
+    });
+  };

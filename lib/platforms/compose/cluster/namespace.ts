@@ -1,0 +1,131 @@
+import type Docker from 'dockerode';
+import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
+import type { Identity, Replacement } from '../../../core/cluster/machine.ts';
+import { messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { type Agent, currentAgent, startAgent } from '../../docker/machines/agent.ts';
+import { identityOf } from '../../docker/machines/identity.ts';
+import type { NameServers } from '../../docker/network/name-servers.ts';
+import { PROBE_PORT } from '../../docker/network/observer.ts';
+import type { AddressBook } from './address-book.ts';
+import { helperSettings, ip, type Switch } from './switch.ts';
+
+export interface NamespaceOptions {
+  readonly docker: Docker;
+  readonly plan: ComposePlan;
+  readonly planned: PlannedNamespace;
+  readonly name: string;
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly binds: readonly string[];
+  readonly networkSwitch: Switch;
+  readonly book: AddressBook;
+  readonly nameServers: NameServers;
+}
+
+/** A network namespace that outlives the restarts of the containers in it. */
+export interface Namespace extends Disposable {
+  /** Its current names and addresses. */
+  readonly planned: PlannedNamespace;
+  /** The name of the container that owns it. */
+  readonly name: string;
+  readonly agent: Agent;
+  identity(): Promise<Identity>;
+  /** Replaces it by a new one. Its containers must be created anew to join that. */
+  replace(replacement: Replacement): Promise<void>;
+}
+
+/** The address of Docker's own DNS server, which configuration files name. */
+export const RESOLVER = '127.0.0.11';
+
+export async function startNamespace(options: NamespaceOptions): Promise<Namespace> {
+  const { docker, name, planned: first, book, nameServers, networkSwitch } = options;
+  const container = docker.getContainer(name);
+  let agent = await startOwner(options);
+  return {
+    name,
+    get planned() {
+      return book.current(first.id);
+    },
+    agent: currentAgent(() => agent),
+    identity: () => identityOf(container, agent),
+    replace: async (replacement) => {
+      await nameServers.forget(container);
+      // The kernel would remove the cables only some time after the container.
+      await ip(
+        agent,
+        first.interfaces.map(({ device }) => `link delete ${device}`),
+      );
+      agent[Symbol.dispose]();
+      await container.remove({ force: true });
+      book.change(first.id, replacement);
+      agent = await startOwner(options);
+      for (const [index, { address }] of book.current(first.id).interfaces.entries())
+        await networkSwitch.redirect(first.interfaces[index]?.address ?? '', address);
+      await nameServers.refresh();
+    },
+    [Symbol.dispose]: () => agent[Symbol.dispose](),
+  };
+}
+
+/**
+ * Starts the container that owns a namespace, and plugs it into the switch. Containers that join it
+ * get its host name, /etc/hosts and /etc/resolv.conf. It also runs their name server.
+ */
+async function startOwner(options: NamespaceOptions): Promise<Agent> {
+  const { docker, plan, name, image, labels, binds, networkSwitch, book, nameServers } = options;
+  const planned = book.current(options.planned.id);
+  const { machine, interfaces, sysctls } = planned;
+  const container = await docker.createContainer({
+    name,
+    Image: image,
+    Labels: { ...labels },
+    Hostname: planned.hostname,
+    Domainname: planned.domainname ?? '',
+    // Its init program would not be process 1, and could not reap.
+    Entrypoint: ['sleep'],
+    Cmd: ['infinity'],
+    HostConfig: {
+      ...(await helperSettings(docker)),
+      NetworkMode: 'none',
+      Binds: [...binds],
+      Sysctls: { ...sysctls },
+      // The switch is process 1 then, so a cable can be moved there without SYS_ADMIN.
+      PidMode: `container:${networkSwitch.container.id}`,
+      ExtraHosts: planned.hosts.map((entry) => entry.join(':')),
+      Dns: [RESOLVER],
+      DnsSearch: planned.dnsSearch.length === 0 ? ['.'] : [...planned.dnsSearch],
+      DnsOptions: ['ndots:0', ...planned.dnsOptions],
+    },
+  });
+  await container.start().catch((cause: unknown) => {
+    if (!/sysctl|\/proc\/sys/.test(messageOf(cause))) throw cause;
+    throw new UsageError(
+      `${machine}: expected sysctls of the network namespace: ${messageOf(cause)}`,
+      {
+        hint: 'Only settings that start with net. can differ between machines.',
+        cause,
+      },
+    );
+  });
+  const agent = await startAgent(docker, container, { hearingPort: PROBE_PORT });
+  for (const [index, { device, network, address, mac }] of interfaces.entries()) {
+    const port = `port${plan.namespaces.indexOf(options.planned)}x${index}`;
+    const { prefixLength, gateway, mtu } = plan.networks.find((one) => one.name === network) ?? {};
+    await ip(agent, [
+      `link add name ${device} address ${mac} mtu ${mtu} type veth peer name ${port} mtu ${mtu} netns 1`,
+    ]);
+    // Partitions do not cover link-local IPv6 addresses. This fails on a kernel without IPv6.
+    await agent.exec(['ip', 'link', 'set', 'dev', device, 'addrgenmode', 'none']);
+    await ip(networkSwitch.agent, [
+      `link set ${port} master ${networkSwitch.bridgeOf(machine, network)} up`,
+    ]);
+    await ip(agent, [
+      `address add ${address}/${prefixLength} broadcast + dev ${device}`,
+      `link set dev ${device} up`,
+      ...(index === 0 ? [`route add default via ${gateway}`] : []),
+    ]);
+  }
+  const records = () => book.recordsFor(planned.id);
+  await nameServers.start({ machine, container: docker.getContainer(name), agent, records });
+  return agent;
+}

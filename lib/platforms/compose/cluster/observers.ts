@@ -1,0 +1,59 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { NetworkObserver } from '../../../core/cluster/network.ts';
+import type { Agent } from '../../docker/machines/agent.ts';
+import { agentObserver } from '../../docker/network/observer.ts';
+
+/** An agent, and the addresses of its network namespace. */
+export interface Listener {
+  readonly agent: Agent;
+  readonly interfaces: readonly { readonly network: string; readonly address: string }[];
+}
+
+/**
+ * The network observer of a machine, or of the clients. A machine may have several namespaces and
+ * networks, so datagrams go through one that both ends share.
+ *
+ * @param all the listeners of every machine and of the clients, by name
+ */
+export function projectObserver(
+  name: string,
+  all: ReadonlyMap<string, readonly Listener[]>,
+): NetworkObserver {
+  const interfacesOf = (owner: string) =>
+    (all.get(owner) ?? []).flatMap(({ interfaces }) => interfaces);
+  const firstAddressOf = (owner: string) => interfacesOf(owner)[0]?.address ?? '';
+  const own = all.get(name) ?? [];
+  const routeTo = (other: string) =>
+    own.flatMap(({ agent, interfaces }) =>
+      interfacesOf(other).flatMap(({ network, address }) =>
+        interfaces
+          .filter((one) => one.network === network)
+          .map((one) => ({ agent, from: one.address, address })),
+      ),
+    )[0];
+  const ownerOf = (address: string) =>
+    [...all.keys()].find((owner) => interfacesOf(owner).some((one) => one.address === address));
+  return {
+    name,
+    get address() {
+      return firstAddressOf(name);
+    },
+    meets: (other) => routeTo(other.name) !== undefined,
+    send: async (to, datagrams) => {
+      const route = routeTo(to.name);
+      if (route !== undefined)
+        await agentObserver(name, route.from, route.agent).send(
+          { ...to, address: route.address },
+          datagrams,
+        );
+    },
+    heard: async (token) => {
+      const receipts = await allAfterSettled(
+        own.map(({ agent }) => agentObserver(name, '', agent).heard(token)),
+      );
+      return receipts
+        .flat()
+        .map((receipt) => ({ ...receipt, from: firstAddressOf(ownerOf(receipt.from) ?? '') }));
+    },
+  };
+}

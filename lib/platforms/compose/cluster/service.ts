@@ -1,0 +1,286 @@
+import type Docker from 'dockerode';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { serialQueue } from '../../../core/async/serial-queue.ts';
+import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
+import type { PowerOnOptions } from '../../../core/cluster/machine.ts';
+import type { OwnExit, Service, StartChanges } from '../../../core/cluster/service.ts';
+import { limitsNow } from '../../attached/limits.ts';
+import { attachedService } from '../../attached/service.ts';
+import { serviceStateOf } from '../../docker/api/container-state.ts';
+import { imageSwitch } from '../../docker/api/image-switch.ts';
+import { unlessAlready, unlessEnded } from '../../docker/api/refusals.ts';
+import { runUserCommand } from '../../docker/api/user-command.ts';
+import type { PoweredDisk } from '../../docker/disks/disk.ts';
+import { cpuShare } from '../../docker/machines/heartbeat.ts';
+import { giveWay } from '../../docker/machines/limits.ts';
+import type { ContainerLog } from './container-log.ts';
+import { createLike, onImage, type Template } from './copy-container.ts';
+import { BUSYBOX, withOurTools } from './tools.ts';
+
+/** `info` describes its container, which Compose has started. */
+export interface ProjectServiceOptions extends Template {
+  readonly name: string;
+  readonly system: string;
+  readonly machine: string;
+  /** The address through which the harness connects to it. */
+  readonly address: string;
+  readonly port: number | undefined;
+  readonly log: ContainerLog;
+  readonly disk: Pick<PoweredDisk, 'takeLayers'>;
+  /** Whether an exit with code 0 ends a one-off job. Otherwise the service is down then. */
+  readonly mayFinish: boolean;
+  /** Set if an operator starts it after a boot. Resolves when it is its turn. */
+  readonly operatorsTurn?: (() => Promise<void>) | undefined;
+  readonly mask: (text: string) => string;
+  /** Called with the id of each new container. */
+  readonly onContainer: (id: string) => void;
+}
+
+/** A container of a user's project, which loses power together with its machine. */
+export interface ProjectService extends Service {
+  /** The id of its current container. */
+  containerId(): string;
+  /** Called when its process has exited. */
+  exited(code: number | undefined): void;
+  /** Whether it is a job that has done its work. No fault affects it. */
+  isFinished(): boolean;
+  giveWay(yes: boolean): Promise<void>;
+  /** `cut` kills it, and `shutdown` stops it as Docker does when its host shuts down. */
+  losePower(how: 'cut' | 'shutdown'): Promise<void>;
+  /** How far it is after a boot: without power, not started yet, not healthy yet, or past that. */
+  bootStage(): Promise<'off' | 'waiting' | 'starting' | 'over'>;
+  /** Starts it if Docker or an operator would after a boot, or if a start was requested since. */
+  restorePower(options?: PowerOnOptions): Promise<void>;
+  /** Its next start gets a new container, without the files that this one has written. */
+  discardFiles(): void;
+  /** For a new machine: it gets a new container, and starts whatever its restart policy is. */
+  renew(): void;
+}
+
+/** The exit code that Docker records for a container that was running when its host lost power. */
+const LOST = 255;
+const SIGKILLED = 137;
+
+export function projectService(options: ProjectServiceOptions): ProjectService {
+  const { docker, info, name, system, machine, address, port, log } = options;
+  const mayFinish = options.mayFinish && whyNotRestarted(info, 0) !== undefined;
+  const containerName = info.Name.slice(1);
+  const container = docker.getContainer(containerName);
+  const found = {
+    name,
+    container: info.Id,
+    containerName: info.Name,
+    image: info.Image,
+    ports: [],
+    published: [],
+    terminal: info.Config.Tty,
+    limits: limitsNow(info),
+  };
+  const plain = attachedService({
+    docker,
+    machine,
+    container,
+    found,
+    ownsNetwork: false,
+    address: () => address,
+    port: () => port,
+    seen: () => undefined,
+    started: async () => undefined,
+  });
+  let hasPower = true;
+  let startsWithPower = false;
+  let needsOperator = false;
+  let isEndedByUs = false;
+  let startedAt: number | undefined;
+  let lastExit: OwnExit | undefined;
+  let notRestarted: string | undefined;
+  let isFinished = mayFinish && info.State.Status === 'exited' && info.State.ExitCode === 0;
+  let isOutdated = false;
+  let imageId = info.Image;
+  let copies = 0;
+  const nextName = (): string => {
+    copies += 1;
+    return `${containerName}.copy-${copies}`;
+  };
+  const recreate = async (changes: StartChanges | undefined): Promise<void> => {
+    const template = await onImage(options, imageId);
+    const { Cmd: command, Env: variables } = template.info.Config;
+    const created = await createLike(template, container, {
+      name: nextName(),
+      Cmd: [...(command ?? []), ...(changes?.arguments ?? [])],
+      Env: withVariables(variables, changes?.environment ?? {}),
+    });
+    await container.remove({ force: true });
+    await options.disk.takeLayers([created]);
+    await created.rename({ name: containerName });
+    found.container = created.id;
+    options.onContainer(created.id);
+    isOutdated = changes !== undefined;
+  };
+  // Until it has its name, the new container cannot be asked for its state.
+  const inTurn = serialQueue();
+  const start = async (changes?: StartChanges): Promise<void> => {
+    if (!hasPower) {
+      startsWithPower = true;
+      return;
+    }
+    notRestarted = undefined;
+    if ((isOutdated || changes) && !(await state()).running) await inTurn(() => recreate(changes));
+    await plain.start();
+    [startedAt, lastExit] = [monotonicClock.now(), undefined];
+    isEndedByUs = false;
+  };
+  const state: Service['state'] = async () => {
+    const current = await inTurn(() => container.inspect());
+    const { Status: status, ExitCode: exitCode } = current.State;
+    // Docker counts a container as running while it waits to restart it.
+    const isWaiting = status === 'restarting';
+    return {
+      ...serviceStateOf(current),
+      facts: { container: status, restarts: current.RestartCount },
+      ...(isWaiting && { running: false, exitCode }),
+      ...(current.RestartCount > 0 && { lastExit }),
+      ...(isFinished && { finished: true }),
+      ...(notRestarted !== undefined && { notRestarted }),
+    };
+  };
+  return {
+    ...plain,
+    system,
+    port,
+    state,
+    containerId: () => found.container,
+    start: () => start(),
+    startWith: start,
+    upgrade: imageSwitch({
+      docker,
+      container: () => container,
+      procedure: {},
+      tagOf: (version) =>
+        version.startsWith(OWN_IMAGE) ? version.slice(OWN_IMAGE.length) : undefined,
+      onSwitch: (id) => {
+        [imageId, isOutdated] = [id, true];
+      },
+    }),
+    discardFiles: () => {
+      isOutdated = true;
+    },
+    renew: () => {
+      isOutdated = true;
+      startsWithPower ||= notRestarted !== undefined;
+      notRestarted = undefined;
+    },
+    run: async (command, how) => {
+      const idle =
+        how.offline === true
+          ? await startIdle(await onImage(options, imageId), container, nextName())
+          : undefined;
+      const { exitCode, output } = await runUserCommand(docker, idle ?? container, command, {
+        ...how,
+        shell: [BUSYBOX, 'sh'],
+      }).finally(() => idle?.remove({ force: true }));
+      return { exitCode, output: options.mask(output) };
+    },
+    stop: (how) => {
+      isEndedByUs = true;
+      return plain.stop(how);
+    },
+    kill: () => {
+      isEndedByUs = true;
+      return plain.kill();
+    },
+    crash: async () => {
+      const before = await container.inspect();
+      await plain.kill();
+      // Docker takes a kill through its API for a manual stop, and would not apply the policy.
+      if (whyNotRestarted(before, SIGKILLED) === undefined) await start();
+    },
+    exec: (command) => plain.exec(withOurTools(command)),
+    cpuShare: (how) => cpuShare(docker, container, { ...how, shell: [BUSYBOX, 'sh'] }),
+    lastLines: async () => log.lastLines((await state()).running ? 'running' : 'ended'),
+    exited: (code) => {
+      isFinished ||= mayFinish && code === 0 && !isEndedByUs;
+      if (isEndedByUs || startedAt === undefined) return;
+      const at = monotonicClock.now();
+      lastExit = {
+        number: (lastExit?.number ?? 0) + 1,
+        code,
+        at,
+        afterMs: at - (lastExit?.at ?? startedAt),
+      };
+    },
+    isFinished: () => isFinished,
+    giveWay: async (yes) => {
+      if (!isFinished) await giveWay(docker, container, yes);
+    },
+    losePower: async (how) => {
+      hasPower = false;
+      const before = await container.inspect();
+      if (!before.State.Running) return;
+      isEndedByUs = true;
+      if (how === 'cut') await container.kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+      else await container.stop().catch(unlessAlready);
+      const exitCode = how === 'cut' ? LOST : (await container.inspect()).State.ExitCode;
+      const why = whyNotRestarted(before, exitCode);
+      needsOperator = why !== undefined && options.operatorsTurn !== undefined;
+      notRestarted = needsOperator ? undefined : why;
+      startsWithPower ||= notRestarted === undefined;
+    },
+    restorePower: async ({ services = 'started' } = {}) => {
+      hasPower = true;
+      try {
+        if (!startsWithPower || services !== 'started') return;
+        if (needsOperator) await options.operatorsTurn?.();
+        await start();
+      } finally {
+        startsWithPower = false;
+      }
+    },
+    bootStage: async () => {
+      if (!hasPower) return 'off';
+      if (startsWithPower) return 'waiting';
+      const { State: now } = await inTurn(() => container.inspect());
+      return now.Running && now.Health?.Status === 'starting' ? 'starting' : 'over';
+    },
+  };
+}
+
+const withVariables = (all: readonly string[], more: StartChanges['environment']): string[] => [
+  ...all.filter((entry) => !Object.hasOwn(more, entry.split('=')[0] ?? '')),
+  ...Object.entries(more).map((pair) => pair.join('=')),
+];
+
+/** Starts a container with the mounts and the network of a service, which only waits for commands. */
+async function startIdle(
+  template: Template,
+  from: Docker.Container,
+  name: string,
+): Promise<Docker.Container> {
+  const idle = await createLike(template, from, {
+    name,
+    Entrypoint: [BUSYBOX],
+    Cmd: ['sleep', '3650d'],
+    Healthcheck: { Test: ['NONE'] },
+    HostConfig: { RestartPolicy: { Name: 'no' } },
+  });
+  await idle.start();
+  return idle;
+}
+
+/**
+ * Why Docker would not start a container after a boot, although it ran before; undefined if it would.
+ * See `restore` in Docker's daemon/daemon.go, and `ShouldRestart` in restartmanager.
+ */
+export function whyNotRestarted(
+  {
+    HostConfig: { RestartPolicy: policy },
+    RestartCount: restarts,
+  }: Pick<Docker.ContainerInspectInfo, 'HostConfig' | 'RestartCount'>,
+  exitCode: number,
+): string | undefined {
+  const { Name: name = '', MaximumRetryCount: most = 0 } = policy ?? {};
+  if (name === 'always' || name === 'unless-stopped') return undefined;
+  if (name !== 'on-failure') return 'its restart policy is "no"';
+  if (exitCode === 0) return 'its restart policy is on-failure, and it exited with code 0';
+  return most === 0 || restarts < most ? undefined : `it has used its ${most} restarts`;
+}

@@ -1,0 +1,179 @@
+import { existsSync } from 'node:fs';
+import type Docker from 'dockerode';
+import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import { type Agent, runOrThrow, startAgent } from '../../docker/machines/agent.ts';
+import { cgroupParent } from '../../docker/machines/cgroup-parent.ts';
+import { HARDWARE_SHARES } from '../../docker/machines/cpu-shares.ts';
+import type { Network } from '../../docker/network/create.ts';
+import type { LinkDegrader } from '../../docker/network/machine-network.ts';
+import { PROBE_PORT } from '../../docker/network/observer.ts';
+import { machineAddress } from '../../docker/network/subnet.ts';
+import { harnessAddress } from '../project/addresses.ts';
+
+export interface SwitchOptions {
+  readonly docker: Docker;
+  readonly plan: ComposePlan;
+  readonly name: string;
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** The run's own network, through which the harness connects. */
+  readonly network: Network;
+  readonly degrader: LinkDegrader;
+  /** `<volume>:<folder>`. */
+  readonly binds: readonly string[];
+}
+
+/**
+ * The container that holds a project's networks, as bridges in its own network namespace. The host
+ * has no interface in them, and so no route to them.
+ *
+ * Each machine has a bridge for each of its networks, and an uplink from there to the network's
+ * bridge. Network faults act on the uplinks, so they leave traffic within a machine alone, and no
+ * service can remove their rules.
+ */
+export interface Switch extends Disposable {
+  readonly container: Docker.Container;
+  readonly agent: Agent;
+  /** Its address in the run's network. */
+  readonly address: string;
+  uplinksOf(machine: string): readonly string[];
+  /** The bridge for an interface of a machine, or of the clients. */
+  bridgeOf(machine: string, network: string): string;
+  /** Makes these addresses reachable for the harness. They must begin with those of the plan. */
+  forward(reachable: readonly string[]): Promise<void>;
+  /** Forwards the harness's connections for an address of the plan to another one. */
+  redirect(planned: string, to: string): Promise<void>;
+}
+
+export async function startSwitch(options: SwitchOptions): Promise<Switch> {
+  const { docker, plan, name, image, labels, network, degrader, binds } = options;
+  const address = machineAddress(network.subnet, 1);
+  const container = await docker.createContainer({
+    name,
+    Image: image,
+    Labels: { ...labels },
+    NetworkingConfig: {
+      EndpointsConfig: { [network.name]: { IPAMConfig: { IPv4Address: address } } },
+    },
+    HostConfig: {
+      ...(await helperSettings(docker)),
+      NetworkMode: network.name,
+      Binds: [...binds],
+      Sysctls: sysctls(),
+      Devices:
+        degrader === 'wire'
+          ? [{ PathOnHost: TUN, PathInContainer: TUN, CgroupPermissions: 'rwm' }]
+          : [],
+    },
+  });
+  await container.start();
+  const agent = await startAgent(docker, container, { hearingPort: PROBE_PORT });
+  const links = linksOf(plan);
+  const bridgeOfNetwork = (wanted: string) =>
+    `net${plan.networks.findIndex((one) => one.name === wanted)}`;
+  // A bridge takes the MTU of its ports.
+  const mtuOf = (wanted: string) => plan.networks.find((one) => one.name === wanted)?.mtu;
+  await ip(agent, [
+    ...plan.networks.flatMap(({ name: own, gateway, prefixLength }, index) => [
+      `link add ${bridgeOfNetwork(own)} address 02:00:00:00:00:${index.toString(16).padStart(2, '0')} up type bridge`,
+      `address add ${gateway}/${prefixLength} dev ${bridgeOfNetwork(own)}`,
+    ]),
+    ...links.flatMap(({ network: own }, index) => [
+      `link add local${index} arp off up type bridge`,
+      `link add uplink${index} master local${index} mtu ${mtuOf(own)} up type veth peer name down${index} mtu ${mtuOf(own)}`,
+      `link set down${index} master ${bridgeOfNetwork(own)} up`,
+    ]),
+    ...plan.reachable.map(
+      (one) => `address add ${harnessAddress(address, plan.reachable, one)}/32 dev eth0`,
+    ),
+  ]);
+  await agent.nft(forwarding(plan, address, network.subnet));
+  const translate = (from: string, to: string) =>
+    agent.nft(
+      `insert rule inet forwarding prerouting iifname "eth0" ip daddr ${from} dnat ip to ${to}`,
+    );
+  return {
+    container,
+    agent,
+    address,
+    uplinksOf: (machine) =>
+      links.flatMap((link, index) => (link.machine === machine ? `uplink${index}` : [])),
+    bridgeOf: (machine, own) =>
+      machine === CLIENTS
+        ? bridgeOfNetwork(own)
+        : `local${links.findIndex((link) => link.machine === machine && link.network === own)}`,
+    forward: async (reachable) => {
+      for (const to of reachable.slice(plan.reachable.length)) {
+        const from = harnessAddress(address, reachable, to);
+        await ip(agent, [`address replace ${from}/32 dev eth0`]);
+        await translate(from, to);
+      }
+    },
+    redirect: async (planned, to) => {
+      if (plan.reachable.includes(planned))
+        await translate(harnessAddress(address, plan.reachable, planned), to);
+    },
+    [Symbol.dispose]: () => agent[Symbol.dispose](),
+  };
+}
+
+const TUN = '/dev/net/tun';
+
+/** The capabilities and the CPU priority of a container that simulates network hardware. */
+export async function helperSettings(docker: Docker): Promise<Docker.HostConfig> {
+  const parent = await cgroupParent(docker);
+  return {
+    CapAdd: ['NET_ADMIN', 'NET_RAW', 'SYS_NICE'],
+    CpuShares: HARDWARE_SHARES,
+    ...(parent !== undefined && { CgroupParent: parent }),
+  };
+}
+
+const BRIDGE_FILTER = 'net.bridge.bridge-nf-call-iptables';
+
+const sysctls = (): Record<string, string> => ({
+  'net.ipv4.ip_forward': '1',
+  // Only the network's bridge may answer for the gateway. A machine's bridge is before its uplink.
+  'net.ipv4.conf.all.arp_ignore': '1',
+  // Otherwise a reply would be translated on its machine's bridge, and never cross the uplink.
+  ...(existsSync(`/proc/sys/${BRIDGE_FILTER.replaceAll('.', '/')}`) && { [BRIDGE_FILTER]: '0' }),
+});
+
+/** Each pair of a machine and one of its networks. */
+function linksOf({ namespaces }: ComposePlan): readonly { machine: string; network: string }[] {
+  const all = namespaces
+    .filter(({ machine }) => machine !== CLIENTS)
+    .flatMap(({ machine, interfaces }: PlannedNamespace) =>
+      interfaces.map(({ network }) => ({ machine, network })),
+    );
+  return [...new Map(all.map((link) => [JSON.stringify(link), link])).values()];
+}
+
+/** Forwards the harness's connections into the project, as if from the gateway, and nothing else. */
+function forwarding({ reachable }: ComposePlan, address: string, subnet: string): string {
+  const chain = (name: string, type: string, priority: number) =>
+    `add chain inet forwarding ${name} { type ${type} hook ${name} priority ${priority}; }`;
+  const rule = (name: string, what: string) => `add rule inet forwarding ${name} ${what}`;
+  return [
+    'add table inet forwarding',
+    chain('prerouting', 'nat', -100),
+    chain('postrouting', 'nat', 100),
+    chain('forward', 'filter', 0),
+    ...reachable.map((one) =>
+      rule(
+        'prerouting',
+        `iifname "eth0" ip daddr ${harnessAddress(address, reachable, one)} dnat ip to ${one}`,
+      ),
+    ),
+    rule('postrouting', `ip saddr ${subnet} oifname != "eth0" masquerade`),
+    rule('forward', 'ct status dnat accept'),
+    rule('forward', 'ct state invalid drop'),
+    rule('forward', 'reject with icmpx no-route'),
+  ].join('; ');
+}
+
+/** Runs ip(8) commands in turn. */
+export async function ip(agent: Agent, commands: readonly string[]): Promise<void> {
+  for (const command of commands) await runOrThrow(agent, ['ip', ...command.split(' ')]);
+}

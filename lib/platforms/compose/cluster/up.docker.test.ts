@@ -1,0 +1,61 @@
+import { join } from 'node:path';
+import { beforeAll, expect, test } from 'vitest';
+import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
+import { gateTrialOf } from '../../../features/gate/run/trial.ts';
+import { refusal } from '../../../features/gate/verdict/early-verdict.ts';
+import { runScenario } from '../../../run/run-scenario.ts';
+import { readScenario } from '../../../scenario/files/read-scenario.ts';
+import { temporaryFolder } from '../testing/temporary-folder.ts';
+
+beforeAll(async () => {
+  await setUpCompose();
+});
+
+const BASE = 'image: $BLACKSTART_BASE_IMAGE, init: true';
+const IDLE = `${BASE}, command: [sleep, infinity]`;
+const CHECK = 'healthcheck: { test: [CMD, "false"], interval: 1s, retries: 1';
+const WAITS = `store: { ${IDLE}, depends_on: { other: { condition: service_healthy } } }`;
+
+test.for([
+  [
+    'a dependency that exits and is restarted',
+    `${WAITS}, other: { ${BASE}, command: [sh, -c, "echo bad value; exit 1"], restart: always, ${CHECK} } }`,
+    /other exited.*bad value/s,
+  ],
+  [
+    'a dependency that is unhealthy',
+    `${WAITS}, other: { ${IDLE}, ${CHECK} } }`,
+    /other is unhealthy: its health check exits with code 1/,
+  ],
+  [
+    'a container that Docker does not create',
+    `store: { ${IDLE}, mem_limit: 1m }`,
+    /Compose could not start the project: .*memory/i,
+  ],
+  [
+    'a container that exits after Compose has finished',
+    `store: { ${IDLE} }, other: { ${BASE}, command: [sh, -c, "sleep 6; echo bad value; exit 1"] }`,
+    /other exited with code 1.*bad value/s,
+  ],
+] as const)('%s counts against the candidate of a gate', async ([, services, message]) => {
+  const folder = temporaryFolder({
+    'compose.yaml': `services: { ${services} }`,
+    'start.yaml': `
+name: start
+title: The project starts
+topology:
+  compose:
+    files: [compose.yaml]
+    startWithin: ${services.includes('sleep 6') ? '10s' : '120s'}
+    systems: { cache1: { protocol: memcached, nodes: [store] } }
+workloads: [cache: { on: cache1 }]
+schedule: [{ at: 1s, fault: { none: { lasts: 1s } }, target: all }]
+expect: []`,
+  });
+  const { report } = await runScenario(readScenario(join(folder, 'start.yaml')), {
+    reports: join(folder, 'reports'),
+  });
+  const candidate = gateTrialOf(report, { scenario: 'start', arm: 'candidate', pair: 0, seed: 1 });
+  const baseline = { ...candidate, arm: 'baseline', error: undefined } as const;
+  expect(refusal(candidate, [baseline, candidate])).toMatch(message);
+});

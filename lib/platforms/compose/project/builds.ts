@@ -1,0 +1,190 @@
+import { createHash } from 'node:crypto';
+import { globSync, readdirSync, statSync } from 'node:fs';
+import { isAbsolute, join, matchesGlob, relative, resolve } from 'node:path';
+import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
+import { type DockerfileInputs, inputsOfDockerfile } from './dockerfile.ts';
+import {
+  type ComposeService,
+  imageUsersOf,
+  type Project,
+  projectOf,
+  unescaped,
+} from './project.ts';
+import { textAt } from './referred-files.ts';
+import { withAllProfiles } from './resolve.ts';
+
+type BuildSettings = NonNullable<ComposeService['build']>;
+
+/** One image that a run builds. */
+export interface Build {
+  /** The service that has the `build` section. */
+  readonly name: string;
+  /** That section as the project has it, and as Compose gets it. */
+  readonly wanted: BuildSettings;
+  readonly build: BuildSettings;
+  readonly platform: string | undefined;
+  readonly tag: string;
+  /** The builds that it starts from. */
+  readonly parents: readonly Build[];
+  /** The length of the longest chain of the project's images that it starts from. */
+  readonly depth: number;
+  /** Its Dockerfile with our tags, if that names an image of the project. */
+  readonly dockerfile: string | undefined;
+  /** The images that it needs, and that the project does not build. */
+  readonly foreign: readonly string[];
+}
+
+export interface Builds {
+  /** By depth. */
+  readonly builds: readonly Build[];
+  /** By service, also for services that use an image that another one builds. */
+  readonly tags: ReadonlyMap<string, string>;
+  readonly secrets: Project['secrets'];
+}
+
+const IMAGE_CONTEXT = 'docker-image://';
+
+/**
+ * The builds of a project. Wherever it names an image that one of its services builds, it gets that
+ * build, and not the image that this host has under the name. That service may be in any profile.
+ */
+export function buildsOf(plan: Pick<ComposePlan, 'source' | 'project'>): Builds {
+  const project = projectOf(plan);
+  const whole = withAllProfiles(plan.source) ?? project;
+  const services = { ...whole.services, ...project.services };
+  const builders = [...Object.keys(project.services), ...Object.keys(services)];
+  const planned = new Map<string, Build>();
+  /** `users` are the builds that wait for this one. A service may start from the image that it replaces. */
+  const buildOf = (name: string, users: readonly string[]): Build | undefined => {
+    const { build: wanted, platform } = services[name] ?? {};
+    if (wanted === undefined || users.includes(name)) return undefined;
+    const known = planned.get(name);
+    if (known !== undefined) return known;
+    const chain = [...users, name];
+    const contexts = Object.entries(wanted.additional_contexts ?? {});
+    const inputs = dockerfileOf(wanted);
+    const named = (inputs?.images ?? []).filter((one) => !contexts.some(([key]) => key === one));
+    const images = [...named, ...contexts.flatMap(([, one]) => after(IMAGE_CONTEXT, one) ?? [])];
+    const own = new Map(images.map((image) => [image, buildNamed(image, chain)]));
+    const parents = [
+      ...own.values(),
+      ...contexts.map(([, one]) => buildOf(after('service:', one) ?? '', chain)),
+    ].filter((one) => one !== undefined);
+    const build = {
+      ...forRun(wanted),
+      // No registry has our tags.
+      ...(parents.length > 0 && { pull: false }),
+      ...(contexts.length > 0 && {
+        additional_contexts: Object.fromEntries(
+          contexts.map(([key, one]) => {
+            const parent = own.get(after(IMAGE_CONTEXT, one) ?? '');
+            return [key, parent === undefined ? one : `${IMAGE_CONTEXT}${parent.tag}`];
+          }),
+        ),
+      }),
+    };
+    const digest = createHash('sha256')
+      .update(JSON.stringify([build, platform, ...parents.map(({ tag }) => tag)]))
+      .digest('hex');
+    const made: Build = {
+      name,
+      wanted,
+      build,
+      platform,
+      tag: `blackstart-build:${digest.slice(0, 12)}`,
+      parents,
+      depth: Math.max(0, ...parents.map(({ depth }) => depth + 1)),
+      dockerfile: named.some((image) => own.get(image) !== undefined)
+        ? inputs?.withImages((image) => own.get(image)?.tag)
+        : undefined,
+      foreign: images.filter((image) => own.get(image) === undefined),
+    };
+    planned.set(name, made);
+    return made;
+  };
+  const buildNamed = (image: string, users: readonly string[]): Build | undefined => {
+    const isBuilder = (name: string) =>
+      namesOfBuild(name, services[name], project).includes(fullName(image));
+    const name = builders.find(isBuilder);
+    return name === undefined || users.some(isBuilder) ? undefined : buildOf(name, users);
+  };
+  const tags = new Map(
+    imageUsersOf(project).flatMap(([name, { image = '' }]) => {
+      const own = buildOf(name, []) ?? buildNamed(unescaped(image), []);
+      return own === undefined ? [] : [[name, own.tag] as const];
+    }),
+  );
+  return {
+    builds: [...planned.values()].toSorted((one, other) => one.depth - other.depth),
+    tags,
+    secrets: { ...whole.secrets, ...project.secrets },
+  };
+}
+
+/** Without the settings that would tag the user's images, or write to a registry. */
+export const forRun = ({ tags: _, cache_to: __, ...build }: BuildSettings): BuildSettings => build;
+
+const after = (start: string, text: string): string | undefined =>
+  text.startsWith(start) ? text.slice(start.length) : undefined;
+
+/** The names that `docker compose build` gives the image of a service. */
+const namesOfBuild = (
+  name: string,
+  { build, image }: ComposeService = {},
+  project: Project,
+): readonly string[] =>
+  build === undefined
+    ? []
+    : [image ?? `${project.name}-${name}`, ...(build.tags ?? [])].map(fullName);
+
+/** Equal for the spellings of one image, such as `redis` and `docker.io/library/redis:latest`. */
+export const fullName = (image: string): string =>
+  `${image.replace(/^(index\.)?docker\.io\//, '').replace(/^library\//, '')}${/:[^/]*$/.test(image) ? '' : ':latest'}`;
+
+export const dockerfilePath = ({ context, dockerfile = 'Dockerfile' }: BuildSettings): string =>
+  resolve(unescaped(context), unescaped(dockerfile));
+
+/** Undefined for a remote context, and for a missing file, which the build reports. */
+export function dockerfileOf(build: BuildSettings): DockerfileInputs | undefined {
+  const { dockerfile_inline: inline, args = {} } = build;
+  const text = inline === undefined ? textAt(dockerfilePath(build)) : unescaped(inline);
+  const given = Object.entries(args).flatMap(([name, value]) =>
+    value === null ? [] : [[name, unescaped(value)] as const],
+  );
+  return text === '' ? undefined : inputsOfDockerfile(text, new Map(given));
+}
+
+/** The files and folders of this host that a build reads. */
+export function pathsOfBuild(build: BuildSettings): readonly string[] {
+  const context = unescaped(build.context);
+  if (!isAbsolute(context)) return [];
+  const sources = dockerfileOf(build)?.sources ?? ['.'];
+  return [
+    ...(build.dockerfile_inline === undefined ? [dockerfilePath(build)] : []),
+    ...sources
+      .map((one) => (one.includes('$') ? '.' : one))
+      .flatMap((one) => (/[*?[]/.test(one) ? globSync(`./${one}`, { cwd: context }) : one))
+      .flatMap((one) => withoutIgnored(resolve(join(context, one)), context)),
+    ...Object.values(build.additional_contexts ?? {})
+      .filter(isAbsolute)
+      .map(unescaped),
+  ];
+}
+
+/**
+ * A source, or those of its entries that .dockerignore does not name. An input may be left in, but
+ * none is left out: a file with exceptions is not applied.
+ */
+function withoutIgnored(source: string, context: string): readonly string[] {
+  const patterns = textAt(join(context, '.dockerignore'))
+    .split('\n')
+    .map((line) => line.trim().replaceAll(/^\.?\/|\/$/g, ''))
+    .filter((line) => line !== '' && !line.startsWith('#'));
+  const isFolder = statSync(source, { throwIfNoEntry: false })?.isDirectory() === true;
+  if (!isFolder || patterns.some((one) => one.startsWith('!'))) return [source];
+  const entries = readdirSync(source).map((name) => join(source, name));
+  const used = entries.filter(
+    (path) => !patterns.some((one) => matchesGlob(relative(context, path), one)),
+  );
+  return used.length === entries.length ? [source] : used;
+}

@@ -1,0 +1,123 @@
+import { createHash } from 'node:crypto';
+import { lstatSync, readdirSync, readFileSync, readlinkSync, type Stats, statSync } from 'node:fs';
+import { dirname, extname, join } from 'node:path';
+import { codeOf, UsageError } from '../../../core/errors/errors.ts';
+import { hostPathsOf } from './host-access.ts';
+import type { Project } from './project.ts';
+
+/** Mounted files are copied for each run, to disks of 2 GiB. */
+export const MAX_MOUNTED = { files: 20_000, mib: 512 };
+
+/** A file, folder or link that a container gets from this host. */
+export interface MountedFile {
+  readonly path: string;
+  readonly stats: Stats;
+}
+
+/**
+ * Everything that a project's containers mount from this host.
+ *
+ * @throws UsageError as soon as it is more than `MAX_MOUNTED`
+ */
+export function mountedFiles(project: Project): readonly MountedFile[] {
+  return filesBelow(
+    Object.values(project.services).flatMap((service) => hostPathsOf(service, project)),
+  );
+}
+
+/** These files and folders with their contents, within the same limits. */
+export function filesBelow(roots: readonly string[]): readonly MountedFile[] {
+  const found = new Map<string, MountedFile>();
+  let bytes = 0;
+  for (const root of new Set(roots)) {
+    for (const file of walk(root, statSync(root, { throwIfNoEntry: false }))) {
+      if (!found.has(file.path)) bytes += file.stats.size;
+      found.set(file.path, file);
+      if (found.size <= MAX_MOUNTED.files && bytes <= MAX_MOUNTED.mib * 2 ** 20) continue;
+      throw new UsageError(
+        `expected at most ${MAX_MOUNTED.files.toLocaleString('en')} mounted files and ${MAX_MOUNTED.mib} MiB, found more with ${root}`,
+        {
+          hint: 'Each run copies them. Mount a smaller folder, or an empty volume, in an override file.',
+        },
+      );
+    }
+  }
+  return [...found.values()];
+}
+
+function* walk(path: string, stats: Stats | undefined): Generator<MountedFile> {
+  if (stats === undefined) return;
+  yield { path, stats };
+  if (!stats.isDirectory()) return;
+  for (const name of unlessForbidden(() => readdirSync(path))?.toSorted() ?? []) {
+    yield* walk(join(path, name), lstatSync(join(path, name), { throwIfNoEntry: false }));
+  }
+}
+
+/** Docker reads mounted files as root, so a container may get files that this process cannot read. */
+function unlessForbidden<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (codeOf(error) === 'EACCES') return undefined;
+    throw error;
+  }
+}
+
+const MAX_TEXT_BYTES = 256 * 1_024;
+
+/** The contents of a small text file; undefined for anything else. */
+export function textOf({ path, stats }: MountedFile): string | undefined {
+  if (!stats.isFile() || stats.size > MAX_TEXT_BYTES) return undefined;
+  const text = unlessForbidden(() => readFileSync(path, 'utf8'));
+  return text?.includes('\0') === false ? text : undefined;
+}
+
+const CONFIGURATION =
+  /\.(?:conf|config|cfg|cnf|ini|acl|env|sh|json|ya?ml|toml|template|tmpl|tpl)$|\/[^./]+$/;
+
+/**
+ * The texts of these files, in their order, up to a total size. A project may mount more text than fits in memory. The
+ * files that are left out are those least like a configuration: by their name, and by the bulk of their kind in their folder.
+ */
+export function configurationTexts(
+  files: readonly MountedFile[],
+  maxBytes: number,
+): readonly string[] {
+  const small = files.filter(({ stats }) => stats.isFile() && stats.size <= MAX_TEXT_BYTES);
+  const ranked = [
+    ...Map.groupBy(small, ({ path }) => `${dirname(path)}/*${extname(path)}`).values(),
+  ]
+    .flatMap((alike) => {
+      const bytes = alike.reduce((sum, { stats }) => sum + stats.size, 0);
+      return alike.map((file) => ({
+        file,
+        bytes,
+        isOther: Number(!CONFIGURATION.test(file.path)),
+      }));
+    })
+    .toSorted(
+      (one, other) =>
+        Number(one.bytes > maxBytes) - Number(other.bytes > maxBytes) ||
+        one.isOther - other.isOther ||
+        one.file.stats.size - other.file.stats.size,
+    );
+  const chosen = new Set<MountedFile>();
+  let leftBytes = maxBytes;
+  for (const { file } of ranked) {
+    if (file.stats.size > leftBytes) continue;
+    leftBytes -= file.stats.size;
+    chosen.add(file);
+  }
+  return small.flatMap((file) => (chosen.has(file) ? (textOf(file) ?? []) : []));
+}
+
+/** Equal for files with equal contents. An unreadable file equals only itself. */
+export function contentsDigest({ path, stats }: MountedFile): string {
+  if (stats.isSymbolicLink()) return `link to ${readlinkSync(path)}`;
+  const unreadable = `unreadable ${stats.ino} ${stats.mtimeMs}`;
+  if (stats.isDirectory()) return unlessForbidden(() => readdirSync(path)) ? 'folder' : unreadable;
+  if (!stats.isFile()) return 'special';
+  const bytes = unlessForbidden(() => readFileSync(path));
+  return bytes === undefined ? unreadable : createHash('sha256').update(bytes).digest('hex');
+}

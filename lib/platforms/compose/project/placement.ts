@@ -1,0 +1,169 @@
+import type { PlannedContainer } from '../../../core/cluster/compose-plan.ts';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { suggestion } from '../../../core/text/suggest.ts';
+import { isAwaitedJob, type Project, serviceIn } from './project.ts';
+
+/** A machine that the user has declared. */
+export interface MachineOptions {
+  /** Services, or single replicas such as `redis-2`. */
+  readonly services: readonly string[];
+  /** For host networking: its address with the prefix length. */
+  readonly address?: string | undefined;
+  readonly interface?: string | undefined;
+  readonly sysctls?: Readonly<Record<string, string | number>> | undefined;
+}
+
+export interface PlacementOptions {
+  readonly machines: Readonly<Record<string, MachineOptions>>;
+  /** Services that generate load. No fault affects them. */
+  readonly clients: readonly string[];
+}
+
+/** A container before it is placed. */
+export type Replica = Pick<PlannedContainer, 'id' | 'service'>;
+
+export type PlacedContainer = Omit<PlannedContainer, 'dataFolders'>;
+
+/** Each has a helper container and a share of the run's subnet. */
+export const MAX_CONTAINERS = 32;
+
+/** The clients' name in partitions, and the name of the disk store. */
+const RESERVED: readonly string[] = [CLIENTS, 'rack'];
+
+const CLIENT_HINT =
+  'Add a service that runs your client, as in docs/compose-client.md. If it has a profile, name that in `profiles`.';
+
+/** Gives each container a machine and a network namespace. By default it gets its own of both. */
+export function placeContainers(
+  project: Project,
+  { machines, clients }: PlacementOptions,
+): readonly PlacedContainer[] {
+  const all = replicasOf(project);
+  const declared = new Map<string, string>();
+  const groups = [
+    ...Object.entries(machines).map(([name, { services }]) => [name, services] as const),
+    [CLIENTS, clients] as const,
+  ];
+  for (const [machine, services] of groups) {
+    for (const { id } of services.flatMap((name) =>
+      replicasNamed(all, name, machine === CLIENTS ? CLIENT_HINT : undefined),
+    )) {
+      const other = declared.get(id) ?? machine;
+      if (other !== machine)
+        throw placementError(`expected ${id} on one machine, found it on ${other} and ${machine}`);
+      declared.set(id, machine);
+    }
+  }
+  const machineOf = (replica: Replica, depth = 0): string => {
+    const partner = depth < all.length ? partnerOf(replica, all, project) : undefined;
+    return (
+      declared.get(replica.id) ??
+      (partner === undefined ? replica.id : machineOf(partner, depth + 1))
+    );
+  };
+  const namespaceOf = (replica: Replica): string => {
+    const { network_mode: mode } = serviceIn(project, replica.service);
+    if (mode === 'host')
+      return machineOf(replica) === CLIENTS ? replica.id : hostNamespace(machineOf(replica));
+    const owner = joinedBy(mode, all);
+    if (owner === undefined) return replica.id;
+    if (machineOf(owner) === machineOf(replica)) return namespaceOf(owner);
+    throw placementError(
+      `expected ${replica.id} on the machine of ${owner.id}, whose network it shares`,
+    );
+  };
+  const placed = all.map((one) => ({
+    ...one,
+    machine: machineOf(one),
+    namespace: namespaceOf(one),
+  }));
+  const clash =
+    placed.find(({ id, machine }) =>
+      declared.has(id)
+        ? false
+        : machine === id && (Object.hasOwn(machines, id) || RESERVED.includes(id)),
+    )?.id ?? Object.keys(machines).find((name) => RESERVED.includes(name));
+  if (clash === undefined) return placed;
+  throw placementError(`expected a machine name that is not taken, found ${clash}`);
+}
+
+/** The id of a machine's own network namespace. No service can have this name. */
+export const hostNamespace = (machine: string): string => `${machine}:host`;
+
+/** Every container of a project, in the order of the services' names. */
+export function replicasOf(project: Project): readonly Replica[] {
+  const counts = Object.entries(project.services).map(
+    ([service, { deploy, scale }]) => [service, deploy?.replicas ?? scale ?? 1] as const,
+  );
+  const total = counts.reduce((sum, [, count]) => sum + count, 0);
+  if (total === 0 || total > MAX_CONTAINERS) {
+    throw new UsageError(
+      `expected a project with 1 to ${MAX_CONTAINERS} containers, found ${total}`,
+      {
+        hint: 'Choose the services to test with profiles.',
+      },
+    );
+  }
+  const all = counts.flatMap(([service, count]) =>
+    Array.from({ length: count }, (_, index) => ({
+      service,
+      id: count === 1 ? service : `${service}-${index + 1}`,
+    })),
+  );
+  const twice = all.find(({ id }, index) => all.findIndex((other) => other.id === id) !== index);
+  if (twice === undefined) return all;
+  throw placementError(
+    `expected unique container names, found a service and a replica named ${twice.id}`,
+  );
+}
+
+/**
+ * All containers of a service, or one replica.
+ *
+ * @throws UsageError if there is none
+ */
+export function replicasNamed<One extends Replica>(
+  all: readonly One[],
+  name: string,
+  hint = 'A service with a profile is part of the project only if `profiles` names that profile.',
+): readonly One[] {
+  const found = all.filter(({ id, service }) => id === name || service === name);
+  if (found.length > 0) return found;
+  const known = [...new Set(all.map(({ service }) => service))];
+  throw new UsageError(
+    `expected a service of the project, found '${name}'; ${suggestion(name, known)}`,
+    { hint },
+  );
+}
+
+/** The container that a setting such as `service:db` refers to. */
+export const joinedBy = <One extends Replica>(
+  setting: string | undefined,
+  all: readonly One[],
+): One | undefined => all.find(({ service }) => setting === `service:${service}`);
+
+/**
+ * The container on whose machine another one must be: it shares its namespaces or volumes, or it is
+ * a job that prepares a volume for it alone.
+ */
+function partnerOf(
+  { service }: Replica,
+  all: readonly Replica[],
+  project: Project,
+): Replica | undefined {
+  const { network_mode: network, pid, ipc } = serviceIn(project, service);
+  const joined = [network, pid, ipc].map((one) => joinedBy(one, all)).find(Boolean);
+  if (joined !== undefined || !isAwaitedJob(project, service)) return joined;
+  const sourcesOf = (name: string) =>
+    (serviceIn(project, name).volumes ?? []).flatMap(({ source }) => source ?? []);
+  const users = all.filter(
+    (other) =>
+      !isAwaitedJob(project, other.service) &&
+      sourcesOf(other.service).some((one) => sourcesOf(service).includes(one)),
+  );
+  return users.length === 1 ? users[0] : undefined;
+}
+
+const placementError = (message: string): UsageError =>
+  new UsageError(message, { hint: 'Place the services with `machines`; see docs/compose.md.' });

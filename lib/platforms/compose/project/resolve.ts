@@ -1,0 +1,105 @@
+import { relative } from 'node:path';
+import { z } from 'zod';
+import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { withoutSecrets } from '../../../core/text/secrets.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { composeConfig, type Printed, printProject } from './config/print.ts';
+import { variablesInUse } from './config/unset-variables.ts';
+import { findCompose } from './program.ts';
+import { type Project, projectSchema, unescaped } from './project.ts';
+
+/** A part of the message about files that are not valid. The errors of a scenario file keep only their messages. */
+export const REJECTED = 'Compose rejects the project';
+
+/**
+ * Lets Compose resolve a project: includes, profiles, `.env`, overrides and variables. It needs no
+ * Docker daemon.
+ *
+ * @throws UsageError with Compose's own message, or that lists the variables without a value
+ */
+export function resolveProject(source: ComposeSource): Project {
+  const printed = printProject(source);
+  const project = projectSchema.parse(documentOf(printed, source));
+  assertNoneUnset(variablesInUse(printed.unset, source, project), source);
+  return project;
+}
+
+/** The same, or undefined if Compose rejects it. For a variant of a project that no run starts. */
+export function resolveIfValid(source: ComposeSource): Project | undefined {
+  try {
+    return resolveProject(source);
+  } catch (error) {
+    if (error instanceof UsageError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * A project with the services of all its profiles, except those profiles that Compose rejects. No run
+ * starts it, so a variable without a value is empty. Undefined if Compose is missing, or rejects the project.
+ */
+export function withAllProfiles(source: ComposeSource): Project | undefined {
+  if (findCompose() === undefined) return undefined;
+  const resolved = (profiles: readonly string[]): Project | undefined => {
+    const { document } = printProject({ ...source, profiles });
+    return document === undefined ? undefined : projectSchema.parse(document);
+  };
+  const all = resolved(['*']);
+  if (all !== undefined || resolved(source.profiles) === undefined) return all;
+  const valid = composeConfig(source, ['--profiles'])
+    .text.split('\n')
+    .filter((name) => name !== '' && resolved([name]) !== undefined);
+  return resolved([...source.profiles, ...valid]);
+}
+
+const QUESTION = 'x-blackstart-variables';
+
+/** The values that Compose has for variables, from the environment and from `.env`. */
+export function variablesOf(
+  source: ComposeSource,
+  names: readonly string[],
+): ReadonlyMap<string, string> {
+  const values = interpolated(
+    source,
+    names.map((name) => `\${${name}-}`),
+  );
+  return new Map(names.flatMap((name, index) => (values[index] ? [[name, values[index]]] : [])));
+}
+
+/** Texts with their variables replaced by Compose. */
+export function interpolated(source: ComposeSource, texts: readonly string[]): readonly string[] {
+  if (!texts.some((text) => text.includes('$'))) return texts;
+  // Compose interpolates an extension field in an additional file, and prints it.
+  const question = Object.fromEntries(texts.map((text, index) => [`v${index}`, `=${text}`]));
+  const output = documentOf(printProject(source, { extensions: { [QUESTION]: question } }), source);
+  const { [QUESTION]: values } = z
+    .object({ [QUESTION]: z.record(z.string(), z.string()) })
+    .parse(output);
+  return texts.map((_, index) => unescaped(values[`v${index}`]?.slice(1) ?? ''));
+}
+
+function documentOf({ document, failure, unset }: Printed, source: ComposeSource): unknown {
+  if (failure === undefined) return document;
+  assertNoneUnset(unset, source);
+  throw new UsageError(`${nameOf(source)}: ${REJECTED}: ${withoutSecrets(failure).text}`, {
+    hint: 'Check it with `docker compose config`.',
+  });
+}
+
+/** The name of a project in messages: its first file. */
+export const nameOf = ({ files: [first = ''] }: ComposeSource): string => {
+  const near = relative(process.cwd(), first);
+  return near.startsWith('..') ? first : near;
+};
+
+/** Compose would use an empty string, and the run would test another project than the user's. */
+function assertNoneUnset(unset: readonly string[], source: ComposeSource): void {
+  if (unset.length === 0) return;
+  throw new UsageError(
+    `${nameOf(source)}: expected a value for each variable, found none for ${shortList(unset, 30)}`,
+    {
+      hint: 'Set them in the environment or in .env. Write NAME= for one that is meant to be empty.',
+    },
+  );
+}

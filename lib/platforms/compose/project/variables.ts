@@ -1,0 +1,63 @@
+import { resolve } from 'node:path';
+import { parseEnv } from 'node:util';
+import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
+import { projectFolder } from './program.ts';
+import { type Project, unescaped } from './project.ts';
+import { referredFiles, textAt } from './referred-files.ts';
+import { variablesOf } from './resolve.ts';
+
+export type Variable = readonly [name: string, value: string];
+
+/**
+ * The values that come from outside a project's Compose files: from `.env`, from env files, and from the shell if the
+ * files name the variable. A name may have several values. Compose's output does not say where a value came from.
+ *
+ * @param project undefined if Compose has rejected the files
+ */
+export function outsideVariables(
+  source: ComposeSource,
+  project: Project | undefined,
+): readonly Variable[] {
+  const folder = projectFolder(source);
+  const found = referredFiles(source);
+  const own = [
+    ...source.envFiles,
+    ...(process.env['COMPOSE_ENV_FILES']?.split(',') ?? []),
+    resolve(folder, '.env'),
+  ].map(textAt);
+  const envTexts = [...own, ...[...found.envFiles].map(textAt)];
+  const written = [...found.texts.values()].join('\n');
+  const words = new Set([written, ...envTexts].flatMap((text) => text.match(/\w+/g) ?? []));
+  return [
+    ...Object.entries(process.env).filter(([name]) => words.has(name)),
+    ...envTexts.flatMap((text) => Object.entries(parseEnv(text))),
+    ...(project === undefined
+      ? []
+      : [...variablesOf(source, own.flatMap(namesWithSyntax)), ...undeclared(project, written)]),
+  ].filter((variable): variable is [string, string] => variable[1] !== undefined);
+}
+
+/** The defaults that the Compose files give to variables, as in `${NAME:-value}`. */
+export function defaultValues(source: ComposeSource): readonly Variable[] {
+  return [...referredFiles(source).texts.values()]
+    .flatMap((text) => [...text.matchAll(/\$\{(\w+):?-([^${}\n]+)\}/g)])
+    .map(([, name = '', value = '']) => [name, value]);
+}
+
+/** The names in an env file whose values only Compose can determine, because of quotes, comments or variables. */
+const namesWithSyntax = (text: string): readonly string[] =>
+  [
+    ...text.matchAll(/^[ \t]*(?:export[ \t]+)?([a-z_]\w*)(?:[ \t]*:|[ \t]*=.*[$#\\"'`])/gim),
+  ].flatMap(([, name]) => name ?? []);
+
+/** The services' variables that no Compose file sets. They are from an `env_file`, as Compose has read it. */
+function undeclared({ services }: Project, written: string): readonly Variable[] {
+  const declared = new Set(
+    [...written.matchAll(/(?<![\w$]|\$\{)(\w+)["']?[ \t]*[:=]/g)].map(([, name]) => name),
+  );
+  return Object.values(services)
+    .flatMap(({ environment = {} }) => Object.entries(environment))
+    .flatMap(([name, value]) =>
+      value === null || declared.has(name) ? [] : [[name, unescaped(value)] as const],
+    );
+}

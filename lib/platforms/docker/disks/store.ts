@@ -1,0 +1,181 @@
+import type Docker from 'dockerode';
+import { z } from 'zod';
+import { ALIASES, withCurrentNames } from '../../../core/aliases.ts';
+import type { CacheLoss, CacheLossPolicy } from '../../../core/cluster/disk.ts';
+import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import type { Environment } from '../api/endpoint.ts';
+import { withoutNetwork } from '../api/no-network.ts';
+import { type Agent, startAgent } from '../machines/agent.ts';
+import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
+
+export interface DiskStoreOptions {
+  readonly docker: Docker;
+  readonly run: string;
+  /** The image built from images/machine. */
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** Where the disk images are stored: in memory, or in a Docker volume. */
+  readonly medium: DiskStoreMedium;
+  /** Whether the disks support fault injection and have a drive cache. */
+  readonly disks: 'plain' | 'faulty';
+}
+
+export type DiskStoreMedium = 'memory' | 'disk';
+
+/** Reads BLACKSTART_DISK_STORE. The default is memory. */
+export function diskStoreMedium(env: Environment): DiskStoreMedium {
+  const wanted = withCurrentNames(env, ALIASES.environment)['BLACKSTART_DISK_STORE'] || 'memory';
+  if (wanted === 'memory' || wanted === 'disk') return wanted;
+  throw new UsageError(`BLACKSTART_DISK_STORE: expected memory or disk, found '${wanted}'`, {
+    hint: 'It sets where the disks of the machines are stored: `memory` is faster, `disk` uses no memory.',
+  });
+}
+
+/** A machine's disk in the disk store. */
+export interface StoredDisk {
+  /** Its path on the Docker host, for example /dev/loop123456. */
+  readonly device: string;
+  /**
+   * Records what a power cut would leave now, for the next `swap`. Also clears its fault settings.
+   */
+  snapshot(cache?: CacheLossPolicy): Promise<CacheLoss | undefined>;
+  /** Flushes its drive cache. */
+  flush(): Promise<void>;
+  /** Repairs its file system as a boot would. It must not be in use. */
+  check(): Promise<void>;
+  /** Replaces the disk with its last snapshot, if there is one. It must not be in use. */
+  swap(): Promise<void>;
+  /** Writes fault settings in the syntax of dial-disk.c. */
+  dial(text: string): Promise<void>;
+  /** Makes its ext4 read-only, as after an I/O error. */
+  failFileSystem(): Promise<void>;
+}
+
+/** The disk store, which holds the disks of all machines of a run. See images/machine/rack. */
+export interface DiskStore extends Disposable {
+  attach(machine: string): Promise<StoredDisk>;
+}
+
+/** The maximum size of all disks of a run together. Only written data takes space. */
+const DISK_STORE_MIB = 16_384;
+
+/**
+ * The privileges that the disk store and the probe need. A privileged container would have more,
+ * and cannot be started if the Docker daemon itself lacks a capability.
+ */
+const PRIVILEGES = {
+  CapAdd: ['SYS_ADMIN', 'NET_ADMIN', 'NET_RAW', 'IPC_LOCK'],
+  SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
+  DeviceCgroupRules: ['b 7:* rmw', 'c 10:* rmw'],
+  Tmpfs: { '/rack-memory': `size=${DISK_STORE_MIB}m` },
+} satisfies Docker.HostConfig;
+
+/** Lets the server of a faulty disk avoid a deadlock when memory is short. Docker in a container may lack it. */
+const OPTIONAL = 'SYS_RESOURCE';
+const lacksOptional = new WeakSet<Docker>();
+
+/** Starts a container without a network that may make loop devices and mount them. */
+export async function startWithDiskPrivileges(
+  docker: Docker,
+  { HostConfig: more, ...options }: Docker.ContainerCreateOptions,
+): Promise<Docker.Container> {
+  const capabilities = [...PRIVILEGES.CapAdd, ...(lacksOptional.has(docker) ? [] : [OPTIONAL])];
+  let container: Docker.Container | undefined;
+  try {
+    container = await docker.createContainer({
+      ...options,
+      ...withoutNetwork({ ...PRIVILEGES, ...more, CapAdd: capabilities }),
+    });
+    await container.start();
+    return container;
+  } catch (error) {
+    await container?.remove({ force: true });
+    // Docker 20.10 fails to start the container. Docker 26 refuses to create it.
+    if (
+      !capabilities.includes(OPTIONAL) ||
+      !/apply (bounding set|caps)|capset|invalid CapAdd/.test(messageOf(error))
+    )
+      throw error;
+    lacksOptional.add(docker);
+    return startWithDiskPrivileges(docker, { ...options, HostConfig: more });
+  }
+}
+
+/**
+ * Clears all disk faults when the harness ends. A container that waits for a stalled disk cannot be
+ * removed.
+ */
+const CLEAR_DISK_FAULTS = 'for dials in /dials/*/dials; do echo clear > $dials; done';
+
+/** Starts the disk store. Its container and loop devices are removed with the rest of the run. */
+export async function startDiskStore(options: DiskStoreOptions): Promise<DiskStore> {
+  const { docker, run, image, labels, medium, disks } = options;
+  const container = await startWithDiskPrivileges(docker, {
+    name: `blackstart-${run}-rack`,
+    Image: image,
+    Labels: { ...labels },
+    HostConfig: {
+      CpuShares: HARDWARE_SHARES,
+      ...(medium === 'disk' ? { Binds: [`${await diskVolume(options)}:/rack-disk`] } : {}),
+    },
+  });
+  const agent = await startAgent(docker, container, { finally: CLEAR_DISK_FAULTS });
+  await runInDiskStore(agent, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
+  const folder = medium === 'memory' ? '/rack-memory' : '/rack-disk';
+  await runInDiskStore(agent, ['rack', 'open', run, folder, String(DISK_STORE_MIB)]);
+  const kind = disks === 'faulty' ? ['faulty'] : [];
+  return {
+    attach: async (machine) => {
+      const number = await runInDiskStore(agent, ['rack', 'attach', run, machine, ...kind]);
+      const file = `/rack/blackstart-${run}~${machine}`;
+      const dials = `/dials/${machine}/dials`;
+      return {
+        device: `/dev/loop${number}`,
+        snapshot: async (cache) => {
+          const loss = cache && (await cutCache(agent, dials, cache));
+          if (cache === undefined) await agent.clone(file, `${file}.cut`);
+          // A process that waits for its disk cannot be killed.
+          if (disks === 'faulty') await agent.write(dials, 'clear');
+          return loss;
+        },
+        flush: async () => {
+          if (disks === 'faulty') await agent.write(dials, 'flush');
+        },
+        check: async () => {
+          await runInDiskStore(agent, ['rack', 'check', number]);
+        },
+        swap: async () => {
+          await runInDiskStore(agent, ['rack', 'swap', run, machine, number, ...kind]);
+        },
+        dial: (text) => agent.write(dials, text),
+        failFileSystem: async () => {
+          await runInDiskStore(agent, ['rack', 'error', number]);
+        },
+      };
+    },
+    [Symbol.dispose]: () => agent[Symbol.dispose](),
+  };
+}
+
+const lossSchema = z.object({ heldSectors: z.int(), lostSectors: z.int() });
+
+async function cutCache(agent: Agent, dials: string, fate: CacheLossPolicy): Promise<CacheLoss> {
+  await agent.write(dials, `cut ${fate.keptPercent} ${fate.seed}`);
+  return lossSchema.parse(JSON.parse(await runInDiskStore(agent, ['cat', dials])));
+}
+
+async function diskVolume({ docker, run, labels }: DiskStoreOptions): Promise<string> {
+  const Name = `blackstart-${run}-rack`;
+  await docker.createVolume({ Name, Labels: { ...labels } });
+  return Name;
+}
+
+/** Runs a command in the disk store and returns its last line of output. */
+async function runInDiskStore(agent: Agent, words: readonly string[]): Promise<string> {
+  const { exitCode, output } = await agent.exec(words);
+  if (exitCode === 0) return output.trim().split('\n').at(-1) ?? '';
+  throw new HarnessError('DISK', `${words.join(' ')}: ${output.trim() || `code ${exitCode}`}`, {
+    hint: 'Run `blackstart doctor`: it checks the requirements for disks.',
+    facts: { words, exitCode },
+  });
+}

@@ -1,0 +1,98 @@
+import { posix } from 'node:path';
+import { buffer } from 'node:stream/consumers';
+import type Docker from 'dockerode';
+import { pack } from 'tar-stream';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
+import { exec } from '../api/exec.ts';
+import { withoutNetwork } from '../api/no-network.ts';
+
+export interface LayerMoveOptions {
+  readonly docker: Docker;
+  /** The image built from images/machine. */
+  readonly image: string;
+  readonly labels: Readonly<Record<string, string>>;
+  /** The volume of a mounted disk. */
+  readonly volume: string;
+  /** /proc/mounts of any container of this Docker daemon. */
+  readonly mounts: string;
+}
+
+/**
+ * Moves the writable layers of containers that have never run to a machine's disk.
+ *
+ * Docker has no option for that. It mounts a container's root as an overlay file system, whose upper
+ * and work folders lie in a folder of that container. These two become links to the disk. Nothing is
+ * mounted, and Docker removes the links together with the container.
+ *
+ * @returns false if Docker's storage driver has no such folders, as with btrfs or zfs
+ */
+export async function moveLayers(
+  containers: readonly Docker.Container[],
+  { docker, image, labels, volume, mounts }: LayerMoveOptions,
+): Promise<boolean> {
+  const [, upper, work] =
+    /^\S+ \/ overlay .*upperdir=(\/[^,]+),workdir=([^, ]+)/m.exec(mounts) ?? [];
+  if (upper === undefined || work === undefined) return false;
+  const ids = (await allAfterSettled(containers.map(mark))).flat();
+  if (ids.length === 0) return true;
+  const layers = {
+    Type: 'bind' as const,
+    Source: posix.resolve(upper, '../..'),
+    Target: '/layers',
+    // The mounted roots of other containers are below it.
+    BindOptions: { NonRecursive: true, Propagation: '' as Docker.MountPropagation },
+  };
+  const { Mountpoint: disk } = await docker.getVolume(volume).inspect();
+  const mover = await docker.createContainer({
+    Image: image,
+    Labels: { ...labels },
+    ...withoutNetwork({ Binds: [`${volume}:/disk:nocopy`], Mounts: [layers] }),
+  });
+  await mover.start();
+  const names = [upper, work].map((path) => posix.basename(path));
+  const { exitCode, output } = await exec(docker, mover, [
+    'bash',
+    '-c',
+    MOVE,
+    'move',
+    disk,
+    ...names,
+    ...ids,
+  ]).finally(() => mover.remove({ force: true }));
+  if (exitCode === 0) return true;
+  throw new HarnessError(
+    'DISK',
+    `a container's files could not be moved to its machine's disk: ${output.trim()}`,
+    { hint: 'A disk fault may be active on that machine. If not, run `blackstart doctor`.' },
+  );
+}
+
+const MARK = '.blackstart-layer-';
+
+/** Only a layer with the mark of one of the containers is touched. */
+const MOVE = `set -e; disk=$1 upper=$2 work=$3; shift 3
+for id; do
+  mark=$(echo /layers/*/$upper/${MARK}$id); layer=\${mark%/*/*}
+  rm "$mark"
+  mkdir /disk/layer-$id
+  for name in $upper $work; do
+    mv "$layer/$name" /disk/layer-$id/
+    ln -s "$disk/layer-$id/$name" "$layer/$name"
+  done
+done
+sync --file-system /disk`;
+
+/**
+ * Writes a file by which its layer is found, because not every storage driver reports the path.
+ * Resolves to the container's id, unless its root is read-only.
+ */
+async function mark(container: Docker.Container): Promise<readonly string[]> {
+  const { Id: id, HostConfig: host } = await container.inspect();
+  if (host.ReadonlyRootfs === true) return [];
+  const archive = pack();
+  archive.entry({ name: `${MARK}${id}` }, '');
+  archive.finalize();
+  await container.putArchive(await buffer(archive), { path: '/' });
+  return [id];
+}

@@ -1,0 +1,108 @@
+import { execFile } from 'node:child_process';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { cpuTimes, TICK_MS } from './cpu-times.ts';
+import { type CpuConsumer, consumersBetween, programTimes } from './program-times.ts';
+
+/** The measured CPU capacity of this host. Percentages are relative to one CPU. */
+export interface HostCapacity {
+  readonly processors: number;
+  /** The CPU used by programs that are already running. */
+  readonly takenPercent: number;
+  /** Those programs, as far as they are visible, the busiest first. */
+  readonly takers: readonly CpuConsumer[];
+  /** The CPU that programs get alongside them if they try to use all CPUs. */
+  readonly givenPercent: number;
+  /**
+   * The CPU time in ms of one benchmark unit while all CPUs run the benchmark. A unit is one
+   * program start plus as much computation. Undefined if the benchmark timed out.
+   */
+  readonly pieceMs: number | undefined;
+}
+
+const SAMPLE_MS = 200;
+const PIECES = 15;
+const WORK_WITHIN_MS = 600;
+
+/**
+ * Takes about 0.4 s, or 0.9 s on an overloaded host. Undefined if the kernel reports no CPU times.
+ */
+export async function measureHost(): Promise<HostCapacity | undefined> {
+  const taken = await takenByOthers();
+  if (taken === undefined) return undefined;
+  const each = await Promise.all(Array.from({ length: taken.processors }, work));
+  return { ...taken, ...sumOf(each) };
+}
+
+/** Subtracts this process, whose threads are still compiling the code that it has just loaded. */
+async function takenByOthers(): Promise<
+  Omit<HostCapacity, 'givenPercent' | 'pieceMs'> | undefined
+> {
+  const programs = programTimes();
+  const [before, ownBefore, since] = [cpuTimes(), process.cpuUsage(), monotonicClock.now()];
+  await monotonicClock.sleep(SAMPLE_MS);
+  const programsAfter = programTimes();
+  const [after, own, overMs] = [
+    cpuTimes(),
+    process.cpuUsage(ownBefore),
+    monotonicClock.now() - since,
+  ];
+  if (before === undefined || after === undefined) return undefined;
+  const takenMs = Math.max(0, (after.busy - before.busy) * TICK_MS - (own.user + own.system) / 1e3);
+  const { processors } = after;
+  return {
+    processors,
+    takenPercent: Math.min(Math.round((100 * takenMs) / overMs), processors * 100),
+    takers: consumersBetween(programs, programsAfter, overMs),
+  };
+}
+
+interface Work {
+  /** The CPU time that it used; undefined if it timed out. */
+  readonly usedMs: number | undefined;
+  readonly tookMs: number;
+}
+
+/** The time of one benchmark unit on the reference host of cpu-needs.ts. */
+export const REFERENCE_PIECE_MS = 9;
+
+/**
+ * Adds up the workers. One that timed out got less CPU time than it needs on the reference host.
+ */
+export function sumOf(each: readonly Work[]): Pick<HostCapacity, 'givenPercent' | 'pieceMs'> {
+  const needsMs = PIECES * REFERENCE_PIECE_MS;
+  const given = each.reduce((sum, { usedMs = needsMs, tookMs }) => sum + usedMs / tookMs, 0);
+  const done = each.flatMap(({ usedMs }) => usedMs ?? []);
+  const pieceMs = done.reduce((sum, ms) => sum + ms, 0) / done.length / PIECES;
+  return {
+    givenPercent: Math.round(given * 100),
+    pieceMs: done.length === 0 ? undefined : Math.round(pieceMs * 10) / 10,
+  };
+}
+
+const SCRIPT = `n=0
+while [ $n -lt ${PIECES} ]; do
+  n=$((n + 1)); i=0
+  while [ $i -lt 5000 ]; do i=$((i + 1)); done
+  /bin/true
+done
+times`;
+
+function work(): Promise<Work> {
+  const since = monotonicClock.now();
+  const limits = { timeout: WORK_WITHIN_MS, killSignal: 'SIGKILL' } as const;
+  return new Promise((resolve) => {
+    execFile('sh', ['-c', SCRIPT], limits, (_, output) =>
+      resolve({ usedMs: cpuMsIn(output), tookMs: monotonicClock.now() - since }),
+    );
+  });
+}
+
+/**
+ * Adds up the output of the shell's `times`: its own and its children's user and system time, as
+ * `0m0.120000s`.
+ */
+export function cpuMsIn(output: string): number | undefined {
+  const times = [...output.matchAll(/(\d+)m([\d.]+)s/g)];
+  if (times.length !== 4) return undefined;
+  return times.reduce((sum, [, min, sec]) => sum + Number(min) * 60_000 + Number(sec) * 1_000, 0);
+}

@@ -1,0 +1,211 @@
+import { createHash } from 'node:crypto';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { isAbsolute, join, resolve } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import type Docker from 'dockerode';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { mapConcurrently } from '../../../core/async/map-concurrently.ts';
+import type { Progress } from '../../../core/async/progress.ts';
+import {
+  folderOfImage,
+  imageName,
+  ownImageOf,
+  versionOfImage,
+} from '../../../core/cluster/image-name.ts';
+import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { MASK } from '../../../core/text/secrets.ts';
+import { hasDockerCli, runDockerCli } from '../api/cli.ts';
+import type { Environment } from '../api/endpoint.ts';
+import { followProgress } from '../api/follow-progress.ts';
+import { cgroupParent } from '../machines/cgroup-parent.ts';
+import { BUILD_SHARES, sharesOn } from '../machines/cpu-shares.ts';
+import { debianMirror, proxyVariables } from './build-network.ts';
+import { type PlannedBuild, planBuilds } from './build-plan.ts';
+import { type BuildReport, reportBuilds } from './build-report.ts';
+import type { ImageRef } from './find.ts';
+import { micromambaImage } from './micromamba.ts';
+import { inUse, removeOlder } from './older.ts';
+import { buildOutputTail } from './output-tail.ts';
+import { baseFromOwnImage } from './own-image.ts';
+import { withPackageIndex } from './package-index.ts';
+
+export interface ImagesOptions {
+  readonly docker: Docker;
+  readonly base: ImageRef;
+  /** The folder that has one sub-folder per image. */
+  readonly folder: string;
+  /** The images needed: names of its sub-folders, or paths of other folders. */
+  readonly names: readonly string[];
+  /** For proxies, certificates and the mirror. The default is that of this process. */
+  readonly env?: Environment;
+  readonly progress: Progress;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Builds the missing images, one per CPU in parallel. Returns the tags by name. */
+export async function ensureImages(options: ImagesOptions): Promise<ReadonlyMap<string, string>> {
+  const { docker, base, folder, names } = options;
+  const bases = new Map<string, ImageRef>();
+  for (const name of names) {
+    const own = ownImageOf(name);
+    if (own !== undefined) bases.set(name, await baseFromOwnImage(docker, own));
+  }
+  const tags = new Map(
+    names.map((name) => [name, imageTag(name, folder, bases.get(name) ?? base)]),
+  );
+  const missing = await allAfterSettled(
+    [...tags].map(async ([name, tag]) => ((await inUse(docker, tag)) ? [] : [name])),
+  );
+  const planned = planBuilds(folder, missing.flat());
+  await buildAll(planned, { env: process.env, ...options, bases });
+  return tags;
+}
+
+interface BuildOptions extends ImagesOptions {
+  readonly env: Environment;
+  /** The images that are built on a user's image instead, by name. */
+  readonly bases: ReadonlyMap<string, ImageRef>;
+}
+
+async function buildAll(planned: readonly PlannedBuild[], options: BuildOptions): Promise<void> {
+  const { docker, base, bases, folder, env, progress } = options;
+  const baseOf = (name: string): ImageRef => bases.get(name) ?? base;
+  await using cleanUp = new AsyncDisposableStack();
+  const indexed = new Map<ImageRef, ImageRef>();
+  for (const [one, builds] of Map.groupBy(planned, ({ name }) => baseOf(name))) {
+    if (builds.length === 1 && debianMirror(env) === undefined) continue;
+    progress('fetching the package index');
+    indexed.set(one, cleanUp.use(await withPackageIndex(one, options)));
+  }
+  const report = reportBuilds(planned, progress);
+  await mapConcurrently(availableParallelism(), planned, async ({ name }) => {
+    const tag = imageTag(name, folder, baseOf(name));
+    report.begun(name);
+    await build(name, { tag, on: indexed.get(baseOf(name)) ?? baseOf(name) }, options, report);
+    await removeOlder(docker, tag);
+    report.done(name);
+  });
+}
+
+/**
+ * User-defined images get another prefix, so they never replace a built-in image of the same name.
+ */
+const repositoryOf = (name: string): string =>
+  `${isAbsolute(name) ? 'blackstart-own' : 'blackstart'}/${imageName(name)}`;
+
+/**
+ * The tag `blackstart/<name>:<hash>`. An unchanged folder on an unchanged base is never rebuilt.
+ * The initial data of clusters is built into the image, so there is no separate cache that could be
+ * stale.
+ */
+export function imageTag(name: string, folder: string, base: ImageRef): string {
+  const hash = createHash('sha256').update(base.digest);
+  const context = resolve(folder, folderOfImage(name));
+  for (const file of filesOf(context)) {
+    const path = join(context, file);
+    const executable = (statSync(path).mode & 0o100) !== 0 ? 'x' : '-';
+    hash.update(`\0${file}\0${executable}\0`).update(readFileSync(path));
+  }
+  return `${repositoryOf(name)}:${hash.digest('hex').slice(0, 12)}`;
+}
+
+function filesOf(folder: string): readonly string[] {
+  if (!existsSync(join(folder, 'Dockerfile'))) {
+    throw new UsageError(`expected a Dockerfile in ${folder}, found none`, {
+      hint: 'An image is a folder under images/ with a Dockerfile.',
+    });
+  }
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => statSync(join(folder, file)).isFile())
+    .toSorted();
+}
+
+const LABEL = 'org.blackstart.image';
+
+/**
+ * A user's Dockerfile is built by `docker build`, so that it can use all that their Docker offers. The built-in ones
+ * start servers while they are built, and get the API's classic builder on every host.
+ */
+async function build(
+  name: string,
+  { tag, on }: { readonly tag: string; readonly on: ImageRef },
+  options: BuildOptions,
+  report: BuildReport,
+): Promise<void> {
+  const { docker, folder, env, signal } = options;
+  const context = resolve(folder, folderOfImage(name));
+  const version = versionOfImage(name);
+  const buildargs = {
+    ...proxyVariables(env),
+    BASE: on.tag,
+    ...(version && { VERSION: version }),
+    ...(needsMicromamba(context, version) && { MICROMAMBA: await micromambaImage(env, options) }),
+  };
+  const output: string[] = [];
+  const onOutput = (text: string): void => {
+    output.push(text);
+    const step = /^(?:Step |#\d+ \[)(\d+\/\d+)/.exec(text)?.[1];
+    if (step !== undefined) report.at(name, step);
+  };
+  try {
+    if (isAbsolute(name) && hasDockerCli(env)) {
+      // The values go through the environment, because a proxy may have a password.
+      const words = Object.keys(buildargs).flatMap((one) => ['--build-arg', one]);
+      return await runDockerCli(
+        [
+          'build',
+          '--force-rm',
+          '--tag',
+          tag,
+          '--label',
+          `${LABEL}=${imageName(name)}`,
+          ...words,
+          context,
+        ],
+        {
+          env: { ...env, ...buildargs },
+          signal,
+          onLine: (line) => onOutput(`${line}\n`),
+        },
+      );
+    }
+    const parent = await cgroupParent(docker);
+    const stream = await docker.buildImage(
+      { context, src: [...filesOf(context)] },
+      {
+        t: tag,
+        buildargs,
+        labels: { [LABEL]: imageName(name) },
+        rm: true,
+        forcerm: true,
+        cpushares: await sharesOn(docker, BUILD_SHARES),
+        ...(parent !== undefined && { cgroupparent: parent }),
+      },
+    );
+    await followProgress(docker, stream, {
+      onMessage: ({ stream: text = '' }) => onOutput(text),
+      signal,
+    });
+  } catch (cause) {
+    signal?.throwIfAborted();
+    const last = buildOutputTail(output.join(''))
+      .join('\n    ')
+      .replaceAll(/(?<=:\/\/)[^\s/]+(?=@)/g, MASK);
+    throw new HarnessError(
+      'IMAGE',
+      `image ${imageName(name)} can't be built: ${stripVTControlCharacters(messageOf(cause))}`,
+      {
+        hint: `See ${context}/Dockerfile; its build ended with:\n    ${last}`,
+        cause,
+      },
+    );
+  }
+}
+
+/** A Dockerfile that needs micromamba only for some versions lists those in its argument FROM_CONDA. */
+function needsMicromamba(context: string, version: string | undefined): boolean {
+  const text = readFileSync(join(context, 'Dockerfile'), 'utf8');
+  const versions = /^ARG FROM_CONDA="(.*)"/m.exec(text)?.[1]?.split(' ');
+  return versions?.includes(version ?? '') ?? /^ARG MICROMAMBA\b/m.test(text);
+}

@@ -1,0 +1,68 @@
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { eventually, type PollResult } from '../../../core/async/eventually.ts';
+import type { Progress } from '../../../core/async/progress.ts';
+import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
+import { runProgram } from '../host/run-program.ts';
+
+/** How long to wait for apt's locks. A host that has just booted often runs its daily upgrade. */
+const LOCK_WITHIN_MS = 15 * 60_000;
+
+/** The package index is updated once per process. */
+let index: 'old' | 'new' = 'old';
+
+/**
+ * Updates the package index and installs Debian packages. Waits if another process holds apt's
+ * locks.
+ */
+export async function aptInstall(
+  packages: readonly string[],
+  why: string,
+  progress: Progress,
+): Promise<void> {
+  const report: Progress = (words) => progress(`${why}: ${words}`);
+  const hint = `Install them by hand: apt-get install ${packages.join(' ')}`;
+  try {
+    if (index === 'old') {
+      report('updating the package index');
+      await runWhenUnlocked(['update'], report, hint);
+      index = 'new';
+    }
+    report(`installing ${packages.join(' and ')}`);
+    await runWhenUnlocked(['install', '-y', '--no-install-recommends', ...packages], report, hint);
+  } catch (cause) {
+    throw new HarnessError(
+      'INSTALL',
+      `apt-get could not install ${packages.join(', ')}: ${messageOf(cause)}`,
+      { hint, cause },
+    );
+  }
+}
+
+/**
+ * Retries while apt is locked. apt has three locks, and `DPkg::Lock::Timeout` waits for only one.
+ */
+async function runWhenUnlocked(
+  args: readonly string[],
+  report: Progress,
+  hint: string,
+): Promise<void> {
+  let reported = '';
+  const attempt = async (): Promise<PollResult<true>> => {
+    const { failed, stderr, message } = await runProgram('apt-get', [...args], {
+      env: { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' },
+      reject: false,
+    });
+    if (!failed) return { done: true };
+    const held = /^E: Could not get lock (.*)$/m.exec(stderr)?.[1];
+    if (held === undefined) throw new HarnessError('INSTALL', message ?? stderr, { hint });
+    if (held !== reported) report(`waiting for ${held}`);
+    reported = held;
+    return { state: held };
+  };
+  await eventually('apt is free', attempt, {
+    clock: monotonicClock,
+    withinMs: LOCK_WITHIN_MS,
+    everyMs: 250,
+    slowsToMs: 5_000,
+  });
+}

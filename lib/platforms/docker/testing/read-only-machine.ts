@@ -1,0 +1,110 @@
+import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import type Docker from 'dockerode';
+import type { Host, Machine } from '../../../core/cluster/machine.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import { assertRunning } from '../../../core/cluster/service-startup.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
+import type { ServicePlan } from '../../../core/model/topology.ts';
+import { serviceStateOf } from '../api/container-state.ts';
+import { demultiplex } from '../api/demultiplex.ts';
+import { exec } from '../api/exec.ts';
+import { noDisk } from '../disks/no-disk.ts';
+import { startAgent } from '../machines/agent.ts';
+import { machineNetwork } from '../network/machine-network.ts';
+import { agentObserver, PROBE_PORT } from '../network/observer.ts';
+import { reach } from '../network/tcp.ts';
+
+export interface ReadOnlyMachineOptions {
+  readonly docker: Docker;
+  readonly self: Host;
+  /** The container that owns its network namespace, from images/machine. */
+  readonly netns: Docker.Container;
+  readonly services: readonly ReadOnlyService[];
+}
+
+export interface ReadOnlyService {
+  readonly plan: ServicePlan;
+  readonly container: Docker.Container;
+}
+
+const LAST_LINES = 100;
+const REACH_WITHIN_MS = 1_000;
+
+/**
+ * A read-only machine made of containers that Blackstart did not start. Faults cannot be injected.
+ */
+export async function readOnlyMachine(
+  options: ReadOnlyMachineOptions,
+): Promise<Machine & Disposable> {
+  const { docker, self, netns, services } = options;
+  const agent = await startAgent(docker, netns, { hearingPort: PROBE_PORT });
+  return {
+    ...self,
+    services: services.map((service) => readOnlyService(docker, self, service)),
+    network: machineNetwork({
+      agent,
+      machine: self.name,
+      addresses: new Map(),
+      degrader: 'none',
+    }),
+    disk: noDisk(self.name),
+    vantage: agentObserver(self.name, self.address, agent),
+    powerOff: refuse,
+    shutDown: refuse,
+    powerOn: refuse,
+    sync: refuse,
+    giveWay: refuse,
+    skew: refuse,
+    replace: refuse,
+    identity: refuse,
+    hasPower: () => true,
+    data: { volumes: [], exists: refuse, erase: refuse, moveTo: refuse },
+    [Symbol.dispose]: () => agent[Symbol.dispose](),
+  };
+}
+
+function readOnlyService(
+  docker: Docker,
+  { name: machine, address }: Host,
+  { plan: { name, system, port }, container }: ReadOnlyService,
+): Service {
+  const service: Service = {
+    name,
+    system,
+    machine,
+    port,
+    state: async () => serviceStateOf(await container.inspect()),
+    lastLines: async () => {
+      const reported = await container.logs({ stdout: true, stderr: true, tail: LAST_LINES });
+      const outputs = demultiplex(docker, Readable.from([reported]));
+      return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');
+    },
+    exec: (command) => exec(docker, container, command),
+    reach: (at = port) => reach({ address, port: at }, { withinMs: REACH_WITHIN_MS }),
+    // `start` is only called for a service that has exited, so report the product's reason for
+    // that.
+    start: () => assertRunning(service),
+    stop: refuse,
+    kill: refuse,
+    run: refuse,
+    pause: refuse,
+    resume: refuse,
+    limit: refuse,
+    memoryLimitMiB: refuse,
+    cpuShare: refuse,
+    watchDeath: refuse,
+    watchPulse: refuse,
+  };
+  return service;
+}
+
+const refuse = (): never => {
+  throw new HarnessError(
+    'CAPABILITY',
+    'this machine was not started by Blackstart, so it is read-only',
+    {
+      hint: 'Only the machines of a run can be started, stopped or given faults.',
+    },
+  );
+};

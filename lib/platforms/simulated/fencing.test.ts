@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest';
+import type { FencingContext } from '../../core/model/fencing.ts';
+import { at } from '../../core/model/schedule.ts';
+import { machine } from '../../core/model/target.ts';
+import { seconds } from '../../core/text/duration.ts';
+import { fenced } from '../../judge/measures/assertions.ts';
+import { fenceSentences } from '../../report/facts/fences.ts';
+import { partition } from '../../scenario/faults/network/partition.ts';
+import { unplug } from '../../scenario/faults/network/unplug.ts';
+import { none } from '../../scenario/faults/none.ts';
+import { powerCycle } from '../../scenario/faults/power/power-cycle.ts';
+import { type PowerOrder, startPowerSwitch } from '../../scenario/faults/power/power-switch.ts';
+import { kill } from '../../scenario/faults/process/kill.ts';
+import { pause } from '../../scenario/faults/process/pause.ts';
+import { type MemoryRunOptions, runInMemory } from './run-in-memory.ts';
+
+const lasts = seconds(10);
+
+/** Faults are injected at 3 s, and toy-2 requests fencing at 6 s. */
+async function fencedDuring(
+  fault = partition({ lasts }),
+  {
+    rebootMs = seconds(2),
+    dials = {},
+    ...order
+  }: Partial<PowerOrder> & MemoryRunOptions & { rebootMs?: number } = {},
+) {
+  const answers: boolean[] = [];
+  const fencing = (context: FencingContext) =>
+    startPowerSwitch(context, {
+      takesMs: seconds(1),
+      rebootMs,
+      orders: async function* (signal) {
+        await context.clock.sleep(seconds(6), signal);
+        yield {
+          action: 'reboot',
+          machine: 'toy-1',
+          by: 'toy-2',
+          ...order,
+          answer: async ({ isProven }) => {
+            answers.push(isProven);
+          },
+        };
+      },
+    });
+  const schedule = [at(0, fault, machine(1), { jitterMs: 0 })];
+  const { history, verdict } = await runInMemory({
+    schedule,
+    fencing,
+    dials,
+    expect: [fenced.atMost(1)],
+  });
+  const back = history.events
+    .of('observation')
+    .find((one) => one.machine === 'toy-1' && one.reachable && one.t > seconds(7.5));
+  return { history, verdict, answers, backAtSecond: Math.round((back?.t ?? 0) / 1_000) };
+}
+
+test('fencing is proven before it is confirmed, is counted, and is not an injected fault', async () => {
+  const { history, verdict, answers, backAtSecond } = await fencedDuring();
+  expect({ answers, backAtSecond }).toEqual({ answers: [true], backAtSecond: 9 });
+  expect(history.events.of('injected')).toHaveLength(1);
+  expect(verdict).toMatchObject({
+    kind: 'pass',
+    judgements: [{ finding: { value: 1, note: 'toy-1 by toy-2 at 7.0 s' } }],
+  });
+  expect(fenceSentences(history)).toEqual(['toy-2 fenced toy-1']);
+});
+
+test('a switch that fails to cut the power reports that, and the verdict is unknown', async () => {
+  const { verdict, answers } = await fencedDuring(none({ lasts }), { dials: { harms: 'ignored' } });
+  expect(answers).toEqual([false]);
+  expect(verdict.kind).toBe('unknown');
+  expect(verdict.because).toContain('switching toy-1 off not proven');
+});
+
+test('a request to fence a machine outside the run is refused', async () => {
+  const { history, answers } = await fencedDuring(none({ lasts }), { machine: 'elsewhere' });
+  expect([answers, history.events.of('fence')]).toEqual([[false], []]);
+});
+
+test('a reboot does not end a power cut, nor the end of a power cut a reboot', async () => {
+  const cut = powerCycle({ offFor: lasts });
+  expect((await fencedDuring(cut)).backAtSecond).toBe(13);
+  expect((await fencedDuring(cut, { rebootMs: seconds(20) })).backAtSecond).toBe(27);
+});
+
+test('a machine that is switched off stays off until the fault is healed', async () => {
+  expect((await fencedDuring(partition({ lasts }), { action: 'off' })).backAtSecond).toBe(13);
+});
+
+test.each([
+  kill({ downFor: lasts }),
+  pause({ lasts }),
+  partition({ lasts }),
+  unplug({ lasts }),
+  powerCycle({ offFor: lasts }),
+])('$kind is proven healed even if its machine is still fenced by then', async (fault) => {
+  const { verdict, answers } = await fencedDuring(fault, { rebootMs: seconds(30) });
+  expect([answers, verdict.doubts]).toEqual([[true], []]);
+});

@@ -1,0 +1,130 @@
+import { type Progress, silent } from '../../core/async/progress.ts';
+import { historyOf } from '../../core/history/event-log.ts';
+import type { History } from '../../core/history/events.ts';
+import type { Assertion, Header, HistoryEvent, Recorder } from '../../core/history/history.ts';
+import type { Journal } from '../../core/model/journal.ts';
+import type { Scenario, Timing } from '../../core/model/scenario.ts';
+import { at, type Injection } from '../../core/model/schedule.ts';
+import type { System } from '../../core/model/system.ts';
+import { role } from '../../core/model/target.ts';
+import type { SystemTimer } from '../../core/product/periodic-timer.ts';
+import type { RecoveryPath } from '../../core/product/recovery.ts';
+import { seconds } from '../../core/text/duration.ts';
+import { inconclusiveReasonsOf } from '../../core/verdict/inconclusive.ts';
+import { judge } from '../../core/verdict/judge.ts';
+import type { Verdict } from '../../core/verdict/verdict.ts';
+import {
+  noPhantoms,
+  nothingDiverged,
+  nothingLost,
+  rto,
+  twoPrimaries,
+} from '../../judge/measures/assertions.ts';
+import { measures } from '../../judge/measures/index.ts';
+import { headerOf } from '../../run/phases/header.ts';
+import { type AskSettings, runPhases } from '../../run/phases/run-phases.ts';
+import type { Injector } from '../../run/phases/stage.ts';
+import { faultsAndSteps } from '../../scenario/faults/index.ts';
+import { kill } from '../../scenario/faults/process/kill.ts';
+import { set } from '../../scenario/workloads/set.ts';
+import { healthySettings, ToyCluster, type ToySettings } from './toy-cluster.ts';
+import { toyPlatform } from './toy-platform.ts';
+import { toyTopology } from './toy-system.ts';
+import { virtualClock } from './virtual-clock.ts';
+
+export interface MemoryRunOptions {
+  readonly dials?: Partial<ToySettings>;
+  readonly setup?: Scenario['setup'];
+  readonly schedule?: readonly Injection[];
+  readonly expect?: readonly Assertion[];
+  readonly seed?: number;
+  readonly timing?: Partial<Timing> | undefined;
+  readonly progress?: Progress;
+  readonly journal?: Journal;
+  readonly askSettings?: AskSettings;
+  readonly fencing?: System['fencing'];
+  /** Changes the toy system. */
+  readonly system?: (toy: System) => System;
+  readonly paths?: readonly RecoveryPath[];
+  readonly timers?: readonly SystemTimer[];
+  /** Turns the toy scenario into a run that chooses its own faults. */
+  readonly sampler?: (scenario: Scenario) => {
+    readonly scenario: Scenario;
+    readonly watch: (header: Header) => Recorder;
+    readonly inject: Injector;
+  };
+}
+
+const electionLimit = seconds(2);
+
+/** The whole pipeline, from scenario to verdict, on a toy cluster in virtual time. */
+export async function runInMemory({
+  dials = {},
+  setup = [],
+  schedule = [at(seconds(1), kill({ downFor: seconds(5) }), role('primary'))],
+  expect = [
+    rto.any.atMost(electionLimit),
+    rto.all.atMost(electionLimit),
+    rto.redundancy.atMost(seconds(8)),
+    nothingLost,
+    noPhantoms,
+    nothingDiverged,
+    twoPrimaries.never,
+  ],
+  seed = 1,
+  timing = {},
+  progress = silent,
+  journal,
+  askSettings,
+  fencing,
+  system = (toy) => toy,
+  paths,
+  timers,
+  sampler,
+}: MemoryRunOptions = {}): Promise<{ readonly history: History; readonly verdict: Verdict }> {
+  const clock = virtualClock();
+  const cluster = new ToyCluster(['toy-1', 'toy-2', 'toy-3'], clock, {
+    ...healthySettings,
+    ...dials,
+  });
+  const platform = toyPlatform({ cluster, clock, ...(journal === undefined ? {} : { journal }) });
+  const topology = toyTopology(cluster);
+  const systems = topology.systems.map((toy) => ({ ...system(toy), ...(fencing && { fencing }) }));
+  const planned: Scenario = {
+    name: 'toy-kill',
+    title: 'A toy cluster loses a node',
+    topology: { ...topology, systems },
+    workloads: [set({ on: 'toy', readEvery: 99 })],
+    setup,
+    schedule,
+    expect,
+    timing,
+  };
+  const { scenario = planned, watch, inject } = sampler?.(planned) ?? {};
+  const { versions } = platform;
+  const header = headerOf(scenario, { run: 'memory', seed, startedAt: 0, versions });
+  const events: HistoryEvent[] = [];
+  const watcher = watch?.(header);
+  const recorder: Recorder = {
+    record: (event) => {
+      events.push(event);
+      watcher?.record(event);
+    },
+  };
+  await clock.run(() =>
+    runPhases(scenario, {
+      run: 'memory',
+      seed,
+      platform,
+      recorder,
+      askSettings,
+      paths,
+      timers,
+      inject,
+      faults: faultsAndSteps,
+      progress,
+    }),
+  );
+  const history = historyOf(header, events);
+  return { history, verdict: judge({ history, measures, doubts: inconclusiveReasonsOf(history) }) };
+}

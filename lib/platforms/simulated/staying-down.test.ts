@@ -1,0 +1,182 @@
+import { expect, test } from 'vitest';
+import type { FaultSpec } from '../../core/model/fault.ts';
+import { afterRecovery, at, type Injection } from '../../core/model/schedule.ts';
+import { all, machine, role, rolling } from '../../core/model/target.ts';
+import { seconds } from '../../core/text/duration.ts';
+import { downNodesIn } from '../../core/verdict/down-nodes.ts';
+import { ofFault } from '../../core/verdict/scoped-assertions.ts';
+import type { Verdict } from '../../core/verdict/verdict.ts';
+import { nothingLost, rto } from '../../judge/measures/assertions.ts';
+import { diskReadOnly } from '../../scenario/faults/disk/read-only.ts';
+import { reset } from '../../scenario/faults/network/reset.ts';
+import { none } from '../../scenario/faults/none.ts';
+import { powerCycle } from '../../scenario/faults/power/power-cycle.ts';
+import { reboot } from '../../scenario/faults/power/reboot.ts';
+import { crash } from '../../scenario/faults/process/crash.ts';
+import { kill } from '../../scenario/faults/process/kill.ts';
+import { pause } from '../../scenario/faults/process/pause.ts';
+import { restart } from '../../scenario/faults/process/restart.ts';
+import { stop } from '../../scenario/faults/process/stop.ts';
+import { clockSkew } from '../../scenario/faults/resources/clock-skew.ts';
+import { cpuStarve } from '../../scenario/faults/resources/cpu-starve.ts';
+import { memorySqueeze } from '../../scenario/faults/resources/memory-squeeze.ts';
+import { runInMemory } from './run-in-memory.ts';
+
+const verdictsOf = ({ judgements }: Verdict) =>
+  judgements.map(({ measure, verdict }) => `${measure.name} ${verdict}`);
+
+const lasts = seconds(2);
+const killAll = at(0, kill({ downFor: lasts }), all());
+const timing = { recoverWithinMs: seconds(5) };
+const inTime = rto.all.atMost(seconds(4));
+
+const restarting: readonly FaultSpec[] = [
+  kill({ downFor: lasts }),
+  stop({ downFor: lasts }),
+  restart(),
+  crash({ program: 'toyd' }),
+  powerCycle({ offFor: lasts }),
+  reboot({ offFor: lasts }),
+  diskReadOnly({ lasts }),
+];
+
+test.each(restarting)('a cluster that exits after $kind fails by its RTO', async (fault) => {
+  const { verdict } = await runInMemory({
+    dials: { restarts: 'exits' },
+    timing,
+    schedule: [at(0, fault, all())],
+    expect: [inTime, nothingLost],
+  });
+  expect(verdict).toMatchObject({ kind: 'fail', doubts: [] });
+  expect(verdictsOf(verdict)).toEqual(['rto.all fail', 'lost-writes unknown', 'nodes-down fail']);
+  expect(verdict.because).toMatch(/^rto.all .*; down: toy-1\/toyd since .*toy-2.*toy-3/);
+});
+
+test('nodes that hang at their start are named, with the time of the fault and their log', async () => {
+  const { verdict, history } = await runInMemory({
+    dials: { restarts: 'hangs' },
+    timing,
+    schedule: [killAll],
+    expect: [inTime],
+  });
+  expect(verdict).toMatchObject({ kind: 'fail', doubts: [] });
+  const killedAt = history.events.of('injected')[0]?.t ?? Number.NaN;
+  expect(downNodesIn(history)).toMatchObject(
+    ['toy-1', 'toy-2', 'toy-3'].map((name) => ({
+      machine: name,
+      state: 'silent',
+      after: 'faults',
+      lastLines: ['waiting for a primary'],
+      sinceMs: expect.closeTo(killedAt, -3),
+    })),
+  );
+});
+
+test.each([
+  ['exits', kill({ downFor: lasts })],
+  ['hangs', kill({ downFor: lasts })],
+  ['exits', diskReadOnly({ lasts })],
+  ['hangs', diskReadOnly({ lasts })],
+] as const)(
+  'one node that %s fails the run, although the others serve (%#)',
+  async (restarts, fault) => {
+    const { verdict } = await runInMemory({
+      dials: { restarts },
+      timing,
+      schedule: [at(0, fault, machine(3))],
+      expect: [inTime],
+    });
+    expect(verdictsOf(verdict)).toEqual(['rto.all pass', 'nodes-down fail']);
+    expect(verdict.because).toContain('toy-3/toyd since');
+  },
+);
+
+test.each([
+  ['exits', 'exited'],
+  ['hangs', 'silent'],
+] as const)('a node that %s in the final restart fails the run', async (restarts, state) => {
+  const { verdict, history } = await runInMemory({
+    dials: { restarts },
+    schedule: [at(0, none({ lasts: seconds(4) }), all())],
+    expect: [inTime, nothingLost],
+  });
+  expect(verdictsOf(verdict)).toEqual(['rto.all pass', 'lost-writes unknown', 'nodes-down fail']);
+  // The other two were never started.
+  expect(downNodesIn(history)).toMatchObject([{ machine: 'toy-1', state, after: 'restart' }]);
+});
+
+test.each<[string, Injection]>([
+  ['waits for recovery', afterRecovery(restart(), all(), { withinMs: seconds(5) })],
+  ['finds no primary', at(seconds(4), restart(), role('primary'))],
+  ['finds no process', at(seconds(4), pause({ lasts }), all())],
+  ['cuts the power of dead nodes', at(seconds(4), powerCycle({ offFor: lasts }), all())],
+  ['skews the clock of dead nodes', at(seconds(4), clockSkew({ lasts, jumpMs: 9_000 }), all())],
+])('a later fault that %s does not hide the failed RTO', async (_, later) => {
+  const { verdict } = await runInMemory({
+    dials: { restarts: 'exits' },
+    timing,
+    schedule: [killAll, later],
+    expect: [ofFault(1, inTime)],
+  });
+  expect(verdict.doubts).not.toEqual([]);
+  expect(verdictsOf(verdict)).toEqual(['rto.all fail', 'nodes-down fail']);
+});
+
+test.each([
+  pause({ lasts: seconds(6) }),
+  reset({ lasts: seconds(6) }),
+  cpuStarve({ lasts: seconds(6), cpus: 0.1 }),
+  clockSkew({ lasts: seconds(6), jumpMs: 9_000 }),
+  memorySqueeze({ lasts: seconds(6), memoryMiB: 64 }),
+])('the end of $kind is proven although the service has exited meanwhile', async (fault) => {
+  const { verdict } = await runInMemory({
+    dials: { restarts: 'exits' },
+    timing,
+    expect: [],
+    schedule: [at(0, fault, machine(3)), at(seconds(3), restart(), machine(3))],
+  });
+  expect(verdict).toMatchObject({ kind: 'fail', doubts: [] });
+});
+
+test.each(restarting.filter(({ kind }) => kind !== 'disk-read-only'))(
+  'if the harness does not start the nodes after $kind, the verdict is unknown',
+  async (fault) => {
+    const { verdict } = await runInMemory({
+      dials: { restarts: 'ignored' },
+      timing,
+      schedule: [at(0, fault, all())],
+      expect: [inTime],
+    });
+    expect(verdict.kind).toBe('unknown');
+    expect(verdict.doubts.join()).toContain('healing not proven');
+  },
+);
+
+test('the recording outlasts a limit that is longer than the usual wait', async () => {
+  const { verdict } = await runInMemory({
+    dials: { recovery: 'never' },
+    expect: [rto.all.atMost(seconds(80))],
+  });
+  expect(verdictsOf(verdict)).toEqual(['rto.all fail']);
+});
+
+test('a rolling fault waits for a node that does not listen yet before it goes on', async () => {
+  const { history } = await runInMemory({
+    dials: { restarts: 'hangs' },
+    timing,
+    expect: [],
+    schedule: [at(0, restart(), rolling(all()))],
+  });
+  const [first, second] = history.events.of('injected');
+  expect((second?.t ?? 0) - (first?.t ?? 0)).toBeGreaterThanOrEqual(seconds(60));
+});
+
+test('a scenario may allow one node to stay down', async () => {
+  const { verdict } = await runInMemory({
+    dials: { restarts: 'exits' },
+    timing,
+    schedule: [at(0, restart(), machine(1))],
+    expect: [inTime, { measure: 'nodes-down', atMost: 1 }],
+  });
+  expect(verdict.kind).toBe('pass');
+});

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { watchCounter } from '../../core/cluster/watch-counter.ts';
+import type { TickSource } from '../../core/history/instant.ts';
+import { at } from '../../core/model/schedule.ts';
+import { role } from '../../core/model/target.ts';
+import { kill } from '../../scenario/faults/process/kill.ts';
+import { runInMemory } from './run-in-memory.ts';
+
+const every =
+  (ms: number, offsetMs = 137): TickSource =>
+  (onTick, clock) =>
+    watchCounter(async () => `${Math.floor((clock.now() - offsetMs) / ms)}`)(onTick, clock);
+
+async function aimed(afterMs: number, ...sources: TickSource[]) {
+  const { history, verdict } = await runInMemory({
+    schedule: [
+      at(0, kill({ downFor: 3_000 }), role('primary'), { tick: { of: 'flush', afterMs } }),
+    ],
+    timers: [
+      {
+        system: 'toy',
+        name: 'flush',
+        tick: 'a flush',
+        periodMs: 1_000,
+        isRelevantTo: () => true,
+        sources: () => sources,
+      },
+    ],
+  });
+  return { verdict, harm: history.events.of('injected')[0] };
+}
+
+test.each([100, 850])(
+  'a fault is injected %i ms after a tick, and the history records that',
+  async (afterMs) => {
+    const { verdict, harm } = await aimed(afterMs, every(1_000));
+    const truthMs = (Number(harm?.t) - 137) % 1_000;
+    expect(verdict.kind).toBe('pass');
+    expect(Math.abs(truthMs - afterMs)).toBeLessThan(20);
+    expect(Math.abs(Number(harm?.sinceTick?.ms) - truthMs)).toBeLessThanOrEqual(
+      Number(harm?.sinceTick?.resolutionMs),
+    );
+  },
+);
+
+test('with several machines, the latest tick counts', async () => {
+  const { harm } = await aimed(700, every(1_000), every(1_000, 637));
+  expect(Math.abs(Number(harm?.sinceTick?.ms) - 200)).toBeLessThan(20);
+});
+
+test.each([
+  ['never', every(1e9)],
+  ['all the time', every(10)],
+  ['at another rate', every(400)],
+])('if the timer ticks %s, no time is reported and the run does not pass', async (_, source) => {
+  const { verdict, harm } = await aimed(100, source);
+  expect([verdict.kind, harm?.sinceTick]).toEqual(['unknown', undefined]);
+  expect(verdict.because).toContain('a flush was not seen every 1.00 s');
+});

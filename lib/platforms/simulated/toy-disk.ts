@@ -1,0 +1,53 @@
+import {
+  type DiskBehaviour,
+  type DiskProbeResult,
+  type MachineDisk,
+  NO_ANSWER,
+  workingDisk,
+} from '../../core/cluster/disk.ts';
+
+const WRITE_MS = 0.5;
+
+/** A simulated disk with fault settings. `remount` simulates a reboot. */
+export interface ToyDisk extends MachineDisk {
+  remount(): void;
+}
+
+export function toyDisk(harms: 'done' | 'ignored'): ToyDisk {
+  let dials: DiskBehaviour = workingDisk;
+  let full = false;
+  let readOnly = false;
+  const trial = (outcome: string, kib: number, requests = 1): DiskProbeResult => {
+    const rateMs = dials.kibPerSecond === undefined ? 0 : (kib / dials.kibPerSecond) * 1_000;
+    return { outcome, tookMs: requests * (WRITE_MS + dials.delayMs) + rateMs };
+  };
+  const fails = (what: 'read' | 'write') => dials.error === 'all' || dials.error === what;
+  const tryWrites = async ({ kib, writes }: { readonly kib: number; readonly writes: number }) => {
+    if (readOnly) return trial('EROFS', kib, writes);
+    if (fails('write')) return trial('EIO', kib, writes);
+    return trial(full ? 'ENOSPC' : 'ok', kib, writes);
+  };
+  return {
+    turn: async (wanted) => {
+      if (harms === 'done') dials = wanted;
+    },
+    fill: async () => {
+      full = harms === 'done';
+    },
+    drain: async () => {
+      full = false;
+    },
+    failFileSystem: async () => {
+      readOnly = harms === 'done';
+    },
+    tryWrite: ({ kib = 4 } = {}) => tryWrites({ kib, writes: 1 }),
+    tryWrites,
+    tryRead: async ({ withinMs } = { withinMs: Number.POSITIVE_INFINITY }) =>
+      dials.delayMs > withinMs
+        ? { outcome: NO_ANSWER, tookMs: withinMs }
+        : trial(fails('read') ? 'EIO' : 'ok', 4),
+    remount: () => {
+      readOnly = false;
+    },
+  };
+}

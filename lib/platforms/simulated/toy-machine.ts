@@ -1,0 +1,219 @@
+import type { Clock } from '../../core/async/clock.ts';
+import { nothingCached } from '../../core/cluster/disk.ts';
+import type { Identity, Machine, Skew } from '../../core/cluster/machine.ts';
+import type { DnsFailure, MachineNames } from '../../core/cluster/network.ts';
+import type { Limits, Service } from '../../core/cluster/service.ts';
+import type { ToyCluster, ToyNode } from './toy-cluster.ts';
+import { toyDisk } from './toy-disk.ts';
+import type { ToyNetwork } from './toy-network.ts';
+
+const POWER = 'power';
+const CPUS = 2;
+const PULSE_MS = 10;
+
+export interface ToyMachineOptions {
+  readonly node: ToyNode;
+  readonly cluster: ToyCluster;
+  readonly clock: Clock;
+  readonly air: ToyNetwork;
+  /** `ignored` makes every fault a no-op. */
+  readonly harms: 'done' | 'ignored';
+}
+
+/** A simulated machine around a toy node. It supports every fault. */
+export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptions): Machine {
+  const network = air.networkOf(node.name, harms);
+  const disk = toyDisk(harms);
+  const clockOf = toyClock(clock);
+  let powered = true;
+  let runsWithPower = false;
+  let hasData = true;
+  let identity: Identity = { id: node.name, hostname: node.name, address: '10.0.0.1' };
+  const off = (end: (node: ToyNode) => void) => async () => {
+    if (harms === 'done') {
+      powered = false;
+      runsWithPower ||= node.running || node.hangs;
+      if (node.running || node.hangs) end(node);
+    }
+    return network.impose(POWER, { kind: 'silence' });
+  };
+  const service = toyService({ node, cluster, clock, air, harms }, clockOf);
+  const start = async () => {
+    if (powered) await service.start();
+    else runsWithPower = true;
+  };
+  return {
+    name: node.name,
+    address: node.name,
+    services: [{ ...service, start }],
+    network,
+    disk,
+    vantage: air.vantageOf(node.name),
+    powerOff: async () => ({
+      ...(await off((one) => cluster.kill(one))()),
+      cacheLoss: nothingCached,
+    }),
+    shutDown: off((one) => cluster.stop(one)),
+    hasPower: () => powered,
+    data: {
+      volumes: ['data'],
+      exists: async () => hasData,
+      erase: async () => {
+        if (harms === 'done') hasData = false;
+      },
+      moveTo: async () => undefined,
+    },
+    names: toyNames(() => identity.address, harms, clock),
+    identity: async () => identity,
+    replace: async ({ hostname = identity.hostname, address }) => {
+      if (powered) return;
+      const same = address === 'same';
+      identity = {
+        id: `${identity.id}+`,
+        hostname,
+        address: `${identity.address}${same ? '' : '0'}`,
+      };
+    },
+    powerOn: async ({ services = 'started' } = {}) => {
+      disk.remount();
+      await network.lift(POWER);
+      powered = true;
+      if (runsWithPower && services === 'started') cluster.start(node);
+      runsWithPower = false;
+    },
+    sync: async () => undefined,
+    missingData: async () =>
+      cluster.dials.data === 'on-disk'
+        ? []
+        : [{ claim: 'toyd keeps its data there', vantage: 'disk', observed: 'none', holds: false }],
+    giveWay: async () => undefined,
+    skew: async (skew) => {
+      if (harms === 'done') clockOf.set(skew);
+      return { at: clock.now(), uncertaintyMs: 0 };
+    },
+  };
+}
+
+function toyNames(
+  address: () => string,
+  harms: ToyMachineOptions['harms'],
+  clock: Clock,
+): MachineNames {
+  let failure: DnsFailure | undefined;
+  return {
+    fail: async (_, how) => {
+      if (harms === 'done') failure = how;
+      return { at: clock.now(), uncertaintyMs: 0 };
+    },
+    restore: async () => {
+      failure = undefined;
+    },
+    lookUp: async () => ({
+      name: 'toy',
+      answer: failure === 'old-address' ? '10.0.0.99' : (failure ?? address()),
+    }),
+  };
+}
+
+interface ToyClock {
+  set(skew: Skew | undefined): void;
+  wallTime(): number;
+}
+
+function toyClock(clock: Clock): ToyClock {
+  let skewed: (Skew & { readonly since: number }) | undefined;
+  return {
+    set: (skew) => {
+      skewed = skew === undefined ? undefined : { ...skew, since: clock.now() };
+    },
+    wallTime: () => {
+      if (skewed === undefined) return clock.wallTime();
+      return clock.wallTime() + skewed.jumpMs + skewed.drift * (clock.now() - skewed.since);
+    },
+  };
+}
+
+function toyService(
+  { node, cluster, clock, air, harms }: ToyMachineOptions,
+  { wallTime }: ToyClock,
+): Service {
+  let limits: Limits = {};
+  let pausedAt: number | undefined;
+  const port = 1;
+  const ifDone = (inject: () => void) => async () => {
+    if (harms === 'done') inject();
+  };
+  const inProcess = <Answer>(answer: Answer): Answer => {
+    if (node.running || node.hangs) return answer;
+    throw new Error(`${node.name}/toyd is not running`);
+  };
+  return {
+    name: 'toyd',
+    system: 'toy',
+    machine: node.name,
+    port,
+    start: async () => cluster.start(node),
+    stop: ifDone(() => cluster.stop(node)),
+    kill: ifDone(() => cluster.kill(node)),
+    pause: ifDone(() => {
+      pausedAt = clock.now();
+    }),
+    resume: async () => {
+      pausedAt = undefined;
+    },
+    limit: async (wanted) => {
+      if (harms === 'done') limits = wanted;
+    },
+    memoryLimitMiB: async () => inProcess(limits.memoryMiB),
+    cpuShare: async () => inProcess(Math.min(1, limits.cpus ?? CPUS)),
+    state: async () => ({
+      running: node.running || node.hangs,
+      pid: node.pid,
+      exitCode: node.running || node.hangs ? undefined : node.exitCode,
+      outOfMemory: false,
+      ...(node.startedAt !== undefined && { startedAt: node.startedAt }),
+    }),
+    lastLines: async () => node.lines,
+    // The scripts of `crash` pass their name. Every other command is a query for the time.
+    exec: async ([, , , script, program]) => {
+      if (script === 'kill' && harms === 'done') cluster.kill(node);
+      if (script === 'find')
+        return { exitCode: 0, output: program === 'toyd' ? `${node.pid}\n` : '' };
+      const time = { exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` };
+      return script === 'kill' ? time : inProcess(time);
+    },
+    // The toy's programs are `exit <code>` and `sleep <ms>`. Each prints its own words.
+    run: async (command, { withinMs }) => {
+      const words = 'argv' in command ? command.argv : command.script.split(' ');
+      const [program, number] = words;
+      const output = words.join(' ');
+      if (program === 'exit') return { exitCode: Number(number), output };
+      if (program !== 'sleep') return { exitCode: 127, output: `${program}: not found` };
+      await clock.sleep(Math.min(withinMs, Number(number)));
+      return { exitCode: Number(number) > withinMs ? undefined : 0, output };
+    },
+    reach: async () => {
+      if (!air.carries('clients', node.name)) return 'silent';
+      return node.running && !air.resets(node.name, port) ? 'accepts' : 'refuses';
+    },
+    watchDeath: async () => watchToyDeath(node, clock),
+    watchPulse: async () => ({
+      last: () => ({ at: pausedAt ?? clock.now() + PULSE_MS, uncertaintyMs: PULSE_MS }),
+      [Symbol.asyncDispose]: async () => undefined,
+    }),
+  };
+}
+
+function watchToyDeath(node: ToyNode, clock: Clock): Awaited<ReturnType<Service['watchDeath']>> {
+  let diedAt: number | undefined;
+  const listener = () => {
+    diedAt = clock.now();
+  };
+  node.deathListeners.add(listener);
+  return {
+    seen: async () => diedAt,
+    [Symbol.asyncDispose]: async () => {
+      node.deathListeners.delete(listener);
+    },
+  };
+}

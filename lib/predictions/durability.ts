@@ -1,8 +1,0 @@
-import { existsSync } from 'node:fs';
-import { configTexts } from '../config-files/read.ts';
-import type { DurabilitySetting } from '../core/product/durability.ts';
-import { productNamed } from '../systems/index.ts';
-
-/** The durability settings in a configuration folder. Empty if the product does not define any. */
-export const durabilityOf = (system: string, folder: string): readonly DurabilitySetting[] =>
-  productNamed(system)?.losses?.(existsSync(folder) ? configTexts(folder) : new Map()) ?? [];

@@ -1,0 +1,34 @@
+import { OUTAGE_PHASES } from '../../core/history/outage-records.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import { formatSubject } from '../../core/verdict/format-subject.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import { outagePhases } from '../../judge/measures/recovery/outage-phases.ts';
+import { PHASE_NAMES, seenPhases } from '../facts/phases.ts';
+
+/**
+ * The median of each phase of each outage over several trials, one line for each outage. The
+ * medians need not add up.
+ */
+export function phaseMedians(reports: readonly Report[]): readonly string[] {
+  const outages = Map.groupBy(reports.flatMap(outagePhases), ({ subject }) =>
+    formatSubject(subject),
+  );
+  return [...outages]
+    .filter(([, trials]) => trials.some(({ way }) => way !== undefined))
+    .map(([subject, trials]) => {
+      const seen = trials.flatMap(seenPhases);
+      const words = OUTAGE_PHASES.map((phase) => {
+        const times = seen.filter((one) => one.phase === phase).map(({ ms }) => ms);
+        if (times.length === 0) return `${PHASE_NAMES[phase]} not seen`;
+        const part = times.length < trials.length ? ` (seen in ${times.length})` : '';
+        return `${PHASE_NAMES[phase]} ${formatMs(median(times))}${part}`;
+      });
+      return `  medians of ${trials.length} outages (${subject}): ${words.join(', ')}`;
+    });
+}
+
+function median(times: readonly number[]): number {
+  const sorted = times.toSorted((one, other) => one - other);
+  const middle = (sorted.length - 1) / 2;
+  return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
+}

@@ -1,0 +1,97 @@
+import Table from 'cli-table3';
+import type { Report } from '../../core/verdict/report.ts';
+import { exitCodes } from '../../core/verdict/verdict.ts';
+import { clopperPearson } from '../../judge/statistics/clopper-pearson.ts';
+import { formatRateInterval } from '../../judge/statistics/format-rate.ts';
+import { formatTrialSummary } from '../../judge/statistics/format-summary.ts';
+import { judgeTrials } from '../../judge/statistics/judge-trials.ts';
+import { summarizeTrials } from '../../judge/statistics/summarize-trials.ts';
+import {
+  type TrialJudgement,
+  type TrialResult,
+  trialResultOf,
+} from '../../judge/statistics/trial-result.ts';
+import { trialOf } from '../facts/trial-of.ts';
+import { damageNote, formatSubject } from '../text/format.ts';
+import { phaseMedians } from './phase-medians.ts';
+
+/**
+ * A table of several trials of one scenario. Each assertion has its values with their spread, and
+ * its violation rate with a confidence bound.
+ */
+export function trialsReport(reports: readonly Report[]): string {
+  const [first] = reports;
+  if (first === undefined) return '';
+  const results = reports.map(trialResultOf);
+  const { title, scenario } = first.history.header;
+  return [
+    `${title}  (${scenario}, ${countVerdicts(results)})`,
+    trialsTable(results),
+    ...damageLines(results),
+    ...phaseMedians(reports),
+  ].join('\n');
+}
+
+function damageLines(results: readonly TrialResult[]): readonly string[] {
+  const damaged = results.flatMap(({ run, damage }) =>
+    damage === undefined ? [] : `${run}: ${damage.join('; ')}`,
+  );
+  if (damaged.length === 0) return [];
+  return [`damage in ${damaged.length} of ${results.length} trials, such as ${damaged[0]}`];
+}
+
+/** `10 trials: 9 pass, 1 fail`. */
+export function countVerdicts(results: readonly TrialResult[]): string {
+  const counts = [...Map.groupBy(results, ({ verdict }) => verdict)].map(
+    ([kind, all]) => `${all.length} ${kind}${damageNote(all)}`,
+  );
+  return `${results.length} ${results.length === 1 ? 'trial' : 'trials'}: ${counts.join(', ')}`;
+}
+
+export const TRIALS_HEAD = ['measure', 'subject', 'value', 'violated'] as const;
+
+export function trialsTable(results: readonly TrialResult[]): string {
+  const table = new Table({
+    head: [...TRIALS_HEAD],
+    style: { head: [], border: [], compact: true },
+    wordWrap: true,
+    colWidths: [17, 16, 44, 24],
+  });
+  table.push(...trialsRows(results));
+  return table.toString();
+}
+
+/** One row for each assertion and subject, with the columns of `TRIALS_HEAD`. */
+export function trialsRows(results: readonly TrialResult[]): readonly string[][] {
+  const rows = Map.groupBy(
+    results.flatMap(({ judgements }) => judgements),
+    ({ expectation: { measure, atMost, rate }, finding }) =>
+      [measure, atMost, JSON.stringify(rate), formatSubject(finding.subject)].join('\n'),
+  );
+  return [...rows.values()].flatMap((all) => {
+    const [one] = all;
+    return one === undefined ? [] : [rowOf(one, all)];
+  });
+}
+
+function rowOf(one: TrialJudgement, all: readonly TrialJudgement[]): string[] {
+  const summary = summarizeTrials(all.map(({ finding }) => trialOf(finding)));
+  const decided = all
+    .map(({ asTrial, verdict }) => asTrial ?? verdict)
+    .filter((kind) => kind !== 'unknown');
+  const violated = decided.filter((kind) => kind === 'fail').length;
+  const rate =
+    decided.length === 0 ? 'unknown' : formatRateInterval(clopperPearson(violated, decided.length));
+  const subject = formatSubject(one.finding.subject);
+  return [one.expectation.measure, subject, formatTrialSummary(summary, one), rate];
+}
+
+/**
+ * Prints the verdict of each assertion on a rate over all trials, and returns their common exit
+ * code.
+ */
+export function concludeTrials(reports: readonly Report[], print: (line: string) => void): number {
+  const { kind, rates } = judgeTrials(reports);
+  for (const rate of rates) print(`${rate.kind} over all trials: ${rate.because}`);
+  return exitCodes[kind];
+}

@@ -1,0 +1,141 @@
+import type { History } from '../core/history/events.ts';
+import { downNodesIn } from '../core/verdict/down-nodes.ts';
+import type { Finding } from '../core/verdict/measure.ts';
+import type { Report } from '../core/verdict/report.ts';
+import { exitCodes } from '../core/verdict/verdict.ts';
+import type { SplitOutage } from '../judge/measures/recovery/outage-phases.ts';
+import { type FaultFacts, faultsOf } from './facts/faults.ts';
+import { reportedSettings } from './facts/ignored-settings.ts';
+import { overrun, phaseProof, reportedOutages } from './facts/phases.ts';
+import { RESULTS_VERSION, type Results } from './results-schema.ts';
+import { summaryOf } from './text/summary.ts';
+
+/** The contents of results.json. Times are in milliseconds. */
+export function jsonReport(report: Report): Results {
+  const { history, measurements, verdict } = report;
+  const { header, events } = history;
+  const settings = reportedSettings(history);
+  const down = downNodesIn(history).map(({ evidence: _, ...node }) => node);
+  const outages = reportedOutages(report).map((outage) => outageValue(outage, history));
+  return {
+    format: 'blackstart-results',
+    version: RESULTS_VERSION,
+    run: header.run,
+    scenario: header.scenario,
+    title: header.title,
+    seed: header.seed,
+    startedAt: header.startedAt,
+    durationMs: events.endMs,
+    topology: { name: header.topology.name, machines: [...header.topology.machines] },
+    workloads: header.workloads.map(
+      ({ name, system, vocabulary, lanes: clients, intervalMs, deadlineMs }) => ({
+        name,
+        system,
+        vocabulary,
+        clients,
+        intervalMs,
+        deadlineMs,
+      }),
+    ),
+    verdict: verdict.kind,
+    because: verdict.because,
+    ...(verdict.hint === undefined ? {} : { hint: verdict.hint }),
+    exitCode: exitCodes[verdict.kind],
+    doubts: [...verdict.doubts],
+    ...(verdict.damage === undefined ? {} : { damage: [...verdict.damage] }),
+    ...(down.length === 0 ? {} : { down }),
+    summary: summaryOf(report),
+    expectations: verdict.judgements.map((judgement) => ({
+      measure: judgement.measure.name,
+      atMost: judgement.expectation.atMost,
+      unit: judgement.measure.unit,
+      verdict: judgement.verdict,
+      because: judgement.because,
+      ...(judgement.asTrial !== undefined && { asTrial: judgement.asTrial }),
+      finding: findingValue(judgement.finding),
+    })),
+    ...(verdict.notApplicable && {
+      notApplicable: verdict.notApplicable.map(({ measure, expectation, subject, because }) => ({
+        measure: measure.name,
+        unit: measure.unit,
+        atMost: expectation.atMost,
+        subject,
+        because,
+      })),
+    }),
+    measurements: measurements.flatMap(({ measure, findings }) =>
+      findings.map((finding) => ({
+        measure: measure.name,
+        unit: measure.unit,
+        ...findingValue(finding),
+      })),
+    ),
+    blows: faultsOf(history).map(faultValue),
+    ...(outages.length === 0 ? {} : { outages }),
+    ...(settings.length === 0 ? {} : { settings: [...settings] }),
+    replay: header.replay,
+    versions: header.versions,
+  };
+}
+
+/**
+ * Copies only the fields that the schema has, whatever else a measure added. The evidence stays in
+ * the history; only its size is given here.
+ */
+function findingValue(finding: Finding): Results['expectations'][number]['finding'] {
+  const { status, subject, note, evidence, notApplicable } = finding;
+  const base = {
+    subject,
+    note,
+    evidenceCount: evidence.length,
+    ...(notApplicable && { notApplicable }),
+  };
+  switch (status) {
+    case 'known':
+      return { ...base, status, value: finding.value, resolution: finding.resolution };
+    case 'censored':
+      return { ...base, status, atLeast: finding.atLeast, resolution: finding.resolution };
+    case 'unknown':
+      return { ...base, status, reason: finding.reason };
+  }
+}
+
+function faultValue({ index, step, from, to, ...facts }: FaultFacts): Results['blows'][number] {
+  const { fault, target, machines, note, injectedProofs, healedProofs } = facts;
+  const areProven = [injectedProofs, healedProofs].every(
+    (proofs) => proofs.length > 0 && proofs.every(({ holds }) => holds),
+  );
+  return {
+    blow: index,
+    ...(step === undefined ? {} : { step }),
+    fault,
+    target,
+    machines: [...machines],
+    ...(note === undefined ? {} : { note }),
+    ...(from === undefined ? {} : { fromMs: from }),
+    ...(to === undefined ? {} : { toMs: to }),
+    proven: areProven,
+    ...(facts.results.length > 0 && { results: [...facts.results] }),
+  };
+}
+
+function outageValue(
+  outage: SplitOutage,
+  history: History,
+): NonNullable<Results['outages']>[number] {
+  const { subject, outageMs, way, foretold } = outage;
+  const late = overrun(outage);
+  const phases = outage.phases.map((one) => {
+    if (one.status === 'not seen') return one;
+    const { evidence: _, ...seen } = one;
+    return { ...seen, proof: phaseProof(history, one) };
+  });
+  return {
+    subject,
+    outageMs,
+    phases,
+    ...(way === undefined ? {} : { way }),
+    ...(foretold === undefined ? {} : { foretold }),
+    ...(late === undefined ? {} : { overrun: late }),
+  };
+}

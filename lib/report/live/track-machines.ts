@@ -1,0 +1,55 @@
+import type { EventOf } from '../../core/history/history.ts';
+import type { FaultState, MachineState, ReportedRole } from './state.ts';
+
+/** The faults that keep a machine's power off while they are active. */
+export const powerFaults: ReadonlySet<string> = new Set([
+  'power-cycle',
+  'reboot',
+  'disk-wipe',
+  'replace',
+]);
+
+/** Tracks the roles that machines report. */
+export interface MachinesTrack {
+  record(event: EventOf<'observation'>): void;
+  at(t: number, injections: readonly FaultState[]): readonly MachineState[];
+}
+
+interface Held extends Omit<ReportedRole, 'forMs'> {
+  readonly since: number;
+}
+
+/** Creates a tracker without any observations. */
+export function trackMachines(names: readonly string[]): MachinesTrack {
+  const roles = new Map(names.map((name) => [name, new Map<string, Held>()]));
+  return {
+    record: (event) => {
+      const { t, machine, system } = event;
+      const is = reportedRoleOf(event);
+      const own = roles.get(machine);
+      if (own?.get(system)?.is !== is) own?.set(system, { system, is, since: t });
+    },
+    at: (t, injections) =>
+      [...roles].map(([name, own]) => {
+        const under = injections.filter(
+          ({ machines, stage }) =>
+            machines.includes(name) && (stage.is === 'falling' || stage.is === 'in force'),
+        );
+        return {
+          name,
+          power: under.some(takesPower) ? 'off' : 'on',
+          claims: [...own.values()].map(({ since, ...claim }) => ({ ...claim, forMs: t - since })),
+          harms: under.map(({ fault, number }) => ({ fault, number })),
+        };
+      }),
+  };
+}
+
+const takesPower = ({ fault, stage }: FaultState): boolean =>
+  stage.is === 'in force' && powerFaults.has(fault);
+
+function reportedRoleOf({ reachable, role }: EventOf<'observation'>): ReportedRole['is'] {
+  if (!reachable) return 'silent';
+  if (role === 'unknown') return 'runs';
+  return role === 'primary' || role === 'replica' ? role : 'no role';
+}

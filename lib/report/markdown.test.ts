@@ -1,0 +1,123 @@
+import { expect, test } from 'vitest';
+import { type Report, reportOf } from '../core/verdict/report.ts';
+import { measures } from '../judge/measures/index.ts';
+import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
+import type { ToySettings } from '../platforms/simulated/toy-cluster.ts';
+import { markdownReport } from './markdown.ts';
+import { endedAs } from './testing/ended-as.ts';
+import { known, literalReport, oneKill } from './testing/literal-report.ts';
+import { escapeMarkdown, fenced } from './text/escape-markdown.ts';
+
+async function toyReport(dials: Partial<ToySettings> = {}): Promise<Report> {
+  const { history } = await runInMemory({ dials });
+  return reportOf(history, measures);
+}
+
+/** The cells of each row of the one table. */
+const rowsOf = (markdown: string): readonly string[][] =>
+  markdown
+    .split('\n')
+    .filter((line) => line.startsWith('| '))
+    .map((line) =>
+      line
+        .split(/(?<!\\)\|/)
+        .slice(1, -1)
+        .map((cell) => cell.trim()),
+    );
+
+test('a run has its verdict, a summary, a row for each service, and the replay command', () => {
+  const report = literalReport({
+    events: oneKill,
+    findings: {
+      'rto.all': [known(5_430), { ...known(6_000), subject: { blow: 1, workload: 'set' } }],
+      'rto.redundancy': [{ ...known(13_100), subject: { blow: 0, system: 'toy' } }],
+      'lost-writes': [{ ...known(0), subject: { workload: 'set' } }],
+    },
+    limits: { 'rto.all': 7_500, 'lost-writes': 0 },
+  });
+  expect(markdownReport(report)).toBe(`### ✓ pass: A toy cluster loses a node (toy-kill)
+
+toy-1 was killed for 5.00 s. Service was stable again 6.00 s after fault 2 (RTO limit 7.50 s). There were no acknowledged writes.
+
+| Service | RTO | Lost writes | Full redundancy |
+| --- | --- | --- | --- |
+| set (toy) | ✓ up to 6.00 s after fault 2 (limit 7.50 s) | ✓ 0 (none allowed) | 13.10 s |
+
+To run it again:
+
+\`\`\`sh
+blackstart run toy-kill --seed 1
+\`\`\`
+
+Run a-run, seed 1, 2026-01-01T00:00:00.000Z
+`);
+});
+
+test('each failed assertion is listed with its reason', async () => {
+  const markdown = markdownReport(await toyReport({ electionMs: 4_000 }));
+  expect(markdown).toMatch(/^### ✕ fail: /);
+  expect(markdown).toMatch(
+    /\*\*Failed:\*\*\n\n- set, fault 1: rto.any is 4.\d\d s, expected at most 2.00 s; operations failed .*\n- set, fault 1: rto.all/,
+  );
+  expect(rowsOf(markdown)[2]).toContainEqual(expect.stringMatching(/^✕ 4.\d\d s .*limit 2.00 s/));
+});
+
+test('a service that never recovered is shown as longer than the recording, never as a time', async () => {
+  const [, , row = []] = rowsOf(markdownReport(await toyReport({ recovery: 'never' })));
+  expect(row[1]).toMatch(/^✕ \\> \d/);
+});
+
+test('an inconclusive run says why, and has no tick in any cell', async () => {
+  const markdown = markdownReport(await toyReport({ harms: 'ignored' }));
+  expect(markdown).toMatch(/^### \? unknown: /);
+  expect(markdown).toMatch(/\*\*Inconclusive:\*\*\n\n- fault 1 .* injection not proven/);
+  expect(markdown).not.toContain('✓');
+});
+
+test('a run that was skipped or ended in an error says what to do, and shows no measurements', async () => {
+  const { history } = await runInMemory();
+  const skipped = markdownReport(endedAs('skipped', history));
+  expect(skipped).toMatch(/^### – skipped: /);
+  expect(skipped).toContain('**skipped:** no \\<engine\\> \\| answered');
+  expect(skipped).toContain('**What to do:** start one');
+  expect(rowsOf(skipped)).toEqual([]);
+  expect(markdownReport(endedAs('error', history))).toContain('**error:** no \\<engine\\>');
+});
+
+test('no text of a run becomes markup or a mention, or breaks the table', () => {
+  const words = 'a|b\n<img src=x> `c` *d* [e](f) @someone #12 https://example.org';
+  const report = literalReport({
+    header: { title: words },
+    events: oneKill,
+    findings: { 'rto.all': [{ ...known(9_000, words), subject: { workload: 'set' } }] },
+    limits: { 'rto.all': 1 },
+    kind: 'fail',
+  });
+  const markdown = markdownReport(report);
+  for (const markup of [/(?<!\\)<img/, /(?<!\\)`c/, /(?<!\\)\*d/, /(?<!\\)\[e/, /@some/, /#12/]) {
+    expect(markdown).not.toMatch(markup);
+  }
+  expect(markdown).not.toContain('https:');
+  expect(markdown).toContain('a\\|b \\<img');
+  for (const row of rowsOf(markdown)) expect(row).toHaveLength(2);
+});
+
+test('a hundred reasons are shortened to ten and a count', () => {
+  const findings = Array.from({ length: 100 }, (_, injection) => ({
+    ...known(9_000),
+    subject: { blow: injection, workload: 'set' },
+  }));
+  const report = literalReport({
+    findings: { 'rto.all': findings },
+    limits: { 'rto.all': 1 },
+    kind: 'fail',
+  });
+  expect(markdownReport(report).match(/^- set, fault/gm)).toHaveLength(10);
+  expect(markdownReport(report)).toContain('- and 90 more');
+});
+
+test('escaped text keeps its characters, and a fence is longer than the backticks inside it', () => {
+  expect(escapeMarkdown('rto.all is 4.2 s (bound 2 s)')).toBe('rto.all is 4.2 s (bound 2 s)');
+  expect(escapeMarkdown('a\u001b[31m')).toBe('a \\[31m');
+  expect(fenced('a ``` b')).toBe('````\na ``` b\n````');
+});

@@ -1,0 +1,145 @@
+import type { WorkloadFacts } from '../../core/history/history.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import { afterEntry, formatFault } from '../../core/verdict/format-subject.ts';
+import { amountOf, type Finding } from '../../core/verdict/measure.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import { clientImpactOf } from '../../judge/measures/availability/client-impact.ts';
+import { findingsOf, limitOf, shownFinding } from '../facts/findings.ts';
+import { impactClauses } from './client-impact.ts';
+import { listed, operationWords } from './wording.ts';
+
+/** What the clients of a run had, and when they had recovered, as sentences without a full stop. */
+export function downtimeSentences(report: Report): readonly string[] {
+  const { header, events } = report.history;
+  if (events.of('injected').length === 0) return [];
+  const services = header.workloads.map((workload) => downtimeOf(report, workload));
+  const [only] = services;
+  if (only === undefined || services.length > 1) return manyServices(services);
+  return oneService(only).map((text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}`);
+}
+
+interface Downtime {
+  readonly workload: WorkloadFacts;
+  /** The RTO of each fault. */
+  readonly findings: readonly Finding[];
+  /** The worst RTO that was measured. */
+  readonly worst: Finding | undefined;
+  /** What it counts from: `after fault 2`. */
+  readonly after: string;
+  readonly limitMs: number | undefined;
+  /** What its clients had. Empty if they noticed nothing. */
+  readonly impact: readonly string[];
+  /** Whether it did not recover by itself, or exceeded a limit on its availability. */
+  readonly isBad: boolean;
+}
+
+function downtimeOf(report: Report, workload: WorkloadFacts): Downtime {
+  const isOwn = ({ subject }: Finding): boolean => subject.workload === workload.name;
+  const findings = findingsOf(report, 'rto.all').filter(isOwn);
+  const worst = shownFinding(
+    report,
+    'rto.all',
+    findings.filter(({ status }) => status !== 'unknown'),
+  );
+  const impact = clientImpactOf(report.history, workload);
+  const isOverLimit = report.verdict.judgements.some(
+    ({ measure, finding, expectation }) =>
+      measure.kind === 'timing' && isOwn(finding) && amountOf(finding) > expectation.atMost,
+  );
+  const isBad = worst?.status === 'censored' || isOverLimit;
+  // Among several services, the errors of one that kept its limits are of little interest.
+  const isBrief = !isBad && report.history.header.workloads.length > 1;
+  const subject = worst?.subject ?? {};
+  return {
+    workload,
+    findings,
+    worst,
+    after:
+      findings.length > 1
+        ? `after ${formatFault(subject, report.history)}`
+        : afterEntry(subject, report.history),
+    limitMs: worst && limitOf(report, 'rto.all', worst),
+    impact:
+      impact === undefined
+        ? []
+        : impactClauses(isBrief ? { ...impact, errors: [] } : impact, workload),
+    isBad,
+  };
+}
+
+function oneService(service: Downtime): readonly string[] {
+  const { workload, findings, worst } = service;
+  const what = operationWords(workload.vocabulary);
+  const account = accountOf(service);
+  const reasons = findings.flatMap((one) => (one.status === 'unknown' ? one.reason : []));
+  if (!isUnknown(service)) return account.length > 0 ? account : [`${what} had no downtime`];
+  const part = worst === undefined ? '' : ` for ${reasons.length} of ${findings.length} faults`;
+  const why = reasons.length === 0 ? '' : `: ${reasons[0]}`;
+  return [`the downtime of ${what} is unknown${part}${why}`, ...account];
+}
+
+const isUnknown = ({ findings }: Downtime): boolean =>
+  findings.length === 0 || findings.some(({ status }) => status === 'unknown');
+
+/** The RTO counts from a fault, and a single error prolongs it. So it is a point in time, and not the downtime. */
+function accountOf({ impact, findings, worst, after, limitMs }: Downtime): readonly string[] {
+  if (worst === undefined || (worst.status === 'known' && worst.value === 0)) return impact;
+  const when = `${formatMs(amountOf(worst))} ${after}`;
+  const limit = limitMs === undefined ? '' : ` (RTO limit ${formatMs(limitMs)})`;
+  // The fault that exceeded its limit need not be the last one.
+  const isOpen = findings.some((one) => one.status === 'censored' && !one.isHealedFirst);
+  const later = isOpen ? ', but had not recovered from another fault when the recording ended' : '';
+  if (worst.status !== 'censored')
+    return [...impact, `service was stable again ${when}${limit || ' (RTO)'}${later}`];
+  return [
+    ...impact,
+    worst.isHealedFirst
+      ? `service was stable again ${when}, only once that had ended${limit}`
+      : `service had not recovered when the recording ended, ${when}${limit}`,
+  ];
+}
+
+/** Bad news comes first. Without any, only the slowest service is described. */
+function manyServices(services: readonly Downtime[]): readonly string[] {
+  const bad = services.filter((one) => one.isBad && accountOf(one).length > 0);
+  const unknown = services.filter(isUnknown);
+  const others = services
+    .filter((one) => !bad.includes(one) && !unknown.includes(one))
+    .map((one) => ({ ...one, name: one.workload.name, ms: one.worst ? amountOf(one.worst) : 0 }))
+    .sort((one, other) => other.ms - one.ms);
+  const slowest = others
+    .slice(0, bad.length === 0 ? 1 : 0)
+    .filter(({ impact }) => impact.length > 0);
+  const names = unknown.map(({ workload }) => workload.name);
+  return [
+    ...bad.map((one) => about(one, accountOf(one))),
+    ...(names.length === 0 ? [] : [`The downtime of ${listed(names)} is unknown`]),
+    ...recovered(others, services.length),
+    ...slowest.map((one) => about(one, one.impact)),
+  ];
+}
+
+const about = ({ workload }: Downtime, clauses: readonly string[]): string =>
+  `For "${workload.name}", ${clauses.join('; ')}`;
+
+interface Recovered {
+  readonly name: string;
+  readonly ms: number;
+  readonly limitMs: number | undefined;
+}
+
+/** `All 7 services recovered within their limits; the slowest was "messages" (RTO 10.06 s)`. The slowest comes first. */
+function recovered(services: readonly Recovered[], total: number): readonly string[] {
+  const [slowest] = services;
+  if (slowest === undefined) return [];
+  const { length } = services;
+  const all = length === 2 ? 'Both services' : `All ${length} services`;
+  const others = length === 1 ? `The service "${slowest.name}"` : `The other ${length} services`;
+  const subject = length === total ? all : others;
+  if (slowest.ms === 0) return [`${subject} had no downtime`];
+  if (length === 1) return [`${subject} recovered in ${formatMs(slowest.ms)}`];
+  const haveLimits = services.every(({ limitMs }) => limitMs !== undefined);
+  return [
+    `${subject} ${haveLimits ? 'recovered within their limits' : length === total ? 'recovered' : 'exceeded no limit'}; the slowest was "${slowest.name}" (RTO ${formatMs(slowest.ms)})`,
+  ];
+}

@@ -1,0 +1,69 @@
+import type { Progress } from '../core/async/progress.ts';
+import type { PlannedScript } from '../core/cluster/compose-plan.ts';
+import { HarnessError } from '../core/errors/errors.ts';
+import type { Findings } from '../deployment/init/findings.ts';
+import { machinesFor } from '../deployment/init/machines.ts';
+import { discover } from '../deployment/init/running/discover.ts';
+import { compose } from '../deployment/topology.ts';
+import type { ReadProject } from '../platforms/compose/project/secrets.ts';
+import { helperRun } from '../platforms/docker/api/labels.ts';
+import { dockerPlatform } from '../platforms/docker/docker-platform.ts';
+import { type PrepareOptions, prepareRun } from './prepare-run.ts';
+
+export interface InspectOptions extends Pick<PrepareOptions, 'confirm' | 'signal'> {
+  readonly progress: Progress;
+  readonly script: PlannedScript | undefined;
+}
+
+/** The user has had no place yet to ask for more time. */
+const SLOW_START_MS = 300_000;
+
+/**
+ * Starts a user's project on machines as a run does, finds its systems, and removes it again.
+ *
+ * @throws HarnessError if it cannot be started
+ */
+export async function inspectProject(
+  read: ReadProject,
+  { script, ...how }: InspectOptions,
+): Promise<Findings> {
+  const { progress, signal } = how;
+  const options = {
+    ...read.source,
+    machines: machinesFor(read.project),
+    systems: {},
+    startWithin: SLOW_START_MS,
+  };
+  const topology = compose(options);
+  const scenario = { name: 'init', title: '', topology, workloads: [], schedule: [], expect: [] };
+  const { ready, projectImages, medium, needs, skipped } = await prepareRun(scenario, how);
+  if (skipped !== undefined) throw new HarnessError(skipped.code, skipped.message, skipped);
+  const subnet = process.env['BLACKSTART_SUBNET'];
+  const platform = dockerPlatform({
+    ...ready,
+    keep: 'no',
+    diskStore: medium,
+    projectImages,
+    subnet,
+  });
+  const { clock, isBusy: isHostBusy } = platform;
+  const startedAt = clock.now();
+  const { run } = helperRun('init');
+  await using cluster = await platform.provision(topology, {
+    run,
+    progress,
+    signal,
+    needs,
+    onLog: () => undefined,
+  });
+  const { machines, inspector } = cluster;
+  const { compose: plan } = topology;
+  if (inspector === undefined || plan === undefined)
+    throw new RangeError('expected a Compose project');
+  const findings = await discover(
+    { read, options, plan, machines, inspector, startedAt, clock, progress, signal, isHostBusy },
+    script,
+  );
+  progress('removing the containers');
+  return findings;
+}

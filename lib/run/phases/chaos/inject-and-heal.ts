@@ -1,0 +1,376 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Clock } from '../../../core/async/clock.ts';
+import type { Progress } from '../../../core/async/progress.ts';
+import { type Random, seededRandom } from '../../../core/async/random.ts';
+import type { UndoStack } from '../../../core/async/undo.ts';
+import { beginWait } from '../../../core/async/waits.ts';
+import type { Capability } from '../../../core/cluster/capability.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import { awaitStartup } from '../../../core/cluster/service-startup.ts';
+import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
+import { extentOf } from '../../../core/history/fault-extent.ts';
+import type { EventOf, Proof, Recorder } from '../../../core/history/history.ts';
+import { anyFailed } from '../../../core/history/step-result.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import type { FaultContext } from '../../../core/model/fault.ts';
+import { scopeOf } from '../../../core/model/fault-scope.ts';
+import type { Fencing } from '../../../core/model/fencing.ts';
+import type { Cluster } from '../../../core/model/platform.ts';
+import type { AfterTick, Injection } from '../../../core/model/schedule.ts';
+import { entryName, isStep, recordedSettings } from '../../../core/model/step.ts';
+import {
+  type Candidates,
+  describeTarget,
+  machinesFor,
+  resolveTarget,
+  type Serving,
+  type Target,
+} from '../../../core/model/target.ts';
+import { reportedStateIn } from '../../../core/model/target-reference.ts';
+import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
+import { awaitTick, type TickWatch } from './await-tick.ts';
+import type { CheckedFault } from './check-schedule.ts';
+import { performStep } from './perform-step.ts';
+
+export interface InjectAndHealOptions {
+  readonly run: string;
+  readonly seed: number;
+  readonly clock: Clock;
+  readonly timeline: Timeline;
+  readonly recorder: Recorder;
+  readonly progress: Progress;
+  readonly random: Random;
+  readonly cluster: Cluster;
+  /** Returns the latest observations of each system's machines. */
+  readonly observations: () => Candidates['observations'];
+  readonly expectedServices: FaultContext['expectedServices'];
+  readonly redundancyOf?: FaultContext['redundancyOf'];
+  /** Finds the machines that carry the load, if this fault needs them. Absent before the load starts. */
+  readonly findServing?: ((injection: Injection) => Promise<Serving | undefined>) | undefined;
+  /** The result of that, for one fault. */
+  readonly serving?: Serving | undefined;
+  /** Whether clients have noticed a fault that began at this time, and are served reliably again. */
+  readonly isServedSince?: ((at: number) => boolean) | undefined;
+  readonly fencing?: Fencing | undefined;
+  /** The timers that faults wait for. */
+  readonly timers?: readonly SystemTimer[] | undefined;
+  readonly undo: UndoStack;
+  readonly signal?: AbortSignal | undefined;
+  /** Ends the fault early. It is healed and proven to be over, as at its planned end. */
+  readonly cure?: AbortSignal | undefined;
+  /** If given, a timer that was not seen to tick is reported here, and does not make the fault unproven. */
+  readonly onMissedTick?: (() => void) | undefined;
+}
+
+/** The names of the target machines, grouped by step. Empty if no machine matches. */
+export type Steps = readonly (readonly string[])[];
+
+/** Resolves a target with the current observations. */
+export const resolveTargetNow = (
+  target: Target,
+  {
+    cluster,
+    observations,
+    serving,
+    random,
+  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'serving' | 'random'>,
+): Steps =>
+  resolveTarget(target, {
+    machines: machinesFor(target, cluster.machines),
+    observations: observations(),
+    serving,
+    random,
+  });
+
+/** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */
+export async function injectAndHeal(
+  checked: CheckedFault,
+  index: number,
+  steps: Steps,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { clock, cure } = options;
+  const { order } = checked.blow.target;
+  if (order.order === 'together') {
+    const [chosen = []] = steps;
+    return injectStep(checked, { index, step: undefined, chosen }, options);
+  }
+  if (steps.length === 0)
+    return injectStep(checked, { index, step: undefined, chosen: [] }, options);
+  const under: Promise<void>[] = [];
+  const startedAt = clock.now();
+  // An operator does not go on to the next machine after a command has failed.
+  let hasFailed = false;
+  const recorder: Recorder = {
+    record: (event) => {
+      options.recorder.record(event);
+      hasFailed ||= event.type === 'healed' && anyFailed(event.results);
+    },
+  };
+  for (const [step, chosen] of steps.entries()) {
+    if (cure?.aborted === true || hasFailed) break;
+    const hitting = injectStep(checked, { index, step, chosen }, { ...options, recorder });
+    if (order.order === 'rolling') await hitting;
+    else if (order.order === 'staggered') {
+      hitting.catch(() => 'thrown by Promise.all below');
+      under.push(hitting);
+      if (step + 1 < steps.length) {
+        await untilHealDue(startedAt + (step + 1) * order.everyMs - clock.now(), options);
+      }
+    }
+  }
+  await Promise.all(under);
+}
+
+/** Sleeps for `ms`, or until the fault is ended early. */
+async function untilHealDue(
+  ms: number,
+  { clock, signal, cure }: Pick<InjectAndHealOptions, 'clock' | 'signal' | 'cure'>,
+): Promise<void> {
+  if (cure === undefined) return clock.sleep(ms, signal);
+  const either = AbortSignal.any([cure, ...(signal === undefined ? [] : [signal])]);
+  await clock.sleep(ms, either).catch((error: unknown) => {
+    if (signal?.aborted === true || !cure.aborted) throw error;
+  });
+}
+
+const POLL_MS = 100;
+
+/** Sleeps until clients are served again after a fault at `from`, at most until `dueAt`. */
+async function untilServed(
+  from: number,
+  dueAt: number,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { clock, cure, isServedSince } = options;
+  while (clock.now() < dueAt && cure?.aborted !== true && isServedSince?.(from) !== true)
+    await untilHealDue(Math.min(POLL_MS, dueAt - clock.now()), options);
+}
+
+const recordedServing = (serving: Serving | undefined): Pick<EventOf<'blow'>, 'serving'> =>
+  serving === undefined || serving.size === 0
+    ? {}
+    : { serving: Object.fromEntries([...serving].map(([system, busy]) => [system, [...busy]])) };
+
+interface InjectionStep {
+  readonly index: number;
+  /** Undefined if all machines are targeted at once. */
+  readonly step: number | undefined;
+  /** Names of the machines. */
+  readonly chosen: readonly string[];
+}
+
+/** Runs one step of a fault, from its journal entry to the proof that it is healed. */
+async function injectStep(
+  { blow, fault }: CheckedFault,
+  { index, step, chosen }: InjectionStep,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { run, seed, clock, timeline, recorder, progress, cluster, undo } = options;
+  const { target, fault: spec } = blow;
+  const place = step === undefined ? { index } : { index, step };
+  const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
+  const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
+  const scope = scopeOf(fault, target);
+  const found = contextOf(target, chosen, { ...options, id, random });
+  const all =
+    scope.service === undefined
+      ? { ...found, services: found.machines.flatMap(({ services }) => services) }
+      : found;
+  const meant = all.services.map(nameOf);
+  await using ticking = blow.tick && (await untilTick({ ...blow.tick, ...scope }, all, options));
+  const entry: EventOf<'blow'> = {
+    t: timeline.now(),
+    type: 'blow',
+    ...place,
+    fault: spec.kind,
+    settings: recordedSettings(spec),
+    target: describeTarget(target),
+    machines: all.machines.map(({ name }) => name),
+    ...(scope.service === undefined ? {} : { services: meant }),
+    ...(scope.note === undefined ? {} : { note: scope.note }),
+    // The load moves from one step to the next.
+    ...(step === undefined && recordedServing(options.serving)),
+  };
+  recorder.record(entry);
+  if (all.machines.length === 0) return;
+  const name = entryName(spec.kind, index, step);
+  const planned = `${spec.kind} ${extentOf(entry).where}`;
+  if (isStep(spec.kind)) {
+    progress(`${name}: ${planned}`);
+    const { withinMs } = spec.settings;
+    using _wait = beginWait(
+      clock,
+      `${name} ends`,
+      typeof withinMs === 'number' ? withinMs : undefined,
+    );
+    return await performStep(fault, all, { ...options, place });
+  }
+  const idle = fault.affects === 'services' ? await stoppedAmong(all.services) : [];
+  const context = { ...all, services: all.services.filter((service) => !idle.includes(service)) };
+  if (context.services.length === 0 && idle.length > 0) {
+    const proofs = idle.map(alreadyDownProof);
+    recorder.record({ t: timeline.now(), type: 'injected', ...place, uncertaintyMs: 0, proofs });
+    return;
+  }
+  progress(`${name}: ${planned}`);
+  await cluster.journal.begin({ id, fault: spec, machines: chosen, services: meant });
+  const heal = undo.defer(planned, async () => {
+    await fault.heal(context);
+    await cluster.journal.finish(id);
+  });
+  const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault.needs));
+  const injectedAt = clock.wallTime();
+  const active = await fault.inject(context).catch(async (error: unknown) => {
+    // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
+    // fault must be healed now. If that fails, it is retried and reported at the end.
+    if (options.cure !== undefined) {
+      const proofs = [failedProof('the fault had been injected', error)];
+      await heal().catch((cause: unknown) =>
+        proofs.push(failedProof('the partial fault was healed', cause)),
+      );
+      recorder.record({ t: timeline.now(), type: 'healed', ...place, proofs });
+    }
+    throw error;
+  });
+  const ofFault = await proofsOrFailure(() => active.prove());
+  const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(active)) ?? {};
+  const onMissedTick = ofTick.every(({ holds }) => holds) ? undefined : options.onMissedTick;
+  onMissedTick?.();
+  recorder.record({
+    t: timeline.at(active.at),
+    type: 'injected',
+    ...place,
+    uncertaintyMs: active.uncertaintyMs,
+    ...(active.orderedAt === undefined ? {} : { orderedAt: timeline.at(active.orderedAt) }),
+    provenAt: timeline.now(),
+    ...moment,
+    proofs: [
+      ...idle.map(alreadyDownProof),
+      ...missing,
+      ...ofFault,
+      ...(onMissedTick ? [] : ofTick),
+    ],
+  });
+  const done = `${spec.kind} ${extentOf(entry, ofFault).where}`;
+  if (done !== planned) progress(`${name} is in effect: ${done}`);
+  const dueAt = active.at + spec.lastsMs;
+  {
+    using _wait = beginWait(clock, `${name} ends`, spec.lastsMs);
+    if (blow.until === 'served') await untilServed(active.at, dueAt, options);
+    else await untilHealDue(dueAt - clock.now(), options);
+  }
+  const orderedAt = timeline.now();
+  await heal();
+  const healedAt = timeline.now();
+  progress(`${name} is healed: ${done}`);
+  const prove = () => proofsOrFailure(() => active.proveHealed());
+  const proofs = [...(await (options.fencing?.undisturbed(prove) ?? prove()))];
+  recorder.record({ t: healedAt, type: 'healed', ...place, orderedAt, proofs });
+  await allAfterSettled(
+    context.services.map(async (service) => {
+      const { startedAt = Number.NEGATIVE_INFINITY } = await service.state();
+      if (startedAt >= injectedAt) await awaitStartup(service, options);
+    }),
+  );
+}
+
+function untilTick(
+  { of, afterMs, service }: AfterTick & Pick<Target, 'service'>,
+  { machines, others }: FaultContext,
+  options: InjectAndHealOptions,
+): Promise<TickWatch> {
+  const timer = options.timers?.find(({ name }) => name === of);
+  if (timer === undefined) throw new RangeError(`no timer is called ${of}`);
+  options.progress(`waiting for ${timer.tick}`);
+  const reported = options.observations().get(timer.system);
+  const isOwn = ({ name }: Machine) => reported?.has(name);
+  const primaries = [...machines, ...others].filter(
+    ({ name }) => reported?.get(name)?.role === 'primary',
+  );
+  const met = { targets: machines.filter(isOwn), others: others.filter(isOwn), primaries, service };
+  return awaitTick({ ...options, timer, met, afterMs });
+}
+
+const failedProof = (claim: string, error: unknown): Proof => ({
+  claim,
+  vantage: 'harness',
+  observed: messageOf(error),
+  holds: false,
+});
+
+const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
+
+/**
+ * The services that are not running, after another fault or their own failure. A fault cannot
+ * affect them.
+ */
+async function stoppedAmong(services: readonly Service[]): Promise<readonly Service[]> {
+  const states = await Promise.all(services.map((service) => service.state()));
+  return services.filter((_, index) => states[index]?.running === false);
+}
+
+/** A fault on disks without data has no effect, and must not count as survived. */
+async function missingDataOf(
+  machines: readonly Machine[],
+  needs: readonly Capability[],
+): Promise<readonly Proof[]> {
+  if (!needs.some((one) => one === 'disks' || one === 'faulty-disks')) return [];
+  return (
+    await allAfterSettled(machines.map(async (machine) => machine.missingData?.() ?? []))
+  ).flat();
+}
+
+const alreadyDownProof = (service: Service): Proof => ({
+  claim: `${nameOf(service)} was running when the fault was due`,
+  vantage: 'engine',
+  observed: 'it was not running',
+  holds: false,
+  alreadyDown: true,
+});
+
+/** The context of a fault. A chosen machine that lacks the targeted service is not a target. */
+function contextOf(
+  { service }: Target,
+  chosen: readonly string[],
+  {
+    id,
+    random,
+    clock,
+    cluster,
+    observations,
+    expectedServices,
+    redundancyOf,
+  }: Pick<FaultContext, 'id' | 'random'> & InjectAndHealOptions,
+): FaultContext {
+  const servicesOn = (machine: Machine) =>
+    machine.services.filter(({ name }) => service === undefined || name === service);
+  const isTarget = (machine: Machine) =>
+    chosen.includes(machine.name) && servicesOn(machine).length > 0;
+  const machines = cluster.machines.filter(isTarget);
+  return {
+    id,
+    random,
+    clock,
+    machines,
+    others: cluster.machines.filter((machine) => !isTarget(machine)),
+    services: machines.flatMap(servicesOn),
+    clients: cluster.clients,
+    reportedState: reportedStateIn(observations()),
+    observations,
+    expectedServices,
+    redundancyOf,
+  };
+}
+
+/** Turns an error while checking into a failed proof, so that it does not fail the harness. */
+async function proofsOrFailure(prove: () => Promise<readonly Proof[]>): Promise<readonly Proof[]> {
+  return prove().catch((error: unknown) => {
+    if (error instanceof HarnessError) throw error;
+    const observed = `the check failed: ${messageOf(error)}`;
+    return [
+      { claim: 'the fault has its intended effect', vantage: 'harness', observed, holds: false },
+    ];
+  });
+}

@@ -1,0 +1,43 @@
+import type { Recorder } from '../../../core/history/history.ts';
+import type { StepResult } from '../../../core/history/step-result.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import type { ConfiguredFault, FaultContext } from '../../../core/model/fault.ts';
+import { withoutSecrets } from '../../../core/text/secrets.ts';
+
+export interface PerformStepOptions {
+  readonly timeline: Timeline;
+  readonly recorder: Recorder;
+  readonly signal?: AbortSignal | undefined;
+  /** Ends the step early, and the run continues. */
+  readonly cure?: AbortSignal | undefined;
+  /** Its position in the schedule. */
+  readonly place: { readonly index: number; readonly step?: number };
+}
+
+/** Runs a step on its targets. Its start is recorded as an injection, and its end as a heal. */
+export async function performStep(
+  step: ConfiguredFault,
+  context: FaultContext,
+  { timeline, recorder, signal, cure, place }: PerformStepOptions,
+): Promise<void> {
+  const ending = AbortSignal.any([signal, cure].filter((one) => one !== undefined));
+  const active = await step.inject({ ...context, signal: ending });
+  const { at, uncertaintyMs } = active;
+  const proofs = [...(await active.prove())];
+  recorder.record({ t: timeline.at(at), type: 'injected', ...place, uncertaintyMs, proofs });
+  const results = (await active.perform?.()) ?? [];
+  signal?.throwIfAborted();
+  recorder.record({
+    t: timeline.now(),
+    type: 'healed',
+    ...place,
+    proofs: [...(await active.proveHealed())],
+    results: results.map(masked),
+  });
+}
+
+const masked = ({ output, ...result }: StepResult): StepResult => ({
+  ...result,
+  ...(result.failure !== undefined && { failure: withoutSecrets(result.failure).text }),
+  ...(output !== undefined && output !== '' && { output: withoutSecrets(output).text }),
+});

@@ -1,0 +1,120 @@
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { Clock } from '../../core/async/clock.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Service, ServiceState } from '../../core/cluster/service.ts';
+import { HarnessError } from '../../core/errors/errors.ts';
+import type { DownService } from '../../core/history/history.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { Fencing } from '../../core/model/fencing.ts';
+import type { Observer } from './observer.ts';
+
+export interface DownCheckOptions {
+  readonly clock: Clock;
+  readonly timeline: Timeline;
+  readonly observers: readonly Observer[];
+  readonly fencing?: Fencing | undefined;
+}
+
+/** The services that are expected to run, with their states before the faults or the restart. */
+export type RunningServices = ReadonlyMap<Service, ServiceState>;
+
+export const LAST_LINES = 5;
+
+/** The services that run now. Only those can fail to come back. */
+export async function runningServicesOf(machines: readonly Machine[]): Promise<RunningServices> {
+  const all = await allAfterSettled(
+    machines
+      .flatMap(({ services }) => services)
+      .map(async (service) => [service, await service.state()] as const),
+  );
+  return new Map(all.filter(([, { running }]) => running));
+}
+
+/** The expected services that are down now, with their last log lines. */
+export async function downAmong(
+  roll: RunningServices,
+  options: DownCheckOptions,
+): Promise<readonly DownService[]> {
+  const { observers, timeline } = options;
+  const own = await allAfterSettled(
+    [...roll].map(async ([service, before]) => ({
+      service,
+      found: await troubleOf(service, before, options).catch(unlessRemoved),
+    })),
+  );
+  const bySystem = Map.groupBy(own, ({ service }) => `${service.machine} ${service.system}`);
+  const down = [...bySystem.values()].flatMap((services) => {
+    const [first] = services;
+    if (first === undefined) return [];
+    const { machine, system } = first.service;
+    const observer = observers.find((one) => one.system === system);
+    const observed = observer && observedTrouble(observer, machine);
+    const troubled = services.flatMap(({ service, found }) =>
+      found === undefined ? [] : [{ service, ...found, since: observed?.since ?? found.since }],
+    );
+    // An observer sees a system on a machine as a whole, so the problem is attributed to its first
+    // service.
+    return troubled.length > 0 || observed === undefined
+      ? troubled
+      : [{ service: first.service, ...observed }];
+  });
+  return allAfterSettled(
+    down
+      // The cluster itself has ordered a fenced machine to be off.
+      .filter(({ service }) => options.fencing?.keepsOff(service.machine) !== true)
+      .map(async ({ service, since, ...how }) => ({
+        machine: service.machine,
+        service: service.name,
+        ...how,
+        sinceMs: timeline.at(since),
+        // The lines from before a power cut do not explain why it was not started again.
+        lastLines: (how.notRestarted === undefined
+          ? ((await service.lastLines().catch(unlessRemoved)) ?? [])
+          : []
+        )
+          .filter((line) => line.trim() !== '')
+          .slice(-LAST_LINES),
+      })),
+  );
+}
+
+interface Trouble extends Pick<DownService, 'state' | 'exitCode' | 'notRestarted'> {
+  /** A clock time. */
+  readonly since: number;
+}
+
+/** What Docker and the port show: the process has ended, or it was started again and does not listen. */
+async function troubleOf(
+  service: Service,
+  before: ServiceState,
+  { clock }: DownCheckOptions,
+): Promise<Trouble | undefined> {
+  const { running, exitCode, startedAt, endedAt, finished, notRestarted } = await service.state();
+  if (finished === true) return undefined;
+  const onClock = (wallTime = clock.wallTime()) => clock.now() - (clock.wallTime() - wallTime);
+  if (!running)
+    return {
+      state: 'exited',
+      exitCode,
+      since: onClock(endedAt),
+      ...(notRestarted && { notRestarted }),
+    };
+  if (startedAt === before.startedAt || service.port === undefined) return undefined;
+  if ((await service.reach()) === 'accepts') return undefined;
+  return { state: 'silent', since: onClock(startedAt) };
+}
+
+function observedTrouble({ latest, downSince }: Observer, machine: string): Trouble | undefined {
+  const since = downSince(machine);
+  if (since === undefined) return undefined;
+  if (latest.get(machine)?.reachable !== true) return { state: 'silent', since };
+  // If there is a primary, a node without a role may be a spare.
+  const hasPrimary = [...latest.values()].some(({ role }) => role === 'primary');
+  return hasPrimary ? undefined : { state: 'no-primary', since };
+}
+
+/** The owner of an attached project may remove a container. That is not the product's failure. */
+function unlessRemoved(error: unknown): undefined {
+  if (error instanceof HarnessError && error.code === 'CONTAINER_GONE') return undefined;
+  throw error;
+}

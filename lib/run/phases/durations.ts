@@ -1,0 +1,114 @@
+import { type Scenario, type Timing, timingOf } from '../../core/model/scenario.ts';
+import type { Injection } from '../../core/model/schedule.ts';
+import { isStep } from '../../core/model/step.ts';
+import { healthyForMs, steadyAtMostMs } from './health.ts';
+
+/** The minimum and maximum of a duration. */
+export interface Span {
+  readonly leastMs: number;
+  readonly mostMs: number;
+}
+
+/** The durations of the phases between forming and the final reads, according to the scenario. */
+export interface PhaseSpans {
+  readonly steady: Span;
+  readonly chaos: Span;
+  readonly settle: Span;
+}
+
+/**
+ * Uses only the timing and the schedule, so the time for injecting and proving faults is not
+ * included. A fault after recovery is injected at the earliest after one healthy stability window.
+ */
+export function phaseSpans(scenario: Scenario, jitters: readonly number[]): PhaseSpans {
+  const timing = timingOf(scenario);
+  const ends = entrySpans(scenario, jitters).map(({ end }) => end);
+  return {
+    steady: { leastMs: timing.steadyMs, mostMs: steadyAtMostMs(timing) },
+    chaos: latestOf(ends),
+    settle: settleOf(timing, healthyForMs(timing)),
+  };
+}
+
+/** When an entry of the schedule begins and ends, counted from the start of the chaos phase. */
+export interface EntrySpan {
+  readonly begin: Span;
+  readonly end: Span;
+}
+
+/** The times of every entry of the schedule. */
+export function entrySpans(scenario: Scenario, jitters: readonly number[]): readonly EntrySpan[] {
+  const well = healthyForMs(timingOf(scenario));
+  const machines = scenario.topology.machines.length;
+  let all = latestOf([]);
+  let previous = all;
+  return scenario.schedule.map((injection, index) => {
+    const due = beginOf(injection, { all, previous }, well);
+    const jitterMs = jitters[index] ?? 0;
+    const begin = { leastMs: due.leastMs + jitterMs, mostMs: due.mostMs + jitterMs };
+    const { kind, lastsMs, settings } = injection.fault;
+    const longestMs = isStep(kind) ? Number(settings['withinMs'] ?? 0) : lastsMs;
+    previous = {
+      leastMs: due.leastMs + (jitterMs + lastsFor(injection, lastsMs, machines)),
+      mostMs: due.mostMs + (jitterMs + lastsFor(injection, longestMs, machines)),
+    };
+    all = latestOf([all, previous]);
+    return { begin, end: previous };
+  });
+}
+
+const latestOf = (spans: readonly Span[]): Span => ({
+  leastMs: Math.max(0, ...spans.map(({ leastMs }) => leastMs)),
+  mostMs: Math.max(0, ...spans.map(({ mostMs }) => mostMs)),
+});
+
+const settleOf = ({ recoverWithinMs }: Timing, well: number): Span => ({
+  leastMs: Math.min(well, recoverWithinMs),
+  mostMs: recoverWithinMs,
+});
+
+/** `all` is the end of all earlier entries, and `previous` the end of the last one. */
+function beginOf(
+  { when }: Injection,
+  { all, previous }: Readonly<Record<'all' | 'previous', Span>>,
+  well: number,
+): Span {
+  if ('atMs' in when) return { leastMs: when.atMs, mostMs: when.atMs };
+  if ('afterPreviousMs' in when) {
+    const { afterPreviousMs: delayMs } = when;
+    return { leastMs: previous.leastMs + delayMs, mostMs: previous.mostMs + delayMs };
+  }
+  return {
+    leastMs: all.leastMs + Math.min(well, when.recoveredWithinMs),
+    mostMs: all.mostMs + when.recoveredWithinMs,
+  };
+}
+
+/** The time from a fault's first injection to its last heal. */
+function lastsFor(
+  { target: { selection, order } }: Injection,
+  lastsMs: number,
+  machines: number,
+): number {
+  if (order.order === 'together') return lastsMs;
+  const steps = stepsOf(selection, machines);
+  return order.order === 'rolling' ? steps * lastsMs : (steps - 1) * order.everyMs + lastsMs;
+}
+
+function stepsOf(selection: Injection['target']['selection'], machines: number): number {
+  switch (selection.select) {
+    case 'role':
+    case 'machine':
+      return 1;
+    case 'named':
+      return selection.names.length;
+    case 'some':
+      return selection.count;
+    case 'minority':
+      return Math.ceil(machines / 2) - 1;
+    case 'majority':
+      return Math.floor(machines / 2) + 1;
+    default:
+      return machines;
+  }
+}

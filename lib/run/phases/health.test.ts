@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
+import { awaitHealthy } from './health.ts';
+import type { LoadGenerator } from './load/generator.ts';
+import type { Observer } from './observer.ts';
+
+const operator = (
+  workload: string,
+  goodForMs: number,
+  lastErrors: readonly string[] = [],
+): LoadGenerator =>
+  ({ workload, goodForMs: () => goodForMs, lastErrors: () => lastErrors }) as LoadGenerator;
+
+const observer = (system: string, fullForMs: number, detail?: string): Observer =>
+  ({ system, fullForMs: () => fullForMs, detail: () => detail }) as Observer;
+
+const WANTED = { forMs: 3_000, withinMs: 500 };
+
+test('the wait ends as soon as the cluster was healthy for the required time', async () => {
+  const clock = virtualClock();
+  const witnesses = {
+    clock,
+    operators: [operator('bank', 3_000)],
+    observers: [observer('galera', 3_000, '3 of 3 synced')],
+  };
+  expect(await clock.run(() => awaitHealthy(witnesses, WANTED))).toEqual({
+    steady: true,
+    detail: 'for 3000 ms',
+  });
+});
+
+test('the wait is extended while the cluster improves, up to the maximum', async () => {
+  const waited = async (goodForMs: (now: number) => number) => {
+    const clock = virtualClock();
+    const operators = [{ ...operator('bank', 0), goodForMs: () => goodForMs(clock.now()) }];
+    const wanted = { forMs: 3_000, withinMs: 3_000, atMostMs: 9_000 };
+    const found = await clock.run(() => awaitHealthy({ clock, operators, observers: [] }, wanted));
+    return { steady: found.steady, after: Math.round(clock.now() / 100) / 10 };
+  };
+  expect(await waited((now) => now / 2)).toEqual({ steady: true, after: 6 });
+  expect(await waited((now) => now / 4)).toEqual({ steady: false, after: 9 });
+  expect(await waited(() => 500)).toEqual({ steady: false, after: 3 });
+  expect(await waited((now) => Math.min(now / 4, 1_000))).toEqual({ steady: false, after: 5 });
+});
+
+test('each unhealthy workload or system is named, with its last state', async () => {
+  const clock = virtualClock();
+  const witnesses = {
+    clock,
+    operators: [
+      operator('bank', 9_000),
+      operator('queue', 120.4, ['no answer', 'it is full']),
+      operator('cache', 0),
+    ],
+    observers: [
+      observer('galera', 9_000, '3 of 3 synced'),
+      observer('ceph', 50, 'clean'),
+      observer('rabbitmq', 0, '2 of 3 nodes run'),
+      observer('redis', 0),
+    ],
+  };
+  const { steady, detail } = await clock.run(() => awaitHealthy(witnesses, WANTED));
+  expect(steady).toBe(false);
+  expect(detail).toContain(
+    'queue has been healthy for only 120 ms (last error: no answer; and: it is full); cache is not healthy; ceph has had full redundancy for only 50 ms: clean; rabbitmq lacks full redundancy: 2 of 3 nodes run; some machines of redis were not polled yet',
+  );
+  expect(detail).not.toMatch(/bank|galera/);
+});

@@ -1,0 +1,49 @@
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { DataModel, System } from '../../../core/model/system.ts';
+import type { Workload } from '../../../core/model/workload.ts';
+import { dataModelOf } from './data-model.ts';
+
+/** A system with the machines that it runs on. */
+export interface PlacedSystem {
+  readonly system: System;
+  readonly machines: readonly Machine[];
+}
+
+/** A workload with the data model and the machines that it runs on. */
+export interface Load {
+  readonly workload: Workload;
+  readonly vocabulary: DataModel;
+  readonly machines: readonly Machine[];
+}
+
+export interface Loads {
+  readonly systems: readonly PlacedSystem[];
+  readonly loads: readonly Load[];
+}
+
+/** Matches workloads with their systems and machines. Rejects unknown names. */
+export function loadsOf(
+  workloads: readonly Workload[],
+  systems: readonly System[],
+  machines: readonly Machine[],
+): Loads {
+  const placed = systems.map((system) => ({
+    system,
+    machines: machines.filter(({ services }) =>
+      services.some((service) => service.system === system.name),
+    ),
+  }));
+  const loads = workloads.map((workload) => {
+    const dataModel = dataModelOf(workload, systems);
+    const home = placed.find(({ system }) => system.name === workload.system);
+    return { workload, vocabulary: dataModel, machines: home?.machines ?? [] };
+  });
+  return { systems: placed, loads };
+}
+
+/** The system, using `redundancyWithoutLoad` if none of these workloads runs on it. */
+export function asLoaded(placed: PlacedSystem, workloads: readonly Workload[]): PlacedSystem {
+  const { name, redundancyWithoutLoad: redundancy } = placed.system;
+  if (redundancy === undefined || workloads.some(({ system }) => system === name)) return placed;
+  return { ...placed, system: { ...placed.system, redundancy } };
+}

@@ -1,0 +1,170 @@
+import type { Clock } from '../../core/async/clock.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Recorder } from '../../core/history/history.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { Observation, Redundancy, System, Watcher } from '../../core/model/system.ts';
+import { shortList } from '../../core/text/short-list.ts';
+
+/** An unchanged redundancy is recorded again after this time, so that its duration is known. */
+const REPEAT_MS = 500;
+
+export interface ObserverOptions {
+  readonly clock: Clock;
+  readonly timeline: Timeline;
+  readonly recorder: Recorder;
+  readonly system: System;
+  readonly machines: readonly Machine[];
+  /** The machines of all systems. */
+  readonly allMachines?: readonly Machine[];
+  /** The poll interval in ms, if the machine responds within it. */
+  readonly everyMs: number;
+}
+
+/** Polls the machines of one system. */
+export interface Observer extends AsyncDisposable {
+  /** The name of the system that it watches. */
+  readonly system: string;
+  /** Starts no poll until the work is done. */
+  withoutPolls<T>(work: () => Promise<T>): Promise<T>;
+  /** The state that each machine last reported. */
+  readonly latest: ReadonlyMap<string, Observation>;
+  /** The clock time since which a machine has been unreachable, or has lost its role. */
+  downSince(machine: string): number | undefined;
+  /** For how long redundancy has been full, in ms; 0 while it is not. */
+  fullForMs(): number;
+  /** A description of the latest redundancy. Undefined until every machine has been polled. */
+  detail(): string | undefined;
+}
+
+/** Sorts observations in the order of the topology, regardless of which machine responded first. */
+const inOrder = (
+  machines: readonly Machine[],
+  latest: ReadonlyMap<string, Observation>,
+): ReadonlyMap<string, Observation> =>
+  new Map(
+    machines.flatMap(({ name }) => {
+      const observation = latest.get(name);
+      return observation === undefined ? [] : [[name, observation] as const];
+    }),
+  );
+
+/**
+ * Polls every machine of a system for its role, and derives the system's redundancy. Every poll is
+ * recorded, even without a change, because split brain is measured by how long each machine is
+ * known to have reported the primary role.
+ */
+export function startObserver(options: ObserverOptions): Observer {
+  const { clock, timeline, recorder, system, machines } = options;
+  const everyMs = Math.max(options.everyMs, system.minPollIntervalMs ?? 0);
+  const latest = new Map<string, Observation>();
+  const hadRole = new Set<string>();
+  const downSince = new Map<string, number>();
+  const startedAt = clock.now();
+  const stopping = new AbortController();
+  let reported: (Redundancy & { readonly since: number; readonly saidAt: number }) | undefined;
+
+  const report = (): void => {
+    if (latest.size < machines.length) return;
+    const now = clock.now();
+    const observations = inOrder(machines, latest);
+    const { full, detail, known } = namingUnanswered(system.redundancy(observations), observations);
+    const changed = reported?.full !== full || reported.detail !== detail;
+    if (reported !== undefined && !changed && now - reported.saidAt < REPEAT_MS) return;
+    if (known !== false) {
+      recorder.record({
+        t: timeline.at(now),
+        type: 'redundancy',
+        system: system.name,
+        full,
+        detail,
+      });
+    }
+    const since = reported?.full === full ? reported.since : now;
+    reported = { full, detail, since, saidAt: now };
+  };
+
+  let pause: Promise<unknown> | undefined;
+  const watch = async (machine: string, watcher: Watcher): Promise<void> => {
+    let beat = 0;
+    while (!stopping.signal.aborted) {
+      if (pause !== undefined) await pause;
+      const observation = await watcher.observe();
+      latest.set(machine, observation);
+      const { reachable, role, members, answers, holds, state } = observation;
+      if (role === 'primary' || role === 'replica') hadRole.add(machine);
+      if (reachable && !(role === 'none' && hadRole.has(machine))) downSince.delete(machine);
+      else if (!downSince.has(machine)) downSince.set(machine, clock.now());
+      recorder.record({
+        t: timeline.now(),
+        type: 'observation',
+        system: system.name,
+        machine,
+        reachable,
+        role,
+        members: [...members],
+        ...(answers === undefined ? {} : { answers }),
+        ...(holds === undefined ? {} : { holds: [...holds] }),
+        state: { ...state },
+      });
+      report();
+      // Polls are aligned, so that the harness wakes once for all machines.
+      const sinceMs = clock.now() - startedAt;
+      beat = Math.max(beat + 1, Math.ceil(sinceMs / everyMs));
+      await clock.sleep(beat * everyMs - sinceMs, stopping.signal).catch((error: unknown) => {
+        if (!stopping.signal.aborted) throw error;
+      });
+    }
+  };
+
+  const watchers = machines.map((machine) => ({
+    machine,
+    watcher: system.watch(machine, machines, options.allMachines),
+  }));
+  const watching = watchers.map(({ machine, watcher }) => watch(machine.name, watcher));
+  return {
+    system: system.name,
+    latest,
+    downSince: (machine) => downSince.get(machine),
+    fullForMs: () => {
+      if (reported?.full !== true) return 0;
+      // With infrequent polls, count only confirmed time, so that the recording does not end before
+      // a poll has shown it.
+      return (
+        (system.minPollIntervalMs === undefined ? clock.now() : reported.saidAt) - reported.since
+      );
+    },
+    detail: () => reported?.detail,
+    withoutPolls: (work) => {
+      const done = work();
+      pause = Promise.allSettled([pause, done]).then(() => undefined);
+      return done;
+    },
+    [Symbol.asyncDispose]: async () => {
+      stopping.abort();
+      await Promise.all(watching);
+      await Promise.all(watchers.splice(0).map(({ watcher }) => watcher[Symbol.asyncDispose]()));
+    },
+  };
+}
+
+/**
+ * Names the machines that gave no status, unless the system's own words do. Such a node may still
+ * serve its clients, so a count like `0 of 3 nodes synced` would state what is not known.
+ */
+function namingUnanswered(
+  redundancy: Redundancy,
+  observations: ReadonlyMap<string, Observation>,
+): Redundancy {
+  if (redundancy.full) return redundancy;
+  const words = redundancy.detail.split(/[\s,;:()]+/);
+  const unanswered = [...observations]
+    .filter(([, { reachable, state }]) => !reachable && Object.keys(state).length === 0)
+    .map(([name]) => name)
+    .filter((name) => !words.includes(name));
+  if (unanswered.length === 0) return redundancy;
+  const detail =
+    unanswered.length === observations.size
+      ? 'no node answered the status check'
+      : `${redundancy.detail}; no status from ${shortList(unanswered)}`;
+  return { ...redundancy, detail };
+}

@@ -1,0 +1,192 @@
+import { settingsWithUsersFiles } from '../configuration/apply/replaced-options.ts';
+import { awaitedTimers } from '../configuration/predict/periodic-timers.ts';
+import {
+  type FaultPrediction,
+  predictionsOf,
+} from '../configuration/predict/system-predictions.ts';
+import type { Configs } from '../configuration/text/with-config.ts';
+import { overlayWarnings } from '../configuration/warnings/host-specific-overlays.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import type { Assertion, Header } from '../core/history/history.ts';
+import { scopeOf } from '../core/model/fault-scope.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { formatMs } from '../core/text/duration.ts';
+import type { Environment } from '../platforms/docker/api/endpoint.ts';
+import { needsOf } from '../platforms/docker/setup/preflight.ts';
+import { faultsAndSteps } from '../scenario/faults/index.ts';
+import { interferenceWith } from './interference.ts';
+import { capabilitiesFor, checkSchedule } from './phases/chaos/check-schedule.ts';
+import { type PlannedTargets, planFaults } from './phases/chaos/plan-faults.ts';
+import { type PhaseSpans, phaseSpans } from './phases/durations.ts';
+import { headerOf } from './phases/header.ts';
+import { dataModelOf } from './phases/load/data-model.ts';
+import { type CapabilityStatus, checkCapabilities } from './preflight/capabilities.ts';
+import { checkDiskFaults } from './preflight/check-disk-faults.ts';
+import { refusalOf } from './preflight/check-scenario.ts';
+import { configured } from './prepare-run.ts';
+import { newSeed } from './run-id.ts';
+import { type VersionChoices, versionFlags } from './selection/with-versions.ts';
+import { type EarlierRuns, earlierRuns } from './store/earlier-runs.ts';
+
+/** The plan for one fault. */
+export interface FaultPlan {
+  /** The number in reports, from 1. */
+  readonly number: number;
+  readonly blow: Header['schedule'][number];
+  /** The seeded delay that is added to its time, in ms. */
+  readonly jitterMs: number;
+  readonly whom: PlannedTargets;
+  /** Says that the fault affects more than the service that its target names. */
+  readonly note: string | undefined;
+  /** The limits on recovery times that apply to it. */
+  readonly expected: readonly Assertion[];
+  readonly predicted: readonly FaultPrediction[];
+  /** What prevents a prediction: an invalid value, or another entry of the schedule. */
+  readonly unpredicted?: string;
+}
+
+/** What a run would do, as far as that is known in advance. */
+export interface RunPlan {
+  readonly header: Header;
+  readonly blows: readonly FaultPlan[];
+  /** When the nodes' data is read at the end. Undefined if the run would be rejected. */
+  readonly finalReads: 'never' | 'once' | 'around-restart' | undefined;
+  /** Why the run would be rejected. Undefined if it would start. */
+  readonly refused: UsageError | undefined;
+  /** What may not work as the user means it. Each has several lines. */
+  readonly warnings: readonly string[];
+  /** The maximum memory that all its machines need. */
+  readonly memoryMiB: number;
+  readonly host: readonly CapabilityStatus[];
+  readonly spans: PhaseSpans;
+  readonly earlier: EarlierRuns;
+}
+
+export interface PlanOptions {
+  readonly seed?: number | undefined;
+  readonly suites?: string | undefined;
+  readonly config?: Configs | undefined;
+  readonly profile?: string | undefined;
+  readonly versions?: VersionChoices | undefined;
+  readonly reports?: string;
+  readonly env?: Environment;
+}
+
+/** Makes all checks that a run makes before it starts, and starts nothing. */
+export async function planRun(
+  wanted: Scenario,
+  {
+    seed = newSeed(),
+    suites,
+    config = {},
+    profile,
+    versions,
+    reports = 'reports',
+    env = process.env,
+  }: PlanOptions = {},
+): Promise<RunPlan> {
+  const scenario = configured(wanted, { config, profile, versions });
+  const { topology } = scenario;
+  checkDiskFaults(scenario);
+  awaitedTimers(scenario);
+  const checked = checkSchedule(scenario, faultsAndSteps);
+  const needs = capabilitiesFor(scenario, faultsAndSteps);
+  const scopes = checked.map(({ fault, blow }) => scopeOf(fault, blow.target));
+  const header = headerOf(scenario, {
+    run: 'plan',
+    seed,
+    startedAt: 0,
+    versions: {},
+    suites,
+    config,
+    profile,
+    moreFlags: versionFlags(versions),
+  });
+  const planned = planFaults(scenario, seed);
+  const jitters = planned.map(({ jitterMs }) => jitterMs);
+  const refused = refusalOf(scenario);
+  return {
+    header: {
+      ...header,
+      topology: { ...header.topology, settings: settingsWithUsersFiles(topology) },
+    },
+    blows: header.schedule.map((injection, index) => ({
+      number: index + 1,
+      blow: injection,
+      jitterMs: planned[index]?.jitterMs ?? 0,
+      whom: planned[index]?.whom ?? { by: 'name', machines: [] },
+      note: scopes[index]?.note,
+      expected: header.expect.filter((one) => isRecovery(one) && isAbout(one, index)),
+      ...predictedOf(scenario, index, jitters),
+    })),
+    finalReads: refused === undefined ? finalReadsOf(scenario) : undefined,
+    refused,
+    warnings: overlayWarnings(wanted),
+    memoryMiB: needsOf(topology).memoryMiB,
+    host: await checkCapabilities(needs, env),
+    spans: phaseSpans(scenario, jitters),
+    earlier: await earlierRuns(reports, { scenario: scenario.name, topology: topology.name }),
+  };
+}
+
+function finalReadsOf({ workloads, topology }: Scenario): RunPlan['finalReads'] {
+  if (workloads.every((one) => dataModelOf(one, topology.systems).readAll === undefined))
+    return 'never';
+  return topology.compose === undefined ? 'around-restart' : 'once';
+}
+
+/** An invalid setting prevents only the prediction. The rest of the plan is still valid. */
+function predictedOf(
+  scenario: Scenario,
+  index: number,
+  jitters: readonly number[],
+): Pick<FaultPlan, 'predicted' | 'unpredicted'> {
+  const injection = scenario.schedule[index];
+  try {
+    const predicted = injection === undefined ? [] : predictionsOf(injection, scenario.topology);
+    if (predicted.length === 0) return { predicted };
+    const outageMs = Math.max(...predicted.map(({ prediction }) => prediction.maxMs));
+    const unpredicted = interferenceWith(scenario, { index, outageMs, jitters });
+    return unpredicted === undefined ? { predicted } : { predicted: [], unpredicted };
+  } catch (error) {
+    if (error instanceof UsageError) return { predicted: [], unpredicted: error.message };
+    throw error;
+  }
+}
+
+const isRecovery = ({ measure }: Assertion): boolean =>
+  measure.startsWith('rto.') || measure === 'longest-outage';
+
+const isAbout = ({ blow }: Assertion, index: number): boolean =>
+  blow === undefined || blow === index;
+
+/** The estimated duration of a run, and what the estimate is based on. */
+export interface Estimate {
+  readonly leastMs: number;
+  readonly mostMs: number;
+  readonly because: string;
+}
+
+/** Estimates from the scenario, and from earlier runs on this host if there are any. */
+export function estimateOf({ spans, earlier }: Pick<RunPlan, 'spans' | 'earlier'>): Estimate {
+  const own = [spans.steady, spans.chaos, spans.settle];
+  const { around, same } = earlier;
+  const aroundMs = around === undefined ? 0 : around.formMs + around.finalMs;
+  const sum = (end: 'leastMs' | 'mostMs') =>
+    own.reduce((total, span) => total + span[end], 0) + aroundMs;
+  return {
+    leastMs: sum('leastMs'),
+    mostMs: sum('mostMs'),
+    because: [
+      ...(same === undefined
+        ? []
+        : [`${runs(same.runs)} on this host took ${formatMs(same.medianMs)} (median)`]),
+      'the minimum assumes immediate recovery, and the maximum that every wait times out',
+      around === undefined
+        ? 'forming and the final reads are not included, because no run on this host has measured them yet'
+        : `forming ${formatMs(around.formMs)} and final reads ${formatMs(around.finalMs)}, the median of ${runs(around.runs)} of this topology on this host`,
+    ].join('; '),
+  };
+}
+
+const runs = (count: number): string => (count === 1 ? 'one run' : `${count} runs`);

@@ -1,0 +1,54 @@
+import { join } from 'node:path';
+import { type Capability, capabilities } from '../../core/cluster/capability.ts';
+import { messageOf } from '../../core/errors/errors.ts';
+import { packageFolder } from '../../core/package-folder.ts';
+import { connectDocker, ping } from '../../platforms/docker/api/client.ts';
+import { type Environment, resolveEndpoint } from '../../platforms/docker/api/endpoint.ts';
+import { findBaseImage } from '../../platforms/docker/images/base-image.ts';
+import { imageTag } from '../../platforms/docker/images/build.ts';
+import { findImage } from '../../platforms/docker/images/find.ts';
+import { probeCapabilities } from '../../platforms/docker/setup/capabilities.ts';
+
+/** A kernel capability that a fault needs, and whether this host has it. */
+export interface CapabilityStatus {
+  readonly capability: Capability;
+  readonly status: 'there' | 'lacking' | 'not-tried';
+  /** Why it is missing, or was not tested. */
+  readonly because?: string;
+  readonly cure?: string;
+}
+
+/**
+ * Tests the needed capabilities if Docker and the machine image are already available. It changes
+ * nothing.
+ */
+export async function checkCapabilities(
+  needs: ReadonlySet<Capability>,
+  env: Environment,
+): Promise<readonly CapabilityStatus[]> {
+  if (needs.size === 0) return [];
+  const lacking = await tryOut(env);
+  return [...needs].map((capability): CapabilityStatus => {
+    if (typeof lacking === 'string') return { capability, status: 'not-tried', because: lacking };
+    const because = lacking.get(capability);
+    return because === undefined
+      ? { capability, status: 'there' }
+      : { capability, status: 'lacking', because, cure: capabilities[capability].cure };
+  });
+}
+
+/** The capabilities that the kernel lacks, or the reason why they could not be tested. */
+async function tryOut(env: Environment): Promise<ReadonlyMap<Capability, string> | string> {
+  const { host } = resolveEndpoint(env);
+  const docker = connectDocker(resolveEndpoint(env));
+  if (!(await ping(docker)).answers) return `no Docker Engine answers at ${host}`;
+  const base = await findBaseImage(docker, env);
+  const tag = base && imageTag('machine', join(packageFolder, 'images'), base);
+  if (tag === undefined || (await findImage(docker, tag)) === undefined) {
+    return 'the machine image is not built yet (blackstart prepare)';
+  }
+  return probeCapabilities(docker, tag, { without: env['BLACKSTART_WITHOUT'] }).then(
+    ({ lacking }) => lacking,
+    (error: unknown) => messageOf(error),
+  );
+}

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Assertion } from '../../core/history/history.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import type { DataModel } from '../../core/model/system.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import {
+  linearizable,
+  noFlicker,
+  nothingDiverged,
+  nothingLost,
+  rpo,
+  rto,
+} from '../../judge/measures/assertions.ts';
+import { healthySettings, ToyCluster } from '../../platforms/simulated/toy-cluster.ts';
+import { toyTopology } from '../../platforms/simulated/toy-system.ts';
+import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
+import { set } from '../../scenario/workloads/set.ts';
+import { checkFinalReads } from './check-final-reads.ts';
+
+const topology = toyTopology(new ToyCluster(['a', 'b'], virtualClock(), healthySettings));
+const unread: DataModel = {
+  prepare: async () => undefined,
+  open: () => {
+    throw new Error('not called in this test');
+  },
+};
+const unreadable: Topology = {
+  ...topology,
+  systems: topology.systems.map((system) => ({ ...system, vocabularies: { set: unread } })),
+};
+
+const scenario = (expected: Assertion, of = unreadable): Scenario => ({
+  name: 'toy',
+  title: 'A toy',
+  topology: of,
+  workloads: [set({ on: 'toy' })],
+  schedule: [],
+  expect: [expected],
+});
+
+test.each([
+  ['lost-writes', nothingLost],
+  ['divergence', nothingDiverged],
+  ['rpo', rpo.atMost(1_000)],
+])('%s is rejected before anything starts if the system has no final read', (name, one) => {
+  const check = () => checkFinalReads(scenario(one));
+  expect(check).toThrow(UsageError);
+  expect(check).toThrow(
+    `${name} of set cannot be measured: it needs a final read of each node, and toy has no vocabularies.set.readAll`,
+  );
+});
+
+test.each([
+  ['a measure of time', scenario(rto.all.atMost(1_000))],
+  ['a measure of another data model', scenario(linearizable)],
+  ['a measure of reads under load', scenario(noFlicker)],
+  ['an assertion about another workload', scenario({ ...nothingLost, workload: 'other' })],
+  ['a system whose nodes are read', scenario(nothingLost, topology)],
+])('%s is accepted', (_, sound) => {
+  expect(() => checkFinalReads(sound)).not.toThrow();
+});

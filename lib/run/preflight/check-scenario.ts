@@ -1,0 +1,34 @@
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { faultsAndSteps } from '../../scenario/faults/index.ts';
+import { checkMeasures } from '../../scenario/files/problems/check-measures.ts';
+import { checkSchedule, checkSetup } from '../phases/chaos/check-schedule.ts';
+import { checkWorkloads } from '../phases/load/data-model.ts';
+import { checkFinalReads } from './check-final-reads.ts';
+import { checkMissedServers } from './check-missed-servers.ts';
+import { checkTargets } from './check-targets.ts';
+
+/** Rejects a scenario whose workloads or faults cannot work on its topology. */
+export function checkScenario(scenario: Scenario): void {
+  checkWorkloads(scenario);
+  checkFinalReads(scenario);
+  checkSetup(scenario, faultsAndSteps);
+  checkSchedule(scenario, faultsAndSteps);
+  checkTargets(scenario);
+  checkMissedServers(scenario);
+}
+
+/**
+ * Why `blackstart run` refuses a scenario. That includes an assertion that nothing measures. Other
+ * commands accept one, because they compare figures or leave workloads out.
+ */
+export function refusalOf(scenario: Scenario): UsageError | undefined {
+  try {
+    checkScenario(scenario);
+    checkMeasures(scenario);
+    return undefined;
+  } catch (error) {
+    if (error instanceof UsageError) return error;
+    throw error;
+  }
+}

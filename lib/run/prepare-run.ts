@@ -1,0 +1,230 @@
+import { translatedIn, withOperatorsFiles } from '../configuration/apply/user-files.ts';
+import { awaitedTimers } from '../configuration/predict/periodic-timers.ts';
+import { profileVersions, withProfile } from '../configuration/text/profiles.ts';
+import type { Configs } from '../configuration/text/with-config.ts';
+import { overlayWarnings } from '../configuration/warnings/host-specific-overlays.ts';
+import type { Progress } from '../core/async/progress.ts';
+import type { AttachedProject } from '../core/cluster/attached-project.ts';
+import { capabilities as allCapabilities, type Capability } from '../core/cluster/capability.ts';
+import { OWN_IMAGE } from '../core/cluster/image-name.ts';
+import { HarnessError } from '../core/errors/errors.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import type { Topology } from '../core/model/topology.ts';
+import { type ProjectImages, projectImages } from '../platforms/compose/cluster/images.ts';
+import type { Environment } from '../platforms/docker/api/endpoint.ts';
+import { removeAbandonedRuns } from '../platforms/docker/cleanup/leftovers.ts';
+import { type DiskStoreMedium, diskStoreMedium } from '../platforms/docker/disks/store.ts';
+import { measureHost } from '../platforms/docker/host/capacity.ts';
+import { ensureOwnImage } from '../platforms/docker/images/own-image.ts';
+import { type Capabilities, probeCapabilities } from '../platforms/docker/setup/capabilities.ts';
+import { type Confirm, ensureDocker } from '../platforms/docker/setup/ensure-docker.ts';
+import { assess, gatherFacts, needsOf } from '../platforms/docker/setup/preflight.ts';
+import type { Ready, SetUpOptions } from '../platforms/docker/setup/set-up.ts';
+import { faultsAndSteps } from '../scenario/faults/index.ts';
+import { capabilitiesFor } from './phases/chaos/check-schedule.ts';
+import { checkDiskFaults } from './preflight/check-disk-faults.ts';
+import { checkScenario } from './preflight/check-scenario.ts';
+import { CPU_SHORTAGE_REMEDY, hasKnownNeeds, shortageOf } from './preflight/cpu-needs.ts';
+import { productVersions } from './preflight/product-versions.ts';
+import { setUpFor } from './preflight/set-up-docker.ts';
+import { healAttached } from './recording/heal-attached.ts';
+import { journalFolder, removeDeadJournals } from './recording/journal-file.ts';
+import {
+  upgradesIn,
+  type VersionChoices,
+  withUpgrades,
+  withVersions,
+} from './selection/with-versions.ts';
+
+export interface PrepareOptions {
+  /** Folders of configuration files by system, on top of those that the scenario names. */
+  readonly config?: Configs | undefined;
+  /** A folder of fixtures/profiles. It replaces the scenario's own profile, if there is one. */
+  readonly profile?: string | undefined;
+  /** Versions of its products, instead of those of the topology and the profile. */
+  readonly versions?: VersionChoices | undefined;
+  readonly env?: Environment;
+  readonly progress?: Progress;
+  /** Receives warnings that the user must see before the verdict. The default is `progress`. */
+  readonly note?: Progress;
+  /** Asks the user before Docker is installed. Undefined if the session is not interactive. */
+  readonly confirm?: Confirm | undefined;
+  readonly signal?: AbortSignal | undefined;
+  /** The user's running project that the topology was built from. No machines are created then. */
+  readonly attached?: AttachedProject | undefined;
+  /**
+   * For an interactive cluster, whose faults are not known in advance: the capabilities to provide
+   * if this host has them. By default, the schedule determines them, and a host that lacks one
+   * skips the run.
+   */
+  readonly offer?: ReadonlySet<Capability> | undefined;
+}
+
+/** A run that is ready to start. Nothing has been started or recorded yet. */
+export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'versions' | 'attached'> {
+  readonly config: Configs;
+  /** The scenario as it was requested. */
+  readonly wanted: Scenario;
+  /** The scenario with the profile and the user's configuration applied. */
+  readonly scenario: Scenario;
+  readonly ready: Omit<Ready, 'base'>;
+  /** The images of a user's Compose project. */
+  readonly projectImages?: ProjectImages | undefined;
+  readonly medium: DiskStoreMedium;
+  /** The capabilities that the machines should have. `offered` lists those that this host lacks. */
+  readonly needs: ReadonlySet<Capability>;
+  readonly offered: Capabilities;
+  /** Why this host cannot run it. Undefined if it can. */
+  readonly skipped: Skipped | undefined;
+}
+
+/**
+ * Checks for usage errors first. Then it sets up Docker, removes leftovers of earlier runs, and checks the host.
+ * Only then does it build the images of the products.
+ */
+export async function prepareRun(
+  wanted: Scenario,
+  {
+    config = {},
+    profile,
+    versions,
+    env = process.env,
+    progress = () => undefined,
+    note = progress,
+    confirm,
+    signal,
+    attached,
+    offer,
+  }: PrepareOptions = {},
+): Promise<PreparedRun> {
+  const scenario = configured(wanted, { config, profile, versions });
+  for (const line of translatedIn(scenario.topology.settings)) note(line);
+  for (const warning of overlayWarnings(wanted))
+    note(warning.replace(':\n  ', ': ').replaceAll('\n  ', '; ').replace('\n', '. '));
+  checkScenario(scenario);
+  checkDiskFaults(scenario);
+  awaitedTimers(scenario);
+  const needs = new Set([...(offer ?? []), ...capabilitiesFor(scenario, faultsAndSteps)]);
+  const medium = diskStoreMedium(env);
+  const surroundings = { env, progress, confirm, signal };
+  const helpers = await prepareHost(scenario.topology, surroundings);
+  const offered = await hostCapabilities(helpers, needs, env);
+  const skipped = offer === undefined ? reasonToSkip(needs, offered) : undefined;
+  const isOurs = attached === undefined && skipped === undefined;
+  if (isOurs) await warnOfCpuShortage(scenario.topology, note);
+  const { ready = helpers, images } = isOurs ? await prepareProducts(scenario, surroundings) : {};
+  return {
+    wanted: withVersions(wanted, versions),
+    scenario,
+    config,
+    profile,
+    versions,
+    attached,
+    ready,
+    medium,
+    needs,
+    offered,
+    skipped,
+    projectImages: images,
+  };
+}
+
+/** A scenario with the versions, the profile and the user's configuration applied. */
+export function configured(
+  wanted: Scenario,
+  { config = {}, profile, versions }: Pick<PrepareOptions, 'config' | 'profile' | 'versions'>,
+): Scenario {
+  const versioned = withVersions(withVersions(wanted, profileVersions(profile)), versions);
+  return withUpgrades(
+    withOperatorsFiles(profile === undefined ? versioned : withProfile(versioned, profile), config),
+  );
+}
+
+type Surroundings = Omit<SetUpOptions, 'images' | 'folder'>;
+
+/** Refuses a host that cannot run a topology before anything is built. Then it builds only the machine image. */
+async function prepareHost(topology: Topology, surroundings: Surroundings): Promise<Ready> {
+  const { env, progress } = surroundings;
+  progress('connecting to Docker');
+  const { docker } = await ensureDocker(surroundings);
+  progress('checking for leftovers of earlier runs');
+  await healAttached(docker, journalFolder(env));
+  await removeAbandonedRuns(docker, { kept: 'leave' });
+  removeDeadJournals(journalFolder(env));
+  const lacking = assess(await gatherFacts(docker), needsOf(topology)).filter(
+    ({ status }) => status === 'missing',
+  );
+  if (lacking.length > 0) {
+    throw new HarnessError(
+      'PREFLIGHT',
+      `this host can't run ${topology.name}: ${lacking.map(({ name, found }) => `${name}: ${found}`).join('; ')}`,
+      { hint: lacking.map(({ cure }) => cure).join('\n    '), facts: { lacking } },
+    );
+  }
+  return setUpFor([], surroundings);
+}
+
+async function prepareProducts(
+  scenario: Scenario,
+  surroundings: Surroundings,
+): Promise<{ readonly ready?: Ready; readonly images?: ProjectImages | undefined }> {
+  const { topology } = scenario;
+  const ready = await setUpFor([topology], surroundings);
+  const pulling = { ...surroundings, docker: ready.docker };
+  surroundings.signal?.throwIfAborted();
+  const images = topology.compose && (await projectImages(topology.compose, pulling));
+  for (const { version } of images === undefined ? [] : upgradesIn(scenario))
+    await ensureOwnImage(version.slice(OWN_IMAGE.length), pulling);
+  return {
+    ready: {
+      ...ready,
+      versions: { ...(await productVersions(topology, ready)), ...ready.versions },
+    },
+    images,
+  };
+}
+
+const everything: Capabilities = { lacking: new Map(), degrader: 'none', trials: [] };
+
+/** Tests the capabilities only if the scenario needs any. */
+async function hostCapabilities(
+  { docker, images }: Ready,
+  needs: ReadonlySet<Capability>,
+  env: Environment,
+): Promise<Capabilities> {
+  if (needs.size === 0) return everything;
+  const without = env['BLACKSTART_WITHOUT'];
+  return probeCapabilities(docker, images.get('machine') ?? '', { without });
+}
+
+interface Skipped {
+  readonly code: string;
+  readonly message: string;
+  readonly hint: string;
+}
+
+/**
+ * The needed capabilities that the Docker host lacks, with remedies. Undefined if it lacks none.
+ */
+function reasonToSkip(
+  needs: ReadonlySet<Capability>,
+  { lacking }: Capabilities,
+): Skipped | undefined {
+  const wanted = [...needs].filter((name) => lacking.has(name));
+  if (wanted.length === 0) return undefined;
+  const why = wanted.map((name) => `${allCapabilities[name].needs} (${lacking.get(name)})`);
+  return {
+    code: 'CAPABILITY',
+    message: `this Docker host lacks ${why.join('; ')}`,
+    hint: wanted.map((name) => allCapabilities[name].cure).join(' '),
+  };
+}
+
+/** Warns the user if the host has too little CPU for a topology. The run continues. */
+async function warnOfCpuShortage(topology: Topology, note: Progress): Promise<void> {
+  if (!hasKnownNeeds(topology)) return;
+  const work = await measureHost();
+  const shortage = work === undefined ? undefined : shortageOf(work, topology);
+  if (shortage !== undefined)
+    note(`${shortage}; the run continues, but its verdict may be unknown. ${CPU_SHORTAGE_REMEDY}`);
+}

@@ -1,0 +1,210 @@
+import { mkdirSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { awaitedTimers } from '../configuration/predict/periodic-timers.ts';
+import { predictRecoveries } from '../configuration/predict/predict-recoveries.ts';
+import type { Progress } from '../core/async/progress.ts';
+import { type AttachedProject, servicesWithMachines } from '../core/cluster/attached-project.ts';
+import type { Capability } from '../core/cluster/capability.ts';
+import { messageOf, UsageError } from '../core/errors/errors.ts';
+import type { Header, Recorder } from '../core/history/history.ts';
+import type { Platform } from '../core/model/platform.ts';
+import { whyNotPredicted } from '../core/model/versioned.ts';
+import type { Workload } from '../core/model/workload.ts';
+import { attachedPlatform } from '../platforms/attached/platform.ts';
+import type { Environment } from '../platforms/docker/api/endpoint.ts';
+import { type DockerPlatformOptions, dockerPlatform } from '../platforms/docker/docker-platform.ts';
+import { faultsAndSteps } from '../scenario/faults/index.ts';
+import { productNamed } from '../systems/index.ts';
+import { headerOf } from './phases/header.ts';
+import { runPhases } from './phases/run-phases.ts';
+import type { Injector, InteractiveDriver } from './phases/stage.ts';
+import type { PreparedRun } from './prepare-run.ts';
+import { configurationOf } from './recording/configuration.ts';
+import { createHistoryFile } from './recording/history-file.ts';
+import { journalFolder, openJournal } from './recording/journal-file.ts';
+import { withLogFiles } from './recording/log-files.ts';
+import { setupVersions } from './recording/setup-versions.ts';
+import { watchSettings } from './recording/watch-settings.ts';
+import { newRunId, newSeed } from './run-id.ts';
+import { savedScenarioPath, saveScenario } from './selection/save.ts';
+import { versionFlags } from './selection/with-versions.ts';
+
+export interface RecordOptions {
+  /** Determines every random choice of the run. By default, a new seed. */
+  readonly seed?: number | undefined;
+  /** The folder that the scenario came from, for the replay command. */
+  readonly suites?: string | undefined;
+  /** `yes` leaves the machines running until `blackstart clean`. */
+  readonly keep?: 'yes' | 'no';
+  /** The parent folder of the run's folder. */
+  readonly reports?: string;
+  readonly env?: Environment;
+  readonly progress?: Progress;
+  /** Follows the run live. It gets the header, and returns a recorder that gets each event. */
+  readonly watch?: ((header: Header) => Recorder) | undefined;
+  readonly signal?: AbortSignal | undefined;
+  /** For an interactive cluster: the driver that replaces the schedule. */
+  readonly attend?: ((attended: InteractiveRun) => InteractiveDriver) | undefined;
+  /** In place of the schedule: chooses the faults for a steady cluster. */
+  readonly inject?: Injector | undefined;
+  /** Workloads that are prepared, but start only on request. */
+  readonly idle?: readonly Workload[] | undefined;
+  /**
+   * Builds the replay command from the run's folder, if running the scenario would not repeat the
+   * run.
+   */
+  readonly replay?: ((folder: string) => string) | undefined;
+}
+
+/** An interactive run that is about to start. */
+export interface InteractiveRun {
+  readonly run: string;
+  readonly folder: string;
+  /** The capabilities that this host lacks, with the reasons. */
+  readonly lacking: ReadonlyMap<Capability, string>;
+}
+
+/**
+ * Executes a run and records it in a new folder, which it returns. Failures are recorded. Only a
+ * usage error rejects, and it leaves no folder.
+ */
+export async function recordRun(
+  prepared: PreparedRun,
+  {
+    seed = newSeed(),
+    suites,
+    keep = 'no',
+    reports = 'reports',
+    env = process.env,
+    progress = () => undefined,
+    watch,
+    signal,
+    attend,
+    inject,
+    idle,
+    replay,
+  }: RecordOptions = {},
+): Promise<string> {
+  const { wanted, scenario, config, profile, attached, needs, offered, skipped } = prepared;
+  const now = new Date();
+  const run = newRunId(now);
+  const folder = resolve(reports, `${run}-${scenario.name}`);
+  makeFolder(folder);
+  saveScenario(savedScenarioPath(folder), wanted, [
+    `The scenario of run ${run}, as it was requested.`,
+  ]);
+  const { configuration, ownSettings, versions } = configurationOf(scenario.topology);
+  const header = headerOf(scenario, {
+    run,
+    seed,
+    configuration,
+    ownSettings,
+    suites,
+    config,
+    profile,
+    versions: {
+      ...setupVersions(scenario),
+      ...prepared.ready.versions,
+      ...versions,
+      ...imagesOf(attached),
+      ...Object.fromEntries(
+        [...(prepared.projectImages ?? [])].map(([service, { name, id }]) => [
+          `image of ${service}`,
+          `${name} ${id.slice(7, 19)}`,
+        ]),
+      ),
+    },
+    foretold: predictRecoveries(scenario),
+    replay: replay?.(folder),
+    moreFlags: versionFlags(prepared.versions),
+    startedAt: now.getTime(),
+  });
+  await using file = createHistoryFile(join(folder, 'history.jsonl'), header);
+  await using kept = withLogFiles(file, folder, scenario.topology);
+  const settings = watchSettings(scenario);
+  const recorder = teeRecorder(kept, settings, watch?.(header));
+  if (skipped !== undefined) {
+    recorder.record({ t: 0, type: 'end', outcome: 'skipped', error: skipped });
+    return folder;
+  }
+  await using journal = await openJournal(journalFolder(env), run, attached);
+  const { lacking } = offered;
+  await runPhases(scenario, {
+    run,
+    seed,
+    faults: faultsAndSteps,
+    recorder,
+    progress,
+    signal,
+    idle,
+    inject,
+    platform: platformOf(prepared, { journal, keep, subnet: env['BLACKSTART_SUBNET'] }),
+    needs: new Set([...needs].filter((need) => !lacking.has(need))),
+    act: attend?.({ run, folder, lacking }),
+    askSettings: settings.ask,
+    timers: awaitedTimers(scenario),
+    paths: scenario.topology.systems.flatMap(({ name }) =>
+      whyNotPredicted(scenario.topology, name) === undefined
+        ? (productNamed(name)?.recovery?.paths ?? [])
+        : [],
+    ),
+  }).catch((error: unknown) => {
+    // Failures are recorded and appear in the report. A usage error does not count as a run.
+    if (!(error instanceof UsageError)) return;
+    rmSync(folder, { recursive: true });
+    throw error;
+  });
+  return folder;
+}
+
+function platformOf(
+  { ready, offered, attached, medium, projectImages }: PreparedRun,
+  { journal, keep, subnet }: Pick<DockerPlatformOptions, 'journal' | 'keep' | 'subnet'>,
+): Platform {
+  const { docker, images, versions } = ready;
+  const common = {
+    docker,
+    images,
+    versions,
+    degrader: offered.degrader,
+    ...(journal && { journal }),
+  };
+  return attached === undefined
+    ? dockerPlatform({ ...common, keep, subnet, diskStore: medium, projectImages })
+    : attachedPlatform({ ...common, project: attached });
+}
+
+/** The images of an attached project, by the names that the project uses. */
+const imagesOf = (attached: AttachedProject | undefined): Readonly<Record<string, string>> =>
+  Object.fromEntries(
+    (attached === undefined ? [] : servicesWithMachines(attached)).map(({ machine, service }) => [
+      `image ${machine.name}/${service.name}`,
+      service.image,
+    ]),
+  );
+
+/**
+ * Records each event before the watchers get it, so that an error in a watcher cannot lose the
+ * event.
+ */
+const teeRecorder = (
+  kept: Recorder,
+  ...onlookers: readonly (Recorder | undefined)[]
+): Recorder => ({
+  record: (event) => {
+    kept.record(event);
+    for (const onlooker of onlookers) onlooker?.record(event);
+  },
+});
+
+/** Creates a folder for reports. Throws a UsageError if that fails. */
+export function makeFolder(folder: string): void {
+  try {
+    mkdirSync(folder, { recursive: true });
+  } catch (cause) {
+    throw new UsageError(`reports: expected a folder that can be written, ${messageOf(cause)}`, {
+      hint: 'Choose another folder with --reports.',
+      cause,
+    });
+  }
+}

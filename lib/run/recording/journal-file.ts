@@ -1,0 +1,148 @@
+import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
+import { z } from 'zod';
+import {
+  type AttachedProject,
+  attachedProjectSchema,
+} from '../../core/cluster/attached-project.ts';
+import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import type { Journal, JournalEntry } from '../../core/model/journal.ts';
+import type { Environment } from '../../platforms/docker/api/endpoint.ts';
+import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
+import { readIfThere } from '../../platforms/docker/host/read-if-there.ts';
+import { type AppendedFile, openAppendedFile } from './appended-file.ts';
+
+/** The folder for journals: the state directory of the XDG base directory specification. */
+export const journalFolder = (env: Environment): string =>
+  join(env['XDG_STATE_HOME'] || join(homedir(), '.local', 'state'), 'blackstart');
+
+/**
+ * Opens a run's journal, a JSON Lines file. It records the owning process, the attached project if
+ * any, and then each fault before its injection and after its heal. Every line is synced before the
+ * run continues.
+ *
+ * The file is deleted once the run has healed everything. If a heal failed, it stays until
+ * `blackstart clean` has dealt with the fault.
+ */
+export async function openJournal(
+  folder: string,
+  run: string,
+  attached?: AttachedProject,
+): Promise<Journal & AsyncDisposable> {
+  const path = join(folder, `${run}.jsonl`);
+  const file = openFile(folder, path);
+  const write = (line: object) => file.appendAndSync(`${JSON.stringify(line)}\n`);
+  await write({ run, owner: thisProcess() });
+  if (attached !== undefined) await write({ attached });
+  const inForce = new Set<string>();
+  return {
+    begin: async (entry) => {
+      inForce.add(entry.id);
+      await write({ begin: entry });
+    },
+    finish: async (id) => {
+      await write({ finish: id });
+      inForce.delete(id);
+    },
+    [Symbol.asyncDispose]: async () => {
+      await file[Symbol.asyncDispose]();
+      if (inForce.size === 0) rmSync(path);
+    },
+  };
+}
+
+function openFile(folder: string, path: string): AppendedFile {
+  try {
+    mkdirSync(folder, { recursive: true });
+    return openAppendedFile(path, { flags: 'ax', mode: 0o600 });
+  } catch (cause) {
+    throw new UsageError(`journal: expected a folder that can be written, ${messageOf(cause)}`, {
+      hint: 'Set XDG_STATE_HOME to a writable folder. Each fault is recorded there before it is injected.',
+      cause,
+    });
+  }
+}
+
+/**
+ * Removes the journals of runs whose process is dead. Call it after their containers have been
+ * removed, since those need no healing. Journals of attached projects stay until their faults are
+ * healed.
+ */
+export function removeDeadJournals(folder: string): void {
+  for (const { path, attached } of deadJournals(folder)) {
+    if (attached === undefined) rmSync(path, { force: true });
+  }
+}
+
+/** The journal of a dead process. */
+export interface DeadJournal {
+  readonly path: string;
+  /** The project that it was attached to. Undefined if it created all its machines. */
+  readonly attached: AttachedProject | undefined;
+  /** The faults that it began to inject and did not heal. */
+  readonly inForce: readonly JournalEntry[];
+}
+
+export const deadJournals = (folder: string): readonly DeadJournal[] =>
+  journalsIn(folder).flatMap((name) => {
+    const path = join(folder, name);
+    const [first = '', ...lines] = linesIn(path);
+    return ownerState(ownerOf(first)) === 'dead' ? [{ path, ...parseJournal(lines) }] : [];
+  });
+
+/** Empty if another process has removed the file meanwhile. */
+const linesIn = (path: string): readonly string[] => (readIfThere(path) ?? '').split('\n');
+
+/** The last line may be truncated. In that case its fault was not injected yet. */
+function parseJournal(lines: readonly string[]): Omit<DeadJournal, 'path'> {
+  const inForce = new Map<string, JournalEntry>();
+  let attached: AttachedProject | undefined;
+  for (const line of lines) {
+    const { data } = lineSchema.safeParse(parsed(line));
+    if (data === undefined) continue;
+    if ('attached' in data) attached = data.attached;
+    else if ('begin' in data) inForce.set(data.begin.id, data.begin);
+    else inForce.delete(data.finish);
+  }
+  return { attached, inForce: [...inForce.values()] };
+}
+
+const lineSchema = z.union([
+  z.object({ attached: attachedProjectSchema }),
+  z.object({
+    begin: z.object({
+      id: z.string(),
+      fault: z.object({
+        kind: z.string(),
+        settings: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
+        lastsMs: z.number(),
+      }),
+      machines: z.array(z.string()),
+      services: z.array(z.string()),
+    }),
+  }),
+  z.object({ finish: z.string() }),
+]);
+
+function parsed(line: string): unknown {
+  try {
+    return JSON.parse(line);
+  } catch {
+    return undefined;
+  }
+}
+
+function journalsIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).filter((name) => name.endsWith('.jsonl'));
+  } catch {
+    // The folder was never created.
+    return [];
+  }
+}
+
+/** A journal with a truncated first line counts as that of a dead process on this host. */
+function ownerOf(line: string): string {
+  return line.match(/"owner":"([^"]+)"/)?.[1] ?? `${thisProcess().split('/')[0]}/-/-/-`;
+}

@@ -1,0 +1,37 @@
+import { join } from 'node:path';
+import { logName } from '../../core/cluster/service-startup.ts';
+import type { Recorder } from '../../core/history/history.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { type AppendedFile, openAppendedFile } from './appended-file.ts';
+import { withBufferedWrites } from './buffered-writes.ts';
+
+/** A recorder that also writes each service's log to a plain file next to the history. */
+export function withLogFiles(
+  recorder: Recorder,
+  folder: string,
+  { machines }: Topology,
+): Recorder & AsyncDisposable {
+  const kept = new AsyncDisposableStack();
+  const files = new Map<string, AppendedFile>();
+  const fileOf = (name: string): AppendedFile => {
+    const open = files.get(name);
+    if (open !== undefined) return open;
+    const made = kept.use(withBufferedWrites(openAppendedFile(join(folder, name), { flags: 'a' })));
+    files.set(name, made);
+    return made;
+  };
+  // Messages name these files, so a service that logs nothing has one too.
+  for (const { name: machine, services } of machines)
+    for (const { name } of services) fileOf(logName({ machine, name }));
+  return {
+    record: (event) => {
+      recorder.record(event);
+      // A last line may still arrive when the run is over and its containers are gone.
+      if (event.type !== 'log' || kept.disposed) return;
+      fileOf(logName({ machine: event.machine, name: event.service })).append(
+        `${(event.t / 1_000).toFixed(3).padStart(9)} ${event.line}\n`,
+      );
+    },
+    [Symbol.asyncDispose]: () => kept.disposeAsync(),
+  };
+}

@@ -1,0 +1,76 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { PROJECT_FILE } from '../../core/user-files/project-file.ts';
+import { readScenarios } from '../../scenario/files/read-scenario.ts';
+import { isFileReference } from '../../scenario/files/several-scenarios.ts';
+import { chooseScenarios, loadScenarios } from './suites.ts';
+
+/**
+ * The scenarios on a command line, in its order. Each argument is a scenario name, a YAML or JSON
+ * file, or a folder of such files. Without arguments, those of blackstart.yaml if this folder has one,
+ * or else all scenarios of the suites.
+ */
+export async function namedScenarios(
+  names: readonly string[],
+  suites: string | undefined,
+): Promise<readonly Scenario[]> {
+  const hasProject = suites === undefined && existsSync(PROJECT_FILE);
+  if (names.length === 0) return hasProject ? readScenarios(PROJECT_FILE) : loadScenarios(suites);
+  const known = names.every(isPath) ? [] : await loadScenarios(suites);
+  return eachOf(names, (name) => {
+    if (known.some((scenario) => scenario.name === name)) return chooseScenarios(known, [name]);
+    if (isPath(name) || isFolder(name)) return eachOf(filesAt(name), readScenarios);
+    return chooseScenarios([...(hasProject ? readScenarios(PROJECT_FILE) : []), ...known], [name]);
+  });
+}
+
+/** Whether a command line without a scenario means every built-in one. */
+export const meansAllBuiltIn = (names: readonly string[], suites: string | undefined): boolean =>
+  names.length === 0 && suites === undefined && !existsSync(PROJECT_FILE);
+
+/** Reads each argument, and reports the problems of all of them in one error. */
+function eachOf(
+  names: readonly string[],
+  read: (name: string) => readonly Scenario[],
+): readonly Scenario[] {
+  const refusals: UsageError[] = [];
+  const scenarios = names.flatMap((name) => {
+    try {
+      return read(name);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      refusals.push(error);
+      return [];
+    }
+  });
+  const [first, ...more] = refusals;
+  if (first === undefined) return scenarios;
+  if (more.length === 0) throw first;
+  throw new UsageError(refusals.map(({ message }) => message).join('\n'), {
+    hint: [...new Set(refusals.map(({ hint }) => hint))].join(' '),
+    cause: new AggregateError(refusals),
+  });
+}
+
+/** No scenario name has this form. */
+const isPath = (name: string): boolean =>
+  isFileReference(name) || name === '.' || name.includes('/');
+
+const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
+
+/**
+ * The file itself, or the files of a folder. Dot files belong to editors and the OS, and are
+ * skipped.
+ */
+function filesAt(path: string): readonly string[] {
+  if (!isFolder(path)) return [path];
+  const files = readdirSync(path)
+    .filter((name) => isFileReference(name) && !name.startsWith('.'))
+    .toSorted();
+  if (files.length > 0) return files.map((name) => join(path, name));
+  throw new UsageError(`${path}: expected a folder with scenarios (*.yaml, *.json), found none`, {
+    hint: 'blackstart scenario export galera-kill prints an example. For a folder of suites, use --suites.',
+  });
+}

@@ -1,0 +1,112 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { readHistoryFile } from '../recording/history-file.ts';
+
+/** The durations of earlier runs on this host. */
+export interface EarlierRuns {
+  /** The number and median duration of complete runs of the same scenario. */
+  readonly same: { readonly runs: number; readonly medianMs: number } | undefined;
+  /** The median time to form this topology, and the median time of its final reads. */
+  readonly around:
+    | { readonly runs: number; readonly formMs: number; readonly finalMs: number }
+    | undefined;
+}
+
+/** Reading more histories takes longer and adds little. */
+const MAX_HISTORIES_READ = 3;
+
+/** Scans the run folders. Incomplete and damaged runs are ignored. */
+export async function earlierRuns(
+  reports: string,
+  { scenario, topology }: { readonly scenario: string; readonly topology: string },
+): Promise<EarlierRuns> {
+  const runs = foldersOf(reports)
+    .flatMap((folder) => resultsIn(folder))
+    .filter((run) => run.topology === topology);
+  const same = runs.filter((run) => run.scenario === scenario);
+  const around: { formMs: number; finalMs: number }[] = [];
+  for (const { folder } of runs.slice(-MAX_HISTORIES_READ))
+    around.push(...(await setupAndFinalTimes(folder)));
+  return {
+    same:
+      same.length === 0
+        ? undefined
+        : { runs: same.length, medianMs: median(same.map(({ durationMs }) => durationMs)) },
+    around:
+      around.length === 0
+        ? undefined
+        : {
+            runs: around.length,
+            formMs: median(around.map(({ formMs }) => formMs)),
+            finalMs: median(around.map(({ finalMs }) => finalMs)),
+          },
+  };
+}
+
+interface Run {
+  readonly folder: string;
+  readonly scenario: string;
+  readonly topology: string;
+  readonly durationMs: number;
+}
+
+/**
+ * Sorted by name, which starts with the time. `latest` is skipped, because it links to one of the
+ * others.
+ */
+const foldersOf = (reports: string): readonly string[] =>
+  existsSync(reports)
+    ? readdirSync(reports, { withFileTypes: true })
+        .filter((entry) => entry.isDirectory())
+        .map(({ name }) => join(reports, name))
+        .toSorted()
+    : [];
+
+function resultsIn(folder: string): readonly Run[] {
+  const path = join(folder, 'results.json');
+  if (!existsSync(path)) return [];
+  const found = parsed(readFileSync(path, 'utf8'));
+  const { scenario, durationMs, verdict, topology } = found;
+  const isComplete = verdict === 'pass' || verdict === 'fail' || verdict === 'unknown';
+  const name =
+    typeof topology === 'object' && topology !== null && 'name' in topology
+      ? topology.name
+      : undefined;
+  if (!isComplete || typeof scenario !== 'string' || typeof durationMs !== 'number') return [];
+  return typeof name === 'string' ? [{ folder, scenario, topology: name, durationMs }] : [];
+}
+
+function parsed(text: string): Readonly<Record<string, unknown>> {
+  try {
+    const value: unknown = JSON.parse(text);
+    return typeof value === 'object' && value !== null ? { ...value } : {};
+  } catch {
+    return {};
+  }
+}
+
+/** The durations of the first and the last phase of a run. */
+async function setupAndFinalTimes(
+  folder: string,
+): Promise<readonly { formMs: number; finalMs: number }[]> {
+  const path = join(folder, 'history.jsonl');
+  if (!existsSync(path)) return [];
+  const history = await readHistoryFile(path).catch(() => undefined);
+  if (history === undefined) return [];
+  const { events } = history;
+  const begin = (phase: string) => events.of('phase').find((one) => one.phase === phase)?.t;
+  const [form, steady, final, end] = [
+    begin('form'),
+    begin('steady'),
+    begin('final'),
+    events.of('end').at(-1)?.t,
+  ];
+  if (form === undefined || steady === undefined || final === undefined || end === undefined)
+    return [];
+  return [{ formMs: steady - form, finalMs: end - final }];
+}
+
+function median(values: readonly number[]): number {
+  const sorted = values.toSorted((one, other) => one - other);
+  return sorted[Math.floor((sorted.length - 1) / 2)] ?? Number.NaN;
+}

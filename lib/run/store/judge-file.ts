@@ -1,0 +1,13 @@
+import { type Report, reportOf } from '../../core/verdict/report.ts';
+import { measures } from '../../judge/measures/index.ts';
+import { readHistoryFile } from '../recording/history-file.ts';
+
+/**
+ * Judges a stored history with the current measures. It needs no containers.
+ *
+ * @param path a run's `history.jsonl`
+ * @throws UsageError if there is no history to read. A damaged one gives an inconclusive report.
+ */
+export async function judgeFile(path: string): Promise<Report> {
+  return reportOf(await readHistoryFile(path), measures);
+}

@@ -1,0 +1,54 @@
+import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import type { Report } from '../../core/verdict/report.ts';
+import { pageWithoutHistory } from '../../report/html/without-history.ts';
+import { judgeFile } from './judge-file.ts';
+import { writeReportFiles } from './write.ts';
+
+/**
+ * The result of regenerating a run's reports. `report` is undefined if the folder has no readable
+ * history.
+ */
+export interface RegeneratedReports {
+  readonly html: string;
+  readonly report: Report | undefined;
+  /** Why there is no report. */
+  readonly because: string | undefined;
+}
+
+/**
+ * Regenerates the reports in a run's folder with the current measures.
+ *
+ * A folder without a history gets an HTML page that says so. It gets no machine-readable files,
+ * because the existing ones may be from another run.
+ *
+ * @throws UsageError if the folder does not exist
+ */
+export async function regenerateReports(folder: string): Promise<RegeneratedReports> {
+  const files = filesOf(folder);
+  try {
+    const report = await judgeFile(join(folder, 'history.jsonl'));
+    return { html: writeReportFiles(report, folder).html, report, because: undefined };
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    const because = messageOf(error);
+    const html = join(folder, 'report.html');
+    const run = basename(resolve(folder));
+    writeFileSync(html, pageWithoutHistory({ run, because, files }));
+    return { html, report: undefined, because };
+  }
+}
+
+function filesOf(folder: string): readonly { readonly name: string; readonly bytes: number }[] {
+  try {
+    return readdirSync(folder)
+      .toSorted()
+      .map((name) => ({ name, bytes: statSync(join(folder, name)).size }));
+  } catch (cause) {
+    throw new UsageError(`${folder}: expected the folder of a run, found none`, {
+      hint: 'Use a folder that `blackstart run` created in reports/. `ls reports` shows them.',
+      cause,
+    });
+  }
+}

@@ -1,0 +1,51 @@
+import { globSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { readExpectedResults } from '../../suites/support/scenario-test.ts';
+import { describeVersion } from '../core/cluster/versions.ts';
+import { versionsIn } from '../core/model/versioned.ts';
+import { packageFolder } from '../core/package-folder.ts';
+import { withUpgrades } from './selection/with-versions.ts';
+
+const HEAD = `# Tested versions
+
+This table is generated from the suites. It counts the scenarios that have a test and run a [version](versions.md), from
+their start or after an upgrade.
+
+| image | \`version\` | what that is | scenarios | for example | predictions and phases |
+| --- | --- | --- | --- | --- | --- |`;
+
+test('a test runs every version, and docs/tested-versions.md lists them', {
+  timeout: 120_000,
+}, async () => {
+  const files = globSync('suites/*/*.test.ts', {
+    cwd: packageFolder,
+    exclude: ['suites/{advice,bench,examples,runner}/**'],
+  });
+  const results = await readExpectedResults(files.map((file) => join(packageFolder, file)));
+  const uses = results.flatMap(({ scenario }) => {
+    const { topology } = withUpgrades(scenario);
+    return [...versionsIn(topology), ...(topology.upgrades ?? [])].map((one) => ({
+      ...one,
+      name: scenario.name,
+    }));
+  });
+  const rows = [...Map.groupBy(uses, ({ versions }) => versions)]
+    .toSorted(([one], [other]) => one.image.localeCompare(other.image))
+    .flatMap(([versions, own]) =>
+      versions.known.map((version, index) => {
+        const names = [
+          ...new Set(own.filter((one) => one.version === version).map(({ name }) => name)),
+        ].toSorted();
+        expect(names, describeVersion(versions, version)).not.toEqual([]);
+        const isPredicted = versions.predicted?.includes(version) ?? index === 0;
+        const given = `\`${version}\`${index === 0 ? ' (default)' : ''}`;
+        return `| \`${versions.image}\` | ${given} | ${describeVersion(versions, version)} | ${names.length} | \`${names[0]}\` |`.concat(
+          isPredicted ? ' as its page says |' : ' none |',
+        );
+      }),
+    );
+  await expect(`${[HEAD, ...rows].join('\n')}\n`).toMatchFileSnapshot(
+    join(packageFolder, 'docs', 'tested-versions.md'),
+  );
+});

@@ -1,0 +1,61 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { Proof } from '../../../core/history/history.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { servicesOption, servicesSetting, settingsOfBoot } from '../power/boot.ts';
+import { powerOffWithProofs } from '../power/power-off.ts';
+import { simultaneously } from '../simultaneously.ts';
+
+/** Cuts the power of every machine of the target, and starts it with an empty disk after `offFor` ms. */
+export const diskWipe = recipe({
+  word: 'disk-wipe',
+  options: z.strictObject({
+    offFor: duration.describe('How long the power is off.'),
+    services: servicesOption,
+  }),
+  make: ({ offFor, services }): FaultSpec => ({
+    kind: 'disk-wipe',
+    settings: settingsOfBoot(services),
+    lastsMs: offFor,
+  }),
+});
+
+/** A data disk that died and was exchanged. The machine keeps its name, address and configuration. */
+export const diskWipeFault = fault({
+  kind: 'disk-wipe',
+  builder: diskWipe,
+  affects: 'machines',
+  needs: ['network-rules', 'socket-destroy', 'disks'],
+  needsData: true,
+  settings: z.strictObject({ services: servicesSetting }),
+  inject: async (context, { services }) => {
+    const active = await powerOffWithProofs(
+      context,
+      (machines) => simultaneously(machines, context.clock, (one, when) => one.powerOff(when)),
+      services,
+    );
+    // The proofs of the power cut need the old containers.
+    const proofs = await active.prove();
+    const wiped = await allAfterSettled(context.machines.map(wipe));
+    return { ...active, prove: async () => [...proofs, ...wiped] };
+  },
+  heal: async ({ machines }, { services }) => {
+    await allAfterSettled(machines.map((machine) => machine.powerOn({ services })));
+  },
+});
+
+/** Erases the data of a machine without power, and verifies that it was there and is gone. */
+export async function wipe({ name, data }: Machine): Promise<Proof> {
+  const existed = await data.exists();
+  await data.erase();
+  const exists = await data.exists();
+  return {
+    claim: `the data on the disk of ${name} is erased`,
+    vantage: 'its file system',
+    observed: `${existed ? 'it had files' : 'it had no file'} from this run, and has ${exists ? 'some' : 'none'} now`,
+    holds: existed && !exists,
+  };
+}

@@ -1,0 +1,85 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { Proof } from '../../../core/history/history.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { awaitProof } from '../proofs.ts';
+import { simultaneously } from '../simultaneously.ts';
+
+/** Resets every TCP connection between the targets and other machines, and refuses new ones for `lasts` ms. */
+export const resetPeers = recipe({
+  word: 'reset-peers',
+  options: z.strictObject({ lasts: duration.describe('How long new connections are refused.') }),
+  make: ({ lasts }): FaultSpec => ({ kind: 'reset-peers', settings: {}, lastsMs: lasts }),
+});
+
+const GONE_WITHIN_MS = 2_000;
+
+/** A firewall that reloads and loses its state. Idle connections break too, and clients are left alone. */
+export const resetPeersFault = fault({
+  kind: 'reset-peers',
+  builder: resetPeers,
+  affects: 'machines',
+  needs: ['network-rules', 'socket-destroy', 'own-network'],
+  settings: z.strictObject({}),
+  inject: async ({ id, clock, machines, others }) => {
+    const all = [...machines, ...others.filter(({ outOfBand }) => !outOfBand)];
+    if (all.length < 2) {
+      throw new UsageError('reset-peers: expected several machines, found one', {
+        hint: 'The fault `reset` affects the connections of clients.',
+      });
+    }
+    const peersOf = (machine: Machine): readonly Machine[] => all.filter((one) => one !== machine);
+    const listAtPeers = async (machine: Machine): Promise<readonly string[]> =>
+      (
+        await allAfterSettled(
+          peersOf(machine).map(({ network }) => network.connectionsWith([machine.name])),
+        )
+      ).flat();
+    const before = await allAfterSettled(
+      machines.map(async (machine) => ({ machine, open: await listAtPeers(machine) })),
+    );
+    const instant = await simultaneously(machines, clock, (machine, when) => {
+      const peers = peersOf(machine).map(({ name }) => name);
+      return machine.network.impose(id, { kind: 'reset-peers', peers }, when);
+    });
+    return {
+      ...instant,
+      prove: () =>
+        allAfterSettled(
+          before.map(({ machine, open }) =>
+            awaitProof({
+              claim: `the connections between ${machine.name} and its peers are reset`,
+              vantage: 'the kernels of its peers',
+              clock,
+              withinMs: GONE_WITHIN_MS,
+              look: async () => {
+                const left = (await listAtPeers(machine)).filter((one) => open.includes(one));
+                const observed = `${open.length} were established, and ${left.length} of them are left`;
+                return left.length > 0
+                  ? { state: observed }
+                  : { done: { observed, holds: open.length > 0 } };
+              },
+            }),
+          ),
+        ),
+      proveHealed: () => allAfterSettled(machines.map((machine) => proofOfRemoval(machine, id))),
+    };
+  },
+  heal: async ({ id, machines }) => {
+    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
+  },
+});
+
+async function proofOfRemoval({ name, network }: Machine, rule: string): Promise<Proof> {
+  const isListed = await network.hasRule(rule);
+  return {
+    claim: `no rule resets the connections of ${name}`,
+    vantage: 'the packet filter of its kernel',
+    observed: isListed ? 'the rule is listed' : 'the rule is gone',
+    holds: !isListed,
+  };
+}

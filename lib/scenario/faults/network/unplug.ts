@@ -1,0 +1,45 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { simultaneously } from '../simultaneously.ts';
+import {
+  directionsOf,
+  observersOf,
+  probeConnectivity,
+  proofOfConnectivity,
+  proofsOfCut,
+} from './connectivity.ts';
+
+/** Pulls the network cable of every machine of the target for `lasts` ms. */
+export const unplug = recipe({
+  word: 'unplug',
+  options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
+  make: ({ lasts }): FaultSpec => ({ kind: 'unplug', settings: {}, lastsMs: lasts }),
+});
+
+/** Drops all traffic of a machine, including ARP, without any RST. Its processes keep running. */
+export const unplugFault = fault({
+  kind: 'unplug',
+  builder: unplug,
+  affects: 'machines',
+  needs: ['network-rules'],
+  settings: z.strictObject({}),
+  inject: async ({ id, clock, machines, others, clients }) => {
+    const observers = observersOf([...machines, ...others], clients);
+    const before = await probeConnectivity(observers, clock);
+    const instant = await simultaneously(machines, clock, ({ network }, when) =>
+      network.impose(id, { kind: 'silence' }, when),
+    );
+    const cut = directionsOf(machines, observers);
+    return {
+      ...instant,
+      prove: async () => proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
+      proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
+    };
+  },
+  heal: async ({ id, machines }) => {
+    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
+  },
+});

@@ -1,0 +1,52 @@
+import type { Clock } from '../../../core/async/clock.ts';
+import { serialQueue } from '../../../core/async/serial-queue.ts';
+import { nothingCached } from '../../../core/cluster/disk.ts';
+import type { Machine, PowerCut, PowerOnOptions } from '../../../core/cluster/machine.ts';
+import type { Instant } from '../../../core/history/instant.ts';
+
+/** A machine behind a power switch. It has power only if both the switch and the mains are on. */
+export interface Outlet {
+  /** The machine as faults see it. They cut the mains. */
+  readonly machine: Machine;
+  switchOff(): Promise<Instant>;
+  /** Resolves to whether the machine has power afterwards. */
+  switchOn(): Promise<boolean>;
+}
+
+type Breaker = 'mains' | 'switch';
+
+/** A reboot by the switch does not end a power cut, and the end of a power cut does not undo a fence. */
+export function outletOf(machine: Machine, clock: Clock): Outlet {
+  const open = new Set<Breaker>();
+  const inTurn = serialQueue();
+  const cut = (breaker: Breaker, off: () => Promise<PowerCut>): Promise<PowerCut> =>
+    inTurn(async () => {
+      const hadPower = open.size === 0;
+      open.add(breaker);
+      return hadPower ? off() : { at: clock.now(), uncertaintyMs: 0, cacheLoss: nothingCached };
+    });
+  const close = (breaker: Breaker, how?: PowerOnOptions): Promise<boolean> =>
+    inTurn(async () => {
+      open.delete(breaker);
+      if (open.size === 0) await machine.powerOn(how);
+      return open.size === 0;
+    });
+  return {
+    switchOff: () => cut('switch', () => machine.powerOff()),
+    switchOn: () => close('switch'),
+    machine: {
+      ...machine,
+      get address() {
+        return machine.address;
+      },
+      get hostname() {
+        return machine.hostname;
+      },
+      powerOff: (how) => cut('mains', () => machine.powerOff(how)),
+      shutDown: () => cut('mains', () => machine.shutDown()),
+      powerOn: async (how) => {
+        await close('mains', how);
+      },
+    },
+  };
+}

@@ -1,0 +1,109 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Proof } from '../../../core/history/history.ts';
+import {
+  type ActiveFault,
+  type FaultContext,
+  type FaultSpec,
+  fault,
+} from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { simultaneously } from '../simultaneously.ts';
+import { type AtBoot, servicesOption, servicesSetting, settingsOfBoot } from './boot.ts';
+import { type DriveCache, driveCache, fateOf, proofOfCache } from './drive-cache.ts';
+import { powerOffWithProofs } from './power-off.ts';
+
+const order = z.enum(['forward', 'reverse']);
+
+const options = z.strictObject({
+  offFor: duration.describe('How long the power is off.'),
+  backEveryMs: duration
+    .exactOptional()
+    .describe(
+      'With several machines, the time between one powering on and the next. Default: all at once.',
+    ),
+  backIn: order
+    .exactOptional()
+    .describe('The order, by name, in which they power on. Default: forward.'),
+  driveCache: driveCache
+    .exactOptional()
+    .describe(
+      'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. With any, the seed picks one of the three. Default: any.',
+    ),
+  services: servicesOption,
+});
+
+/**
+ * Cuts the power of every machine of the target for `offFor` ms. With `backEveryMs` they power on
+ * one after another, the first after `offFor`.
+ */
+export const powerCycle = recipe({
+  word: 'power-cycle',
+  options,
+  make: ({
+    offFor,
+    backEveryMs = 0,
+    backIn = 'forward',
+    driveCache = 'any',
+    services,
+  }): FaultSpec => ({
+    kind: 'power-cycle',
+    settings: {
+      ...(backEveryMs === 0 ? {} : { backEveryMs, backIn }),
+      ...(driveCache === 'any' ? {} : { driveCache }),
+      ...settingsOfBoot(services),
+    },
+    lastsMs: offFor,
+  }),
+});
+
+const settingsSchema = z.strictObject({
+  backEveryMs: z.number().positive().default(0),
+  backIn: order.default('forward'),
+  driveCache: driveCache.default('any'),
+  services: servicesSetting,
+});
+
+/**
+ * A power cut: peers get silence instead of FIN or RST. Data that was not synced is lost, or
+ * depends on the drive cache. Several machines lose power within a few milliseconds of each other.
+ */
+export const powerCycleFault = fault({
+  kind: 'power-cycle',
+  builder: powerCycle,
+  affects: 'machines',
+  needs: ['network-rules', 'socket-destroy', 'disks'],
+  alsoNeeds: (settings) => (settings.driveCache === 'battery' ? [] : ['faulty-disks']),
+  settings: settingsSchema,
+  inject: (context, settings) => cutPower(context, settings.driveCache, settings.services),
+  heal: async ({ clock, machines }, { backEveryMs, backIn, services }) => {
+    const inOrder = backIn === 'forward' ? machines : machines.toReversed();
+    await allAfterSettled(
+      inOrder.map(async (machine, place) => {
+        await clock.sleep(place * backEveryMs);
+        await machine.powerOn({ services });
+      }),
+    );
+  },
+});
+
+async function cutPower(
+  context: FaultContext,
+  kind: DriveCache,
+  atBoot: AtBoot,
+): Promise<ActiveFault> {
+  const ofDrives: Proof[] = [];
+  const active = await powerOffWithProofs(
+    context,
+    (machines) =>
+      simultaneously(machines, context.clock, async (machine, when) => {
+        const cache = fateOf(kind, context.random);
+        const { cacheLoss, ...instant } = await machine.powerOff({ ...when, cache });
+        if (cache !== undefined) ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
+        return instant;
+      }),
+    atBoot,
+  );
+  return { ...active, prove: async () => [...(await active.prove()), ...ofDrives] };
+}

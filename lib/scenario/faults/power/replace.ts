@@ -1,0 +1,103 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Identity, Machine, Replacement } from '../../../core/cluster/machine.ts';
+import type { Proof } from '../../../core/history/history.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { wipe } from '../disk/wipe.ts';
+import { simultaneously } from '../simultaneously.ts';
+import { servicesOption, servicesSetting, settingsOfBoot } from './boot.ts';
+import { powerOffWithProofs } from './power-off.ts';
+
+const hostname = z
+  .string()
+  .regex(/^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/, "expected lower-case letters, digits and '-'");
+const address = z.enum(['same', 'new']);
+const disk = z.enum(['empty', 'moved']);
+
+/** Cuts the power of every machine of the target for good, and starts a new one after `offFor` ms. */
+export const replace = recipe({
+  word: 'replace',
+  options: z.strictObject({
+    offFor: duration.describe('The time until the new machine starts.'),
+    hostname: hostname
+      .exactOptional()
+      .describe('A new host name. The old one no longer resolves. Default: the same name.'),
+    address: address
+      .exactOptional()
+      .describe('With new, DNS has the new address once the machine starts. Default: same.'),
+    disk: disk
+      .exactOptional()
+      .describe('moved: the new machine gets the disk of the old one. Default: empty.'),
+    services: servicesOption,
+  }),
+  make: ({ offFor, services, ...changes }): FaultSpec => ({
+    kind: 'replace',
+    settings: { address: 'same', disk: 'empty', ...changes, ...settingsOfBoot(services) },
+    lastsMs: offFor,
+  }),
+});
+
+/** The machine keeps its name in the scenario and in the report, whatever its new host name is. */
+export const replaceFault = fault({
+  kind: 'replace',
+  builder: replace,
+  affects: 'machines',
+  needs: ['network-rules', 'socket-destroy', 'disks', 'name-server'],
+  settings: z.strictObject({
+    hostname: hostname.optional(),
+    address,
+    disk,
+    services: servicesSetting,
+  }),
+  inject: async (context, { hostname, address, disk, services }) => {
+    const { clock, machines } = context;
+    const before = await allAfterSettled(
+      machines.map(async (machine) => ({ machine, was: await machine.identity() })),
+    );
+    const active = await powerOffWithProofs(
+      context,
+      () => simultaneously(machines, clock, (one, when) => one.powerOff(when)),
+      services,
+    );
+    // The proofs of the power cut need the old containers.
+    const proofs = await active.prove();
+    const wiped = await allAfterSettled(
+      machines.map(async (one) => (disk === 'empty' && (await one.data.exists()) ? wipe(one) : [])),
+    );
+    return {
+      ...active,
+      prove: async () => [...proofs, ...wiped.flat()],
+      proveHealed: async () => [
+        ...(await allAfterSettled(
+          before.map(({ machine, was }) => proofOfReplacement(machine, was, { hostname, address })),
+        )),
+        ...(await active.proveHealed()),
+      ],
+    };
+  },
+  heal: async ({ machines }, { hostname, address, services }) => {
+    // All names must have their new addresses before any service starts.
+    await allAfterSettled(machines.map((machine) => machine.replace({ hostname, address })));
+    await allAfterSettled(machines.map((machine) => machine.powerOn({ services })));
+  },
+});
+
+async function proofOfReplacement(
+  machine: Machine,
+  was: Identity,
+  { hostname, address }: Replacement,
+): Promise<Proof> {
+  const now = await machine.identity();
+  const name = hostname === undefined ? 'the same name' : `the name ${hostname}`;
+  return {
+    claim: `${machine.name} is a new machine, with ${name} and ${address === 'new' ? 'a new' : 'the same'} address`,
+    vantage: 'its kernel',
+    observed: `${was.hostname} at ${was.address} before, ${now.hostname} at ${now.address} now`,
+    holds:
+      now.id !== was.id &&
+      now.hostname === (hostname ?? was.hostname) &&
+      (now.address === was.address) === (address === 'same'),
+  };
+}

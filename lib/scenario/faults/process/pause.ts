@@ -1,0 +1,111 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Clock } from '../../../core/async/clock.ts';
+import type { PulseWatch, Service } from '../../../core/cluster/service.ts';
+import type { Proof } from '../../../core/history/history.ts';
+import { firstInstant } from '../../../core/history/instant.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { awaitProof, nameOf, proofOfStart, statesOf, unlessExited } from '../proofs.ts';
+
+/** Freezes every service of the target for `lasts` ms. */
+export const pause = recipe({
+  word: 'pause',
+  options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
+  make: ({ lasts }): FaultSpec => ({ kind: 'pause', settings: {}, lastsMs: lasts }),
+});
+
+/** A 10 ms heartbeat counts as stopped after this long without a beat. */
+const SILENT_MS = 200;
+const BEATS_WITHIN_MS = 30_000;
+
+/**
+ * Simulates a hanging process: connections stay open, but nothing responds. A pause shorter than
+ * the failure detector's timeout is a different test from a longer one. It is verified by a
+ * heartbeat inside the container.
+ */
+export const pauseFault = fault({
+  kind: 'pause',
+  builder: pause,
+  affects: 'services',
+  needs: [],
+  settings: z.strictObject({}),
+  inject: async ({ clock, services }) => {
+    const before = await statesOf(services);
+    const pulses = await allAfterSettled(
+      services.map(async (service) => ({ service, pulse: await service.watchPulse() })),
+    );
+    await allAfterSettled(services.map((service) => service.pause()));
+    const pausedAt = clock.now();
+    await clock.sleep(SILENT_MS);
+    const lasts = pulses.map(({ pulse }) => pulse.last());
+    return {
+      ...firstInstant(lasts),
+      prove: () =>
+        allAfterSettled(
+          pulses.map(({ service, pulse }) => proofOfFreeze(service, pulse, pausedAt, clock)),
+        ),
+      proveHealed: async () => {
+        const proofs = await allAfterSettled(
+          pulses.map(({ service, pulse }) =>
+            unlessExited(service, async () => {
+              const was = before.get(service);
+              // A frozen machine that was fenced restarts instead of resuming.
+              return was === undefined || (await service.state()).pid === was.pid
+                ? proofOfThaw(service, pulse, clock)
+                : proofOfStart(service, was);
+            }),
+          ),
+        );
+        for (const { pulse } of pulses) await pulse[Symbol.asyncDispose]();
+        return proofs;
+      },
+    };
+  },
+  heal: async ({ services }) => {
+    await allAfterSettled(services.map((service) => service.resume()));
+  },
+});
+
+async function proofOfFreeze(
+  service: Service,
+  pulse: PulseWatch,
+  pausedAt: number,
+  clock: Clock,
+): Promise<Proof> {
+  const { at, uncertaintyMs } = pulse.last();
+  const { port } = service;
+  const reach = port === undefined ? undefined : await service.reach();
+  const silentMs = clock.now() - at;
+  const isFrozen = at <= pausedAt + uncertaintyMs && silentMs >= SILENT_MS;
+  const claim = `the processes of ${nameOf(service)} are frozen`;
+  const observed = `last heartbeat ${Math.round(silentMs)} ms ago`;
+  if (reach === undefined)
+    return { claim, vantage: heartbeatSource(pulse), observed, holds: isFrozen };
+  return {
+    claim: `${claim}, its connections are open`,
+    vantage: `${heartbeatSource(pulse)}, and the client network`,
+    observed: `${observed}, port ${port} ${reach}`,
+    holds: isFrozen && reach === 'accepts',
+    ...(isFrozen && reach === 'refuses' && { alreadyDown: true }),
+  };
+}
+
+const heartbeatSource = ({ reportedBy = 'a process in its container' }: PulseWatch): string =>
+  reportedBy;
+
+function proofOfThaw(service: Service, pulse: PulseWatch, clock: Clock): Promise<Proof> {
+  const since = clock.now();
+  return awaitProof({
+    claim: `the processes of ${nameOf(service)} run again`,
+    vantage: heartbeatSource(pulse),
+    clock,
+    withinMs: BEATS_WITHIN_MS,
+    look: async () => {
+      const { at } = pulse.last();
+      if (at > since) return { done: { observed: 'the heartbeat is back', holds: true } };
+      return { state: `last heartbeat ${Math.round(clock.now() - at)} ms ago` };
+    },
+  });
+}

@@ -1,0 +1,132 @@
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { Clock } from '../../core/async/clock.ts';
+import { eventually, type PollResult } from '../../core/async/eventually.ts';
+import type { Service, ServiceState } from '../../core/cluster/service.ts';
+import { describeExit } from '../../core/cluster/service-startup.ts';
+import { HarnessError, messageOf } from '../../core/errors/errors.ts';
+import type { Proof } from '../../core/history/history.ts';
+
+/** A service as a proof names it. */
+export const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
+
+/** What was observed, and whether it confirms the proof's statement. */
+export interface Finding {
+  readonly observed: string;
+  readonly holds: boolean;
+}
+
+/**
+ * The result of a proof with two conditions: the fault is observed, and the host was fast enough to
+ * measure it.
+ */
+export function seenInTime(found: {
+  readonly isSeen: boolean;
+  readonly isInTime: boolean;
+}): Pick<Proof, 'holds' | 'tooSlow'> {
+  if (!found.isSeen) return { holds: false };
+  return found.isInTime ? { holds: true } : { holds: false, tooSlow: true };
+}
+
+export interface AwaitedProof {
+  readonly claim: string;
+  readonly vantage: string;
+  readonly clock: Clock;
+  readonly withinMs: number;
+  /** One poll. `done` ends the wait, whether the proof holds or not. */
+  readonly look: () => Promise<PollResult<Finding>>;
+}
+
+/** Polls for a proof. If it is not observed in time, the proof fails. */
+export async function awaitProof(awaited: AwaitedProof): Promise<Proof> {
+  const { claim, vantage, clock, withinMs, look } = awaited;
+  return eventually(claim, look, { clock, withinMs, everyMs: 100 }).then(
+    (seen) => ({ claim, vantage, ...seen }),
+    (error: unknown) => {
+      if (!(error instanceof HarnessError) || error.code !== 'TIMEOUT') throw error;
+      return { claim, vantage, observed: messageOf(error), holds: false };
+    },
+  );
+}
+
+/** The states of services, as Docker reports them before a fault. */
+export async function statesOf(
+  services: readonly Service[],
+): Promise<ReadonlyMap<Service, ServiceState>> {
+  return new Map(
+    await allAfterSettled(services.map(async (one) => [one, await one.state()] as const)),
+  );
+}
+
+/**
+ * Verifies that a service was started since the state `before`, even if the new process exited at
+ * once.
+ */
+export async function proofOfStart(service: Service, before: ServiceState): Promise<Proof> {
+  const { running, pid, exitCode, startedAt, notRestarted } = await service.state();
+  // That is the deployment's result. The harness has done its part by restoring the power.
+  if (notRestarted !== undefined) {
+    return {
+      claim: `${nameOf(service)} is not started, because ${notRestarted}`,
+      vantage: 'Docker',
+      observed: running ? `pid ${pid}` : 'it is not running',
+      holds: !running,
+    };
+  }
+  return {
+    claim: `${nameOf(service)} was started as another process than ${before.pid}`,
+    vantage: 'Docker',
+    observed: running ? `pid ${pid}` : `it ${await describeExit(service, exitCode)}`,
+    holds: (running && pid !== before.pid) || startedAt !== before.startedAt,
+  };
+}
+
+/** Verifies that each service that ran before a fault was started again. */
+export const proofsOfStart = (
+  before: ReadonlyMap<Service, ServiceState>,
+): Promise<readonly Proof[]> =>
+  allAfterSettled(
+    [...before]
+      .filter(([, { running }]) => running)
+      .map(([service, state]) => proofOfStart(service, state)),
+  );
+
+/**
+ * A proof of healing that needs a process of the service. If the service has exited, no process is left that the
+ * fault could affect, and the exit is the product's result.
+ */
+export async function unlessExited(service: Service, prove: () => Promise<Proof>): Promise<Proof> {
+  const [outcome] = await Promise.allSettled([prove()]);
+  if (outcome.status === 'fulfilled' && outcome.value.holds) return outcome.value;
+  const { running, exitCode, outOfMemory } = await service.state();
+  if (running) {
+    if (outcome.status === 'rejected') throw outcome.reason;
+    return outcome.value;
+  }
+  return {
+    claim: `the fault affects no process of ${nameOf(service)}`,
+    vantage: 'Docker',
+    observed: `it ${await describeExit(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
+    // A limit that was not lifted may have ended it.
+    holds: !outOfMemory,
+  };
+}
+
+/**
+ * Verifies that the services ran before the fault. A service that was already down was not ended by
+ * it.
+ */
+export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): readonly Proof[] =>
+  [...before].map(([service, { running, pid }]) => ({
+    claim: `${nameOf(service)} ran before`,
+    vantage: 'Docker',
+    observed: running ? `pid ${pid}` : 'it was not running',
+    holds: running,
+    ...(!running && { alreadyDown: true }),
+  }));
+
+/** Starts every service that is not running. This heals any fault that ended services. */
+export async function startStoppedServices(services: readonly Service[]): Promise<void> {
+  for (const service of services) {
+    if (!(await service.state()).running) await service.start();
+  }
+}

@@ -1,0 +1,99 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import type { Proof } from '../../../core/history/history.ts';
+import { between } from '../../../core/history/instant.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { nameOf, seenInTime, unlessExited } from '../proofs.ts';
+
+const settingsSchema = z.strictObject({
+  cpus: z
+    .number()
+    .min(0.01)
+    .max(64)
+    .describe('The CPU limit of each service: 0.05 is a twentieth of one CPU.'),
+});
+
+/** Limits every service of the target to `cpus` CPUs for `lasts` ms. */
+export const cpuStarve = recipe({
+  word: 'cpu-starve',
+  options: settingsSchema.extend({ lasts: duration.describe('How long it lasts.') }),
+  make: ({ lasts, cpus }): FaultSpec => ({
+    kind: 'cpu-starve',
+    settings: { cpus },
+    lastsMs: lasts,
+  }),
+});
+
+const MEASURED_MS = 500;
+/**
+ * The CPU time for the busy loop. The kernel lets a process exceed its limit by a tick (up to 4
+ * ms), so it needs several ticks.
+ */
+const COMPUTES_MS = 25;
+/** A service that gets this many times the limit is clearly not starved. */
+const NOT_STARVED_FACTOR = 1.2;
+
+/** Simulates a noisy neighbour or CPU steal. It is verified by a busy loop under the same limit. */
+export const cpuStarveFault = fault({
+  kind: 'cpu-starve',
+  builder: cpuStarve,
+  affects: 'services',
+  needs: [],
+  settings: settingsSchema,
+  inject: async ({ clock, services }, { cpus }) => {
+    const before = await sharesOf(services);
+    const from = clock.now();
+    await allAfterSettled(services.map((service) => service.limit({ cpus })));
+    return {
+      ...between(from, clock.now()),
+      prove: async () => {
+        const now = await sharesOf(services, Math.max(MEASURED_MS, COMPUTES_MS / cpus));
+        return services.map((service, index): Proof => {
+          const [was = Number.NaN, is = Number.NaN] = [before[index], now[index]];
+          return {
+            claim: `${nameOf(service)} gets at most ${cpus} CPUs`,
+            vantage: 'a busy loop in its container',
+            observed: `${was.toFixed(2)} before, ${is.toFixed(3)} now`,
+            ...seenInTime({
+              isSeen: is > 0 && is <= 1.1 * cpus,
+              isInTime: was > NOT_STARVED_FACTOR * cpus,
+            }),
+          };
+        });
+      },
+      proveHealed: async () => {
+        const proofs: Proof[] = [];
+        for (const service of services) {
+          proofs.push(await unlessExited(service, () => proofOfShare(service, cpus)));
+        }
+        return proofs;
+      },
+    };
+  },
+  heal: async ({ services }) => {
+    await allAfterSettled(services.map((service) => service.limit({})));
+  },
+});
+
+async function proofOfShare(service: Service, cpus: number): Promise<Proof> {
+  const share = await service.cpuShare({ forMs: MEASURED_MS });
+  return {
+    claim: `${nameOf(service)} gets more than ${cpus} CPUs again`,
+    vantage: 'a busy loop in its container',
+    observed: share.toFixed(2),
+    holds: share > NOT_STARVED_FACTOR * cpus,
+  };
+}
+
+/** Measures one service at a time, because parallel busy loops would compete for the CPUs. */
+async function sharesOf(
+  services: readonly Service[],
+  forMs = MEASURED_MS,
+): Promise<readonly number[]> {
+  const shares: number[] = [];
+  for (const service of services) shares.push(await service.cpuShare({ forMs }));
+  return shares;
+}

@@ -1,0 +1,116 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { MEMORY_IN_USE, type Service } from '../../../core/cluster/service.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
+import type { Proof } from '../../../core/history/history.ts';
+import { between } from '../../../core/history/instant.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { proofOfEnd } from '../process/exits.ts';
+import { nameOf, startStoppedServices, unlessExited } from '../proofs.ts';
+
+const settingsSchema = z.strictObject({
+  memoryMiB: z.number().min(8).describe('The memory limit of each service.'),
+});
+
+/** Limits every service of the target to `memoryMiB` of memory for `lasts` ms. */
+export const memorySqueeze = recipe({
+  word: 'memory-squeeze',
+  options: settingsSchema.extend({ lasts: duration.describe('How long it lasts.') }),
+  make: ({ lasts, memoryMiB }): FaultSpec => ({
+    kind: 'memory-squeeze',
+    settings: { memoryMiB },
+    lastsMs: lasts,
+  }),
+});
+
+/**
+ * The kernel kills a service that needs more. That is part of the fault, and healing starts it
+ * again.
+ */
+export const memorySqueezeFault = fault({
+  kind: 'memory-squeeze',
+  builder: memorySqueeze,
+  affects: 'services',
+  needs: [],
+  settings: settingsSchema,
+  inject: async ({ clock, services }, { memoryMiB }) => {
+    const before = await allAfterSettled(services.map((service) => service.memoryLimitMiB()));
+    const from = clock.now();
+    const ways = await allAfterSettled(services.map((service) => squeeze(service, memoryMiB)));
+    return {
+      ...between(from, clock.now()),
+      prove: () =>
+        allAfterSettled(
+          services.map((service, index) =>
+            ways[index] === 'killed'
+              ? proofOfEnd(
+                  service,
+                  `used more than ${memoryMiB} MiB, and was killed for it`,
+                  (code) => code === SIGKILLED,
+                )
+              : proofOfLimit(service, memoryMiB, before[index]),
+          ),
+        ),
+      proveHealed: () =>
+        allAfterSettled(
+          services.map((service, index) =>
+            unlessExited(service, async () => {
+              const now = await service.memoryLimitMiB();
+              return {
+                claim: `${nameOf(service)} has the memory that it had before`,
+                vantage: 'its own control group',
+                observed: inWords(now),
+                holds: now === before[index],
+              };
+            }),
+          ),
+        ),
+    };
+  },
+  heal: async ({ services }) => {
+    await allAfterSettled(services.map((service) => service.limit({})));
+    await startStoppedServices(services);
+  },
+});
+
+const SIGKILLED = 137;
+
+/**
+ * If a service does not fit even without its caches, cgroup v2 kills it. cgroup v1 refuses the
+ * limit, so we kill it.
+ */
+async function squeeze(service: Service, memoryMiB: number): Promise<'limited' | 'killed'> {
+  try {
+    await service.limit({ memoryMiB });
+    return 'limited';
+  } catch (error) {
+    if (!(error instanceof HarnessError && error.code === MEMORY_IN_USE)) throw error;
+    await service.kill();
+    return 'killed';
+  }
+}
+
+async function proofOfLimit(
+  service: Service,
+  memoryMiB: number,
+  before: number | undefined,
+): Promise<Proof> {
+  const claim = `${nameOf(service)} has at most ${memoryMiB} MiB`;
+  const { running, outOfMemory } = await service.state();
+  if (!running) {
+    const observed = outOfMemory ? 'the kernel killed it, out of memory' : 'it is not running';
+    return { claim, vantage: 'Docker', observed, holds: outOfMemory };
+  }
+  const now = await service.memoryLimitMiB();
+  return {
+    claim,
+    vantage: 'its own control group',
+    observed: `${inWords(before)} before, ${inWords(now)} now`,
+    holds: before !== now && now !== undefined && Math.abs(now - memoryMiB) <= 1,
+  };
+}
+
+const inWords = (limit: number | undefined): string =>
+  limit === undefined ? 'no limit' : `${limit} MiB`;

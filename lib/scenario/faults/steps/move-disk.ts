@@ -1,0 +1,50 @@
+import { z } from 'zod';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { nameOf, statesOf } from '../proofs.ts';
+import { activeStep, failed, nothingToHeal, type Outcome } from './step.ts';
+
+const options = z.strictObject({
+  from: z.string().describe('The machine that has the disk. It may be without power.'),
+});
+
+/** Takes the data disk out of one machine, and puts it into the target. */
+export const moveDisk = recipe({
+  word: 'move-disk',
+  options,
+  make: ({ from }): FaultSpec => ({ kind: 'move-disk', settings: { from }, lastsMs: 0 }),
+});
+
+export const moveDiskStep = fault({
+  kind: 'move-disk',
+  builder: moveDisk,
+  affects: 'machines',
+  needs: ['disks'],
+  needsData: true,
+  settings: options,
+  inject: async (context, { from }) =>
+    activeStep(context, async () => {
+      const [target] = context.machines;
+      const source = context.others.find(({ name }) => name === from);
+      if (target === undefined) return [];
+      const outcome =
+        source === undefined ? failed(`${from} is the target`) : await move(source, target);
+      return [{ machine: target.name, ...outcome }];
+    }),
+  heal: nothingToHeal,
+});
+
+async function move(source: Machine, target: Machine): Promise<Outcome> {
+  const states = await statesOf([...source.services, ...target.services]);
+  const running = [...states].flatMap(([service, state]) => (state.running ? nameOf(service) : []));
+  if (running.length > 0) return failed(`a disk is in use by ${running.join(', ')}`);
+  if (source.data.volumes.length !== target.data.volumes.length)
+    return { ...failed(`${source.name} has other data folders`), notTried: true };
+  if (!(await source.data.exists())) return failed(`the disk of ${source.name} has no data`);
+  await source.data.moveTo(target.data);
+  const isMoved = (await target.data.exists()) && !(await source.data.exists());
+  return isMoved
+    ? { observed: `the data is on ${target.name}, and no longer on ${source.name}` }
+    : { ...failed('the data has not moved'), notTried: true };
+}

@@ -1,0 +1,76 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import { placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
+import type { ActiveFault, FaultContext } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+
+export const DEFAULT_WITHIN_MS = 60_000;
+
+/** The time limit of a step, as an option. */
+export const withinOption = duration
+  .exactOptional()
+  .describe('The step fails if it takes longer. Default: 60s.');
+
+/** The same, as a setting. */
+export const withinSetting = z.number().positive().max(3_600_000);
+
+/** The result of a step for one target. */
+export interface Outcome extends Omit<StepResult, 'machine' | 'service'> {
+  /** What was seen at the end, such as `pid 4711`. */
+  readonly observed: string;
+  /** Set if the step could not be tried, so its failure says nothing about the product. */
+  readonly notTried?: true;
+}
+
+/** A step that begins now, and does `work` for all targeted services at once. */
+export const stepInServices = (
+  context: FaultContext,
+  work: (service: Service) => Promise<Outcome>,
+): ActiveFault =>
+  activeStep(context, () =>
+    allAfterSettled(
+      context.services.map(async (service) => ({
+        machine: service.machine,
+        service: service.name,
+        ...(await work(service)),
+      })),
+    ),
+  );
+
+/** A step that begins now. Its proof is that it was carried out, whether or not it succeeded. */
+export function activeStep(
+  { clock, machines }: FaultContext,
+  work: () => Promise<readonly (Outcome & Pick<StepResult, 'machine' | 'service'>)[]>,
+): ActiveFault {
+  let outcomes: Awaited<ReturnType<typeof work>> = [];
+  return {
+    at: clock.now(),
+    uncertaintyMs: 0,
+    prove: async () => [
+      {
+        claim: 'the step has a target',
+        vantage: 'harness',
+        observed: machines.map(({ name }) => name).join(', '),
+        holds: machines.length > 0,
+      },
+    ],
+    perform: async () => {
+      outcomes = await work();
+      return outcomes.map(({ observed: _, notTried: __, ...result }) => result);
+    },
+    proveHealed: async () =>
+      outcomes.map((outcome) => ({
+        claim: `the step was carried out on ${placeOfResult(outcome)}`,
+        vantage: 'Docker',
+        observed: outcome.observed,
+        holds: outcome.notTried !== true,
+      })),
+  };
+}
+
+/** A step that failed for this reason. */
+export const failed = (failure: string): Outcome => ({ failure, observed: failure });
+
+/** Steps are not undone. */
+export const nothingToHeal = (): Promise<void> => Promise.resolve();

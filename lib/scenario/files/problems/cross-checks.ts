@@ -1,0 +1,122 @@
+import { z } from 'zod';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { Assertion } from '../../../core/history/history.ts';
+import type { FaultSpec } from '../../../core/model/fault.ts';
+import type { Target } from '../../../core/model/target.ts';
+import type { Topology } from '../../../core/model/topology.ts';
+import type { Workload } from '../../../core/model/workload.ts';
+import { checkAgainstTopology, checkTarget } from '../../../run/phases/chaos/check-target.ts';
+import { faultsAndSteps } from '../../faults/index.ts';
+import { type Path, type Problem, show, valueAt } from './problem.ts';
+
+/** Reports a workload that no system supports, or whose settings its system refuses. */
+export function workloadProblems(
+  { system, vocabulary, settings = {} }: Workload,
+  { systems }: Topology,
+  path: Path,
+): readonly Problem[] {
+  const served = systems.find(({ name }) => name === system)?.vocabularies[vocabulary];
+  if (served !== undefined) {
+    const because = served.refuses?.(settings);
+    return because === undefined
+      ? []
+      : [{ path, message: `${vocabulary} on ${system}: ${because}` }];
+  }
+  const others = systems.filter(({ vocabularies }) => vocabularies[vocabulary] !== undefined);
+  const [only] = others;
+  const missing = others.length === 1 && only?.vocabularies[vocabulary]?.refuses?.(settings);
+  if (only !== undefined && typeof missing === 'string') {
+    return [{ path, message: `${vocabulary} on ${only.name}: ${missing}` }];
+  }
+  return unsupportedWorkload({ system, vocabulary }, { systems }, path);
+}
+
+/** Reports a workload that its system does not support, regardless of its settings. */
+export function unsupportedWorkload(
+  { system, vocabulary }: Pick<Workload, 'system' | 'vocabulary'>,
+  { systems }: Pick<Topology, 'systems'>,
+  path: Path,
+): readonly Problem[] {
+  const asked = systems.find(({ name }) => name === system);
+  if (asked?.vocabularies[vocabulary] !== undefined) return [];
+  const known = systems.flatMap(({ name, vocabularies }) =>
+    Object.keys(vocabularies).map((one) => `${one} on ${name}`),
+  );
+  const message = `expected a workload that the topology supports (${known.join(', ')}), found ${vocabulary} on ${system}; choose the system with the setting 'on'`;
+  return [{ path, message }];
+}
+
+/** Reports workloads with the same name, whose results could not be distinguished. */
+export const duplicateNames = (load: readonly (Workload | undefined)[]): readonly Problem[] =>
+  load.flatMap((workload, index) => {
+    const isFirst = load.findIndex((other) => other?.name === workload?.name) === index;
+    if (workload === undefined || isFirst) return [];
+    const message = `expected a unique name, found a second '${workload.name}'; rename it with the setting 'name'`;
+    return [{ path: ['workloads', index], message }];
+  });
+
+/** Reports a target that matches nothing in the topology, or does not suit its fault. */
+export function targetProblems(
+  { target, fault }: { readonly target: Target; readonly fault: FaultSpec | undefined },
+  topology: Topology,
+  path: Path,
+): readonly Problem[] {
+  try {
+    checkTarget(target, topology, '');
+    if (fault !== undefined) checkAgainstTopology({ fault, target }, topology, '');
+    return [];
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error;
+    return [{ path, message: error.message.replace(/^: /, '') }];
+  }
+}
+
+/** Reports settings that the fault's own schema refuses. That schema checks their combination. */
+export function refusedSettings({ kind, settings }: FaultSpec, path: Path): readonly Problem[] {
+  try {
+    faultsAndSteps.find((one) => one.kind === kind)?.bind(settings);
+    return [];
+  } catch (error) {
+    if (!(error instanceof z.ZodError)) throw error;
+    return error.issues.map(({ path: setting, message }) => ({
+      path: [...path, kind, ...(setting as Path)],
+      message: `${message}, found ${show(valueAt(settings, setting as Path))}`,
+    }));
+  }
+}
+
+/** The faults, workloads and systems that assertions can refer to. */
+export interface Known {
+  readonly blows: number;
+  /** Undefined if some workloads are invalid. */
+  readonly workloads: readonly string[] | undefined;
+  readonly systems: readonly string[] | undefined;
+}
+
+/** Reports an assertion that refers to a fault, workload or system that does not exist. */
+export function assertionProblems(
+  { blow, workload, system }: Assertion,
+  { blows, workloads, systems }: Known,
+  path: Path,
+): readonly Problem[] {
+  const unknown = (
+    key: string,
+    what: string,
+    name: string | undefined,
+    names: readonly string[] | undefined,
+  ): readonly Problem[] =>
+    name === undefined || names === undefined || names.includes(name)
+      ? []
+      : [
+          {
+            path: [...path, key],
+            message: `expected ${what} (${names.join(', ')}), found '${name}'`,
+          },
+        ];
+  const message = `expected a fault of the schedule (1 to ${blows}), found ${(blow ?? 0) + 1}`;
+  return [
+    ...(blow === undefined || blow < blows ? [] : [{ path: [...path, 'ofFault'], message }]),
+    ...unknown('ofWorkload', 'a workload', workload, workloads),
+    ...unknown('ofSystem', 'a system', system, systems),
+  ];
+}

@@ -1,0 +1,49 @@
+import { nearest } from '../../../core/text/suggest.ts';
+import { revealInvisible } from './invisible-characters.ts';
+
+/** A location in a document: keys and list indexes, outermost first. */
+export type Path = readonly (string | number)[];
+
+/** A problem at one location in a document. */
+export interface Problem {
+  readonly path: Path;
+  /** Set if the problem is this key, not its value. */
+  readonly key?: string;
+  /** What was expected, and what was found. */
+  readonly message: string;
+}
+
+/** Formats a path for the user: `schedule[2].fault.kill`. */
+export const formatPath = (path: Path): string =>
+  path
+    .map((part, index) =>
+      typeof part === 'number' ? `[${part}]` : index === 0 ? part : `.${part}`,
+    )
+    .join('');
+
+/** The value at a path in a document, or undefined if there is none. */
+export const valueAt = (document: unknown, path: Path): unknown =>
+  path.reduce<unknown>(
+    (value, part) =>
+      typeof value === 'object' && value !== null
+        ? (value as Readonly<Record<string | number, unknown>>)[part]
+        : undefined,
+    document,
+  );
+
+const LONGEST = 60;
+
+/** Describes an unexpected value, with the closest known one or a list of all. */
+export function foundOneOf(known: readonly string[], value: unknown): string {
+  const near = typeof value === 'string' ? nearest(value, known) : undefined;
+  return near === undefined
+    ? `found ${show(value)}; there are: ${known.join(', ')}`
+    : `found ${show(value)}; did you mean '${near}'?`;
+}
+
+/** Formats a value for a message, truncated if it is long. */
+export function show(value: unknown): string {
+  if (value === undefined || value === null) return 'nothing';
+  const text = revealInvisible(typeof value === 'string' ? `'${value}'` : JSON.stringify(value));
+  return text.length > LONGEST ? `${text.slice(0, LONGEST)}...` : text;
+}

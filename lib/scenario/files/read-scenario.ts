@@ -1,0 +1,65 @@
+import { dirname, resolve } from 'node:path';
+import { UsageError } from '../../core/errors/errors.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { relativeTo } from '../../core/schema/folder.ts';
+import { checkValidParts } from './problems/check-valid-parts.ts';
+import { schemaProblems } from './problems/from-schema.ts';
+import type { Problem } from './problems/problem.ts';
+import { scenarioOf } from './scenario-of.ts';
+import { entriesOf, splitReference } from './several-scenarios.ts';
+import { documentSchema } from './syntax/document.ts';
+import { readYamlFile } from './yaml-file.ts';
+
+const hint =
+  'docs/scenarios.md shows a complete file; docs/scenario.schema.json enables completion in editors.';
+
+const PROJECT_HINT = 'docs/compose.md describes the settings of a Compose project.';
+
+/** Reads the first scenario of a file, or the one that `path#name` names. See `readScenarios`. */
+export function readScenario(reference: string): Scenario {
+  const [first] = readScenarios(reference);
+  if (first === undefined) throw new RangeError(`${reference} has no scenario`);
+  return first;
+}
+
+/**
+ * Reads the scenarios of a file in YAML or JSON, or the one that `path#name` names. Folders in it are
+ * relative to the file.
+ *
+ * @throws UsageError with the file, line, value and expected value of each problem
+ */
+export function readScenarios(reference: string): readonly Scenario[] {
+  const [path, wanted] = splitReference(reference);
+  const { value, refuse } = readYamlFile(path, { what: 'a scenario file', hint });
+  const entries = entriesOf(value);
+  if ('message' in entries) throw refuse([entries]);
+  const problems: Problem[] = [];
+  const scenarios = entries
+    .filter(({ name }) => wanted === undefined || (name ?? wanted) === wanted)
+    .flatMap(({ document, name, locate }) => {
+      const built = relativeTo(dirname(resolve(path)), () => build(document));
+      if ('name' in built) return { ...built, file: name === undefined ? path : `${path}#${name}` };
+      problems.push(...built.map(locate));
+      return [];
+    });
+  if (problems.length > 0)
+    throw refuse(problems, problems.every(isOfProject) ? PROJECT_HINT : hint);
+  if (wanted === undefined || scenarios[0]?.name === wanted) return scenarios;
+  const names = entries.map(({ name }) => name ?? scenarios[0]?.name);
+  throw new UsageError(
+    `${path}: expected one of its scenarios (${names.join(', ')}), found '${wanted}'`,
+    {
+      hint: `Give only ${path} for all of them.`,
+    },
+  );
+}
+
+const isOfProject = ({ path }: Problem): boolean =>
+  path[path.indexOf('topology') + 1] === 'compose';
+
+function build(document: unknown): Scenario | readonly Problem[] {
+  const checked = documentSchema().safeParse(document);
+  if (checked.success) return scenarioOf(checked.data);
+  const problems = schemaProblems(documentSchema(), document, checked.error.issues);
+  return [...problems, ...checkValidParts(problems, document)];
+}

@@ -1,0 +1,77 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { documentOf } from './document-of.ts';
+import { readScenario } from './read-scenario.ts';
+import { encodeDocument, yamlOf } from './write-scenario.ts';
+
+const HEAD =
+  'name: steps\ntitle: Steps\ntopology: redis-sentinel\nworkloads: [set: { on: redis }]\nexpect: []\n';
+const REDIS = '{ named: [redis-1], service: redis }';
+
+function read(text: string, files: Readonly<Record<string, Buffer>> = {}) {
+  const folder = temporaryFolder({
+    'steps.yaml': text.startsWith('name') ? text : `${HEAD}${text}`,
+  });
+  for (const [name, bytes] of Object.entries(files)) writeFileSync(join(folder, name), bytes);
+  const { setup, schedule } = readScenario(join(folder, 'steps.yaml'));
+  return { setup, schedule, path: join(folder, 'steps.yaml') };
+}
+
+test('steps keep their words, times and order when a scenario is written and read again', () => {
+  const { path, ...first } = read(`
+setup: [{ step: { exec: { command: [redis-cli, set, 'a b', "it's $HOME", ''] } }, target: ${REDIS} }]
+schedule:
+  - { at: 1s, step: stop-service, target: all }
+  - { at: after previous, step: { exec: { command: "rm *\\nls", offline: true, exitCode: any, user: redis } }, target: ${REDIS} }
+  - { at: 1m 1.5s after previous, step: { start-service: { arguments: [--port, '1'], environment: { A: b=c } } }, target: ${REDIS} }
+  - { at: after previous, step: { wait: { until: primary, withinMs: 5s } }, target: ${REDIS} }
+  - { at: after previous, step: { move-disk: { from: redis-1 } }, target: { machine: 2 } }`);
+  expect(first.schedule[2]?.when).toEqual({ afterPreviousMs: 61_500 });
+  const document = documentOf(readScenario(path));
+  if ('because' in document) throw new Error(document.because.join());
+  const { path: _, ...second } = read(yamlOf(encodeDocument(document, '/')));
+  expect(second).toEqual(first);
+});
+
+test.each([
+  ['LF', Buffer.from('echo ä\necho b\n')],
+  ['CRLF and a byte order mark', Buffer.from('\ufeffecho ä\r\necho b\r\n')],
+  ['UTF-16', Buffer.from('\ufeffecho ä\r\necho b\r\n', 'utf16le')],
+])('a script that was saved with %s is the same script', (_, bytes) => {
+  const entry = `schedule: [{ at: 0, step: { exec: { script: fix.sh } }, target: ${REDIS} }]`;
+  expect(read(entry, { 'fix.sh': bytes }).schedule[0]?.fault.settings['command']).toBe(
+    'echo ä\necho b\n',
+  );
+});
+
+test.each([
+  [
+    'step: { exec: { command: ls } }, target: one',
+    'expected a target with a service, because redis-1 runs redis, sentinel',
+  ],
+  [
+    `step: { exec: { withinMs: 1s } }, target: ${REDIS}`,
+    'expected command or script, found neither',
+  ],
+  [`step: { exec: { script: none.sh } }, target: ${REDIS}`, "expected a file, found 'none.sh'"],
+  [`step: { exec: { script: big.sh } }, target: ${REDIS}`, 'expected text of at most 100 kB'],
+  [
+    `step: { wait: { until: primary, command: ls } }, target: ${REDIS}`,
+    'expected until or a command',
+  ],
+  [`fault: { exec: { command: ls } }, target: ${REDIS}`, 'exec is a step'],
+  ['step: { kill: { downFor: 1s } }, target: one', 'kill is a fault'],
+  ['target: one', 'expected either a fault or a step, found neither'],
+  ['step: { move-disk: { from: redis-9 } }, target: one', "found 'redis-9'"],
+  ['fault: { replace: { offFor: 1s, hostname: new } }, target: all', 'expected one machine'],
+  [
+    'fault: { replace: { offFor: 1s, hostname: redis-2 } }, target: one',
+    'expected a new host name',
+  ],
+])('%s is refused with its cause', (entry, words) => {
+  expect(() =>
+    read(`schedule: [{ at: 0, ${entry} }]`, { 'big.sh': Buffer.alloc(100_001, 'a') }),
+  ).toThrow(words);
+});

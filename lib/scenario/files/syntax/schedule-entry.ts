@@ -1,0 +1,48 @@
+import type { FaultSpec } from '../../../core/model/fault.ts';
+import { afterPrevious, afterRecovery, at, type Injection } from '../../../core/model/schedule.ts';
+import { isStep } from '../../../core/model/step.ts';
+import type { Target } from '../../../core/model/target.ts';
+import { AFTER_PREVIOUS, AFTER_RECOVERY, delayOf, type ScheduleEntry } from './document.ts';
+import type { Named } from './named.ts';
+import { targetEntryOf } from './target.ts';
+
+/** Builds a scheduled fault from its entry in a scenario file. */
+export function injectionOfEntry(
+  words: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick' | 'until'>,
+  fault: FaultSpec,
+  target: Target,
+): Injection {
+  const { at: when, withinMs, jitterMs, tick, until } = words;
+  const moment = { tick, until, ...(jitterMs === undefined ? {} : { jitterMs }) };
+  if (typeof when === 'number') return at(when, fault, target, moment);
+  const delayMs = delayOf(when);
+  return delayMs === undefined
+    ? afterRecovery(fault, target, { ...moment, ...(withinMs === undefined ? {} : { withinMs }) })
+    : afterPrevious(fault, target, { ...moment, delayMs });
+}
+
+/** Converts a scheduled fault to its entry in a scenario file, omitting defaults. */
+export function scheduleEntryOf(injection: Injection, named: Named): ScheduleEntry {
+  const { when, jitterMs, tick, until, fault, target } = injection;
+  const time = timeOf(when);
+  const usual = injectionOfEntry({ at: time }, fault, target);
+  const within = 'recoveredWithinMs' in when ? when.recoveredWithinMs : undefined;
+  const usually = 'recoveredWithinMs' in usual.when ? usual.when.recoveredWithinMs : undefined;
+  return {
+    at: time,
+    ...(within === usually || within === undefined ? {} : { withinMs: within }),
+    ...(jitterMs === usual.jitterMs ? {} : { jitterMs }),
+    ...(tick && { tick }),
+    ...(isStep(fault.kind) ? { step: named } : { fault: named }),
+    ...(until && { until }),
+    target: targetEntryOf(target),
+  };
+}
+
+function timeOf(when: Injection['when']): ScheduleEntry['at'] {
+  if ('atMs' in when) return when.atMs;
+  if ('recoveredWithinMs' in when) return AFTER_RECOVERY;
+  const { afterPreviousMs: ms } = when;
+  if (ms === 0) return AFTER_PREVIOUS;
+  return `${ms % 1_000 === 0 ? `${ms / 1_000}s` : `${ms}ms`} ${AFTER_PREVIOUS}`;
+}

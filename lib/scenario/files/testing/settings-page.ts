@@ -1,0 +1,202 @@
+import { z } from 'zod';
+import type { AnyFault } from '../../../core/model/fault.ts';
+import type { Workload } from '../../../core/model/workload.ts';
+import type { Recipe } from '../../../core/schema/recipe.ts';
+import { topologies } from '../../../systems/index.ts';
+import { faults, steps } from '../../faults/index.ts';
+import { workloads } from '../../workloads/index.ts';
+import { loadOptions } from '../../workloads/load.ts';
+
+const HEAD = `# Scenario settings
+
+This page lists every topology, workload, fault and step, with its settings and their defaults.
+[Scenario files](scenarios.md) describes the structure of a file, and how to write durations and folders.
+
+Settings in **bold** are required. The defaults are the same in files and in TypeScript. A default folder such as
+fixtures/galera is part of Blackstart. The page is generated from the schemas, and a test keeps it up to date.`;
+
+const FAULTS_HEAD = `A fault affects either the services of its [target](scenarios.md#targets), or the whole machines.
+[Grey failures](grey-failures.md) has more on the faults that degrade a machine without stopping it.`;
+
+/** What each fault and step does, in lines that fit the page. */
+const FAULTS: Readonly<Record<string, string>> = {
+  kill: `Sends SIGKILL to the services, and starts them again later. Peers see their connections close at once, and the page
+cache survives.`,
+  crash: `Sends SIGKILL to one program inside the services, such as a single daemon. The service's own supervisor is expected to
+restart it.`,
+  stop: 'Stops the services cleanly, as an operator does before maintenance, and starts them again later.',
+  restart: 'Stops the services cleanly and starts them again at once, like `systemctl restart`.',
+  pause:
+    'Freezes the processes of the services. Their connections stay open, but nothing responds.',
+  'power-cycle': `Cuts the power of the machines, and turns it on again later. Peers receive no FIN or RST, and
+[data that was not flushed](grey-failures.md#power-cuts-and-the-drive-cache) can be lost.`,
+  reboot:
+    'Shuts the machines down cleanly, and starts them again later. The disks are unmounted first, so no data is lost.',
+  partition: `Silently drops the packets between machines. By default, the targets are cut off from the other machines in both
+directions, and the clients still reach every machine.`,
+  unplug: `Pulls the network cable of the machines: all of their traffic is dropped, including ARP and the traffic of clients.
+Their processes keep running, and no RST is sent.`,
+  degrade: `Delays, loses, duplicates, reorders, corrupts or throttles the outgoing packets of the machines, like tc-netem(8).
+Set at least one of \`delayMs\`, \`loss\`, \`duplicate\`, \`corrupt\` and \`kbitPerSecond\`.`,
+  reset: `Answers every TCP segment to or from the client port of the services with RST, like a firewall that resets connections.
+Other ports, such as Galera's replication port, are not affected: use \`reset-peers\` for those.`,
+  'reset-peers': `Resets every TCP connection between the targets and the other machines, also idle ones, and refuses new ones meanwhile.
+Clients are not affected. Checking that the connections are gone adds some tens of milliseconds to \`lasts\`.`,
+  'link-down': `Takes the network interfaces of the machines down, and up again with their routes. Unlike with \`unplug\`, their own
+programs notice at once: a send fails, and keepalived enters the FAULT state.`,
+  dns: `Makes lookups of the **targets' names** fail on all other machines. Target \`all\` for an outage of the whole
+[name server](runbooks.md#names-and-addresses).`,
+  replace: `Cuts the power of the machines for good, and starts [new ones](runbooks.md#lost-disks-and-new-machines) in their place.
+A new machine keeps the name of the old one in targets and reports.`,
+  'disk-wipe': `Cuts the power of the machines, erases their data, and turns them on again. They keep their names, addresses and
+configuration files.`,
+  exec: 'Runs a command or a script in each targeted service. Set `command` or `script`.',
+  wait: 'Waits until each targeted service is in a state, or until a command succeeds in it. The command runs once a second.',
+  'start-service': 'Starts the services. It does not wait until they are ready.',
+  'stop-service': `Stops the services cleanly, and leaves them stopped. A Compose service is killed after its \`stop_grace_period\`.`,
+  'move-disk': `Moves the data of the machine \`from\` to the target, whose own data is lost. The services of both must be stopped.`,
+  'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
+clocks do not change, and neither does the time of programs that bypass glibc, such as Go programs.`,
+  'disk-full': `Fills the disk of the machines, so that writes fail with ENOSPC while reads still work. Healing frees the space and
+starts any service that has exited.`,
+  'disk-read-only':
+    'Makes the file system of the machines read-only, so that writes fail with EROFS. Healing reboots the machines.',
+  'disk-slow':
+    'Adds latency to the disk of the machines, or limits its throughput. Set `delayMs`, `kibPerSecond` or both.',
+  'disk-stall': `Makes the disk of the machines stop responding, as during a controller reset. No request fails, and all of them
+complete when the stall ends.`,
+  'disk-error': `Makes requests to the disk of the machines fail with EIO. Healing reboots a machine whose file system no longer accepts
+writes, and starts any service that has exited.`,
+  'cpu-starve': 'Limits the CPU time of the services, like a noisy neighbour or CPU steal.',
+  'memory-squeeze':
+    'Limits the memory of the services. A service that needs more is killed, and healing starts it again.',
+  upgrade:
+    'Replaces the image of one machine after another, and keeps the data. See [upgrades](versions.md#test-an-upgrade).',
+  none: 'Does nothing, and proves that the same processes run before and after. Use it for a control run.',
+};
+
+/** Generates the documentation page of every topology, workload and fault with its settings. */
+export function settingsPage(): string {
+  const parts = [
+    HEAD,
+    '## Topologies',
+    ...topologies.flatMap(({ word, options }) => [`### ${word}`, table(options)]),
+    '## Workloads',
+    'Every workload has these settings:',
+    table(loadOptions),
+    'Their defaults for each workload are:',
+    loadDefaults(),
+    'With `url`, `requests` has the `on`, `ratePerSecond` and `clients` of `tcp`. With `address`, `on` is `pacemaker`.',
+    'Galera does not support `register`, so always set its `on`, for example to `redis`.',
+    ...workloads.flatMap(({ word, options }) => [`### ${word}`, table(options, loadOptions)]),
+    '## Faults',
+    FAULTS_HEAD,
+    ...faults.flatMap(sectionOf),
+    '## Steps',
+    'A step is an action of an operator. [Runbooks](runbooks.md) explains how steps are scheduled and judged.',
+    ...steps.flatMap(sectionOf),
+  ];
+  return `${parts.join('\n\n')}\n`;
+}
+
+const sectionOf = ({ recipe: { word, options } }: AnyFault): readonly string[] => [
+  `### ${word}`,
+  effectOf(word),
+  table(options),
+];
+
+function effectOf(fault: string): string {
+  const effect = FAULTS[fault];
+  if (effect === undefined) throw new RangeError(`expected the fault ${fault} in FAULTS`);
+  return effect;
+}
+
+/** A table of the common settings that each workload has if none is given. */
+function loadDefaults(): string {
+  const rowOf = ({ word, make }: Recipe<Workload>) => {
+    // Only tcp has a required setting.
+    const made = make(word === 'tcp' ? { port: 'web:80' } : {});
+    const { name, system, ratePerSecond, lanes, deadlineMs, timeoutMs } = made;
+    const times = [deadlineMs, timeoutMs].map((ms) => `${ms / 1_000} s`);
+    return [`[${word}](#${word})`, `\`${name}\``, `\`${system}\``, ratePerSecond, lanes, ...times];
+  };
+  const settings = ['name', 'on', 'ratePerSecond', 'clients', 'deadlineMs', 'timeoutMs'];
+  return markdownTable(['workload', ...settings.map((one) => `\`${one}\``)], workloads.map(rowOf));
+}
+
+const settingsOf = (options: z.ZodType) => z.toJSONSchema(options, { io: 'input' });
+
+/** A table with one row for each setting, except the common ones. */
+function table(options: z.ZodType, common?: z.ZodType): string {
+  const known = common === undefined ? {} : settingsOf(common).properties;
+  const rows = rowsOf(settingsOf(options), '', Object.keys(known ?? {}));
+  if (rows.length > 0) return markdownTable(['setting', 'type', 'default', 'description'], rows);
+  return common === undefined ? 'It takes no settings.' : 'It has no further settings.';
+}
+
+type Property = z.core.JSONSchema._JSONSchema;
+type Row = readonly (string | number)[];
+
+/** The sentence of a description that gives the default. Editors show it as part of the text. */
+const DEFAULT = / ?Default: (.+?)\.(?= [A-Z]|$)/;
+
+/**
+ * The rows of a map of settings. The keys of a nested map follow its own row.
+ *
+ * @throws RangeError if the description of an optional setting has no default
+ */
+function rowsOf(
+  { properties = {}, required = [] }: Exclude<Property, boolean>,
+  prefix: string,
+  omitted: readonly string[] = [],
+): readonly Row[] {
+  return Object.entries(properties).flatMap(([key, property]) => {
+    if (typeof property === 'boolean' || property.deprecated || omitted.includes(key)) return [];
+    const name = `${prefix}${key}`;
+    const { description = '' } = property;
+    const isRequired = required.includes(key);
+    const byDefault = isRequired ? '–' : DEFAULT.exec(description)?.[1];
+    if (byDefault === undefined) {
+      throw new RangeError(`${name}: expected 'Default: ...' in '${description}'`);
+    }
+    const row = [
+      isRequired ? `**\`${name}\`**` : `\`${name}\``,
+      property.properties === undefined ? typeOf(property) : 'map',
+      byDefault,
+      description.replace(DEFAULT, '').replaceAll('|', '\\|'),
+    ];
+    return [row, ...rowsOf(property, `${name}.`)];
+  });
+}
+
+const markdownTable = (head: Row, rows: readonly Row[]): string =>
+  [head, head.map(() => '---'), ...rows].map((row) => `| ${row.join(' | ')} |`).join('\n');
+
+function typeOf(property: Property): string {
+  if (typeof property === 'boolean') return 'anything';
+  const { anyOf, enum: values, const: only, type, items, properties, title } = property;
+  if (title !== undefined) return title;
+  if (values !== undefined) return values.map((value) => `\`${value}\``).join(', ');
+  if (only !== undefined) return `\`${only}\``;
+  if (anyOf?.some((one) => typeof one === 'object' && one.pattern !== undefined)) return 'duration';
+  if (anyOf !== undefined) return anyOf.map(typeOf).join(' or ');
+  if (type === 'array') return `list: ${[items ?? true].flat().map(typeOf).join(', ')}`;
+  if (properties !== undefined) {
+    const inner = Object.entries(properties).map(([name, one]) => `\`${name}\`: ${typeOf(one)}`);
+    return `map of ${inner.join('; ')}`;
+  }
+  if (type === 'object') return 'map';
+  return (
+    [type ?? []]
+      .flat()
+      .map((one) => words[one] ?? one)
+      .join(' or ') || 'anything'
+  );
+}
+
+const words: Readonly<Record<string, string>> = {
+  string: 'text',
+  integer: 'whole number',
+  boolean: '`true`, `false`',
+  null: 'nothing',
+};

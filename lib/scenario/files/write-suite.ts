@@ -1,0 +1,146 @@
+import type { Assertion } from '../../core/history/history.ts';
+import type { Selection, Target } from '../../core/model/target.ts';
+import { call, count, durationCode, list, literal, text, type UseImport } from './suite-code.ts';
+import { type AssertionEntry, assertionOf, isDuration, suiteWordFor } from './syntax/assertion.ts';
+import { toCamelCase } from './syntax/case.ts';
+import {
+  AFTER_RECOVERY,
+  delayOf,
+  type ScenarioDocument,
+  type ScheduleEntry,
+  type WrittenDocument,
+} from './syntax/document.ts';
+import { targetOf } from './syntax/target.ts';
+
+/** A document as parsed and as written. Comparing the two identifies durations and folders. */
+export interface BothForms {
+  readonly document: ScenarioDocument;
+  readonly written: WrittenDocument;
+}
+
+/** Generates the TypeScript source of a scenario, for use with `--suites`. */
+export function suiteOf({ document, written }: BothForms): string {
+  const words = new Set(['chaos']);
+  const use: UseImport = (word) => {
+    words.add(word);
+    return word;
+  };
+  const { name, title, topology, workloads, setup = [], schedule, expect, timing } = document;
+  const steps = setup.map(
+    ({ step, target }, index) =>
+      `{ step: ${call(step, written.setup?.[index]?.step, use)}, target: ${targetCode(targetOf(target), use)} }`,
+  );
+  const injections = schedule.map((injection, index) =>
+    faultCode(injection, written.schedule[index], use),
+  );
+  const fields = [
+    `title: ${text(title)},`,
+    `topology: ${call(topology, written.topology, use)},`,
+    `workloads: ${list(workloads.map((one, index) => call(one, written.workloads[index], use)))},`,
+    ...(steps.length === 0 ? [] : [`setup: ${list(steps)},`]),
+    `schedule: ${list(injections)},`,
+    `expect: ${list(expect.map((one) => assertionCode(one, use)))},`,
+    ...(timing === undefined ? [] : [`timing: ${literal(timing, written.timing, use)},`]),
+  ];
+  const imports = [...words].toSorted((one, other) => one.localeCompare(other, 'en'));
+  return [
+    `import {\n${imports.map((word) => `  ${word},\n`).join('')}} from 'blackstart';`,
+    '',
+    `export const ${variableFor(name, words)} = chaos(${text(name)}, {`,
+    ...fields.map((field) => `  ${field}`),
+    '});',
+    '',
+  ].join('\n');
+}
+
+/** The variable name for a scenario. It avoids reserved words and imported names. */
+function variableFor(name: string, words: ReadonlySet<string>): string {
+  const parts = name.split('-').filter((part) => part !== '');
+  const variable = toCamelCase(parts.join('-'));
+  return parts.length === 1 || words.has(variable) ? `${variable}Scenario` : variable;
+}
+
+function faultCode(
+  injection: ScheduleEntry,
+  written: WrittenDocument['schedule'][number] | undefined,
+  use: UseImport,
+): string {
+  const { at, withinMs, jitterMs, tick, until } = injection;
+  const delayMs = delayOf(at);
+  const further = {
+    ...(delayMs === undefined || delayMs === 0 ? {} : { delayMs }),
+    ...(withinMs === undefined ? {} : { withinMs }),
+    ...(jitterMs === undefined ? {} : { jitterMs }),
+    ...(tick && { tick }),
+    ...(until && { until }),
+  };
+  const options = Object.keys(further).length === 0 ? [] : [literal(further, written, use)];
+  const faultAndTarget = [
+    call(injection.step ?? injection.fault ?? '', written?.step ?? written?.fault, use),
+    targetCode(targetOf(injection.target), use),
+    ...options,
+  ];
+  if (delayMs !== undefined) return `${use('afterPrevious')}(${faultAndTarget.join(', ')})`;
+  return at === AFTER_RECOVERY
+    ? `${use('afterRecovery')}(${faultAndTarget.join(', ')})`
+    : `${use('at')}(${[literal(at, written?.at, use), ...faultAndTarget].join(', ')})`;
+}
+
+function targetCode({ selection, order, service, system }: Target, use: UseImport): string {
+  const selected = selectionCode(selection, system, use);
+  const ordered =
+    order.order === 'rolling'
+      ? `${use('rolling')}(${selected})`
+      : order.order === 'staggered'
+        ? `${use('staggered')}(${selected}, ${count(order.everyMs)})`
+        : selected;
+  return service === undefined ? ordered : `${use('service')}(${text(service)}, ${ordered})`;
+}
+
+function selectionCode(selection: Selection, system: string | undefined, use: UseImport): string {
+  const of = system === undefined ? [] : [`{ of: ${text(system)} }`];
+  const among = (word: string, ...given: readonly string[]) =>
+    `${use(word)}(${[...given, ...of].join(', ')})`;
+  const fixed = (code: string) =>
+    system === undefined ? code : `{ ...${code}, system: ${text(system)} }`;
+  switch (selection.select) {
+    case 'role':
+      return selection.role === 'any' ? among('one') : among('role', text(selection.role));
+    case 'some':
+      return among('some', count(selection.count));
+    case 'machine':
+      return fixed(`${use('machine')}(${selection.number})`);
+    case 'named':
+      return fixed(`${use('named')}(${selection.names.map(text).join(', ')})`);
+    default:
+      return among(selection.select);
+  }
+}
+
+function assertionCode(words: AssertionEntry, use: UseImport): string {
+  const assertion = assertionOf(words);
+  if (typeof assertion === 'string') throw new RangeError(assertion);
+  const { blow, workload, system } = assertion;
+  const wrappers = [
+    ...(system === undefined ? [] : [[use('ofSystem'), text(system)]]),
+    ...(workload === undefined ? [] : [[use('ofWorkload'), text(workload)]]),
+    ...(blow === undefined ? [] : [[use('ofFault'), String(blow + 1)]]),
+  ];
+  return wrappers.reduce(
+    (inner, [word, given]) => `${word}(${given}, ${inner})`,
+    limitCode(assertion, use),
+  );
+}
+
+function limitCode({ measure, atMost, rate }: Assertion, use: UseImport): string {
+  if (rate !== undefined) {
+    const limit = limitCode({ measure, atMost }, use);
+    return `${use('violatedInAtMost')}('${rate.percent} %', ${limit}, { confidence: ${rate.confidence} })`;
+  }
+  const found = suiteWordFor(measure, atMost);
+  if (found === undefined) return `{ measure: ${text(measure)}, atMost: ${count(atMost)} }`;
+  const [root = ''] = found.word.split('.');
+  use(root);
+  if (found.given === undefined) return found.word;
+  return `${found.word}(${isDuration(measure) ? durationCode(found.given, use) : count(found.given)})`;
+}

@@ -1,0 +1,29 @@
+import { z } from 'zod';
+import type { Workload } from '../../core/model/workload.ts';
+import { load, loadOptions, workloadRecipe } from './load.ts';
+
+/**
+ * Checks a guest on each compute host twice a second. A check is good if every guest runs on some
+ * host.
+ */
+export const guests = workloadRecipe({
+  word: 'guests',
+  options: loadOptions.extend({
+    disk: z
+      .enum(['local', 'volume'])
+      .exactOptional()
+      .describe(
+        'What the guests boot from: a file on their host, or a Cinder volume. Default: local.',
+      ),
+  }),
+  make: ({ disk = 'local', ...options }): Workload =>
+    load(
+      {
+        on: 'hypervisor',
+        vocabulary: 'guests',
+        settings: { disk },
+        operation: () => ({ f: 'visit', value: null }),
+      },
+      { ratePerSecond: 2, clients: 1, ...options },
+    ),
+});

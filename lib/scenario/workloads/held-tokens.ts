@@ -1,0 +1,23 @@
+import type { Workload } from '../../core/model/workload.ts';
+import { duration } from '../../core/schema/duration.ts';
+import { KEYSTONE_TIMEOUT_MS, load, loadOptions, workloadRecipe } from './load.ts';
+
+/** Gets a token, and uses one that it got earlier, as a long upload or a migration does. */
+export const heldTokens = workloadRecipe({
+  word: 'held-tokens',
+  options: loadOptions.extend({
+    heldFor: duration
+      .exactOptional()
+      .describe('The age of a token when it is used. Default: 10 s.'),
+  }),
+  make: ({ heldFor = 10_000, ...options }): Workload =>
+    load(
+      {
+        on: 'keystone',
+        vocabulary: 'held-tokens',
+        settings: { heldForMs: heldFor },
+        operation: () => ({ f: 'show', value: null }),
+      },
+      { ratePerSecond: 1, clients: 1, deadlineMs: KEYSTONE_TIMEOUT_MS, ...options },
+    ),
+});

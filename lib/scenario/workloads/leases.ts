@@ -1,0 +1,13 @@
+import type { Workload } from '../../core/model/workload.ts';
+import { type LoadOptions, load, loadOptions, workloadRecipe } from './load.ts';
+
+/** A guest asks for its DHCP lease once a second. The result is the address of the server that granted it. */
+export const leases = workloadRecipe({
+  word: 'leases',
+  options: loadOptions,
+  make: (options: LoadOptions): Workload =>
+    load(
+      { on: 'neutron', vocabulary: 'leases', operation: () => ({ f: 'lease', value: null }) },
+      { ratePerSecond: 1, clients: 2, deadlineMs: 2_000, ...options },
+    ),
+});

@@ -1,0 +1,86 @@
+import { z } from 'zod';
+import { ALIASES, deprecated } from '../../core/aliases.ts';
+import type { Workload } from '../../core/model/workload.ts';
+import { duration } from '../../core/schema/duration.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+
+/** The options that every workload accepts. */
+export const loadOptions = z.strictObject({
+  name: z
+    .string()
+    .exactOptional()
+    .describe(
+      'Its name in the history. Two workloads of the same data model in one scenario need different names. Default: depends on the workload.',
+    ),
+  on: z
+    .string()
+    .exactOptional()
+    .describe('The system that receives the load. Default: depends on the workload.'),
+  ratePerSecond: z
+    .number()
+    .positive()
+    .exactOptional()
+    .describe('Operations per second, for all clients together. Default: 100 for most workloads.'),
+  closedLoop: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Each client sends its next operation when it has a response, up to ratePerSecond. This measures throughput. Recovery times are then known only to within timeoutMs. Default: false.',
+    ),
+  clients: z
+    .int()
+    .positive()
+    .exactOptional()
+    .describe('How many clients share the rate. Default: 6 for most workloads.'),
+  lanes: z.int().positive().exactOptional().meta(deprecated(ALIASES.workload.lanes)),
+  deadlineMs: duration
+    .exactOptional()
+    .describe(
+      'An operation is good if it succeeds within this time after it was due. Default: 1 s for most workloads.',
+    ),
+  timeoutMs: duration
+    .exactOptional()
+    .describe('A client gives up after this time. Default: the deadline, for most workloads.'),
+});
+
+export type LoadOptions = z.output<typeof loadOptions>;
+
+/** Defines a workload for suites and scenario files. It also accepts the old names of options. */
+export const workloadRecipe: typeof recipe = (definition) =>
+  recipe({ ...definition, aliases: ALIASES.workload });
+
+/**
+ * How long a Keystone client waits for a response. A response after the deadline still counts as
+ * late. OpenStack's services wait forever (keystoneauth has no default timeout). Clients that give
+ * up after a second and retry keep a slow Keystone busy with abandoned requests: with seven such
+ * requests per second, of 60 ms each, two CPUs answer none in time.
+ */
+export const KEYSTONE_TIMEOUT_MS = 5_000;
+
+/** The default rate for a service of unknown capacity: a fifth of the usual rate. */
+export const cautiousRate = { ratePerSecond: 20, clients: 4 } satisfies LoadOptions;
+
+/** The operations of a workload, and the system that it targets by default. */
+export interface Load extends Pick<Workload, 'vocabulary' | 'settings' | 'operation'> {
+  readonly on: string;
+}
+
+/**
+ * Creates a workload with the usual defaults: one operation every 10 ms, which is the resolution of
+ * recovery times, and two clients for each of three nodes.
+ */
+export function load(
+  { on: usually, ...asked }: Load,
+  {
+    name = asked.vocabulary,
+    on = usually,
+    ratePerSecond = 100,
+    closedLoop = false,
+    clients = 6,
+    deadlineMs = 1_000,
+    timeoutMs = deadlineMs,
+  }: LoadOptions,
+): Workload {
+  const pace = { ratePerSecond, ...(closedLoop && { closedLoop }) };
+  return { ...asked, name, system: on, ...pace, lanes: clients, deadlineMs, timeoutMs };
+}

@@ -1,0 +1,37 @@
+import type { z } from 'zod';
+import type { Workload } from '../../core/model/workload.ts';
+import { duration } from '../../core/schema/duration.ts';
+import { type LoadOptions, load, loadOptions, workloadRecipe } from './load.ts';
+
+const optionsSchema = loadOptions.extend({
+  lastsMs: duration
+    .exactOptional()
+    .describe('How long the target shows each series. Default: 30 s for alerts, 2 s for samples.'),
+});
+
+/** Raises one alert a second. Each must be notified once. It is good if that takes at most 6 s. */
+export const alerts = workloadRecipe({
+  word: 'alerts',
+  options: optionsSchema,
+  make: series('alerts', 30_000, { ratePerSecond: 1, deadlineMs: 6_000, timeoutMs: 45_000 }),
+});
+
+/** Shows two new series a second to the scrapers. At least one server must keep each. */
+export const samples = workloadRecipe({
+  word: 'samples',
+  options: optionsSchema,
+  make: series('samples', 2_000, { ratePerSecond: 2, deadlineMs: 3_000 }),
+});
+
+function series(vocabulary: string, usualMs: number, usual: LoadOptions) {
+  return ({ lastsMs = usualMs, ...options }: z.output<typeof optionsSchema>): Workload =>
+    load(
+      {
+        on: 'prometheus',
+        vocabulary,
+        settings: { lastsMs },
+        operation: (id) => ({ f: 'expose', value: id }),
+      },
+      { clients: 1, ...usual, ...options },
+    );
+}

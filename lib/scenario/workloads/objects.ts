@@ -1,0 +1,52 @@
+import { z } from 'zod';
+import { seededRandom } from '../../core/async/random.ts';
+import type { Operation } from '../../core/model/system.ts';
+import type { Workload } from '../../core/model/workload.ts';
+import { load, loadOptions, workloadRecipe } from './load.ts';
+
+const optionsSchema = loadOptions.extend({
+  names: z.int().exactOptional().describe('How many objects there are. Default: 20.'),
+  writeEvery: z
+    .int()
+    .exactOptional()
+    .describe('Every nth operation writes; the others read. Default: 2.'),
+  deleteEvery: z
+    .int()
+    .exactOptional()
+    .describe(
+      'Every nth write deletes instead. 0 never deletes, as needed if the names are positions in an image. Default: 0.',
+    ),
+});
+
+/**
+ * Writes increasing versions of whole objects, and reads them. Every read must return the last
+ * version acknowledged before it, and so must every node at the end. A name may also be a position
+ * in an image.
+ *
+ * By default 20 objects are written in turn, each every 0.4 s, so writes to one object rarely
+ * overlap.
+ */
+export const objects = workloadRecipe({
+  word: 'objects',
+  options: optionsSchema,
+  make: wholeObjects,
+});
+
+function wholeObjects({
+  names = 20,
+  writeEvery = 2,
+  deleteEvery = 0,
+  ...options
+}: z.output<typeof optionsSchema>): Workload {
+  const operation = (id: number): Operation => {
+    if (id % writeEvery !== 0) {
+      const name = Math.floor(seededRandom(id, 'objects').next() * names);
+      return { f: 'read', value: [name] };
+    }
+    const write = id / writeEvery;
+    const name = write % names;
+    const deletes = deleteEvery > 0 && write % deleteEvery === deleteEvery - 1;
+    return deletes ? { f: 'delete', value: [name] } : { f: 'write', value: [name, id] };
+  };
+  return load({ on: 'ceph', vocabulary: 'objects', operation }, options);
+}

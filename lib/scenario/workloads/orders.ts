@@ -1,0 +1,59 @@
+import type { Workload } from '../../core/model/workload.ts';
+import { type LoadOptions, load, loadOptions, workloadRecipe } from './load.ts';
+
+/** Starts servers. An operation is good when its server is ACTIVE. */
+export const servers = workloadRecipe({
+  word: 'servers',
+  options: loadOptions,
+  make: orders('servers', 'nova-api'),
+});
+
+/** Creates volumes. An operation is good when its volume is available. */
+export const volumes = workloadRecipe({
+  word: 'volumes',
+  options: loadOptions,
+  make: orders('volumes', 'cinder-api'),
+});
+
+/** Creates network ports. */
+export const ports = workloadRecipe({
+  word: 'ports',
+  options: loadOptions,
+  make: orders('ports', 'neutron-api'),
+});
+
+/** Uploads images. An operation is good when its image was read back byte for byte. */
+export const images = workloadRecipe({
+  word: 'images',
+  options: loadOptions,
+  make: orders('images', 'glance-api'),
+});
+
+/**
+ * Uploads an image to Glance, clones a volume and a server's disk from it, takes a snapshot, backs the
+ * volume up and restores it. An operation is good when all of them have the right content.
+ */
+export const backups = workloadRecipe({
+  word: 'backups',
+  options: loadOptions,
+  make: (options: LoadOptions): Workload =>
+    orders(
+      'backups',
+      'cinder',
+    )({ ratePerSecond: 0.1, deadlineMs: 30_000, timeoutMs: 90_000, ...options }),
+});
+
+/**
+ * Simulates users who create numbered resources through an OpenStack API and wait until they are
+ * ready. Every accepted request must be completed by the end.
+ *
+ * A server costs about a second of CPU across all services, so the rate is low: one request every 4
+ * s.
+ */
+function orders(name: string, on: string): (options: LoadOptions) => Workload {
+  return (options) =>
+    load(
+      { on, vocabulary: 'orders', operation: (id) => ({ f: 'order', value: id }) },
+      { name, ratePerSecond: 0.25, clients: 1, deadlineMs: 12_000, ...options },
+    );
+}

@@ -1,0 +1,36 @@
+import type { ProductPromise } from '../../core/product/survival-promise.ts';
+import { seconds } from '../../core/text/duration.ts';
+import { noPhantoms, nothingLost } from '../../judge/measures/assertions.ts';
+import {
+  between,
+  cuttingPower,
+  killing,
+  oneMachine,
+  pausing,
+  rebooting,
+  restarting,
+  stopping,
+} from '../../scenario/faults/moves.ts';
+import { set } from '../../scenario/workloads/set.ts';
+import { ledger } from './topology.ts';
+
+/** The guarantees that its suites verify, and no others. */
+export const ledgerPromise: ProductPromise = {
+  usual: () => ({
+    topology: ledger({ flush: 'before' }),
+    workloads: [set({ on: 'ledger', ratePerSecond: 200 })],
+  }),
+  hosts: 'ledger',
+  moves: [
+    killing(oneMachine, between(0.5, 3)),
+    stopping(oneMachine, between(0.5, 3)),
+    pausing(oneMachine, between(0.5, 3)),
+    cuttingPower(oneMachine, between(1, 3)),
+    rebooting(oneMachine, between(1, 3)),
+    restarting(oneMachine),
+  ],
+  expect: [nothingLost, noPhantoms],
+  timing: { steadyMs: seconds(1), stabilityMs: seconds(1), recoverWithinMs: seconds(30) },
+  atOnce: () => 1,
+  without: ['availability during a fault: there is only one machine'],
+};
