@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Proof } from '../core/history/history.ts';
+import type { Proof } from '../core/history/format/fault-events.ts';
 import { faults } from '../scenario/faults/index.ts';
 import { startVirtualMachine, type VirtualMachine } from './testing/virtual-machine.ts';
 

@@ -1,7 +1,7 @@
 // The names that released versions used. They keep working, but the manual has only the new ones.
 import { UsageError } from './errors/errors.ts';
 
-export type { Assertion as Expectation } from './history/history.ts';
+export type { Assertion as Expectation } from './history/format/assertion.ts';
 export type { DataModelClient as Asking, NodeStatus as Said } from './model/custom-product.ts';
 export { ofFault as ofBlow } from './verdict/scoped-assertions.ts';
 

@@ -1,5 +1,5 @@
 import { create } from 'xmlbuilder2';
-import type { Assertion } from '../core/history/history.ts';
+import type { Assertion } from '../core/history/format/assertion.ts';
 import type { Finding, Measure, Subject } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
 import type { Judgement, NotApplicable, Verdict } from '../core/verdict/verdict.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { downSchema, effectiveSchema } from '../core/history/history.ts';
+import { downSchema, effectiveSchema } from '../core/history/format/run-events.ts';
 import { OUTAGE_PHASES, predictedSchema } from '../core/history/outage-records.ts';
 import { stepResultSchema } from '../core/history/step-result.ts';
 

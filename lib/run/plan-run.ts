@@ -7,7 +7,8 @@ import {
 import type { Configs } from '../configuration/text/with-config.ts';
 import { overlayWarnings } from '../configuration/warnings/host-specific-overlays.ts';
 import { UsageError } from '../core/errors/errors.ts';
-import type { Assertion, Header } from '../core/history/history.ts';
+import type { Assertion } from '../core/history/format/assertion.ts';
+import type { Header } from '../core/history/format/header.ts';
 import { scopeOf } from '../core/model/fault-scope.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { formatMs } from '../core/text/duration.ts';

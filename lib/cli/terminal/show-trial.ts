@@ -1,6 +1,7 @@
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { Progress } from '../../core/async/progress.ts';
-import type { Header, Recorder } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
+import type { Recorder } from '../../core/history/history.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import type { Place } from '../../report/live/state.ts';

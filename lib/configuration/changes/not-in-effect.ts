@@ -1,4 +1,4 @@
-import type { EffectiveSettings } from '../../core/history/history.ts';
+import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
 import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { productNamed } from '../../systems/index.ts';

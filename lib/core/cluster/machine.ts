@@ -1,4 +1,4 @@
-import type { Proof } from '../history/history.ts';
+import type { Proof } from '../history/format/fault-events.ts';
 import type { Instant, TickSource } from '../history/instant.ts';
 import type { StartClient } from './compose-plan.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';

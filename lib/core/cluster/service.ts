@@ -1,4 +1,4 @@
-import type { Fact } from '../history/history.ts';
+import type { Fact } from '../history/format/values.ts';
 import type { Instant } from '../history/instant.ts';
 import type { ServiceUpgrade } from './upgrade.ts';
 

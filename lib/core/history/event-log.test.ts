@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import { EventLog, historyOf } from './event-log.ts';
-import type { Completion, EventOf, HistoryEvent } from './history.ts';
+import type { Completion } from './format/load-events.ts';
+import type { EventOf, HistoryEvent } from './history.ts';
 
 const { header } = literalHistory([]);
 

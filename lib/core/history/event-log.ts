@@ -1,5 +1,7 @@
 import type { Events, History, NonOperationType, OperationRecord, Recorded } from './events.ts';
-import type { Completion, EventOf, Header, HistoryEvent } from './history.ts';
+import type { Header } from './format/header.ts';
+import type { Completion } from './format/load-events.ts';
+import type { EventOf, HistoryEvent } from './history.ts';
 import { withLiveChanges } from './live-changes.ts';
 import { OperationColumns } from './operation-columns.ts';
 

@@ -1,4 +1,7 @@
-import type { Completion, EventOf, Header, HistoryEvent, Json, OperationError } from './history.ts';
+import type { Header } from './format/header.ts';
+import type { Completion } from './format/load-events.ts';
+import type { Json, OperationError } from './format/values.ts';
+import type { EventOf, HistoryEvent } from './history.ts';
 
 /** The types of events that are not operations. Such events are comparatively rare. */
 export type NonOperationType = Exclude<HistoryEvent['type'], 'invoke' | Completion['type']>;

@@ -1,4 +1,5 @@
-import type { EventOf, Proof } from './history.ts';
+import type { Proof } from './format/fault-events.ts';
+import type { EventOf } from './history.ts';
 import { cutIn, type Direction, linkWords } from './links.ts';
 
 /** What a fault or a step hit. Every display names a fault by this. */

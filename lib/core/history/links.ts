@@ -1,5 +1,5 @@
 import { shortList } from '../text/short-list.ts';
-import type { Proof } from './history.ts';
+import type { Proof } from './format/fault-events.ts';
 
 /** One direction of a link between two machines (or the clients), by name. */
 export interface Direction {

@@ -1,5 +1,5 @@
 import type { Events } from './events.ts';
-import type { Header } from './history.ts';
+import type { Header } from './format/header.ts';
 
 /**
  * Extends the header with what was requested during the run: more faults after the planned ones,

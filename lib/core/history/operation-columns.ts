@@ -1,5 +1,7 @@
 import type { OperationRecord } from './events.ts';
-import type { Completion, EventOf, Json, OperationError } from './history.ts';
+import type { Completion } from './format/load-events.ts';
+import type { Json, OperationError } from './format/values.ts';
+import type { EventOf } from './history.ts';
 
 const outcomes = ['open', 'ok', 'fail', 'info'] as const;
 const OPEN = outcomes.indexOf('open');

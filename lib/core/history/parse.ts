@@ -1,7 +1,8 @@
 import { UsageError } from '../errors/errors.ts';
 import { EventLog } from './event-log.ts';
 import type { History } from './events.ts';
-import { type EventOf, eventSchema, HISTORY_VERSION, headerSchema } from './history.ts';
+import { HISTORY_VERSION, headerSchema } from './format/header.ts';
+import { type EventOf, eventSchema } from './history.ts';
 import { withLiveChanges } from './live-changes.ts';
 
 const hint = 'Use the history.jsonl that `blackstart run` writes to the report folder of a run.';

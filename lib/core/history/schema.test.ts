@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
 import { packageFolder } from '../package-folder.ts';
-import { eventSchema, headerSchema, lineSchema } from './history.ts';
+import { headerSchema } from './format/header.ts';
+import { eventSchema, lineSchema } from './history.ts';
 
 test('docs/history.schema.json is the schema that histories are read with', async () => {
   const schema = `${JSON.stringify(z.toJSONSchema(lineSchema), null, 2)}\n`;

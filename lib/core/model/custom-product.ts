@@ -1,5 +1,5 @@
 import type { Host } from '../cluster/machine.ts';
-import type { Json } from '../history/history.ts';
+import type { Json } from '../history/format/values.ts';
 import type { Observation, Operation, Outcome } from './system.ts';
 
 /**

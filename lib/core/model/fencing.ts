@@ -2,7 +2,8 @@ import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
-import type { Proof, Recorder } from '../history/history.ts';
+import type { Proof } from '../history/format/fault-events.ts';
+import type { Recorder } from '../history/history.ts';
 import type { Timeline } from '../history/timeline.ts';
 
 /** What the power switch for fencing may access. */

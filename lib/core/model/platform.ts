@@ -5,7 +5,7 @@ import type { Inspector } from '../cluster/inspector.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
 import type { HarnessError } from '../errors/errors.ts';
-import type { CpuUse } from '../history/history.ts';
+import type { CpuUse } from '../history/format/run-events.ts';
 import type { Journal } from './journal.ts';
 import type { Topology } from './topology.ts';
 

@@ -1,4 +1,4 @@
-import type { Assertion } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
 import type { Injection } from './schedule.ts';
 import type { SetupStep } from './step.ts';
 import type { Topology } from './topology.ts';

@@ -1,4 +1,4 @@
-import type { Fact } from '../history/history.ts';
+import type { Fact } from '../history/format/values.ts';
 import { MASK, withoutSecrets } from '../text/secrets.ts';
 import { shellQuote } from '../text/shell-quote.ts';
 import type { FaultSpec } from './fault.ts';

@@ -1,7 +1,7 @@
 import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
 import type { Host, Machine } from '../cluster/machine.ts';
-import type { Fact, Json, OperationError } from '../history/history.ts';
+import type { Fact, Json, OperationError } from '../history/format/values.ts';
 import type { Fencing, FencingContext } from './fencing.ts';
 
 /** The state that one machine reports. */

@@ -1,4 +1,4 @@
-import type { Fact } from '../history/history.ts';
+import type { Fact } from '../history/format/values.ts';
 import type { Observation } from './system.ts';
 
 /**

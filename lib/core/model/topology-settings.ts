@@ -1,5 +1,5 @@
 import { isAbsolute, relative } from 'node:path';
-import type { Fact } from '../history/history.ts';
+import type { Fact } from '../history/format/values.ts';
 
 type Option = string | number | boolean | readonly string[] | undefined;
 

@@ -3,7 +3,7 @@ import type { Capability } from '../cluster/capability.ts';
 import type { ComposePlan } from '../cluster/compose-plan.ts';
 import type { Host } from '../cluster/machine.ts';
 import { imageOfVersion, type Versions } from '../cluster/versions.ts';
-import type { Fact } from '../history/history.ts';
+import type { Fact } from '../history/format/values.ts';
 import type { System } from './system.ts';
 
 /** The plan for a service's container: what to run on one machine, and with which files. */

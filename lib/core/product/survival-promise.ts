@@ -1,4 +1,4 @@
-import type { Assertion } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
 import type { FaultSpec } from '../model/fault.ts';
 import type { Scenario, Timing } from '../model/scenario.ts';
 import type { Target } from '../model/target.ts';

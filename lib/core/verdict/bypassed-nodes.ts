@@ -1,5 +1,5 @@
 import type { History } from '../history/events.ts';
-import type { WorkloadFacts } from '../history/history.ts';
+import type { WorkloadFacts } from '../history/format/header.ts';
 import { isStep } from '../model/step.ts';
 import { affects, heldFaults } from './fault-reach.ts';
 

@@ -1,5 +1,5 @@
 import type { History } from '../history/events.ts';
-import type { DownService } from '../history/history.ts';
+import type { DownService } from '../history/format/run-events.ts';
 import { formatMs } from '../text/duration.ts';
 import { shortList } from '../text/short-list.ts';
 

@@ -1,5 +1,6 @@
 import type { History } from '../history/events.ts';
-import type { EventOf, WorkloadFacts } from '../history/history.ts';
+import type { WorkloadFacts } from '../history/format/header.ts';
+import type { EventOf } from '../history/history.ts';
 import { isStep } from '../model/step.ts';
 import type { Subject } from './measure.ts';
 

@@ -1,5 +1,6 @@
 import type { History } from '../history/events.ts';
-import type { CpuUse, EventOf } from '../history/history.ts';
+import type { CpuUse } from '../history/format/run-events.ts';
+import type { EventOf } from '../history/history.ts';
 import { hostOverloadsOf } from './stalls.ts';
 
 /** A host that had too little CPU time for the run. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { faultAt, literalHistory } from '../../judge/measures/testing/literal-history.ts';
-import type { HistoryEvent, Proof } from '../history/history.ts';
+import type { Proof } from '../history/format/fault-events.ts';
+import type { HistoryEvent } from '../history/history.ts';
 import { inconclusiveReasonsOf } from './inconclusive.ts';
 
 const proof: Proof = { claim: 'a is dead', vantage: 'b', observed: 'it lives', holds: true };

@@ -1,5 +1,6 @@
 import type { History } from '../history/events.ts';
-import type { EventOf, WorkloadFacts } from '../history/history.ts';
+import type { WorkloadFacts } from '../history/format/header.ts';
+import type { EventOf } from '../history/history.ts';
 import { entryName, isStep } from '../model/step.ts';
 import { bypassedNodes } from './bypassed-nodes.ts';
 import { type BusyHost, busyHostIn } from './host-overload.ts';

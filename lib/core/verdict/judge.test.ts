@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
-import type { Assertion, HistoryEvent } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
+import type { HistoryEvent } from '../history/history.ts';
 import { judge } from './judge.ts';
 import type { Finding, Measure } from './measure.ts';
 import { ofFault, ofSystem, ofWorkload } from './scoped-assertions.ts';

@@ -1,6 +1,7 @@
 import { UsageError } from '../errors/errors.ts';
 import type { History } from '../history/events.ts';
-import type { Assertion, EventOf } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
+import type { EventOf } from '../history/history.ts';
 import { withLiveChanges } from '../history/live-changes.ts';
 import { formatMs } from '../text/duration.ts';
 import { bypassedNodes } from './bypassed-nodes.ts';

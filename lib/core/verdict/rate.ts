@@ -1,5 +1,5 @@
 import { UsageError } from '../errors/errors.ts';
-import { type Assertion, type Rate, rateSchema } from '../history/history.ts';
+import { type Assertion, type Rate, rateSchema } from '../history/format/assertion.ts';
 
 export interface RateOptions {
   /** From 0.5 to below 1; 0.95 if it is not given. */

@@ -1,5 +1,5 @@
 import type { History } from '../history/events.ts';
-import type { Assertion } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
 import { withDamage } from './damage.ts';
 import { inconclusiveReasonsOf } from './inconclusive.ts';
 import { judge } from './judge.ts';

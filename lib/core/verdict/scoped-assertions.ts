@@ -1,4 +1,4 @@
-import type { Assertion } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
 
 /** Restricts an assertion to one fault. Faults are numbered from 1, as in reports. */
 export function ofFault(number: number, assertion: Assertion): Assertion {

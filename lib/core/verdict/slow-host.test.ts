@@ -9,7 +9,8 @@ import {
   literalHistory,
   probeEvents,
 } from '../../judge/measures/testing/literal-history.ts';
-import type { Assertion, EventOf, HistoryEvent } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
+import type { EventOf, HistoryEvent } from '../history/history.ts';
 import { reportOf } from './report.ts';
 import { heldUpByHost } from './slow-host.ts';
 

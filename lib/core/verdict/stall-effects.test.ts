@@ -4,7 +4,8 @@ import {
   literalHistory,
   probeEvents,
 } from '../../judge/measures/testing/literal-history.ts';
-import type { EventOf, Header, HistoryEvent } from '../history/history.ts';
+import type { Header } from '../history/format/header.ts';
+import type { EventOf, HistoryEvent } from '../history/history.ts';
 import { judge } from './judge.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 

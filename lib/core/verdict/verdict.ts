@@ -1,4 +1,4 @@
-import type { Assertion } from '../history/history.ts';
+import type { Assertion } from '../history/format/assertion.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 
 /** `skipped`: this host lacks what the scenario needs, so nothing was run. */

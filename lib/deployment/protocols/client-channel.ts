@@ -3,7 +3,7 @@ import type { Clock } from '../../core/async/clock.ts';
 import { FifoLock } from '../../core/async/fifo-lock.ts';
 import { within } from '../../core/async/within.ts';
 import type { ClientProcess, StartClient } from '../../core/cluster/compose-plan.ts';
-import type { Json } from '../../core/history/history.ts';
+import type { Json } from '../../core/history/format/values.ts';
 
 /** A request to the user's client, without its id. See docs/compose-client.md. */
 export interface ClientRequest {

@@ -1,4 +1,4 @@
-import type { Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
 import type { StepResult } from '../../core/history/step-result.ts';
 import { UNTIL_HEALED_MS } from '../../core/model/fault.ts';
 import { formatMs } from '../../core/text/duration.ts';

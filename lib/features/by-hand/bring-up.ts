@@ -11,7 +11,7 @@ import {
 import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import { HarnessError, UsageError } from '../../core/errors/errors.ts';
-import type { Json } from '../../core/history/history.ts';
+import type { Json } from '../../core/history/format/values.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';

@@ -1,6 +1,8 @@
 import type { Capability } from '../../core/cluster/capability.ts';
 import { UsageError } from '../../core/errors/errors.ts';
-import type { HistoryEvent, Json, Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
+import type { Json } from '../../core/history/format/values.ts';
+import type { HistoryEvent } from '../../core/history/history.ts';
 import type { StepResult } from '../../core/history/step-result.ts';
 import type { AnyFault, FaultSpec } from '../../core/model/fault.ts';
 import { scopeOf } from '../../core/model/fault-scope.ts';

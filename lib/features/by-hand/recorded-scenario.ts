@@ -1,5 +1,6 @@
 import type { History } from '../../core/history/events.ts';
-import type { Assertion, EventOf } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import { UNTIL_HEALED_MS } from '../../core/model/fault.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { afterPrevious, at, type Injection } from '../../core/model/schedule.ts';

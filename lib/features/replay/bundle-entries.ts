@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
 import type { History } from '../../core/history/events.ts';
-import type { Header } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
 import { HistoryParser } from '../../core/history/parse.ts';
 import { valueWithoutSecrets, withoutSecrets } from '../../core/text/secrets.ts';
 import { reportOf } from '../../core/verdict/report.ts';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Header } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
 
 /** A difference between two runs. A side is undefined if that run lacks the item. */
 export interface Difference {

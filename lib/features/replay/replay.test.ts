@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Header } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { afterRecovery, at, type Injection } from '../../core/model/schedule.ts';
 import { machine, one, role } from '../../core/model/target.ts';

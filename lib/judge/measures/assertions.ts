@@ -1,4 +1,4 @@
-import type { Assertion } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
 import { type RateOptions, violatedInAtMost } from '../../core/verdict/rate.ts';
 
 const limitOn = (measure: string) => ({

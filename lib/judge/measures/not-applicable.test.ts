@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { historyOf } from '../../core/history/event-log.ts';
 import type { History } from '../../core/history/events.ts';
-import type { Assertion, EventOf, HistoryEvent } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
+import type { EventOf, HistoryEvent } from '../../core/history/history.ts';
 import { type Report, reportOf } from '../../core/verdict/report.ts';
 import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
 import { consoleReport } from '../../report/console/run.ts';

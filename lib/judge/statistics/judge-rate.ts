@@ -1,4 +1,4 @@
-import type { Rate } from '../../core/history/history.ts';
+import type { Rate } from '../../core/history/format/assertion.ts';
 import { binomialCdf } from './binomial.ts';
 import { clopperPearson } from './clopper-pearson.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';

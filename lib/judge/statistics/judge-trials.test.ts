@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Assertion } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
 import { judge } from '../../core/verdict/judge.ts';
 import { assertionEntryOf, assertionOf } from '../../scenario/files/syntax/assertion.ts';
 import { lostWrites, nothingLost } from '../measures/assertions.ts';

@@ -1,4 +1,4 @@
-import type { Assertion, Rate } from '../../core/history/history.ts';
+import type { Assertion, Rate } from '../../core/history/format/assertion.ts';
 import { formatSubject } from '../../core/verdict/format-subject.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { type VerdictKind, worst } from '../../core/verdict/verdict.ts';

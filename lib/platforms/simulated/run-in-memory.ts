@@ -1,7 +1,9 @@
 import { type Progress, silent } from '../../core/async/progress.ts';
 import { historyOf } from '../../core/history/event-log.ts';
 import type { History } from '../../core/history/events.ts';
-import type { Assertion, Header, HistoryEvent, Recorder } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
+import type { Header } from '../../core/history/format/header.ts';
+import type { HistoryEvent, Recorder } from '../../core/history/history.ts';
 import type { Journal } from '../../core/model/journal.ts';
 import type { Scenario, Timing } from '../../core/model/scenario.ts';
 import { at, type Injection } from '../../core/model/schedule.ts';

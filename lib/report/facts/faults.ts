@@ -1,6 +1,8 @@
 import type { History } from '../../core/history/events.ts';
 import { extentOf, type FaultExtent } from '../../core/history/fault-extent.ts';
-import type { EventOf, Fact, Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
+import type { Fact } from '../../core/history/format/values.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import type { StepResult } from '../../core/history/step-result.ts';
 import { isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';

@@ -1,5 +1,5 @@
 import type { History } from '../../core/history/events.ts';
-import type { Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
 import { shortList } from '../../core/text/short-list.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { History } from '../../core/history/events.ts';
-import type { WorkloadFacts } from '../../core/history/history.ts';
+import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { listed } from '../text/wording.ts';

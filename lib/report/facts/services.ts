@@ -1,4 +1,4 @@
-import type { WorkloadFacts } from '../../core/history/history.ts';
+import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { formatFault } from '../../core/verdict/format-subject.ts';
 import { amountOf, type Finding, type Measure } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';

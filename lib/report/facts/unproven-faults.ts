@@ -1,5 +1,6 @@
 import type { History } from '../../core/history/events.ts';
-import type { EventOf, Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import { entryName, isStep } from '../../core/model/step.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { FAULT_REMEDIES } from '../text/fault-remedies.ts';

@@ -1,4 +1,5 @@
-import type { EventOf, Header, HistoryEvent, Phase, Recorder } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
+import type { EventOf, HistoryEvent, Phase, Recorder } from '../../core/history/history.ts';
 import type { LoadState, PhaseState, RedundancyState, RunState } from './state.ts';
 import { trackFaults } from './track-faults.ts';
 import { trackLoad } from './track-load.ts';

@@ -1,5 +1,7 @@
 import { extentOf } from '../../core/history/fault-extent.ts';
-import type { EventOf, Header, Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
+import type { Header } from '../../core/history/format/header.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import type { FaultStage, FaultState } from './state.ts';
 
 /** Tracks the progress of a schedule. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Completion, WorkloadFacts } from '../../core/history/history.ts';
+import type { WorkloadFacts } from '../../core/history/format/header.ts';
+import type { Completion } from '../../core/history/format/load-events.ts';
 import { trackLoad } from './track-load.ts';
 
 const facts: WorkloadFacts = {

@@ -1,4 +1,6 @@
-import type { Completion, EventOf, WorkloadFacts } from '../../core/history/history.ts';
+import type { WorkloadFacts } from '../../core/history/format/header.ts';
+import type { Completion } from '../../core/history/format/load-events.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import type { LoadState, ResponseCounts } from './state.ts';
 
 /** The time window of `lately`. */

@@ -1,5 +1,6 @@
 import { historyOf } from '../../core/history/event-log.ts';
-import type { Header, HistoryEvent } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
+import type { HistoryEvent } from '../../core/history/history.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { VerdictKind } from '../../core/verdict/verdict.ts';

@@ -1,4 +1,4 @@
-import type { WorkloadFacts } from '../../core/history/history.ts';
+import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import type {

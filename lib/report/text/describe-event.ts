@@ -1,5 +1,6 @@
 import type { Events } from '../../core/history/events.ts';
-import type { Completion, EventOf, HistoryEvent } from '../../core/history/history.ts';
+import type { Completion } from '../../core/history/format/load-events.ts';
+import type { EventOf, HistoryEvent } from '../../core/history/history.ts';
 import { entryName, isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 

@@ -1,4 +1,4 @@
-import type { WorkloadFacts } from '../../core/history/history.ts';
+import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { afterEntry, formatFault } from '../../core/verdict/format-subject.ts';
 import { amountOf, type Finding } from '../../core/verdict/measure.ts';

@@ -1,6 +1,6 @@
 import type { MatcherState } from 'vitest';
 import { UsageError } from '../../core/errors/errors.ts';
-import type { Assertion } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { judge } from '../../core/verdict/judge.ts';
 import type { Subject } from '../../core/verdict/measure.ts';

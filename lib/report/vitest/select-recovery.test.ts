@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Header } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
 import type { Subject } from '../../core/verdict/measure.ts';
 import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import { subjectFilter } from './select-recovery.ts';

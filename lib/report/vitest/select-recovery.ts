@@ -1,6 +1,6 @@
 import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
-import type { Header } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
 import type { Subject } from '../../core/verdict/measure.ts';
 
 /** Selects recoveries. By default, all of them. */

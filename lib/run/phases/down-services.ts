@@ -3,7 +3,7 @@ import type { Clock } from '../../core/async/clock.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Service, ServiceState } from '../../core/cluster/service.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
-import type { DownService } from '../../core/history/history.ts';
+import type { DownService } from '../../core/history/format/run-events.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Fencing } from '../../core/model/fencing.ts';
 import type { Observer } from './observer.ts';

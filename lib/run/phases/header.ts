@@ -1,5 +1,9 @@
 import type { Configs } from '../../configuration/text/with-config.ts';
-import { type Header, HISTORY_VERSION, type WorkloadFacts } from '../../core/history/history.ts';
+import {
+  type Header,
+  HISTORY_VERSION,
+  type WorkloadFacts,
+} from '../../core/history/format/header.ts';
 import { defaultTiming, type Scenario } from '../../core/model/scenario.ts';
 import type { Injection } from '../../core/model/schedule.ts';
 import { recordedSettings } from '../../core/model/step.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { UsageError } from '../../core/errors/errors.ts';
-import type { Assertion } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';

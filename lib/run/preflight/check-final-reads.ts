@@ -1,6 +1,8 @@
 import { UsageError } from '../../core/errors/errors.ts';
 import { historyOf } from '../../core/history/event-log.ts';
-import type { Assertion, Header, HistoryEvent, WorkloadFacts } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
+import type { Header, WorkloadFacts } from '../../core/history/format/header.ts';
+import type { HistoryEvent } from '../../core/history/history.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { Measure } from '../../core/verdict/measure.ts';
 import { measures } from '../../judge/measures/index.ts';

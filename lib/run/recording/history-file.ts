@@ -1,7 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { History } from '../../core/history/events.ts';
-import type { Header, HistoryEvent, Recorder } from '../../core/history/history.ts';
+import type { Header } from '../../core/history/format/header.ts';
+import type { HistoryEvent, Recorder } from '../../core/history/history.ts';
 import { HistoryParser } from '../../core/history/parse.ts';
 import { openAppendedFile } from './appended-file.ts';
 import { withBufferedWrites } from './buffered-writes.ts';

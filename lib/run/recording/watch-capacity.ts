@@ -1,4 +1,5 @@
-import type { CpuUse, EventOf, Recorder } from '../../core/history/history.ts';
+import type { CpuUse } from '../../core/history/format/run-events.ts';
+import type { EventOf, Recorder } from '../../core/history/history.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { memoryAvailableMiB, needsOf } from '../../platforms/docker/setup/preflight.ts';
 

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import type { EffectiveSettings } from '../../core/history/history.ts';
+import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
 import { withServices } from '../../core/model/with-services.ts';
 import type { EffectiveSettingsSource } from '../../core/product/effective-settings.ts';
 import { galera } from '../../systems/galera/topology.ts';

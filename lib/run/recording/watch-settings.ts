@@ -1,7 +1,8 @@
 import { notInEffect } from '../../configuration/changes/not-in-effect.ts';
 import { filesOf, ownFiles } from '../../configuration/files.ts';
 import { messageOf } from '../../core/errors/errors.ts';
-import type { EffectiveSettings, Recorder } from '../../core/history/history.ts';
+import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
+import type { Recorder } from '../../core/history/history.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
 import { shortLine } from '../../core/text/short-line.ts';

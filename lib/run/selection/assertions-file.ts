@@ -2,7 +2,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { readText } from '../../configuration/text/read.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
-import { type Assertion, assertionSchema } from '../../core/history/history.ts';
+import { type Assertion, assertionSchema } from '../../core/history/format/assertion.ts';
 import {
   assertionOf,
   assertionSchema as entrySchema,

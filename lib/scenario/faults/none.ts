@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../core/model/fault.ts';
 import { duration } from '../../core/schema/duration.ts';
 import { recipe } from '../../core/schema/recipe.ts';

@@ -4,7 +4,7 @@ import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Service, ServiceState } from '../../core/cluster/service.ts';
 import { describeExit } from '../../core/cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
-import type { Proof } from '../../core/history/history.ts';
+import type { Proof } from '../../core/history/format/fault-events.ts';
 
 /** A service as a proof names it. */
 export const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;

@@ -1,4 +1,4 @@
-import type { Assertion } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
 import type { Selection, Target } from '../../core/model/target.ts';
 import { call, count, durationCode, list, literal, text, type UseImport } from './suite-code.ts';
 import { type AssertionEntry, assertionOf, isDuration, suiteWordFor } from './syntax/assertion.ts';

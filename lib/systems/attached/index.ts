@@ -1,6 +1,6 @@
 import { ATTACHED_SYSTEM, type AttachedProject } from '../../core/cluster/attached-project.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { Fact } from '../../core/history/history.ts';
+import type { Fact } from '../../core/history/format/values.ts';
 import type { Observation, Redundancy, System, Watcher } from '../../core/model/system.ts';
 import { httpRequests } from './clients/requests.ts';
 import { tcpConnects } from './clients/tcp.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../core/history/history.ts';
+import type { Json } from '../../core/history/format/values.ts';
 import type { Operation, WorkloadSettings } from '../../core/model/system.ts';
 
 /** The two commands that the data model `cache` needs of a connection. */

@@ -1,6 +1,6 @@
 import type { OrOldName } from '../../core/aliases.ts';
 import type { Host } from '../../core/cluster/machine.ts';
-import type { Assertion } from '../../core/history/history.ts';
+import type { Assertion } from '../../core/history/format/assertion.ts';
 import type { DataModelClient, NodeStatus } from '../../core/model/custom-product.ts';
 import type { System } from '../../core/model/system.ts';
 import type { Workload } from '../../core/model/workload.ts';

@@ -1,5 +1,5 @@
 import { codeOf, HarnessError, messageOf } from '../../core/errors/errors.ts';
-import type { OperationError } from '../../core/history/history.ts';
+import type { OperationError } from '../../core/history/format/values.ts';
 import { userLocationOf } from '../../core/user-files/source-location.ts';
 
 /**

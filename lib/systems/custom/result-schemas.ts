@@ -1,5 +1,5 @@
 import { type ZodType, z } from 'zod';
-import { facts } from '../../core/history/history.ts';
+import { facts } from '../../core/history/format/values.ts';
 import { type DefinitionFunction, invalidResultError } from './errors.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
-import type { OperationError } from '../../core/history/history.ts';
+import type { OperationError } from '../../core/history/format/values.ts';
 
 /**
  * HAProxy's own status codes which mean that no server received the request. After any other status

@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
-import type { OperationError } from '../../core/history/history.ts';
+import type { OperationError } from '../../core/history/format/values.ts';
 import type { HttpResponse } from '../clients/http.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { messageOf } from '../../core/errors/errors.ts';
-import type { OperationError } from '../../core/history/history.ts';
+import type { OperationError } from '../../core/history/format/values.ts';
 
 interface Meaning {
   /** Why the command definitely did not take effect. */

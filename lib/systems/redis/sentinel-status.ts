@@ -1,5 +1,5 @@
 import type { Host } from '../../core/cluster/machine.ts';
-import type { Fact } from '../../core/history/history.ts';
+import type { Fact } from '../../core/history/format/values.ts';
 import type { Connection } from './connection.ts';
 import { MASTER } from './constants.ts';
 import { type Facts, nameAt, pairs } from './info.ts';

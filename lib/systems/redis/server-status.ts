@@ -1,5 +1,5 @@
 import type { Host } from '../../core/cluster/machine.ts';
-import type { Fact } from '../../core/history/history.ts';
+import type { Fact } from '../../core/history/format/values.ts';
 import type { Observation } from '../../core/model/system.ts';
 import { type Connection, text } from './connection.ts';
 import { type Facts, hostAt, nameAt, parseInfo, replicasIn } from './info.ts';

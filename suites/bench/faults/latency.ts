@@ -2,7 +2,7 @@ import { monotonicClock } from '../../../lib/core/async/clock.ts';
 import { seededRandom } from '../../../lib/core/async/random.ts';
 import { awaitStartup } from '../../../lib/core/cluster/service-startup.ts';
 import { messageOf } from '../../../lib/core/errors/errors.ts';
-import type { Proof } from '../../../lib/core/history/history.ts';
+import type { Proof } from '../../../lib/core/history/format/fault-events.ts';
 import type { AnyFault, ConfiguredFault, FaultContext } from '../../../lib/core/model/fault.ts';
 import type { Cluster } from '../../../lib/core/model/platform.ts';
 import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';

@@ -1,5 +1,6 @@
 import { monotonicClock } from '../../../lib/core/async/clock.ts';
-import type { Header, HistoryEvent } from '../../../lib/core/history/history.ts';
+import type { Header } from '../../../lib/core/history/format/header.ts';
+import type { HistoryEvent } from '../../../lib/core/history/history.ts';
 import { liveRun } from '../../../lib/report/live/live-run.ts';
 import { render } from '../../../lib/report/live/render.ts';
 import { type Timing, timingOf } from '../timing.ts';

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import { anyFailed, placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
 import { runningCluster } from '../../../features/by-hand/clusters.ts';
 import { sendRequest } from '../../../features/by-hand/daemon/client.ts';

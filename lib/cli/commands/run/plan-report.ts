@@ -1,6 +1,7 @@
 import { TRANSLATED } from '../../../configuration/apply/user-files.ts';
 import { capabilities } from '../../../core/cluster/capability.ts';
-import type { Assertion, Fact } from '../../../core/history/history.ts';
+import type { Assertion } from '../../../core/history/format/assertion.ts';
+import type { Fact } from '../../../core/history/format/values.ts';
 import { isStep } from '../../../core/model/step.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { shortLine } from '../../../core/text/short-line.ts';

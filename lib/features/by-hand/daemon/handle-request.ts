@@ -1,5 +1,5 @@
 import { UsageError } from '../../../core/errors/errors.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { parseFaultAndTarget, parseWorkload } from '../../../scenario/files/parse-parts.ts';
 import { defaultLoad } from '../default-load.ts';

@@ -1,6 +1,7 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Progress } from '../../../core/async/progress.ts';
-import type { Header, Recorder } from '../../../core/history/history.ts';
+import type { Header } from '../../../core/history/format/header.ts';
+import type { Recorder } from '../../../core/history/history.ts';
 import { liveRun } from '../../../report/live/live-run.ts';
 import type { LiveState, RunState } from '../../../report/live/state.ts';
 

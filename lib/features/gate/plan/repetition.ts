@@ -1,5 +1,5 @@
 // Which faults of a scenario can be repeated on one cluster, and which assertions belong to each of them.
-import type { Assertion } from '../../../core/history/history.ts';
+import type { Assertion } from '../../../core/history/format/assertion.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { isStep } from '../../../core/model/step.ts';
 

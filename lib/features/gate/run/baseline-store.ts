@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { monotonicClock } from '../../../core/async/clock.ts';
-import type { Header } from '../../../core/history/history.ts';
+import type { Header } from '../../../core/history/format/header.ts';
 import { replaceFile } from '../../../run/store/replace-file.ts';
 import type { Sample } from '../verdict/outcome.ts';
 

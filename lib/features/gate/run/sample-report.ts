@@ -1,5 +1,6 @@
 import { historyOf } from '../../../core/history/event-log.ts';
-import type { Header, HistoryEvent } from '../../../core/history/history.ts';
+import type { Header } from '../../../core/history/format/header.ts';
+import type { HistoryEvent } from '../../../core/history/history.ts';
 import { type Report, reportOf } from '../../../core/verdict/report.ts';
 import { measures } from '../../../judge/measures/index.ts';
 import { recoveryTimes } from '../plan/repetition.ts';

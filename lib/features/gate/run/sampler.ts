@@ -1,6 +1,7 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { seededRandom } from '../../../core/async/random.ts';
-import type { Header, HistoryEvent, Recorder } from '../../../core/history/history.ts';
+import type { Header } from '../../../core/history/format/header.ts';
+import type { HistoryEvent, Recorder } from '../../../core/history/history.ts';
 import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import type { Injection } from '../../../core/model/schedule.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';

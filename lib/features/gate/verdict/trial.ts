@@ -1,4 +1,4 @@
-import type { EffectiveSettings } from '../../../core/history/history.ts';
+import type { EffectiveSettings } from '../../../core/history/format/run-events.ts';
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Outcome, Sample } from './outcome.ts';

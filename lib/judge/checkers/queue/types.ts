@@ -1,4 +1,4 @@
-import type { Completion } from '../../../core/history/history.ts';
+import type { Completion } from '../../../core/history/format/load-events.ts';
 import type { Counted } from '../examples.ts';
 import type { LossShape } from '../loss-shape.ts';
 

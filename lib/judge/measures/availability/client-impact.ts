@@ -1,5 +1,6 @@
 import type { History } from '../../../core/history/events.ts';
-import type { OperationError, WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import type { OperationError } from '../../../core/history/format/values.ts';
 import { injectedFaults } from '../history/injections.ts';
 import { loadPeriods, probesDueIn } from '../history/load-periods.ts';
 import { type Probe, probesAffectedAt, probesOf } from '../history/probes.ts';

@@ -1,5 +1,6 @@
 import type { History } from '../../../core/history/events.ts';
-import type { EventOf, Fact } from '../../../core/history/history.ts';
+import type { Fact } from '../../../core/history/format/values.ts';
+import type { EventOf } from '../../../core/history/history.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { probesOf } from '../history/probes.ts';
 

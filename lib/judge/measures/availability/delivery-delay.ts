@@ -1,5 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { notificationsOf, parseAlerts, rangesOf } from '../data-models/monitoring.ts';
 import { parseQueue } from '../data-models/queue-records.ts';

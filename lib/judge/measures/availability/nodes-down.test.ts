@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { DownService, HistoryEvent } from '../../../core/history/history.ts';
+import type { DownService } from '../../../core/history/format/run-events.ts';
+import type { HistoryEvent } from '../../../core/history/history.ts';
 import { reportOf } from '../../../core/verdict/report.ts';
 import { rto } from '../assertions.ts';
 import { measures } from '../index.ts';

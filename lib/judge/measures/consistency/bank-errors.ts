@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
 import { checkBank } from '../../checkers/bank.ts';
 import { finalReads, isNumber } from '../history/final-reads.ts';

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { HistoryEvent, Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
+import type { HistoryEvent } from '../../../core/history/history.ts';
 import { staleReads } from '../consistency/stale-reads.ts';
 import { corruptObjects } from '../durability/corrupt-objects.ts';
 import { divergence } from '../durability/divergence.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { HistoryEvent, Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
+import type { HistoryEvent } from '../../../core/history/history.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
 import { staleReads } from '../consistency/stale-reads.ts';
 import { corruptObjects } from '../durability/corrupt-objects.ts';

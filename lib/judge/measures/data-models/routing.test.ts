@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import { misrouted } from '../availability/misrouted.ts';
 import { lostWrites } from '../durability/lost-writes.ts';
 import { finalReadEvents, historyOfLoad, operationEvents } from '../testing/literal-history.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
 import { duplicates } from '../durability/duplicates.ts';
 import { lostWrites } from '../durability/lost-writes.ts';

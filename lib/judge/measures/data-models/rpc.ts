@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { History } from '../../../core/history/events.ts';
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import { type FinalRead, type FinalReads, finalReads, isNumber } from '../history/final-reads.ts';
 import { outcomeOf, parseOperations } from '../history/parse-operations.ts';
 import type { Probe } from '../history/probes.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { History } from '../../../core/history/events.ts';
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { checkSet } from '../../checkers/set/check.ts';
 import { type FinalRead, finalReads, isNumber, placeOf } from '../history/final-reads.ts';

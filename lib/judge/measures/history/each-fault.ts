@@ -1,5 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { Finding, Subject } from '../../../core/verdict/measure.ts';
 import { type InjectedFault, injectedFaults, subjectOf } from './injections.ts';
 import { loadPeriods, probesDueIn } from './load-periods.ts';

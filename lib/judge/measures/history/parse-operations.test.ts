@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Header, HistoryEvent, Json } from '../../../core/history/history.ts';
+import type { Header } from '../../../core/history/format/header.ts';
+import type { Json } from '../../../core/history/format/values.ts';
+import type { HistoryEvent } from '../../../core/history/history.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
 import { bankErrors } from '../consistency/bank-errors.ts';
 import { flicker } from '../consistency/flicker.ts';

@@ -1,6 +1,6 @@
 import type { ZodType } from 'zod';
 import type { History } from '../../../core/history/events.ts';
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { Finding } from '../../../core/verdict/measure.ts';
 import { type Probe, probesOf } from './probes.ts';
 

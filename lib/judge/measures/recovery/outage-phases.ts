@@ -1,5 +1,6 @@
 import type { History, Recorded } from '../../../core/history/events.ts';
-import type { EventOf, WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import type { EventOf } from '../../../core/history/history.ts';
 import {
   LOGGED_PHASES,
   OUTAGE_PHASES,

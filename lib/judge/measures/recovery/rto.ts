@@ -1,5 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import { failoverFault } from '../../../core/verdict/fault-reach.ts';
 import { afterEntry } from '../../../core/verdict/format-subject.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';

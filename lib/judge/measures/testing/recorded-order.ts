@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { historyOf } from '../../../core/history/event-log.ts';
-import type { Header, HistoryEvent } from '../../../core/history/history.ts';
+import type { Header } from '../../../core/history/format/header.ts';
+import type { HistoryEvent } from '../../../core/history/history.ts';
 import { reportOf } from '../../../core/verdict/report.ts';
 import { measures } from '../index.ts';
 

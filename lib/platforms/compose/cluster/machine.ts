@@ -4,7 +4,7 @@ import type { StartClient } from '../../../core/cluster/compose-plan.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { MachineNetwork, NetworkObserver } from '../../../core/cluster/network.ts';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
 import { cgroupPaths } from '../../attached/kernel-view.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';

@@ -1,5 +1,5 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
-import type { CpuUse } from '../../../core/history/history.ts';
+import type { CpuUse } from '../../../core/history/format/run-events.ts';
 import { cpuTimeOf } from './container-cpu.ts';
 import { cpuTimes, TICK_MS } from './cpu-times.ts';
 

@@ -1,5 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
-import type { Fact } from '../../../core/history/history.ts';
+import type { Fact } from '../../../core/history/format/values.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Subject } from '../../../core/verdict/measure.ts';
 import type { Report } from '../../../core/verdict/report.ts';

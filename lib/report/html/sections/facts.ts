@@ -1,4 +1,4 @@
-import type { EffectiveSettings } from '../../../core/history/history.ts';
+import type { EffectiveSettings } from '../../../core/history/format/run-events.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { reportedSettings } from '../../facts/ignored-settings.ts';

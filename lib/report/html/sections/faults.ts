@@ -1,4 +1,4 @@
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
 import { isStep } from '../../../core/model/step.ts';
 import { formatMs } from '../../../core/text/duration.ts';

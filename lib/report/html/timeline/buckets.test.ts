@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { Probe } from '../../../judge/measures/history/probes.ts';
 import { bucketsOf, bucketWidthMs } from './buckets.ts';
 

@@ -1,4 +1,4 @@
-import type { WorkloadFacts } from '../../../core/history/history.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { Probe } from '../../../judge/measures/history/probes.ts';
 
 /** A workload in equal steps of time, counted by due time. Position i begins at i * bucketMs. */

@@ -1,7 +1,8 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import type { Progress } from '../../../core/async/progress.ts';
-import type { HistoryEvent, NodesOff } from '../../../core/history/history.ts';
+import type { NodesOff } from '../../../core/history/format/run-events.ts';
+import type { HistoryEvent } from '../../../core/history/history.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { usersSystem } from '../../../core/model/topology.ts';

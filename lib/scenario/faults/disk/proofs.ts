@@ -1,6 +1,6 @@
 import type { DiskProbeResult } from '../../../core/cluster/disk.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 
 const OBSERVER = 'a process that uses the disk';
 

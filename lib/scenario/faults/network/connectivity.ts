@@ -2,7 +2,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { NetworkObserver } from '../../../core/cluster/network.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { cutStatement, type Direction, directionKey } from '../../../core/history/links.ts';
 import { awaitProof } from '../proofs.ts';
 

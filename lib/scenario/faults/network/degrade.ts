@@ -4,7 +4,7 @@ import type { Clock } from '../../../core/async/clock.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import { CLIENTS, type LinkQuality, type NetworkObserver } from '../../../core/cluster/network.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';

@@ -1,5 +1,5 @@
 import type { LinkQuality } from '../../../core/cluster/network.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { seenInTime } from '../proofs.ts';
 import { type MeasuredLink, MIDDLE } from './measure-link.ts';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Service, ServiceState } from '../../../core/cluster/service.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { nameOf, proofsOfStart } from '../proofs.ts';
 
 const services = z.enum(['started', 'stopped']);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Random } from '../../../core/async/random.ts';
 import type { CacheLoss, CacheLossPolicy } from '../../../core/cluster/disk.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 
 /** What a power cut does to the writes in the cache of a drive. */
 export const driveCache = z.enum(['any', 'lost', 'torn', 'battery']);

@@ -1,7 +1,7 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Service } from '../../../core/cluster/service.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import type { Instant } from '../../../core/history/instant.ts';
 import { directionKey } from '../../../core/history/links.ts';
 import type { FencingContext } from '../../../core/model/fencing.ts';

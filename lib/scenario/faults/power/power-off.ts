@@ -1,6 +1,6 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import type { Instant } from '../../../core/history/instant.ts';
 import { type Direction, directionKey } from '../../../core/history/links.ts';
 import type { ActiveFault, FaultContext } from '../../../core/model/fault.ts';

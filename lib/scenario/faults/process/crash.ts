@@ -4,7 +4,7 @@ import type { Clock } from '../../../core/async/clock.ts';
 import type { Service, ServiceState } from '../../../core/cluster/service.ts';
 import { awaitStartup } from '../../../core/cluster/service-startup.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';

@@ -2,7 +2,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import { KILLED_AT_STOP, type Service } from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import type { Instant } from '../../../core/history/instant.ts';
 import { nameOf } from '../proofs.ts';
 

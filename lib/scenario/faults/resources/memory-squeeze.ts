@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { MEMORY_IN_USE, type Service } from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
-import type { Proof } from '../../../core/history/history.ts';
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';

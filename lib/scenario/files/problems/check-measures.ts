@@ -1,6 +1,6 @@
 import { UsageError } from '../../../core/errors/errors.ts';
 import { historyOf } from '../../../core/history/event-log.ts';
-import type { Assertion } from '../../../core/history/history.ts';
+import type { Assertion } from '../../../core/history/format/assertion.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Workload } from '../../../core/model/workload.ts';
 import type { Measure, Subject } from '../../../core/verdict/measure.ts';

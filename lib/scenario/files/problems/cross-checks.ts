@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { UsageError } from '../../../core/errors/errors.ts';
-import type { Assertion } from '../../../core/history/history.ts';
+import type { Assertion } from '../../../core/history/format/assertion.ts';
 import type { FaultSpec } from '../../../core/model/fault.ts';
 import type { Target } from '../../../core/model/target.ts';
 import type { Topology } from '../../../core/model/topology.ts';

@@ -4,7 +4,7 @@ import { ALIASES, deprecated, withCurrentNames } from '../../../core/aliases.ts'
 import {
   type Assertion,
   assertionSchema as assertionDataSchema,
-} from '../../../core/history/history.ts';
+} from '../../../core/history/format/assertion.ts';
 import { duration, writeDuration } from '../../../core/schema/duration.ts';
 import { rateOf } from '../../../core/verdict/rate.ts';
 import * as suiteWords from '../../../judge/measures/assertions.ts';

@@ -6,7 +6,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { silent } from '../../../core/async/progress.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Service } from '../../../core/cluster/service.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { Outcome } from '../../../core/model/system.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { dockerPlatform } from '../../../platforms/docker/docker-platform.ts';

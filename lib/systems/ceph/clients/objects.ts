@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Operation } from '../../../core/model/system.ts';
 import { requestGateway } from '../../clients/gateway.ts';
 import type { JsonConnection } from '../../clients/json-lines-connection.ts';

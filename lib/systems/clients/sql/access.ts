@@ -2,7 +2,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { within } from '../../../core/async/within.ts';
 import type { Host, Machine } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type {
   Client,
   DataModel,

@@ -1,5 +1,5 @@
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
-import type { OperationError } from '../../../core/history/history.ts';
+import type { OperationError } from '../../../core/history/format/values.ts';
 
 /**
  * Errors after which a single-statement transaction certainly did not commit. After any other error

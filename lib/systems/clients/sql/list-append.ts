@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, WorkloadSettings } from '../../../core/model/system.ts';
 import type { SqlAccess } from './access.ts';
 import type { Sql } from './connection.ts';

@@ -1,5 +1,5 @@
 import type { Host, Machine } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Outcome, WorkloadSettings } from '../../../core/model/system.ts';
 import type { Endpoint } from '../../clients/endpoint.ts';
 import { openFailoverClient, type Session } from '../../clients/failover-client.ts';

@@ -1,5 +1,5 @@
 import type { Host } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type {
   Client,
   Operation,

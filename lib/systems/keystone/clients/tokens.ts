@@ -1,5 +1,5 @@
 import type { Host } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Operation } from '../../../core/model/system.ts';
 import { logIn } from './login.ts';
 import { type BackendResponse, openClient, type RequestMapping } from './session.ts';

@@ -1,5 +1,5 @@
 import { FifoLock } from '../../../core/async/fifo-lock.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type {
   Client,
   Operation,

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { HttpRequest, HttpResponse } from '../../clients/http.ts';
 import { connectHttp } from '../../clients/http-connection.ts';
 import type { Daemon } from '../daemons.ts';

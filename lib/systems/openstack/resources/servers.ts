@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import { novaApi as api } from '../daemons.ts';
 import { imageCalled } from './images.ts';
 import { everyPage } from './pagination.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel } from '../../../core/model/system.ts';
 import { exchangeName, exchanges, queueName } from '../../../scenario/workloads/routing.ts';
 import type { Durability } from '../replication.ts';

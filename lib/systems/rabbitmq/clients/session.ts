@@ -1,6 +1,6 @@
 import type { GetMessage } from 'amqplib';
 import type { Host } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { Operation, Outcome } from '../../../core/model/system.ts';
 import type { Session } from '../../clients/failover-client.ts';
 import { classify, Refused, Returned } from '../errors.ts';

@@ -1,4 +1,4 @@
-import type { Json } from '../../../core/history/history.ts';
+import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel } from '../../../core/model/system.ts';
 import type { Connection } from '../connection.ts';
 import type { RedisAccess } from './session.ts';

@@ -1,0 +1,71 @@
+import { z } from 'zod';
+import { phaseMarkerSchema } from '../outage-records.ts';
+import { facts, machine, time } from './values.ts';
+
+export const observation = z.object({
+  t: time,
+  type: z.literal('observation'),
+  system: z.string(),
+  machine,
+  reachable: z.boolean(),
+  role: z
+    .string()
+    .describe(
+      'The role that the machine reports: primary, replica or none. It is unknown if it cannot be determined.',
+    ),
+  members: z
+    .array(machine)
+    .describe('The members of its cluster as the machine reports them, including itself.'),
+  answers: z
+    .boolean()
+    .nullish()
+    .describe(
+      'Whether it responds to requests addressed to it through another system, such as a message broker. Null if that could not be determined.',
+    ),
+  holds: z
+    .array(z.string())
+    .optional()
+    .describe('The exclusive resources that it owns, such as a virtual IP or a shared disk.'),
+  state: facts.describe("The state in the product's own terms."),
+});
+
+export const redundancy = z.object({
+  t: time,
+  type: z.literal('redundancy'),
+  system: z.string(),
+  full: z.boolean(),
+  detail: z.string(),
+});
+
+export const steadiness = z.object({
+  t: time,
+  type: z.literal('steadiness'),
+  index: z
+    .int()
+    .nonnegative()
+    .optional()
+    .describe(
+      'The position in the schedule of the fault that waited for it. Absent for the initial steady state.',
+    ),
+  steady: z.boolean(),
+  stoppedBy: z
+    .int()
+    .nonnegative()
+    .optional()
+    .describe(
+      'Set if the entry was to follow the previous one: the position of the entry that failed or was skipped.',
+    ),
+  detail: z.string(),
+});
+
+export const log = z.object({
+  t: time,
+  type: z.literal('log'),
+  machine,
+  service: z.string(),
+  line: z.string(),
+  signs: z
+    .array(phaseMarkerSchema)
+    .optional()
+    .describe('The recovery phases that this line ends, if any.'),
+});

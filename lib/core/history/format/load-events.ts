@@ -1,0 +1,58 @@
+import { z } from 'zod';
+import { workload } from './header.ts';
+import { error, json, machine, time } from './values.ts';
+
+export const invoke = z.object({
+  t: time,
+  type: z.literal('invoke'),
+  workload: z.string(),
+  id: z.int().describe('Operation id, unique within the workload.'),
+  lane: z.int(),
+  due: time.describe('When the operation was due; latency counts from here.'),
+  f: z.string().describe('The operation in the data model, for example add.'),
+  value: json.describe('Its argument, as the data model defines it: a number for add.'),
+});
+
+export const completion = z.object({
+  t: time,
+  type: z.enum(['ok', 'fail', 'info']).describe('fail: certainly did not happen; info: may have.'),
+  workload: z.string(),
+  id: z.int(),
+  machine: machine.optional().describe('The machine that responded.'),
+  value: json.optional().describe('The result, if the operation has one, as a read does.'),
+  error: error.optional(),
+});
+
+export const load = z.object({
+  t: time,
+  type: z.literal('load'),
+  workload: z.string(),
+  stage: z
+    .enum(['begins', 'ends'])
+    .describe('The load was started or stopped on request during the run.'),
+  facts: workload.optional().describe('Describes the workload, if the header does not list it.'),
+  words: json.optional().describe('The workload in the syntax of scenario files.'),
+});
+
+export const finalRead = z.object({
+  t: time,
+  type: z.literal('final-read'),
+  workload: z.string(),
+  machine,
+  pass: z.enum(['live', 'restarted']).describe('Before or after every service was restarted once.'),
+  elements: z
+    .array(json)
+    .optional()
+    .describe(
+      'The data that was read: numbers for a set, a bank or a queue, and [name, version] for objects.',
+    ),
+  error: error.optional(),
+  beforeRebuild: z
+    .object({ elements: z.array(json).optional(), error: error.optional() })
+    .optional()
+    .describe(
+      'If Blackstart replaced the data of this node before this read: what the node held until then, or why that could not be read.',
+    ),
+});
+
+export type Completion = z.infer<typeof completion>;

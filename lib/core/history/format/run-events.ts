@@ -1,0 +1,158 @@
+import { z } from 'zod';
+import { stepResultSchema } from '../step-result.ts';
+import { machine, time } from './values.ts';
+
+/** The settings that a running system reported, compared with its files. */
+export const effectiveSchema = z.object({
+  system: z.string().describe('Name of the system.'),
+  asInFiles: z
+    .int()
+    .nonnegative()
+    .optional()
+    .describe(
+      'How many of the reported settings are in effect with the value that the files have.',
+    ),
+  untold: z
+    .string()
+    .optional()
+    .describe('Why the system did not report its settings, if it was queried.'),
+  others: z
+    .array(
+      z.object({
+        setting: z.string().describe('With its program and section, for example redis: hz.'),
+        inFiles: z.string().optional().describe('The normalised value in the files.'),
+        effective: z
+          .string()
+          .optional()
+          .describe('The value in effect. Absent if the setting is ignored.'),
+        byDefault: z
+          .literal(true)
+          .optional()
+          .describe('No file has this setting, and inFiles is its known default.'),
+      }),
+    )
+    .describe('Settings that are not in effect with the value that the files have.'),
+});
+
+/** A service that ran before the first fault, and did not come back. */
+export const downSchema = z.object({
+  machine,
+  service: z.string().describe('Name of the service, for example mariadb.'),
+  state: z
+    .enum(['exited', 'silent', 'no-primary'])
+    .describe(
+      'exited: its process ended. silent: it is running but does not respond. no-primary: it responds but has lost its role, and no node is primary.',
+    ),
+  exitCode: z.int().optional().describe('The exit code, if the process ended.'),
+  notRestarted: z
+    .string()
+    .optional()
+    .describe('Why it was not started after its machine had lost power.'),
+  crashLoop: z
+    .literal(true)
+    .optional()
+    .describe('Set if it keeps exiting, and its restart policy starts it again each time.'),
+  sinceMs: z.number().describe('When it went down, in ms since the run began.'),
+  lastLines: z.array(z.string()).describe('The last lines of its log.'),
+});
+
+export const phase = z.object({
+  t: time,
+  type: z.literal('phase'),
+  phase: z.enum(['form', 'steady', 'chaos', 'heal', 'settle', 'final']),
+  settings: z
+    .array(effectiveSchema)
+    .optional()
+    .describe('In the steady phase: the settings that the systems reported after they had formed.'),
+  addresses: z
+    .record(machine, z.string())
+    .optional()
+    .describe('In the steady phase: the address of each machine.'),
+  setup: z
+    .array(z.array(stepResultSchema))
+    .optional()
+    .describe('In the steady phase: the results of each setup step.'),
+  notes: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'In the steady phase: how the run differs from the real deployment, and what it cannot observe.',
+    ),
+  down: z
+    .array(downSchema)
+    .optional()
+    .describe('In the final phase: services that were down when the wait for recovery ended.'),
+});
+
+const percentOfOne = z.number().nonnegative();
+
+const cpus = z.object({
+  count: z.int().positive().describe('The number of CPUs of this host.'),
+  busyPercent: percentOfOne.describe('CPU use of all processes on this host.'),
+  harnessPercent: percentOfOne.describe('CPU use of Blackstart itself.'),
+  servicesPercent: z
+    .record(z.string(), percentOfOne)
+    .describe(
+      'CPU use of the services of this run, by machine/service. Services that used none are absent.',
+    ),
+});
+
+export const harness = z.object({
+  t: time,
+  type: z.literal('harness'),
+  loopDelayMaxMs: z.number().describe('Longest event-loop delay since the last such event.'),
+  latenessMaxMs: z
+    .number()
+    .describe(
+      'Longest delay between the due time and the start of an operation, since the last such event.',
+    ),
+  cpuStealPercent: z.number().nullable(),
+  cpuPressurePercent: z.number().nullable().describe('/proc/pressure/cpu, some, avg10.'),
+  computedMs: z
+    .number()
+    .nullish()
+    .describe('CPU time of the measuring thread since the last such event.'),
+  waitedMs: z
+    .number()
+    .nullish()
+    .describe('How long that thread waited for a CPU. Null if the kernel does not report it.'),
+  diskWaitMaxMs: z
+    .number()
+    .nullish()
+    .describe(
+      "Longest wait for a flush of this host's disk since the last such event. Null if the run stores no data on it.",
+    ),
+  processors: cpus
+    .nullish()
+    .describe(
+      'CPU use since the last such event, in percent of one CPU. Null if the kernel does not report it.',
+    ),
+});
+
+const nodesOff = z.object({
+  workload: z.string(),
+  sent: z.int().describe('The operations that were sent after the kill.'),
+  succeeded: z.int(),
+});
+
+export const end = z.object({
+  t: time,
+  type: z.literal('end'),
+  outcome: z.enum(['complete', 'error', 'interrupted', 'skipped']),
+  error: z.object({ code: z.string(), message: z.string(), hint: z.string() }).optional(),
+  down: z
+    .array(downSchema)
+    .optional()
+    .describe('Services that did not come back from the final restart of all services.'),
+  nodesOff: z
+    .array(nodesOff)
+    .optional()
+    .describe(
+      "For a user's systems: what the load achieved after the final reads, with every node killed.",
+    ),
+});
+
+export type CpuUse = z.infer<typeof cpus>;
+export type EffectiveSettings = z.infer<typeof effectiveSchema>;
+export type DownService = z.infer<typeof downSchema>;
+export type NodesOff = z.infer<typeof nodesOff>;
