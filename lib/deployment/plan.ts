@@ -6,7 +6,11 @@ import { maskerOf } from '../core/text/masker.ts';
 import { isHostIn, toAddress } from '../platforms/compose/project/addresses.ts';
 import { secretsOf } from '../platforms/compose/project/masking.ts';
 import { planNamespaces } from '../platforms/compose/project/namespaces.ts';
-import { placeContainers, replicasNamed } from '../platforms/compose/project/placement.ts';
+import {
+  placeContainers,
+  refuseUpgrade,
+  replicasNamed,
+} from '../platforms/compose/project/placement.ts';
 import { readProject } from '../platforms/compose/project/read.ts';
 import { credentialOf, type Reference } from '../platforms/compose/project/secrets.ts';
 import { endpoints, type Server } from './directory.ts';
@@ -89,6 +93,10 @@ export function planProject(options: ComposeOptions): PlannedProject {
     systems.flatMap((system) => system.secrets),
   );
   const plan: ComposePlan = {
+    name: 'compose',
+    images: [],
+    startsServices: true,
+    refuseUpgrade: (step) => refuseUpgrade(step, placed),
     source,
     project: read.project,
     namespaces,

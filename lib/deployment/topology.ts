@@ -101,7 +101,7 @@ function composeTopology(options: ComposeOptions): Topology {
     },
     machines,
     needs: ['disks'],
-    compose: plan,
+    platform: plan,
     systems: [...systems, ...(hasOthers ? [others] : [])],
   };
 }

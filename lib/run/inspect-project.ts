@@ -1,5 +1,6 @@
 import type { Progress } from '../core/async/progress.ts';
 import type { PlannedScript } from '../core/cluster/compose-plan.ts';
+import { composePlanOf } from '../core/cluster/compose-plan.ts';
 import { HarnessError } from '../core/errors/errors.ts';
 import type { Findings } from '../deployment/init/findings.ts';
 import { machinesFor } from '../deployment/init/machines.ts';
@@ -7,7 +8,6 @@ import { discover } from '../deployment/init/running/discover.ts';
 import { compose } from '../deployment/topology.ts';
 import type { ReadProject } from '../platforms/compose/project/secrets.ts';
 import { helperRun } from '../platforms/docker/api/labels.ts';
-import { dockerPlatform } from '../platforms/docker/docker-platform.ts';
 import { type PrepareOptions, prepareRun } from './prepare-run.ts';
 
 export interface InspectOptions extends Pick<PrepareOptions, 'confirm' | 'signal'> {
@@ -36,16 +36,11 @@ export async function inspectProject(
   };
   const topology = compose(options);
   const scenario = { name: 'init', title: '', topology, workloads: [], schedule: [], expect: [] };
-  const { ready, projectImages, medium, needs, skipped } = await prepareRun(scenario, how);
+  const { platform: prepared, medium, needs, skipped } = await prepareRun(scenario, how);
   if (skipped !== undefined) throw new HarnessError(skipped.code, skipped.message, skipped);
   const subnet = process.env['BLACKSTART_SUBNET'];
-  const platform = dockerPlatform({
-    ...ready,
-    keep: 'no',
-    diskStore: medium,
-    projectImages,
-    subnet,
-  });
+  const platform = prepared?.open({ keep: 'no', diskStore: medium, subnet });
+  if (platform === undefined) throw new RangeError('expected a prepared platform');
   const { clock, isBusy: isHostBusy } = platform;
   const startedAt = clock.now();
   const { run } = helperRun('init');
@@ -57,7 +52,7 @@ export async function inspectProject(
     onLog: () => undefined,
   });
   const { machines, inspector } = cluster;
-  const { compose: plan } = topology;
+  const plan = composePlanOf(topology);
   if (inspector === undefined || plan === undefined)
     throw new RangeError('expected a Compose project');
   const findings = await discover(

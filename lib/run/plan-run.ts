@@ -133,7 +133,7 @@ export async function planRun(
 function finalReadsOf({ workloads, topology }: Scenario): RunPlan['finalReads'] {
   if (workloads.every((one) => dataModelOf(one, topology.systems).readAll === undefined))
     return 'never';
-  return topology.compose === undefined ? 'around-restart' : 'once';
+  return topology.platform?.startsServices ? 'once' : 'around-restart';
 }
 
 /** An invalid setting prevents only the prediction. The rest of the plan is still valid. */

@@ -4,22 +4,20 @@ import { profileVersions, withProfile } from '../configuration/text/profiles.ts'
 import type { Configs } from '../configuration/text/with-config.ts';
 import { overlayWarnings } from '../configuration/warnings/host-specific-overlays.ts';
 import type { Progress } from '../core/async/progress.ts';
-import type { AttachedProject } from '../core/cluster/attached-project.ts';
 import { capabilities as allCapabilities, type Capability } from '../core/cluster/capability.ts';
-import { OWN_IMAGE } from '../core/cluster/image-name.ts';
 import { HarnessError } from '../core/errors/errors.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Topology } from '../core/model/topology.ts';
-import { type ProjectImages, projectImages } from '../platforms/compose/cluster/images.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
 import { removeAbandonedRuns } from '../platforms/docker/cleanup/leftovers.ts';
 import { type DiskStoreMedium, diskStoreMedium } from '../platforms/docker/disks/store.ts';
+import type { PreparedPlatform } from '../platforms/docker/driver.ts';
 import { measureHost } from '../platforms/docker/host/capacity.ts';
-import { ensureOwnImage } from '../platforms/docker/images/own-image.ts';
 import { type Capabilities, probeCapabilities } from '../platforms/docker/setup/capabilities.ts';
 import { type Confirm, ensureDocker } from '../platforms/docker/setup/ensure-docker.ts';
 import { assess, gatherFacts, needsOf } from '../platforms/docker/setup/preflight.ts';
 import type { Ready, SetUpOptions } from '../platforms/docker/setup/set-up.ts';
+import { preparePlatform } from '../platforms/index.ts';
 import { faultsAndSteps } from '../scenario/faults/index.ts';
 import { capabilitiesFor } from './phases/chaos/check-schedule.ts';
 import { checkDiskFaults } from './preflight/check-disk-faults.ts';
@@ -50,8 +48,6 @@ export interface PrepareOptions {
   /** Asks the user before Docker is installed. Undefined if the session is not interactive. */
   readonly confirm?: Confirm | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** The user's running project that the topology was built from. No machines are created then. */
-  readonly attached?: AttachedProject | undefined;
   /**
    * For an interactive cluster, whose faults are not known in advance: the capabilities to provide
    * if this host has them. By default, the schedule determines them, and a host that lacks one
@@ -61,15 +57,15 @@ export interface PrepareOptions {
 }
 
 /** A run that is ready to start. Nothing has been started or recorded yet. */
-export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'versions' | 'attached'> {
+export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'versions'> {
   readonly config: Configs;
   /** The scenario as it was requested. */
   readonly wanted: Scenario;
   /** The scenario with the profile and the user's configuration applied. */
   readonly scenario: Scenario;
   readonly ready: Omit<Ready, 'base'>;
-  /** The images of a user's Compose project. */
-  readonly projectImages?: ProjectImages | undefined;
+  /** Undefined if the run is skipped. */
+  readonly platform?: PreparedPlatform | undefined;
   readonly medium: DiskStoreMedium;
   /** The capabilities that the machines should have. `offered` lists those that this host lacks. */
   readonly needs: ReadonlySet<Capability>;
@@ -93,7 +89,6 @@ export async function prepareRun(
     note = progress,
     confirm,
     signal,
-    attached,
     offer,
   }: PrepareOptions = {},
 ): Promise<PreparedRun> {
@@ -110,22 +105,22 @@ export async function prepareRun(
   const helpers = await prepareHost(scenario.topology, surroundings);
   const offered = await hostCapabilities(helpers, needs, env);
   const skipped = offer === undefined ? reasonToSkip(needs, offered) : undefined;
-  const isOurs = attached === undefined && skipped === undefined;
-  if (isOurs) await warnOfCpuShortage(scenario.topology, note);
-  const { ready = helpers, images } = isOurs ? await prepareProducts(scenario, surroundings) : {};
+  if (skipped === undefined) await warnOfCpuShortage(scenario.topology, note);
+  const { ready = helpers, platform } = skipped
+    ? {}
+    : await prepareProducts(scenario, surroundings);
   return {
     wanted: withVersions(wanted, versions),
     scenario,
     config,
     profile,
     versions,
-    attached,
     ready,
     medium,
     needs,
     offered,
     skipped,
-    projectImages: images,
+    platform,
   };
 }
 
@@ -167,20 +162,16 @@ async function prepareHost(topology: Topology, surroundings: Surroundings): Prom
 async function prepareProducts(
   scenario: Scenario,
   surroundings: Surroundings,
-): Promise<{ readonly ready?: Ready; readonly images?: ProjectImages | undefined }> {
+): Promise<Partial<Pick<PreparedRun, 'ready' | 'platform'>>> {
   const { topology } = scenario;
-  const ready = await setUpFor([topology], surroundings);
-  const pulling = { ...surroundings, docker: ready.docker };
+  const built = await setUpFor([topology], surroundings);
   surroundings.signal?.throwIfAborted();
-  const images = topology.compose && (await projectImages(topology.compose, pulling));
-  for (const { version } of images === undefined ? [] : upgradesIn(scenario))
-    await ensureOwnImage(version.slice(OWN_IMAGE.length), pulling);
+  const versions = { ...(await productVersions(topology, built)), ...built.versions };
+  const ready = { ...built, versions };
+  const upgrades = upgradesIn(scenario).map(({ version }) => version);
   return {
-    ready: {
-      ...ready,
-      versions: { ...(await productVersions(topology, ready)), ...ready.versions },
-    },
-    images,
+    ready,
+    platform: await preparePlatform(topology, { ...surroundings, ...ready, upgrades }),
   };
 }
 
@@ -222,7 +213,8 @@ function reasonToSkip(
 
 /** Warns the user if the host has too little CPU for a topology. The run continues. */
 async function warnOfCpuShortage(topology: Topology, note: Progress): Promise<void> {
-  if (!hasKnownNeeds(topology)) return;
+  // The needs were measured with the images that the services name.
+  if (!hasKnownNeeds(topology) || topology.platform?.images !== undefined) return;
   const work = await measureHost();
   const shortage = work === undefined ? undefined : shortageOf(work, topology);
   if (shortage !== undefined)

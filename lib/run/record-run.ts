@@ -3,17 +3,13 @@ import { join, resolve } from 'node:path';
 import { awaitedTimers } from '../configuration/predict/periodic-timers.ts';
 import { predictRecoveries } from '../configuration/predict/predict-recoveries.ts';
 import type { Progress } from '../core/async/progress.ts';
-import { type AttachedProject, servicesWithMachines } from '../core/cluster/attached-project.ts';
 import type { Capability } from '../core/cluster/capability.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
 import type { Header } from '../core/history/format/header.ts';
-import type { Recorder } from '../core/history/history.ts';
-import type { Platform } from '../core/model/platform.ts';
+import { platformPlanOf } from '../core/model/topology.ts';
 import { whyNotPredicted } from '../core/model/versioned.ts';
 import type { Workload } from '../core/model/workload.ts';
-import { attachedPlatform } from '../platforms/attached/platform.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
-import { type DockerPlatformOptions, dockerPlatform } from '../platforms/docker/docker-platform.ts';
 import { faultsAndSteps } from '../scenario/faults/index.ts';
 import { productNamed } from '../systems/index.ts';
 import { headerOf } from './phases/header.ts';
@@ -86,7 +82,7 @@ export async function recordRun(
     replay,
   }: RecordOptions = {},
 ): Promise<string> {
-  const { wanted, scenario, config, profile, attached, needs, offered, skipped } = prepared;
+  const { wanted, scenario, config, profile, platform, needs, offered, skipped } = prepared;
   const now = new Date();
   const run = newRunId(now);
   const folder = resolve(reports, `${run}-${scenario.name}`);
@@ -107,13 +103,7 @@ export async function recordRun(
       ...setupVersions(scenario),
       ...prepared.ready.versions,
       ...versions,
-      ...imagesOf(attached),
-      ...Object.fromEntries(
-        [...(prepared.projectImages ?? [])].map(([service, { name, id }]) => [
-          `image of ${service}`,
-          `${name} ${id.slice(7, 19)}`,
-        ]),
-      ),
+      ...platform?.versions,
     },
     foretold: predictRecoveries(scenario),
     replay: replay?.(folder),
@@ -124,12 +114,15 @@ export async function recordRun(
   await using kept = withLogFiles(file, folder, scenario.topology);
   const settings = watchSettings(scenario);
   const recorder = teeRecorder(kept, settings, watch?.(header));
-  if (skipped !== undefined) {
+  if (platform === undefined) {
     recorder.record({ t: 0, type: 'end', outcome: 'skipped', error: skipped });
     return folder;
   }
-  await using journal = await openJournal(journalFolder(env), run, attached);
-  const { lacking } = offered;
+  const { name } = platformPlanOf(scenario.topology);
+  const lasting = platform.lasting && { platform: name, record: platform.lasting };
+  await using journal = await openJournal(journalFolder(env), run, lasting);
+  const subnet = env['BLACKSTART_SUBNET'];
+  const { lacking, degrader } = offered;
   await runPhases(scenario, {
     run,
     seed,
@@ -139,7 +132,7 @@ export async function recordRun(
     signal,
     idle,
     inject,
-    platform: platformOf(prepared, { journal, keep, subnet: env['BLACKSTART_SUBNET'] }),
+    platform: platform.open({ journal, keep, subnet, degrader, diskStore: prepared.medium }),
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     act: attend?.({ run, folder, lacking }),
     askSettings: settings.ask,
@@ -157,32 +150,6 @@ export async function recordRun(
   });
   return folder;
 }
-
-function platformOf(
-  { ready, offered, attached, medium, projectImages }: PreparedRun,
-  { journal, keep, subnet }: Pick<DockerPlatformOptions, 'journal' | 'keep' | 'subnet'>,
-): Platform {
-  const { docker, images, versions } = ready;
-  const common = {
-    docker,
-    images,
-    versions,
-    degrader: offered.degrader,
-    ...(journal && { journal }),
-  };
-  return attached === undefined
-    ? dockerPlatform({ ...common, keep, subnet, diskStore: medium, projectImages })
-    : attachedPlatform({ ...common, project: attached });
-}
-
-/** The images of an attached project, by the names that the project uses. */
-const imagesOf = (attached: AttachedProject | undefined): Readonly<Record<string, string>> =>
-  Object.fromEntries(
-    (attached === undefined ? [] : servicesWithMachines(attached)).map(({ machine, service }) => [
-      `image ${machine.name}/${service.name}`,
-      service.image,
-    ]),
-  );
 
 /**
  * Records each event before the watchers get it, so that an error in a watcher cannot lose the

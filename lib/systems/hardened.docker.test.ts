@@ -1,5 +1,6 @@
 // Hardened deployments: each cluster gets its files as `--config` gives them, and must form, be observed correctly and
 // serve a client. No fault is scheduled and no time is asserted.
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -15,7 +16,7 @@ import type { Topology } from '../core/model/topology.ts';
 import type { Workload } from '../core/model/workload.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
 import { cache, objects, queue, requests, set } from '../index.ts';
-import { dockerPlatform } from '../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../platforms/built-in/platform.ts';
 import { setUpFor } from '../run/preflight/set-up-docker.ts';
 import { ceph } from './ceph/topology.ts';
 import { keepAliveAgent, requestHttp } from './clients/http.ts';
@@ -287,7 +288,7 @@ async function formed(plain: Topology, configs: Configs) {
   const { topology } = withOperatorsFiles(chaos('hardened', scenario), configs);
   const ready = await setUpFor([topology], { env: process.env, progress: silent });
   clusters += 1;
-  const cluster = await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {
+  const cluster = await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
     run: `test-hardened-${process.pid}-${clusters}`,
     progress: silent,
     needs: new Set(),

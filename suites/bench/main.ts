@@ -3,7 +3,7 @@ import { monotonicClock } from '../../lib/core/async/clock.ts';
 import { silent } from '../../lib/core/async/progress.ts';
 import { HarnessError, UsageError } from '../../lib/core/errors/errors.ts';
 import { packageFolder } from '../../lib/core/package-folder.ts';
-import { dockerPlatform } from '../../lib/platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../lib/platforms/built-in/platform.ts';
 import { probeCapabilities } from '../../lib/platforms/docker/setup/capabilities.ts';
 import { setUp } from '../../lib/platforms/docker/setup/set-up.ts';
 import { runInMemory } from '../../lib/platforms/simulated/run-in-memory.ts';
@@ -116,7 +116,7 @@ note('setting up; the measurements take a few minutes');
 const ready = await warm();
 const image = ready.images.get('machine') ?? '';
 const { degrader, lacking } = await probeCapabilities(ready.docker, image);
-const platform = dockerPlatform({ ...ready, keep: 'no', degrader });
+const platform = builtInPlatform({ ...ready, keep: 'no', degrader });
 
 if (part === 'calibration') console.log(calibrationReport(await calibrated()));
 if (part === 'flush') {

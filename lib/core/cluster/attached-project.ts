@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { PlatformPlan } from './platform-plan.ts';
 
 /**
  * The resource limits of a container, as Docker stores them. 0 means no limit, and so does a
@@ -67,6 +68,10 @@ export type AttachedMachine = z.infer<typeof machine>;
 export type AttachedService = z.infer<typeof service>;
 export type ContainerLimits = z.infer<typeof limits>;
 export type PublishedPort = z.infer<typeof published>;
+
+export interface AttachedPlan extends PlatformPlan {
+  readonly project: AttachedProject;
+}
 
 /**
  * The system name of all services in an attached project. Blackstart knows only that they are

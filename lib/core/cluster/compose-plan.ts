@@ -1,3 +1,4 @@
+import type { PlatformPlan } from './platform-plan.ts';
 /** A part of a Compose file as `docker compose config` prints it. A `$` is written as `$$`. */
 export type Definition = Readonly<Record<string, unknown>>;
 
@@ -66,7 +67,8 @@ export interface PlannedScript {
 }
 
 /** A user's Compose project, placed on machines. It contains secrets, and is never stored. */
-export interface ComposePlan {
+export interface ComposePlan extends PlatformPlan {
+  readonly name: 'compose';
   readonly source: ComposeSource;
   /** The whole resolved project. */
   readonly project: Definition;
@@ -89,6 +91,14 @@ export interface ComposePlan {
   /** Replaces them in a text, and whatever else looks like a password. */
   readonly mask: (text: string) => string;
 }
+
+const isCompose = (plan: PlatformPlan | undefined): plan is ComposePlan => plan?.name === 'compose';
+
+export const composePlanOf = ({
+  platform,
+}: {
+  readonly platform?: PlatformPlan;
+}): ComposePlan | undefined => (isCompose(platform) ? platform : undefined);
 
 /** A running process of the user's own client. */
 export interface ClientProcess {

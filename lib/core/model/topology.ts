@@ -1,7 +1,7 @@
 import { isAbsolute } from 'node:path';
 import type { Capability } from '../cluster/capability.ts';
-import type { ComposePlan } from '../cluster/compose-plan.ts';
 import type { Host } from '../cluster/machine.ts';
+import type { PlatformPlan } from '../cluster/platform-plan.ts';
 import { imageOfVersion, type Versions } from '../cluster/versions.ts';
 import type { Fact } from '../history/format/values.ts';
 import type { System } from './system.ts';
@@ -110,22 +110,21 @@ export interface Topology {
   /** The capabilities that its machines need regardless of faults. */
   readonly needs?: readonly Capability[];
   readonly systems: readonly System[];
-  /**
-   * Set for a user's Compose project. Compose starts its services, and their plans only name them. The
-   * run ends without a restart of everything, because few projects are written to survive one.
-   */
-  readonly compose?: ComposePlan;
+  /** Absent means the built-in images. Read it with `platformPlanOf`. */
+  readonly platform?: PlatformPlan;
   /** What the steps of its scenario upgrade to. These images are prepared too. */
   readonly upgrades?: readonly Release[];
 }
 
-/** The images that Blackstart builds for a topology. A Compose project has its own. */
-export const imagesOf = ({ machines, compose, upgrades = [] }: Topology): readonly string[] => [
+const BUILT_IN: PlatformPlan = { name: 'built-in' };
+
+export const platformPlanOf = ({ platform = BUILT_IN }: Topology): PlatformPlan => platform;
+
+/** The images that Blackstart builds for a topology. */
+export const imagesOf = ({ machines, platform, upgrades = [] }: Topology): readonly string[] => [
   ...new Set([
     'machine',
-    ...(compose === undefined ? machines : []).flatMap(({ services }) =>
-      services.map(({ image }) => image),
-    ),
+    ...(platform?.images ?? machines.flatMap(({ services }) => services.map(({ image }) => image))),
     ...upgrades.map(({ versions, version }) => imageOfVersion(versions, version)),
   ]),
 ];

@@ -1,32 +1,42 @@
-import type Docker from 'dockerode';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { AttachedPlan } from '../../core/cluster/attached-project.ts';
 import { type AttachedProject, servicesWithMachines } from '../../core/cluster/attached-project.ts';
-import { type Journal, noJournal } from '../../core/model/journal.ts';
+import { noJournal } from '../../core/model/journal.ts';
 import type { Cluster, Platform, ProvisionOptions } from '../../core/model/platform.ts';
 import { machineContainerName } from '../docker/api/container-names.ts';
 import { labels, runLabels } from '../docker/api/labels.ts';
 import { thisProcess } from '../docker/api/owner.ts';
 import { removeRun } from '../docker/cleanup/leftovers.ts';
+import type { DockerPlatformOptions } from '../docker/docker-platform.ts';
+import type { PlatformDriver } from '../docker/driver.ts';
 import { monitorDocker } from '../docker/host/monitor.ts';
 import { useRealTimePriority } from '../docker/host/real-time.ts';
-import type { LinkDegrader } from '../docker/network/machine-network.ts';
 import { AddressBook } from './address-book.ts';
 import { assertFree } from './find-project.ts';
 import { hostAddresses, hostObservers } from './host-addresses.ts';
 import { attachedMachine, type BorrowedMachine } from './machine.ts';
 
-export interface AttachedPlatformOptions {
-  readonly docker: Docker;
+export { heal } from './heal.ts';
+
+interface AttachedPlatformOptions extends DockerPlatformOptions {
   readonly project: AttachedProject;
-  /** The tags of our helper images, by folder name under images/. */
-  readonly images: ReadonlyMap<string, string>;
-  readonly versions: Readonly<Record<string, string>>;
-  readonly degrader: LinkDegrader;
-  readonly journal?: Journal;
 }
 
+export const prepare: PlatformDriver['prepare'] = async ({ platform }, options) => {
+  const { project } = platform as AttachedPlan;
+  const images = servicesWithMachines(project).map(({ machine, service }) => [
+    `image ${machine.name}/${service.name}`,
+    service.image,
+  ]);
+  return {
+    open: (how) => attachedPlatform({ ...options, ...how, project }),
+    versions: Object.fromEntries(images),
+    lasting: project,
+  };
+};
+
 /** A platform for containers that the user has started. It neither creates nor removes them. */
-export function attachedPlatform(options: AttachedPlatformOptions): Platform {
+function attachedPlatform(options: AttachedPlatformOptions): Platform {
   const { docker, versions, project } = options;
   const containers = new Map(
     servicesWithMachines(project).map(({ machine, service }) => [
@@ -55,7 +65,7 @@ export function attachedPlatform(options: AttachedPlatformOptions): Platform {
 }
 
 async function attach(
-  { docker, project, images, degrader }: AttachedPlatformOptions,
+  { docker, project, images, degrader = 'wire' }: AttachedPlatformOptions,
   { run, needs, onLog, progress, signal }: ProvisionOptions,
   cleanUp: AsyncDisposableStack,
 ): Promise<Pick<Cluster, 'machines' | 'clients'>> {

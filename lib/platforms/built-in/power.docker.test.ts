@@ -10,8 +10,8 @@ import type { Machine } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { ledger } from '../../systems/ledger/topology.ts';
-import { dockerPlatform } from '../docker/docker-platform.ts';
 import { setUp } from '../docker/setup/set-up.ts';
+import { builtInPlatform } from './platform.ts';
 
 /**
  * A peer must notice a killed process within this time, or a kill does not resemble a process
@@ -42,7 +42,7 @@ beforeAll(async () => {
   });
   const topology = ledger({ flush: 'before', machines: 3 });
   const { machines } = kept.use(
-    await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {
+    await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
       run: `test-power-${process.pid}`,
       progress: silent,
       needs: new Set(['network-rules', 'disks']),

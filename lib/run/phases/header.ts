@@ -73,7 +73,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     observeEveryMs: timing?.observeEveryMs ?? defaultTiming.observeEveryMs,
     expect: [...expect],
     ...(notApplicable.length === 0 ? {} : { notApplicable }),
-    ...(topology.compose !== undefined && { finalRestart: false as const }),
+    ...(topology.platform?.startsServices && { finalRestart: false as const }),
     replay:
       options.replay ??
       [

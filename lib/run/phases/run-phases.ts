@@ -12,7 +12,7 @@ import type { AnyFault } from '../../core/model/fault.ts';
 import type { LogLine, Platform } from '../../core/model/platform.ts';
 import { type Scenario, timingOf } from '../../core/model/scenario.ts';
 import type { Injection } from '../../core/model/schedule.ts';
-import { usersSystem } from '../../core/model/topology.ts';
+import { platformPlanOf, usersSystem } from '../../core/model/topology.ts';
 import { whyNotPredicted } from '../../core/model/versioned.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import type { SystemTimer } from '../../core/product/periodic-timer.ts';
@@ -120,6 +120,7 @@ async function sixPhases(
 ): Promise<Pick<EventOf<'end'>, 'down' | 'nodesOff'>> {
   const { clock } = platform;
   const { topology, workloads } = scenario;
+  const { startsServices } = platformPlanOf(topology);
   const timing = timingOf(scenario);
   const forMs = healthyForMs(timing);
   const enter = (phase: Phase, activity: string, details: PhaseDetails = {}): void => {
@@ -162,7 +163,7 @@ async function sixPhases(
   cleanUp.defer(() => undo.unwind());
   const { systems, loads } = loadsOf(workloads, topology.systems, machines);
   const assertProjectRuns = (): Promise<void> =>
-    assertNoneExited(topology.compose ? machines.flatMap(({ services }) => services) : []);
+    assertNoneExited(startsServices ? machines.flatMap(({ services }) => services) : []);
   const form = () =>
     inStartOrder(systems, ({ system, machines: placed }, failing) =>
       system.form(placed, {
@@ -178,7 +179,7 @@ async function sixPhases(
   const steps = checkSetup(scenario, faults);
   // The steps may be what forms a user's cluster. Others rely on a formed one, so they cannot run first.
   const unformed = await form().catch((error: unknown) => {
-    if (codeOf(error) === 'TIMEOUT' && topology.compose && steps.length > 0) return error;
+    if (codeOf(error) === 'TIMEOUT' && startsServices && steps.length > 0) return error;
     throw error;
   });
   for (const { system, machines: placed } of systems)
@@ -323,7 +324,7 @@ async function sixPhases(
     await settle();
     down = await downAmong(roll, calling);
   }
-  if (topology.compose !== undefined && down.length === 0) {
+  if (startsServices && down.length === 0) {
     down = await crashLoopsAmong([...roll.keys()], acting);
     // A service may have exited once more meanwhile.
     if (down.length === 0 && settled.steady) settled = await settle();
@@ -348,10 +349,10 @@ async function sixPhases(
   };
   // Without final reads, a restart would show nothing.
   const isRead = settling.loads.some(({ vocabulary }) => vocabulary.readAll !== undefined);
-  if (topology.compose !== undefined && isRead) await startDownServices(roll, settling);
+  if (startsServices && isRead) await startDownServices(roll, settling);
   if (isRead && !settled.steady) await repairSystems(settling);
   await readEveryNode('live', settling);
-  const isRestarted = isRead && cluster.borrowed !== true && topology.compose === undefined;
+  const isRestarted = isRead && cluster.borrowed !== true && !startsServices;
   const notRestarted = isRestarted
     ? await restartEverything(roll, { ...settling, ...calling })
     : [];

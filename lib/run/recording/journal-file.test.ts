@@ -43,10 +43,11 @@ test('journals of dead processes are removed, and those of running processes are
 
 test('the journal of a dead attached run is kept, with all faults that it had not healed', async () => {
   const project = literalProject(literalMachine('web'), literalMachine('db'));
+  const lasting = { platform: 'attached', record: project };
   const written = join(folder, 'attached.jsonl');
   let lines = '';
   {
-    await using journal = await openJournal(folder, 'attached', project);
+    await using journal = await openJournal(folder, 'attached', lasting);
     await journal.begin(entry);
     await journal.begin({ ...entry, id: 'run_1' });
     await journal.finish(entry.id);
@@ -54,12 +55,13 @@ test('the journal of a dead attached run is kept, with all faults that it had no
     expect(deadJournals(folder)).toEqual([]);
     await journal.finish('run_1');
   }
-  const [first = ''] = lines.split('\n');
+  const [first = '', second] = lines.split('\n');
+  expect(second).toBe(JSON.stringify({ attached: project }));
   // As if its process had died in the middle of a line.
   const dead = first.replace(/"owner":"[^"]*"/, `"owner":"${hostname()}/-/1/1"`);
   writeFileSync(written, `${lines.replace(first, dead)}{"finish":"run`);
   removeDeadJournals(folder);
   expect(deadJournals(folder)).toEqual([
-    { path: written, attached: project, inForce: [{ ...entry, id: 'run_1' }] },
+    { path: written, lasting, inForce: [{ ...entry, id: 'run_1' }] },
   ]);
 });

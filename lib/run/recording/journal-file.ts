@@ -2,23 +2,26 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import {
-  type AttachedProject,
-  attachedProjectSchema,
-} from '../../core/cluster/attached-project.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { Journal, JournalEntry } from '../../core/model/journal.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
 import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
 import { readIfThere } from '../../platforms/docker/host/read-if-there.ts';
+import { platforms } from '../../platforms/index.ts';
 import { type AppendedFile, openAppendedFile } from './appended-file.ts';
 
 /** The folder for journals: the state directory of the XDG base directory specification. */
 export const journalFolder = (env: Environment): string =>
   join(env['XDG_STATE_HOME'] || join(homedir(), '.local', 'state'), 'blackstart');
 
+/** Machines that outlive their run, as their platform describes them. */
+export interface Lasting {
+  readonly platform: string;
+  readonly record: unknown;
+}
+
 /**
- * Opens a run's journal, a JSON Lines file. It records the owning process, the attached project if
+ * Opens a run's journal, a JSON Lines file. It records the owning process, the lasting machines if
  * any, and then each fault before its injection and after its heal. Every line is synced before the
  * run continues.
  *
@@ -28,13 +31,13 @@ export const journalFolder = (env: Environment): string =>
 export async function openJournal(
   folder: string,
   run: string,
-  attached?: AttachedProject,
+  lasting?: Lasting,
 ): Promise<Journal & AsyncDisposable> {
   const path = join(folder, `${run}.jsonl`);
   const file = openFile(folder, path);
   const write = (line: object) => file.appendAndSync(`${JSON.stringify(line)}\n`);
   await write({ run, owner: thisProcess() });
-  if (attached !== undefined) await write({ attached });
+  if (lasting !== undefined) await write({ [lasting.platform]: lasting.record });
   const inForce = new Set<string>();
   return {
     begin: async (entry) => {
@@ -66,20 +69,20 @@ function openFile(folder: string, path: string): AppendedFile {
 
 /**
  * Removes the journals of runs whose process is dead. Call it after their containers have been
- * removed, since those need no healing. Journals of attached projects stay until their faults are
+ * removed, since those need no healing. Journals of lasting machines stay until their faults are
  * healed.
  */
 export function removeDeadJournals(folder: string): void {
-  for (const { path, attached } of deadJournals(folder)) {
-    if (attached === undefined) rmSync(path, { force: true });
+  for (const { path, lasting } of deadJournals(folder)) {
+    if (lasting === undefined) rmSync(path, { force: true });
   }
 }
 
 /** The journal of a dead process. */
 export interface DeadJournal {
   readonly path: string;
-  /** The project that it was attached to. Undefined if it created all its machines. */
-  readonly attached: AttachedProject | undefined;
+  /** Undefined if it created all its machines. */
+  readonly lasting: Lasting | undefined;
   /** The faults that it began to inject and did not heal. */
   readonly inForce: readonly JournalEntry[];
 }
@@ -97,19 +100,23 @@ const linesIn = (path: string): readonly string[] => (readIfThere(path) ?? '').s
 /** The last line may be truncated. In that case its fault was not injected yet. */
 function parseJournal(lines: readonly string[]): Omit<DeadJournal, 'path'> {
   const inForce = new Map<string, JournalEntry>();
-  let attached: AttachedProject | undefined;
+  let lasting: Lasting | undefined;
   for (const line of lines) {
     const { data } = lineSchema.safeParse(parsed(line));
     if (data === undefined) continue;
-    if ('attached' in data) attached = data.attached;
+    if ('platform' in data) lasting = data;
     else if ('begin' in data) inForce.set(data.begin.id, data.begin);
     else inForce.delete(data.finish);
   }
-  return { attached, inForce: [...inForce.values()] };
+  return { lasting, inForce: [...inForce.values()] };
 }
 
 const lineSchema = z.union([
-  z.object({ attached: attachedProjectSchema }),
+  ...platforms.map(({ name }) =>
+    z
+      .object({ [name]: z.looseObject({}) })
+      .transform((line): Lasting => ({ platform: name, record: line[name] })),
+  ),
   z.object({
     begin: z.object({
       id: z.string(),

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { composePlanOf } from '../../core/cluster/compose-plan.ts';
 import { imageName } from '../../core/cluster/image-name.ts';
 import { configFiles } from '../../core/model/copied-files.ts';
 import { defaultTiming, type Scenario } from '../../core/model/scenario.ts';
@@ -21,7 +22,7 @@ let code: string | undefined;
 export function setupVersions(scenario: Scenario): Readonly<Record<string, string>> {
   const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
   code ??= codeDigest();
-  const { compose: plan } = scenario.topology;
+  const plan = composePlanOf(scenario.topology);
   return {
     blackstart: `${version} ${code}`,
     configuration: configurationDigest(scenario),

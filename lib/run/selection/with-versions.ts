@@ -1,4 +1,3 @@
-import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import { PREVIOUS } from '../../core/cluster/upgrade.ts';
 import { describeVersion, versionIn } from '../../core/cluster/versions.ts';
 import { UsageError } from '../../core/errors/errors.ts';
@@ -113,19 +112,9 @@ function releaseFor(
   const refuse = (message: string, hint: string): never => {
     throw new UsageError(`upgrade: ${message}`, { hint });
   };
-  if (topology.compose !== undefined) {
-    if (!wanted.startsWith(OWN_IMAGE))
-      refuse(
-        `expected an image for a Compose project, found the version ${wanted}`,
-        'For example upgrade: { image: mariadb:11.8 }.',
-      );
-    if (service === undefined && topology.machines.some(({ services }) => services.length > 1)) {
-      refuse(
-        'expected a target with a service, because a machine has several containers',
-        'Each of them would get this image.',
-      );
-    }
-    return [];
+  if (topology.platform?.refuseUpgrade !== undefined) {
+    const refusal = topology.platform.refuseUpgrade({ version: wanted, service });
+    return refusal === undefined ? [] : refuse(refusal.message, refusal.hint);
   }
   const releases = topology.machines
     .flatMap(({ services }) => services)

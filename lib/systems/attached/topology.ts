@@ -1,4 +1,8 @@
-import type { AttachedProject, AttachedService } from '../../core/cluster/attached-project.ts';
+import type {
+  AttachedPlan,
+  AttachedProject,
+  AttachedService,
+} from '../../core/cluster/attached-project.ts';
 import { ATTACHED_SETTING, ATTACHED_SYSTEM } from '../../core/cluster/attached-project.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { attachedSystem } from './index.ts';
@@ -14,7 +18,14 @@ export const attachedTopology = (project: AttachedProject): Topology => ({
     name,
     services: services.map(planOf),
   })),
+  platform: attachedPlan(project),
   systems: [attachedSystem(project)],
+});
+
+const attachedPlan = (project: AttachedProject): AttachedPlan => ({
+  name: 'attached',
+  images: [],
+  project,
 });
 
 /** An empty plan, because the harness does not start these services. */

@@ -9,7 +9,7 @@ import type { Machine } from '../../core/cluster/machine.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import type { Client, Outcome } from '../../core/model/system.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { clientMachine, requestOnce } from './clients/gateway.ts';
 import { cephObjects } from './clients/objects.ts';
@@ -35,7 +35,7 @@ beforeAll(async () => {
     progress: silent,
   });
   const cluster = kept.use(
-    await dockerPlatform({ ...ready, keep: 'no' }).provision(ceph(), {
+    await builtInPlatform({ ...ready, keep: 'no' }).provision(ceph(), {
       run: `test-copies-${process.pid}`,
       progress: silent,
       needs: new Set(),

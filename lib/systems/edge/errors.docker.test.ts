@@ -10,7 +10,7 @@ import type { Service } from '../../core/cluster/service.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import type { FormOptions, Outcome } from '../../core/model/system.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { edgeRequests, type RequestsTo } from './clients/requests.ts';
 import { EDGE, HAPROXY, KEEPALIVED, NGINX } from './names.ts';
@@ -41,7 +41,7 @@ async function provision(
     env: process.env,
     progress: silent,
   });
-  const platform = dockerPlatform({ ...ready, images, keep: 'no' });
+  const platform = builtInPlatform({ ...ready, images, keep: 'no' });
   const cluster = await platform.provision(edge({ overlays }), {
     run: `test-edge-${name}-${process.pid}`,
     progress: silent,

@@ -8,7 +8,7 @@ import { silent } from '../../core/async/progress.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { connectSql, type Sql } from '../clients/sql/connection.ts';
 import { GALERA } from './constants.ts';
@@ -40,7 +40,7 @@ beforeAll(async () => {
     progress: silent,
   });
   const { machines } = kept.use(
-    await dockerPlatform({ ...ready, images, keep: 'no' }).provision(alone(configs, flushes), {
+    await builtInPlatform({ ...ready, images, keep: 'no' }).provision(alone(configs, flushes), {
       run: `test-durability-${process.pid}`,
       progress: silent,
       needs: new Set(['network-rules', 'disks', 'faulty-disks']),

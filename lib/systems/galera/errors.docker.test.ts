@@ -6,7 +6,7 @@ import { eventually } from '../../core/async/eventually.ts';
 import { silent } from '../../core/async/progress.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { connectSql, type Sql } from '../clients/sql/connection.ts';
 import { classify } from '../clients/sql/errors.ts';
@@ -29,7 +29,7 @@ beforeAll(async () => {
   });
   const plan = mariadbPlan({ config: fixtureFolder(GALERA), number: 1, nodes: 1 });
   const cluster = kept.use(
-    await dockerPlatform({ ...ready, keep: 'no' }).provision(
+    await builtInPlatform({ ...ready, keep: 'no' }).provision(
       {
         name: 'errors',
         settings: {},

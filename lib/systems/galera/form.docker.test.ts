@@ -9,7 +9,7 @@ import { silent } from '../../core/async/progress.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { LogLine } from '../../core/model/platform.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { connectSql } from '../clients/sql/connection.ts';
 import { galeraEffective } from './config/effective.ts';
@@ -46,7 +46,7 @@ beforeAll(async () => {
     env: process.env,
     progress: silent,
   });
-  const cluster = await dockerPlatform({ ...ready, keep: 'no' }).provision(
+  const cluster = await builtInPlatform({ ...ready, keep: 'no' }).provision(
     galera({ overlays: [overlay] }),
     {
       run: `test-form-${process.pid}`,

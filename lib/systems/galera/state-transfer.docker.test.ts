@@ -5,7 +5,7 @@ import { silent } from '../../core/async/progress.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { type Ready, setUp } from '../../platforms/docker/setup/set-up.ts';
 import { galera } from './topology.ts';
 
@@ -42,7 +42,7 @@ test.each([
 ])('joiners get their data from a donor with %s', async (method, overlays) => {
   const lines: string[] = [];
   const topology = strangers(overlays);
-  await using cluster = await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {
+  await using cluster = await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
     run: `test-transfer-${process.pid}`,
     progress: silent,
     needs: new Set(),

@@ -11,7 +11,7 @@ import { messageOf } from '../../core/errors/errors.ts';
 import type { Client, Observation, System, Watcher } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { type HttpRequest, keepAliveAgent, requestHttp } from '../clients/http.ts';
 import { galera } from '../galera/topology.ts';
@@ -61,7 +61,7 @@ async function provision(
     env: process.env,
     progress: silent,
   });
-  const cluster = await dockerPlatform({ ...ready, images, keep: 'no' }).provision(topology, {
+  const cluster = await builtInPlatform({ ...ready, images, keep: 'no' }).provision(topology, {
     run: `test-keystone-${name}-${process.pid}`,
     progress: silent,
     needs: new Set(),

@@ -6,7 +6,7 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
 import type { Client, WorkloadSettings } from '../../core/model/system.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { connectLines, type LineConnection } from '../clients/line-connection.ts';
 import { get, set } from '../clients/memcached-protocol.ts';
@@ -32,7 +32,7 @@ beforeAll(async () => {
     progress: silent,
   });
   const { machines } = kept.use(
-    await dockerPlatform({ ...ready, images, keep: 'no' }).provision(memcached({ nodes: 2 }), {
+    await builtInPlatform({ ...ready, images, keep: 'no' }).provision(memcached({ nodes: 2 }), {
       run: `test-memcached-errors-${process.pid}`,
       progress: silent,
       needs: new Set([]),

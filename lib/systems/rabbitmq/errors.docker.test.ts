@@ -4,7 +4,7 @@ import { silent } from '../../core/async/progress.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { serviceOf } from '../../core/cluster/machine.ts';
 import type { Client } from '../../core/model/system.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUpFor } from '../../run/preflight/set-up-docker.ts';
 import { type Amqp, connectAmqp } from './clients/amqp.ts';
 import { rabbitmqQueue } from './clients/queue.ts';
@@ -59,7 +59,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     const topology = rabbitmq({ version, queue: 'plain' });
     const ready = await setUpFor([topology], { env: process.env, progress: silent });
     const cluster = kept.use(
-      await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {
+      await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
         run: `test-${topology.name}-errors-${process.pid}`,
         progress: silent,
         needs: new Set(),

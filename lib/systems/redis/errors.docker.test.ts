@@ -8,7 +8,7 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Client, Outcome } from '../../core/model/system.ts';
 import type { MachinePlan, Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import { dockerPlatform } from '../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { redisRegister } from './clients/register.ts';
 import { redisAccess } from './clients/session.ts';
@@ -34,7 +34,7 @@ beforeAll(async () => {
     progress: silent,
   });
   const { machines } = kept.use(
-    await dockerPlatform({ ...ready, images, keep: 'no' }).provision(topology, {
+    await builtInPlatform({ ...ready, images, keep: 'no' }).provision(topology, {
       run: `test-redis-errors-${process.pid}`,
       progress: silent,
       needs: new Set([]),

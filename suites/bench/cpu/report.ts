@@ -3,7 +3,7 @@ import { type Progress, silent } from '../../../lib/core/async/progress.ts';
 import { UsageError } from '../../../lib/core/errors/errors.ts';
 import { packageFolder } from '../../../lib/core/package-folder.ts';
 import { settingsIn } from '../../../lib/features/by-hand/fault-arguments.ts';
-import { dockerPlatform } from '../../../lib/platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../../lib/platforms/built-in/platform.ts';
 import { setUp } from '../../../lib/platforms/docker/setup/set-up.ts';
 import { parseTopology } from '../../../lib/scenario/files/parse-parts.ts';
 import { type Named, nameOf } from '../../../lib/scenario/files/syntax/named.ts';
@@ -52,7 +52,7 @@ export async function cpuReport({ chosen, note }: CpuReportOptions): Promise<str
     env: process.env,
     progress: silent,
   });
-  const platform = dockerPlatform({ ...ready, keep: 'no' });
+  const platform = builtInPlatform({ ...ready, keep: 'no' });
   const measured: CpuTime[] = [];
   for (const topology of topologies) {
     const { name } = parseTopology(topology);

@@ -2,15 +2,16 @@ import { join } from 'node:path';
 import { EXAMPLES, setUpCompose } from '../../../lib/cli/testing/compose-examples.ts';
 import { silent } from '../../../lib/core/async/progress.ts';
 import type { ComposePlan } from '../../../lib/core/cluster/compose-plan.ts';
+import { composePlanOf } from '../../../lib/core/cluster/compose-plan.ts';
 import {
   type ProjectImages,
   projectImages,
 } from '../../../lib/platforms/compose/cluster/images.ts';
 import { runCompose } from '../../../lib/platforms/compose/cluster/program.ts';
+import { prepare } from '../../../lib/platforms/compose/platform.ts';
 import { projectOf } from '../../../lib/platforms/compose/project/project.ts';
 import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
 import { removeRun } from '../../../lib/platforms/docker/cleanup/leftovers.ts';
-import { dockerPlatform } from '../../../lib/platforms/docker/docker-platform.ts';
 import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
 import { readScenario } from '../../../lib/scenario/files/read-scenario.ts';
 import { timingTable } from '../tables.ts';
@@ -27,10 +28,11 @@ export async function composeStarts(note: (what: string) => void): Promise<strin
   for (const name of PROJECTS) {
     note(`the Compose project ${name}`);
     const { topology } = readScenario(join(EXAMPLES, name, 'blackstart.yaml'));
-    const { compose: plan } = topology;
+    const plan = composePlanOf(topology);
     if (plan === undefined) throw new RangeError(`${name} is no Compose project`);
     const images = await projectImages(plan, { ...ready, progress: silent });
-    const platform = dockerPlatform({ ...ready, keep: 'no', projectImages: images });
+    const prepared = await prepare(topology, { ...ready, env: process.env, progress: silent });
+    const platform = prepared.open({ keep: 'no' });
     const ours = await timed(ROUNDS, async () => {
       await using cleanUp = new AsyncDisposableStack();
       const needs = new Set(['network-rules', 'disks', 'faulty-disks'] as const);

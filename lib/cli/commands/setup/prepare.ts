@@ -5,15 +5,13 @@ import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { imagesOf } from '../../../core/model/topology.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
-import { projectImages } from '../../../platforms/compose/cluster/images.ts';
-import { tagBuildsToSave } from '../../../platforms/compose/cluster/saved-builds.ts';
-import { buildsOf } from '../../../platforms/compose/project/builds.ts';
 import { loadImages, saveImages } from '../../../platforms/docker/images/archive.ts';
 import { builtInImages, IMAGES_FOLDER, RUNNER } from '../../../platforms/docker/images/built-in.ts';
 import { buildRunner } from '../../../platforms/docker/images/runner.ts';
 import { ensureDocker } from '../../../platforms/docker/setup/ensure-docker.ts';
 import { reachOf } from '../../../platforms/docker/setup/reach.ts';
 import { setUp } from '../../../platforms/docker/setup/set-up.ts';
+import { preparePlatform } from '../../../platforms/index.ts';
 import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 import { configured } from '../../../run/prepare-run.ts';
 import { namedScenarios } from '../../../run/selection/from-arguments.ts';
@@ -135,20 +133,20 @@ async function prepare(
       ? builtInImages()
       : ['machine', ...scenarios.flatMap(({ topology }) => imagesOf(topology))];
   const wanted = [...new Set([...names, ...(runner !== undefined || isElsewhere ? [RUNNER] : [])])];
-  const { docker, base, images } = await setUp({
+  const ready = await setUp({
     ...surroundings,
     images: wanted,
     folder: IMAGES_FOLDER,
   });
+  const { docker, base, images } = ready;
   const tags = new Map(images);
   await using cleanUp = new AsyncDisposableStack();
-  for (const plan of new Set(scenarios?.flatMap(({ topology }) => topology.compose ?? []))) {
-    for (const { tag } of (await projectImages(plan, { ...surroundings, docker })).values())
-      tags.set(tag, tag);
-    if (save === undefined && runner === undefined) continue;
-    const { builds } = buildsOf(plan);
-    for (const tag of await tagBuildsToSave(builds, { ...surroundings, docker }, cleanUp))
-      tags.set(tag, tag);
+  // The scenarios of one file share their plan.
+  const byPlan = new Map(scenarios?.map(({ topology }) => [topology.platform, topology]));
+  for (const topology of byPlan.values()) {
+    const platform = await preparePlatform(topology, { ...surroundings, ...ready });
+    const more = (save ?? runner) === undefined ? [] : await platform.tagsToSave?.(cleanUp);
+    for (const tag of [...(platform.tags ?? []), ...(more ?? [])]) tags.set(tag, tag);
   }
   if (save !== undefined) {
     activity.progress(`writing ${save}`);

@@ -127,7 +127,7 @@ function startSession(
     const { config, profile, seed, reports } = spec;
     const prepared = await prepareRun(
       { ...scenario, workloads },
-      { ...common, config, profile, offer, attached: project },
+      { ...common, config, profile, offer },
     );
     const recorded = await recordRun(prepared, {
       ...common,

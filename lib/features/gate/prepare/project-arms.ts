@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { composePlanOf } from '../../../core/cluster/compose-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
@@ -30,7 +31,7 @@ export interface ProjectArmsOptions {
 export const projectScenariosIn = (folder: string): readonly Scenario[] =>
   existsSync(join(folder, PROJECT_FILE))
     ? readScenarios(join(folder, PROJECT_FILE)).filter(
-        ({ topology }) => topology.compose !== undefined,
+        ({ topology }) => composePlanOf(topology) !== undefined,
       )
     : [];
 
@@ -81,7 +82,7 @@ export function projectArms(
 
 /** The scenario with the Compose files of another folder. The change may have added a file. */
 function movedTo(folder: string, scenario: Scenario, from: string): Scenario {
-  const { files = [], envFiles = [] } = scenario.topology.compose?.source ?? {};
+  const { files = [], envFiles = [] } = composePlanOf(scenario.topology)?.source ?? {};
   const moved = (paths: readonly string[]) =>
     paths.map((path) => join(folder, relative(from, path))).filter((path) => existsSync(path));
   if (moved(files).length > 0)

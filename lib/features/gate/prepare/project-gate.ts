@@ -1,6 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import type { Difference } from '../../../configuration/changes/difference.ts';
+import { composePlanOf } from '../../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortList } from '../../../core/text/short-list.ts';
@@ -166,7 +167,8 @@ async function compare(
   { progress = () => {}, confirm, signal }: TrialRunOptions,
 ): Promise<ProjectDifferences | VerdictWithoutRuns> {
   const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
-    const { compose: plan, name } = scenario.topology;
+    const { name } = scenario.topology;
+    const plan = composePlanOf(scenario.topology);
     if (plan === undefined) throw new RangeError(`${name} is no Compose project`);
     const { machines = {} } = optionsSchema.parse(optionsOf(scenario));
     const clients = plan.containers.filter(({ machine }) => machine === CLIENTS);

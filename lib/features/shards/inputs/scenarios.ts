@@ -1,4 +1,5 @@
 import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
+import { composePlanOf } from '../../../core/cluster/compose-plan.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { originOf } from '../../../core/schema/recipe.ts';
@@ -35,7 +36,7 @@ export async function scenarioParts(
   const projects = new Map<string, Job>();
   for (const scenario of scenarios) {
     const { name, topology } = scenario;
-    const { compose: plan } = topology;
+    const plan = composePlanOf(topology);
     const key = JSON.stringify(plan?.source ?? null);
     if (plan !== undefined && !projects.has(key)) {
       const own = {
@@ -77,9 +78,9 @@ function projectParts(plan: ComposePlan): Job {
 }
 
 /** The others have paths. */
-const settingsOf = ({ settings, compose }: Topology): Topology['settings'] =>
+const settingsOf = ({ settings, platform }: Topology): Topology['settings'] =>
   Object.fromEntries(
-    Object.entries(compose === undefined ? settings : {}).filter(
+    Object.entries(platform === undefined ? settings : {}).filter(
       ([name]) => !name.startsWith('config of '),
     ),
   );

@@ -11,10 +11,9 @@ import { runScenario } from '../../../run/run-scenario.ts';
 import { faults } from '../../../scenario/faults/index.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { helperRun } from '../../docker/api/labels.ts';
-import { dockerPlatform } from '../../docker/docker-platform.ts';
 import type { Ready } from '../../docker/setup/set-up.ts';
+import { prepare } from '../platform.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
-import { projectImages } from './images.ts';
 
 let ready: Ready;
 beforeAll(async () => {
@@ -80,9 +79,8 @@ test('a project runs as its files say, and reaches neither the host nor its file
     systems: {},
   });
   const { docker } = ready;
-  const images =
-    topology.compose && (await projectImages(topology.compose, { docker, progress: silent }));
-  const platform = dockerPlatform({ ...ready, keep: 'no', projectImages: images });
+  const prepared = await prepare(topology, { ...ready, env: process.env, progress: silent });
+  const platform = prepared.open({ keep: 'no' });
   const { run } = helperRun('compose');
   {
     await using cluster = await platform.provision(topology, {

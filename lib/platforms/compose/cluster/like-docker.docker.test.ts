@@ -9,13 +9,12 @@ import { compose } from '../../../deployment/topology.ts';
 import { exec } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
 import { findLeftovers } from '../../docker/cleanup/leftovers.ts';
-import { dockerPlatform } from '../../docker/docker-platform.ts';
 import { runProgram } from '../../docker/host/run-program.ts';
 import type { Ready } from '../../docker/setup/set-up.ts';
+import { prepare } from '../platform.ts';
 import { composeCommand } from '../project/program.ts';
 import { resolveIfValid } from '../project/resolve.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
-import { projectImages } from './images.ts';
 import { BUSYBOX } from './tools.ts';
 
 let ready: Ready;
@@ -31,9 +30,8 @@ const sourceIn = (folder: string): ComposeSource => ({
 
 async function start(folder: string, run: string): Promise<Cluster> {
   const topology = compose({ files: [join(folder, 'compose.yaml')], systems: {} });
-  const images =
-    topology.compose && (await projectImages(topology.compose, { ...ready, progress: silent }));
-  return dockerPlatform({ ...ready, keep: 'no', projectImages: images }).provision(topology, {
+  const prepared = await prepare(topology, { ...ready, env: process.env, progress: silent });
+  return prepared.open({ keep: 'no' }).provision(topology, {
     run,
     progress: silent,
     needs: new Set(['disks']),

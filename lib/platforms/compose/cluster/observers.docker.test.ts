@@ -6,9 +6,8 @@ import { silent } from '../../../core/async/progress.ts';
 import { compose } from '../../../deployment/topology.ts';
 import { observersOf, probeConnectivity } from '../../../scenario/faults/network/connectivity.ts';
 import { helperRun } from '../../docker/api/labels.ts';
-import { dockerPlatform } from '../../docker/docker-platform.ts';
+import { prepare } from '../platform.ts';
 import { temporaryFolder } from '../testing/temporary-folder.ts';
-import { projectImages } from './images.ts';
 import { BUSYBOX } from './tools.ts';
 
 const PROJECT = `
@@ -23,18 +22,17 @@ test('a partition is observed although the kernel prefers a virtual IP as the so
   const ready = await setUpCompose();
   const folder = temporaryFolder({ 'compose.yaml': PROJECT });
   const topology = compose({ files: [join(folder, 'compose.yaml')], systems: {} });
-  const images =
-    topology.compose && (await projectImages(topology.compose, { ...ready, progress: silent }));
-  await using cluster = await dockerPlatform({
-    ...ready,
-    keep: 'no',
-    projectImages: images,
-  }).provision(topology, {
-    run: helperRun('observers').run,
-    progress: silent,
-    needs: new Set(['disks']),
-    onLog: () => undefined,
-  });
+  const prepared = await prepare(topology, { ...ready, env: process.env, progress: silent });
+  await using cluster = await prepared
+    .open({
+      keep: 'no',
+    })
+    .provision(topology, {
+      run: helperRun('observers').run,
+      progress: silent,
+      needs: new Set(['disks']),
+      onLog: () => undefined,
+    });
   const { machines, clients } = cluster;
   const connectivity = () => probeConnectivity(observersOf(machines, clients), monotonicClock);
   const { network } = machines[0] ?? expect.unreachable();

@@ -1,5 +1,7 @@
 import type { PlannedContainer } from '../../../core/cluster/compose-plan.ts';
+import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
+import type { Refusal } from '../../../core/cluster/platform-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { suggestion } from '../../../core/text/suggest.ts';
 import { isAwaitedJob, type Project, serviceIn } from './project.ts';
@@ -167,3 +169,22 @@ function partnerOf(
 
 const placementError = (message: string): UsageError =>
   new UsageError(message, { hint: 'Place the services with `machines`; see docs/compose.md.' });
+
+/** An upgrade gives an image to each container of its target. */
+export function refuseUpgrade(
+  { version, service }: { readonly version: string; readonly service: string | undefined },
+  containers: readonly { readonly machine: string }[],
+): Refusal | undefined {
+  if (!version.startsWith(OWN_IMAGE)) {
+    return {
+      message: `expected an image for a Compose project, found the version ${version}`,
+      hint: 'For example upgrade: { image: mariadb:11.8 }.',
+    };
+  }
+  const machines = containers.map(({ machine }) => machine).filter((name) => name !== CLIENTS);
+  if (service !== undefined || new Set(machines).size === machines.length) return undefined;
+  return {
+    message: 'expected a target with a service, because a machine has several containers',
+    hint: 'Each of them would get this image.',
+  };
+}

@@ -7,7 +7,7 @@ import { silent } from '../../../core/async/progress.ts';
 import type { Cluster } from '../../../core/model/platform.ts';
 import type { ServicePlan } from '../../../core/model/topology.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
-import { dockerPlatform } from '../docker-platform.ts';
+import { builtInPlatform } from '../../built-in/platform.ts';
 import { type Ready, setUp } from '../setup/set-up.ts';
 
 /** A user-defined image with a program that writes to the file given as its argument. */
@@ -52,7 +52,7 @@ async function provision(
     ],
   }));
   return kept.use(
-    await dockerPlatform({ ...ready, keep: 'no' }).provision(
+    await builtInPlatform({ ...ready, keep: 'no' }).provision(
       { name: 'writers', settings: {}, machines, systems: [] },
       {
         run: `test-${run}-${process.pid}`,

@@ -7,8 +7,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { silent } from '../../../core/async/progress.ts';
+import { builtInPlatform } from '../../built-in/platform.ts';
 import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
-import { dockerPlatform } from '../docker-platform.ts';
 import { runProgram } from '../host/run-program.ts';
 import { type Ready, setUp } from '../setup/set-up.ts';
 import { IMAGES_FOLDER } from './built-in.ts';
@@ -135,7 +135,7 @@ test('a service starts although its image is not healthy yet, and may open 20,00
     arguments: () => [],
     environment: () => ({}),
   };
-  await using cluster = await dockerPlatform({ ...built, keep: 'no' }).provision(
+  await using cluster = await builtInPlatform({ ...built, keep: 'no' }).provision(
     { name: 'own', settings: {}, machines: [{ name: 'own-1', services: [plan] }], systems: [] },
     {
       run: `test-health-${process.pid}`,

@@ -9,7 +9,7 @@ import type { Service } from '../../../core/cluster/service.ts';
 import type { Json } from '../../../core/history/format/values.ts';
 import type { Outcome } from '../../../core/model/system.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
-import { dockerPlatform } from '../../../platforms/docker/docker-platform.ts';
+import { builtInPlatform } from '../../../platforms/built-in/platform.ts';
 import { setUp } from '../../../platforms/docker/setup/set-up.ts';
 import { CEPH, CLIENT_MACHINE, POOL } from '../constants.ts';
 import { classify } from '../errors.ts';
@@ -40,7 +40,7 @@ beforeAll(async () => {
     progress: silent,
   });
   const cluster = kept.use(
-    await dockerPlatform({ ...ready, keep: 'no' }).provision(ceph(), {
+    await builtInPlatform({ ...ready, keep: 'no' }).provision(ceph(), {
       run: `test-blocks-${process.pid}`,
       progress: silent,
       needs: new Set(),

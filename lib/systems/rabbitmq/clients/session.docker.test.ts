@@ -2,8 +2,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { silent } from '../../../core/async/progress.ts';
 import { serviceOf } from '../../../core/cluster/machine.ts';
+import { builtInPlatform } from '../../../platforms/built-in/platform.ts';
 import { helperRun } from '../../../platforms/docker/api/labels.ts';
-import { dockerPlatform } from '../../../platforms/docker/docker-platform.ts';
 import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 import { RABBITMQ } from '../constants.ts';
 import { formRabbitmq } from '../form.ts';
@@ -16,7 +16,7 @@ const WITHIN_MS = 30_000;
 test('a publisher that began during an election is confirmed while the old leader is still down', async () => {
   const topology = rabbitmq({ queue: 'quorum' });
   const ready = await setUpFor([topology], { env: process.env, progress: silent });
-  await using cluster = await dockerPlatform({ ...ready, keep: 'no' }).provision(topology, {
+  await using cluster = await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
     run: helperRun('session').run,
     progress: silent,
     needs: new Set(),

@@ -9,8 +9,8 @@ import type { Cluster, LogLine, Platform } from '../../core/model/platform.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { PEER_PORT } from '../../systems/galera/constants.ts';
 import { galera } from '../../systems/galera/topology.ts';
-import { dockerPlatform } from './docker-platform.ts';
-import { setUp } from './setup/set-up.ts';
+import { setUp } from '../docker/setup/set-up.ts';
+import { builtInPlatform } from './platform.ts';
 
 const kept = new AsyncDisposableStack();
 const lines: LogLine[] = [];
@@ -24,7 +24,7 @@ beforeAll(async () => {
   const folder = join(packageFolder, 'images');
   const names = ['machine', 'galera'];
   const ready = await setUp({ images: names, folder, env: process.env, progress: console.error });
-  const platform = dockerPlatform({ ...ready, keep: 'no' });
+  const platform = builtInPlatform({ ...ready, keep: 'no' });
   docker = ready.docker;
   vitals = platform.vitals;
   const topology = galera();

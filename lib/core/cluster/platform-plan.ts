@@ -1,0 +1,25 @@
+/**
+ * Names the platform of a topology, and says how a run must treat its machines. Each platform adds
+ * fields that only its own folder reads.
+ */
+export interface PlatformPlan {
+  /** Its name in lib/platforms/index.ts. */
+  readonly name: string;
+  /** The images that Blackstart builds for it. By default, those that the services name. */
+  readonly images?: readonly string[];
+  /**
+   * Set if it starts the services, and restarts them by the user's policy. The run ends without a
+   * restart of everything, because few deployments are written to survive one.
+   */
+  readonly startsServices?: true;
+  /** Why an `upgrade` step is impossible, if it is. Absent if the products' versions decide that. */
+  refuseUpgrade?(step: {
+    readonly version: string;
+    readonly service: string | undefined;
+  }): Refusal | undefined;
+}
+
+export interface Refusal {
+  readonly message: string;
+  readonly hint: string;
+}

@@ -1,0 +1,40 @@
+import { composePlanOf } from '../../core/cluster/compose-plan.ts';
+import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import { type BuildCluster, dockerPlatform } from '../docker/docker-platform.ts';
+import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
+import { ensureOwnImage } from '../docker/images/own-image.ts';
+import { startProject } from './cluster/cluster.ts';
+import { projectImages } from './cluster/images.ts';
+import { tagBuildsToSave } from './cluster/saved-builds.ts';
+import { buildsOf } from './project/builds.ts';
+
+/** Builds or pulls the images of a user's Compose project. */
+export async function prepare(
+  topology: Topology,
+  options: PrepareOptions,
+): Promise<PreparedPlatform> {
+  const plan = composePlanOf(topology);
+  if (plan === undefined) throw new RangeError(`${topology.name} is no Compose project`);
+  const images = await projectImages(plan, options);
+  for (const version of options.upgrades ?? [])
+    await ensureOwnImage(version.slice(OWN_IMAGE.length), options);
+  const build: BuildCluster = ({ diskStore, ...building }, cleanUp) => {
+    if (diskStore === undefined) throw new RangeError('a Compose project needs disks');
+    return startProject(
+      { ...building, plan, diskStore, images, image: building.imageOf('machine') },
+      cleanUp,
+    );
+  };
+  return {
+    open: (how) => dockerPlatform({ ...options, ...how }, build),
+    versions: Object.fromEntries(
+      [...images].map(([service, { name, id }]) => [
+        `image of ${service}`,
+        `${name} ${id.slice(7, 19)}`,
+      ]),
+    ),
+    tags: [...images.values()].map(({ tag }) => tag),
+    tagsToSave: (cleanUp) => tagBuildsToSave(buildsOf(plan).builds, options, cleanUp),
+  };
+}

@@ -1,0 +1,59 @@
+import type Docker from 'dockerode';
+import type { Journal } from '../../core/model/journal.ts';
+import type { Platform } from '../../core/model/platform.ts';
+import type { Topology } from '../../core/model/topology.ts';
+import type { RunLabels } from './api/labels.ts';
+import type { DiskStoreMedium } from './disks/store.ts';
+import type { LinkDegrader } from './network/machine-network.ts';
+import type { Ready, SetUpOptions } from './setup/set-up.ts';
+
+/** What a platform does with Docker. Its `platform.ts` exports these functions. */
+export interface PlatformDriver {
+  /** Does the work that several runs of a topology share, such as building its images. */
+  prepare(topology: Topology, options: PrepareOptions): Promise<PreparedPlatform>;
+  /** Heals machines that have outlived a dead run. `record` is the `lasting` of that run. */
+  heal?(record: unknown, options: HealOptions): Promise<Healed>;
+}
+
+export interface PrepareOptions
+  extends Omit<Ready, 'base'>,
+    Omit<SetUpOptions, 'images' | 'folder'> {
+  /** The versions or images that the steps of the scenario upgrade to. */
+  readonly upgrades?: readonly string[];
+}
+
+export interface PreparedPlatform {
+  open(options: OpenOptions): Platform;
+  /** What will run besides Blackstart's own images, for the header. */
+  readonly versions?: Readonly<Record<string, string>>;
+  /** The tags of the user's images. */
+  readonly tags?: readonly string[];
+  /** More tags that an archive needs. `cleanUp` removes them from this host. */
+  tagsToSave?(cleanUp: AsyncDisposableStack): Promise<readonly string[]>;
+  /** Set if its machines outlive the run: plain data with which `heal` finds them again. */
+  readonly lasting?: object;
+}
+
+export interface OpenOptions {
+  /** Whether machines are kept after the run, for inspection. */
+  readonly keep: RunLabels['keep'];
+  readonly subnet?: string | undefined;
+  /** Where the disks of machines are stored. */
+  readonly diskStore?: DiskStoreMedium;
+  /** The tool that degrades links on the Docker host's kernel. */
+  readonly degrader?: LinkDegrader;
+  readonly journal?: Journal;
+}
+
+export interface HealOptions {
+  readonly docker: Docker;
+  /** The services whose processes had an active fault, as `machine/service`. */
+  readonly services: readonly string[];
+}
+
+export interface Healed {
+  readonly project: string;
+  readonly steps: readonly string[];
+  /** The steps that failed. The journal is kept, so they are tried again. */
+  readonly failed: readonly string[];
+}
