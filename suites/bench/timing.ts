@@ -11,18 +11,8 @@ export interface Timing {
 
 /** Runs `work` several times in sequence, and summarises the times that it returns. */
 export async function timed(repeats: number, work: () => Promise<number>): Promise<Timing> {
-  return timingOf(await repeated(repeats, work));
-}
-
-/** Runs `work` several times in sequence, and returns each result. */
-export async function repeated<T>(repeats: number, work: () => Promise<T>): Promise<readonly T[]> {
-  const found: T[] = [];
-  for (let round = 0; round < repeats; round += 1) found.push(await work());
-  return found;
-}
-
-/** Summarises times in ms. */
-export function timingOf(times: readonly number[]): Timing {
+  const times: number[] = [];
+  for (let round = 0; round < repeats; round += 1) times.push(await work());
   const sorted = times.toSorted((one, other) => one - other);
   return {
     medianMs: sorted[Math.floor(sorted.length / 2)] ?? Number.NaN,

@@ -14,8 +14,8 @@ from stand_ins import replace_agents
 DRAFT = Path('/run/cib.xml')
 
 # The first election waits for dc-deadtime, 20 s by default. The harness deletes this set when the cluster has formed.
-FORMING = f"""<cluster_property_set id="blackstart-forming" score="INFINITY">
-<nvpair id="blackstart-forming-deadtime" name="dc-deadtime" value="{os.environ.get('CLUSTER_FIRST_ELECTION', '1s')}"/>
+FORMING = """<cluster_property_set id="blackstart-forming" score="INFINITY">
+<nvpair id="blackstart-forming-deadtime" name="dc-deadtime" value="1s"/>
 </cluster_property_set>"""
 
 

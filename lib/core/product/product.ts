@@ -59,8 +59,6 @@ export interface Product {
   readonly promiseOf?: (topology: Topology) => Omit<SurvivalPromise, 'topology' | 'workloads'>;
   /** Search, for a product without `promise`: a sentence on what its author must add. */
   readonly promiseLacks?: string;
-  /** Benchmark: how a person would start it without any preparation. */
-  readonly plainStart?: PlainStart;
   /**
    * Benchmark, for a product that cannot run alone: the product that includes it and its
    * dependencies.
@@ -90,19 +88,4 @@ export interface UsualTimes {
   readonly cluster: number;
   /** From the end of a fault to full redundancy. */
   readonly rejoin: number;
-}
-
-export interface PlainStart {
-  readonly what: string;
-  readonly way: string;
-  readonly topology: () => Topology;
-  /** Set to start all services at once and wait, instead of using the system's fast bootstrap. */
-  readonly atOnce?: true;
-  /**
-   * `in the image` if the plain start differs from Blackstart's only by what the image has
-   * prepared.
-   */
-  readonly prepared: 'in the image' | 'nothing';
-  /** The limit for the time until Blackstart's cluster is ready, in ms. */
-  readonly limitMs: number;
 }

@@ -1,6 +1,5 @@
 import { afterEach, describe, expect, test } from 'vitest';
 import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
-import { withServices } from '../../core/model/with-services.ts';
 import type { EffectiveSettingsSource } from '../../core/product/effective-settings.ts';
 import { galera } from '../../systems/galera/topology.ts';
 import { addProduct, forgetOwnProducts, productNamed } from '../../systems/index.ts';
@@ -19,7 +18,11 @@ async function found(
   if (theirs === undefined) throw new RangeError('no galera');
   const recipe = { ...theirs.recipe, word: MINE };
   addProduct({ name: MINE, topology: { recipe }, files, effective });
-  const topology = withServices(galera(), (service) => ({ ...service, system: MINE }));
+  const machines = galera().machines.map((machine) => ({
+    ...machine,
+    services: machine.services.map((service) => ({ ...service, system: MINE })),
+  }));
+  const topology = { ...galera(), machines };
   const watch = watchSettings({
     name: 'quiet',
     title: 'Nothing happens',

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
-import { withEnvironment } from '../../core/model/with-services.ts';
+import { withEnvironment } from '../../core/model/with-environment.ts';
 import { CEPH, GATEWAY_PORT, hasMonitor, MGR_PORT, MON_PORT, OSD_PORT } from './constants.ts';
 
 export interface NodePlanOptions {

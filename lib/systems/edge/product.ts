@@ -21,13 +21,4 @@ export const edgeProduct: Product = {
   recovery: edgeRecovery,
   timers: edgeTimers,
   promise: edgePromise,
-  plainStart: {
-    what: 'three load balancers',
-    // It has no data, so only the start order can be left out.
-    way: 'everything is started at once',
-    topology: edge,
-    atOnce: true,
-    prepared: 'nothing',
-    limitMs: 4_000,
-  },
 };

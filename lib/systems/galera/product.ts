@@ -1,4 +1,3 @@
-import { withEnvironment, withServices } from '../../core/model/with-services.ts';
 import type { Product } from '../../core/product/product.ts';
 import { galeraLosses } from './config/data-loss.ts';
 import { galeraEffective } from './config/effective.ts';
@@ -25,14 +24,5 @@ export const galeraProduct: Product = {
   recovery: galeraRecovery,
   timers: galeraTimers,
   promise: galeraGuarantees,
-  plainStart: {
-    what: 'three Galera nodes',
-    way: 'one node bootstraps, the others join with a state transfer',
-    // Each node assumes that no other node has its data.
-    topology: () =>
-      withServices(galera(), (service) => withEnvironment(service, { GALERA_NODES: '1' })),
-    prepared: 'in the image',
-    limitMs: 4_000,
-  },
   cpu: { underLoadPercent: 37 },
 };

@@ -1,4 +1,3 @@
-import { withEnvironment, withServices } from '../../core/model/with-services.ts';
 import type { Product } from '../../core/product/product.ts';
 import { pacemakerFiles } from './config/files.ts';
 import { fitsDeployment } from './config/node-count.ts';
@@ -23,15 +22,5 @@ export const pacemakerProduct: Product = {
   recovery: pacemakerRecovery,
   timers: pacemakerTimers,
   promise: pacemakerPromise,
-  plainStart: {
-    what: 'Pacemaker',
-    way: 'the first election waits for the default dc-deadtime',
-    topology: () =>
-      withServices(pacemaker(), (service) =>
-        withEnvironment(service, { CLUSTER_FIRST_ELECTION: '20s' }),
-      ),
-    prepared: 'nothing',
-    limitMs: 15_000,
-  },
   effective: { ignoredInLog: /^not as in its files: (.*)/ },
 };

@@ -1,5 +1,3 @@
-import { withEnvironment, withServices } from '../../core/model/with-services.ts';
-import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Product } from '../../core/product/product.ts';
 import { rabbitmqLosses } from './config/data-loss.ts';
 import { rabbitmqEffective } from './config/effective.ts';
@@ -26,19 +24,4 @@ export const rabbitmqProduct: Product = {
   timers: rabbitmqTimers,
   promise: rabbitmqGuarantees,
   cpu: { underLoadPercent: 56 },
-  plainStart: {
-    what: 'three RabbitMQ nodes',
-    // The operator's files list the peers. Nodes that start later join the first one.
-    way: 'empty nodes find each other by classic_config',
-    topology: () =>
-      withServices(
-        rabbitmq({ overlays: [fixtureFolder('variants/rabbitmq-from-scratch')] }),
-        (service) =>
-          withEnvironment(service, {
-            RABBITMQ_MNESIA_BASE: '/var/lib/rabbitmq/mnesia/from-scratch',
-          }),
-      ),
-    prepared: 'in the image',
-    limitMs: 10_000,
-  },
 };

@@ -1,4 +1,3 @@
-import { withEnvironment, withServices } from '../../core/model/with-services.ts';
 import type { Product } from '../../core/product/product.ts';
 import { redisLosses } from './config/data-loss.ts';
 import { redisEffective } from './config/effective.ts';
@@ -25,16 +24,4 @@ export const redisProduct: Product = {
   recovery: redisRecovery,
   timers: redisTimers,
   promise: redisGuarantees,
-  plainStart: {
-    what: 'Redis with Sentinel',
-    // Sentinels are configured with the primary only.
-    way: 'sentinels find replicas and each other',
-    topology: () =>
-      withServices(redisSentinel(), (service) =>
-        withEnvironment(service, { REDIS_REPLICAS: '', SENTINEL_NAMES: '' }),
-      ),
-    atOnce: true,
-    prepared: 'nothing',
-    limitMs: 2_000,
-  },
 };

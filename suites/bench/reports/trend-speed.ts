@@ -15,26 +15,15 @@ import { writeTrend } from '../../../lib/run/store/write-trend.ts';
 import { findChromium } from '../browser/chromium.ts';
 import { elapsed } from '../timing.ts';
 
-export interface TrendSpeed {
-  readonly runs: number;
-  readonly storeBytes: number;
-  readonly pageBytes: number;
-  /** The time to index the whole store and write the page, as `blackstart trend` does once. */
-  readonly ms: number;
-  /** The time to open the page in a browser; undefined without one. */
-  readonly openMs: number | undefined;
-  /** The time that this adds to the end of one more run. */
-  readonly addMs: number;
-}
-
 /** About as many scenarios as `npm test` has, each with as many faults as a rolling restart. */
 const SCENARIOS = 60;
 const FAULTS = 3;
 
 const RUNS_A_NIGHT = 1_000;
 
-/** The size and speed of a store with this many runs, a thousand each night, using realistic results. */
-export async function trendSpeed(runs: number): Promise<TrendSpeed> {
+/** The size and speed of a store with a year of nightly runs. It takes several gigabytes in the temporary folder. */
+export async function trendOfYear(): Promise<string> {
+  const runs = 365 * RUNS_A_NIGHT;
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-bench-'));
   try {
     const { history } = await runInMemory();
@@ -51,15 +40,12 @@ export async function trendSpeed(runs: number): Promise<TrendSpeed> {
     storeRun(folder);
     writeTrend(reports, readStore(reports));
     const addMs = monotonicClock.now() - addedAt;
-    const [storeBytes, pageBytes] = [storePath(reports), html].map((path) => statSync(path).size);
-    return {
-      runs,
-      storeBytes: storeBytes ?? 0,
-      pageBytes: pageBytes ?? 0,
-      ms,
-      addMs,
-      openMs: await openTime(html),
-    };
+    const [storeBytes, pageBytes] = [statSync(storePath(reports)).size, statSync(html).size];
+    return [
+      `${runs.toLocaleString('en')} runs: a store of ${(storeBytes / 1e9).toFixed(1)} GB, a page of ${(pageBytes / 1e6).toFixed(1)} MB`,
+      `the page is written in ${seconds(addMs)} with the index, and in ${seconds(ms)} without it`,
+      `it opens in ${seconds(await openTime(html))}\n  target: 2 s`,
+    ].join('\n');
   } finally {
     rmSync(reports, { recursive: true });
   }
@@ -76,17 +62,8 @@ async function openTime(path: string): Promise<number | undefined> {
   });
 }
 
-/** A year of nightly runs. Its store takes several gigabytes in the temporary folder. */
-export async function trendOfYear(): Promise<string> {
-  const { runs, storeBytes, pageBytes, ms, addMs, openMs } = await trendSpeed(365 * RUNS_A_NIGHT);
-  const seconds = (of: number | undefined) =>
-    of === undefined ? 'unknown (no browser)' : `${(of / 1_000).toFixed(1)} s`;
-  return [
-    `${runs.toLocaleString('en')} runs: a store of ${(storeBytes / 1e9).toFixed(1)} GB, a page of ${(pageBytes / 1e6).toFixed(1)} MB`,
-    `the page is written in ${seconds(addMs)} with the index, and in ${seconds(ms)} without it`,
-    `it opens in ${seconds(openMs)}\n  target: 2 s`,
-  ].join('\n');
-}
+const seconds = (ms: number | undefined): string =>
+  ms === undefined ? 'unknown (no browser)' : `${(ms / 1_000).toFixed(1)} s`;
 
 const folderOf = ({ run, scenario }: Results): string => `${run}-${scenario}`;
 

@@ -3,7 +3,7 @@ import { type Host, type Machine, machineNamed } from '../../../core/cluster/mac
 import { plainSystem, type Status } from '../../../core/model/plain-system.ts';
 import type { System } from '../../../core/model/system.ts';
 import type { ServicePlan, Topology } from '../../../core/model/topology.ts';
-import { withEnvironment } from '../../../core/model/with-services.ts';
+import { withEnvironment } from '../../../core/model/with-environment.ts';
 import { CEPH, CLIENT_MACHINE, hasMonitor, MON_PORT } from '../constants.ts';
 import { nodePlan } from '../plan.ts';
 import { askCinder, askGlance } from './apis.ts';

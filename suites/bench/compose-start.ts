@@ -1,21 +1,18 @@
 import { join } from 'node:path';
-import { EXAMPLES, setUpCompose } from '../../../lib/cli/testing/compose-examples.ts';
-import { silent } from '../../../lib/core/async/progress.ts';
-import type { ComposePlan } from '../../../lib/core/cluster/compose-plan.ts';
-import { composePlanOf } from '../../../lib/core/cluster/compose-plan.ts';
-import {
-  type ProjectImages,
-  projectImages,
-} from '../../../lib/platforms/compose/cluster/images.ts';
-import { runCompose } from '../../../lib/platforms/compose/cluster/program.ts';
-import { prepare } from '../../../lib/platforms/compose/platform.ts';
-import { projectOf } from '../../../lib/platforms/compose/project/project.ts';
-import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
-import { removeRun } from '../../../lib/platforms/docker/cleanup/leftovers.ts';
-import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
-import { readScenario } from '../../../lib/scenario/files/read-scenario.ts';
-import { timingTable } from '../tables.ts';
-import { elapsed, timed } from '../timing.ts';
+import { EXAMPLES, setUpCompose } from '../../lib/cli/testing/compose-examples.ts';
+import { silent } from '../../lib/core/async/progress.ts';
+import type { ComposePlan } from '../../lib/core/cluster/compose-plan.ts';
+import { composePlanOf } from '../../lib/core/cluster/compose-plan.ts';
+import { type ProjectImages, projectImages } from '../../lib/platforms/compose/cluster/images.ts';
+import { runCompose } from '../../lib/platforms/compose/cluster/program.ts';
+import { prepare } from '../../lib/platforms/compose/platform.ts';
+import { projectOf } from '../../lib/platforms/compose/project/project.ts';
+import { helperRun } from '../../lib/platforms/docker/api/labels.ts';
+import { removeRun } from '../../lib/platforms/docker/cleanup/leftovers.ts';
+import type { Ready } from '../../lib/platforms/docker/setup/set-up.ts';
+import { readScenario } from '../../lib/scenario/files/read-scenario.ts';
+import { timingTable } from './tables.ts';
+import { elapsed, timed } from './timing.ts';
 
 const PROJECTS: readonly string[] = ['galera', 'redis'];
 const ROUNDS = 3;
