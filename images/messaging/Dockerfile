@@ -2,7 +2,7 @@
 # RPC clients.
 #
 # To run it by hand, you need a RabbitMQ that matches the transport_url in fixtures/messaging:
-#   docker build --build-arg BASE=debian:12-slim -t messaging images/messaging
+#   tar -c -C images lines.py -C messaging . | docker build --build-arg BASE=debian:12-slim -t messaging -
 #   docker run --rm --network host -v $PWD/fixtures/messaging:/etc/messaging -e MESSAGING_NAME=rpc-1 messaging rpc-server.py
 #
 # Configuration: every *.conf in /etc/messaging, sorted by name. Log: standard error. Ready: see

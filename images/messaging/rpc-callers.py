@@ -91,6 +91,7 @@ def main() -> None:
     callers = Callers(conf)
     pings = Pings(conf, servers)
     serve(
+        7200,
         call=callers.call,
         cast=callers.cast,
         fanout=callers.fanout,

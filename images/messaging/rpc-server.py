@@ -71,6 +71,7 @@ def main() -> None:
         return listener and listener.conn.connection.connection.hostname
 
     serve(
+        7200,
         state=lambda: {'broker': broker()},
         done=lambda: {'done': [int(line) for line in record.read().split()]},
     )

@@ -1,6 +1,13 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { availableParallelism } from 'node:os';
+import {
+  cpSync,
+  existsSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+} from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
 import { isAbsolute, join, resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import type Docker from 'dockerode';
@@ -101,13 +108,28 @@ const repositoryOf = (name: string): string =>
  */
 export function imageTag(name: string, folder: string, base: ImageRef): string {
   const hash = createHash('sha256').update(base.digest);
-  const context = resolve(folder, folderOfImage(name));
-  for (const file of filesOf(context)) {
-    const path = join(context, file);
+  for (const [file, path] of contextOf(name, folder)) {
     const executable = (statSync(path).mode & 0o100) !== 0 ? 'x' : '-';
     hash.update(`\0${file}\0${executable}\0`).update(readFileSync(path));
   }
   return `${repositoryOf(name)}:${hash.digest('hex').slice(0, 12)}`;
+}
+
+const SHARED_MODULE = 'lines.py';
+
+/**
+ * The paths of the files of a build, by their names in it. A build sees only one folder, and npm drops symbolic links.
+ * So images/lines.py is added beside each built-in program that imports it.
+ */
+function contextOf(name: string, folder: string): ReadonlyMap<string, string> {
+  const own = resolve(folder, folderOfImage(name));
+  const files = filesOf(own).map((file) => [file, join(own, file)] as const);
+  const shared = (isAbsolute(name) ? [] : files)
+    .filter(
+      ([file, path]) => file.endsWith('.py') && /^from lines /m.test(readFileSync(path, 'utf8')),
+    )
+    .map(([file]) => [join(file, '..', SHARED_MODULE), join(folder, SHARED_MODULE)] as const);
+  return new Map([...files, ...shared].toSorted(([one], [other]) => (one < other ? -1 : 1)));
 }
 
 function filesOf(folder: string): readonly string[] {
@@ -116,9 +138,9 @@ function filesOf(folder: string): readonly string[] {
       hint: 'An image is a folder under images/ with a Dockerfile.',
     });
   }
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => statSync(join(folder, file)).isFile())
-    .toSorted();
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) =>
+    statSync(join(folder, file)).isFile(),
+  );
 }
 
 const LABEL = 'org.blackstart.image';
@@ -151,7 +173,7 @@ async function build(
   try {
     if (isAbsolute(name) && hasDockerCli(env)) {
       // The values go through the environment, because a proxy may have a password.
-      const words = Object.keys(buildargs).flatMap((one) => ['--build-arg', one]);
+      const args = Object.keys(buildargs).flatMap((one) => ['--build-arg', one]);
       return await runDockerCli(
         [
           'build',
@@ -160,7 +182,7 @@ async function build(
           tag,
           '--label',
           `${LABEL}=${imageName(name)}`,
-          ...words,
+          ...args,
           context,
         ],
         {
@@ -171,8 +193,13 @@ async function build(
       );
     }
     const parent = await cgroupParent(docker);
+    const files = contextOf(name, folder);
+    using copy = isAbsolute(name)
+      ? undefined
+      : mkdtempDisposableSync(join(tmpdir(), 'blackstart-build-'));
+    if (copy) for (const [file, path] of files) cpSync(path, join(copy.path, file));
     const stream = await docker.buildImage(
-      { context, src: [...filesOf(context)] },
+      { context: copy?.path ?? context, src: [...files.keys()] },
       {
         t: tag,
         buildargs,
