@@ -67,6 +67,11 @@ export {
   unheardAnswers,
 } from './judge/measures/assertions.ts';
 export { judgeTrials, type TrialsVerdict } from './judge/statistics/judge-trials.ts';
+export {
+  hashClient,
+  type MemcachedClient,
+  memcachePool,
+} from './protocols/memcached/settings.ts';
 export { consoleReport } from './report/console/run.ts';
 export { type RunOptions, type RunResult, runScenario } from './run/run-scenario.ts';
 export { judgeFile } from './run/store/judge-file.ts';
@@ -139,11 +144,6 @@ export { predictKeystoneSilence } from './systems/keystone/predict.ts';
 export { type KeystoneOptions, keystone } from './systems/keystone/topology.ts';
 export { ledger } from './systems/ledger/topology.ts';
 export { mariadb } from './systems/mariadb/topology.ts';
-export {
-  hashClient,
-  type MemcachedClient,
-  memcachePool,
-} from './systems/memcached/clients/settings.ts';
 export { predictMemcachedLoss } from './systems/memcached/predict.ts';
 export { type MemcachedOptions, memcached } from './systems/memcached/topology.ts';
 export { type MessagingOptions, messaging } from './systems/messaging/topology.ts';

@@ -8,7 +8,7 @@ import { messageOf, UsageError } from '../core/errors/errors.ts';
 import { harnessAddress } from '../platforms/compose/project/addresses.ts';
 import { replicasNamed } from '../platforms/compose/project/placement.ts';
 import { projectFolder } from '../platforms/compose/project/program.ts';
-import type { Endpoint } from '../systems/clients/endpoint.ts';
+import type { Endpoint } from '../protocols/endpoint.ts';
 import type { TlsOptions } from './options.ts';
 
 /** A server in a project, as its peers and clients know it. */

@@ -6,8 +6,8 @@ import { CRASH_LOOP_RESTARTS, exitedError } from '../core/cluster/service-startu
 import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
 import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
+import { LoginRefused, type Members, type Protocol } from '../protocols/protocol.ts';
 import { firstOf, type Server } from './directory.ts';
-import { LoginRefused, type Members, type Protocol } from './protocol.ts';
 
 /** A proxy needs a few health checks, and a virtual IP an election, after the nodes are ready. */
 const ENTRY_WITHIN_MS = 30_000;

@@ -1,18 +1,18 @@
 import type { ComposePlan } from '../core/cluster/compose-plan.ts';
 import { UsageError } from '../core/errors/errors.ts';
-import { SQL_PORT } from '../systems/clients/sql/connection.ts';
+import { amqpProtocol } from '../protocols/amqp/system.ts';
+import { httpProtocol } from '../protocols/http/protocol.ts';
+import { memcachedProtocol } from '../protocols/memcached/protocol.ts';
+import { SQL_PORT } from '../protocols/mysql/connection.ts';
+import { mysqlProtocol } from '../protocols/mysql/system.ts';
+import type { Members, Protocol } from '../protocols/protocol.ts';
+import { redisProtocol } from '../protocols/redis/system.ts';
 import { MEMCACHED_PORT } from '../systems/memcached/names.ts';
 import { AMQP_PORT } from '../systems/rabbitmq/constants.ts';
 import { REDIS_PORT, SENTINEL_PORT } from '../systems/redis/constants.ts';
+import { clientProtocol } from './client/protocol.ts';
 import { entriesOf, serversOf } from './directory.ts';
 import type { SystemOptions } from './options.ts';
-import type { Members, Protocol } from './protocol.ts';
-import { amqpProtocol } from './protocols/amqp.ts';
-import { clientProtocol } from './protocols/client.ts';
-import { httpProtocol } from './protocols/http.ts';
-import { memcachedProtocol } from './protocols/memcached.ts';
-import { mysqlProtocol } from './protocols/mysql.ts';
-import { redisProtocol } from './protocols/redis.ts';
 
 /** The usual port of each protocol, without and with TLS. The harness does not connect to the nodes of a client. */
 export const USUAL_PORTS: Readonly<

@@ -13,10 +13,10 @@ import {
 } from '../platforms/compose/project/placement.ts';
 import { readProject } from '../platforms/compose/project/read.ts';
 import { credentialOf, type Reference } from '../platforms/compose/project/secrets.ts';
+import type { Members } from '../protocols/protocol.ts';
 import { endpoints, type Server } from './directory.ts';
 import { type SystemServers, serversOfSystem } from './members.ts';
 import { type ComposeOptions, type SystemOptions, whyNoReference } from './options.ts';
-import type { Members } from './protocol.ts';
 import { planScript } from './script.ts';
 
 export const START_WITHIN_MS = 120_000;

@@ -8,12 +8,12 @@ import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { recipe } from '../core/schema/recipe.ts';
 import { notesOn } from '../platforms/compose/project/notes.ts';
 import { projectOf, serviceIn } from '../platforms/compose/project/project.ts';
+import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
 import type { Server } from './directory.ts';
 import { formOf } from './form.ts';
 import { protocolOf } from './members.ts';
 import { type ComposeOptions, optionsSchema } from './options.ts';
 import { type PlannedProject, planProject } from './plan.ts';
-import { allUp, CONTAINER_POLL_MS, watchContainers } from './polling.ts';
 import { trafficOf, virtualTraffic } from './traffic.ts';
 
 /** The name of the topology. */

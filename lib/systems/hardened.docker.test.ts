@@ -17,16 +17,16 @@ import type { Workload } from '../core/model/workload.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
 import { cache, objects, queue, requests, set } from '../index.ts';
 import { builtInPlatform } from '../platforms/built-in/platform.ts';
+import { keepAliveAgent, requestHttp } from '../protocols/http/request.ts';
+import { connectWatcher } from '../protocols/redis/connection.ts';
 import { setUpFor } from '../run/preflight/set-up-docker.ts';
 import { ceph } from './ceph/topology.ts';
-import { keepAliveAgent, requestHttp } from './clients/http.ts';
 import { NGINX, STATS_PORT } from './edge/names.ts';
 import { edge } from './edge/topology.ts';
 import { galera } from './galera/topology.ts';
 import { keystone } from './keystone/topology.ts';
 import { memcached } from './memcached/topology.ts';
 import { rabbitmq } from './rabbitmq/topology.ts';
-import { connectWatcher } from './redis/connection.ts';
 import { REDIS_PORT, SERVER } from './redis/constants.ts';
 import { redisSentinel } from './redis/topology.ts';
 

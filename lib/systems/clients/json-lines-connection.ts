@@ -1,5 +1,5 @@
 import type { Host } from '../../core/cluster/machine.ts';
-import * as lines from './line-connection.ts';
+import * as lines from '../../protocols/line-connection.ts';
 
 /** A JSON Lines connection: each request and each response is one line of JSON. */
 export interface JsonConnection {

@@ -1,7 +1,7 @@
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModelClient } from '../../core/model/custom-product.ts';
 import type { DataModel, Outcome } from '../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../clients/failover-client.ts';
+import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
 import { reasonOf } from './error-reason.ts';
 
 const BACK_OFF_MS = 50;

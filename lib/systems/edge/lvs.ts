@@ -4,7 +4,7 @@ import { plainSystem, type Status } from '../../core/model/plain-system.ts';
 import type { ServiceConfig, ServicePlan, Topology } from '../../core/model/topology.ts';
 import { settingsOf } from '../../core/model/topology-settings.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import { requestJson } from '../clients/http.ts';
+import { requestJson } from '../../protocols/http/request.ts';
 import { edgeRequests } from './clients/requests.ts';
 import { EDGE, KEEPALIVED, NGINX, PUBLIC_PORT, STATE_PORT, virtualAddress } from './names.ts';
 import { watchVipOwnership } from './vip-ownership.ts';

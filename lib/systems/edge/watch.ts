@@ -1,6 +1,6 @@
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Watcher } from '../../core/model/system.ts';
-import { keepAliveAgent, requestHttp } from '../clients/http.ts';
+import { keepAliveAgent, requestHttp } from '../../protocols/http/request.ts';
 import { type BackendServer, isHealthy, isInUse, serversIn } from './haproxy/stats.ts';
 import { STATE_PORT, STATS_PORT, statePage, type VirtualAddress } from './names.ts';
 import { watchVipOwnership } from './vip-ownership.ts';

@@ -1,5 +1,10 @@
 import type { Host } from '../../core/cluster/machine.ts';
-import { onConnection, openSqlClient, readFrom, type SqlAccess } from '../clients/sql/access.ts';
+import {
+  onConnection,
+  openSqlClient,
+  readFrom,
+  type SqlAccess,
+} from '../../protocols/mysql/access.ts';
 
 /** Makes reads wait until this node has applied everything that the cluster has committed. */
 export const CAUGHT_UP = 'SET SESSION wsrep_sync_wait = 15';

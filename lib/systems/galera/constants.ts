@@ -4,7 +4,7 @@ export const GALERA = 'galera';
 /** The system name of an arbitrator, a member that only votes. */
 export const ARBITRATOR = 'arbitrator';
 
-export { account, SQL_PORT } from '../clients/sql/connection.ts';
+export { account, SQL_PORT } from '../../protocols/mysql/connection.ts';
 
 /** The port of Galera's group communication between nodes. */
 export const PEER_PORT = 4567;

@@ -10,7 +10,7 @@ import type { Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
-import { connectSql, type Sql } from '../clients/sql/connection.ts';
+import { connectSql, type Sql } from '../../protocols/mysql/connection.ts';
 import { GALERA } from './constants.ts';
 import { mariadbPlan } from './plan.ts';
 

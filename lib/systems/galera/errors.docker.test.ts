@@ -8,8 +8,8 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
-import { connectSql, type Sql } from '../clients/sql/connection.ts';
-import { classify } from '../clients/sql/errors.ts';
+import { connectSql, type Sql } from '../../protocols/mysql/connection.ts';
+import { classify } from '../../protocols/mysql/errors.ts';
 import { account, GALERA, SQL_PORT } from './constants.ts';
 import { mariadbPlan } from './plan.ts';
 

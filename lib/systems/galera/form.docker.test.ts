@@ -11,7 +11,7 @@ import type { LogLine } from '../../core/model/platform.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
-import { connectSql } from '../clients/sql/connection.ts';
+import { connectSql } from '../../protocols/mysql/connection.ts';
 import { galeraEffective } from './config/effective.ts';
 import { GALERA } from './constants.ts';
 import { formGalera, stopGalera } from './form.ts';

@@ -1,5 +1,5 @@
 import type { System } from '../../core/model/system.ts';
-import type { SqlAccess } from '../clients/sql/access.ts';
+import type { SqlAccess } from '../../protocols/mysql/access.ts';
 
 /** Each row has 1 KiB. A transaction stays far below the limits on the size of a write set. */
 const ROWS_PER_INSERT = 4_096;

@@ -5,7 +5,7 @@ import type { TickSource } from '../../core/history/instant.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import { lastOf } from '../../core/product/parsed-setting.ts';
 import type { PeriodicTimer } from '../../core/product/periodic-timer.ts';
-import { connectSql } from '../clients/sql/connection.ts';
+import { connectSql } from '../../protocols/mysql/connection.ts';
 import { readGaleraServer } from './config/server-settings.ts';
 import { checkPeriodMs } from './predict.ts';
 

@@ -7,7 +7,7 @@ import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
-import { sqlDataModels } from '../clients/sql/data-models.ts';
+import { sqlDataModels } from '../../protocols/mysql/data-models.ts';
 import { type ClientProxy, galeraAccess } from './access.ts';
 import { arbitrator, arbitratorPlan } from './arbitrator.ts';
 import { clustercheckPlan } from './clustercheck.ts';

@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
 import type { OperationError } from '../../core/history/format/values.ts';
-import type { HttpResponse } from '../clients/http.ts';
+import type { HttpResponse } from '../../protocols/http/request.ts';
 
 /**
  * Keystone's status codes that guarantee that nothing was written. After any other, the write may

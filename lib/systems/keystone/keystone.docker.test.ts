@@ -13,7 +13,7 @@ import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
-import { type HttpRequest, keepAliveAgent, requestHttp } from '../clients/http.ts';
+import { type HttpRequest, keepAliveAgent, requestHttp } from '../../protocols/http/request.ts';
 import { galera } from '../galera/topology.ts';
 import { MEMCACHED_PORT } from '../memcached/names.ts';
 import { memcached } from '../memcached/topology.ts';

@@ -1,6 +1,6 @@
 import { Agent } from 'node:http';
 import type { Machine } from '../../core/cluster/machine.ts';
-import { type HttpRequest, requestHttp } from '../clients/http.ts';
+import { type HttpRequest, requestHttp } from '../../protocols/http/request.ts';
 import { issueToken } from './clients/login.ts';
 import { API_PORT, administrator } from './names.ts';
 

@@ -3,7 +3,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Watcher } from '../../core/model/system.ts';
-import { requestHttp } from '../clients/http.ts';
+import { requestHttp } from '../../protocols/http/request.ts';
 import { issueToken } from './clients/login.ts';
 import { API_PORT } from './names.ts';
 

@@ -7,8 +7,8 @@ import type { Service } from '../../core/cluster/service.ts';
 import type { DataModel, Outcome, System, Watcher } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { recipe } from '../../core/schema/recipe.ts';
-import { openFailoverClient, type Session } from '../clients/failover-client.ts';
-import { connectLines, type LineConnection } from '../clients/line-connection.ts';
+import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
+import { connectLines, type LineConnection } from '../../protocols/line-connection.ts';
 
 export const LEDGER = 'ledger';
 const BYSTANDER = 'bystander';

@@ -1,6 +1,11 @@
 import type { Host } from '../../core/cluster/machine.ts';
-import { onConnection, openSqlClient, readFrom, type SqlAccess } from '../clients/sql/access.ts';
-import { admin, type SqlConnection } from '../clients/sql/connection.ts';
+import {
+  onConnection,
+  openSqlClient,
+  readFrom,
+  type SqlAccess,
+} from '../../protocols/mysql/access.ts';
+import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
 import { NAME_QUERY, serversOf, virtualIpOf } from './names.ts';
 import type { Deployment } from './options.ts';
 

@@ -10,7 +10,7 @@ import {
   whileRunning,
 } from '../../core/model/forming.ts';
 import type { FormOptions, Observation } from '../../core/model/system.ts';
-import { connectSql } from '../clients/sql/connection.ts';
+import { connectSql } from '../../protocols/mysql/connection.ts';
 import { BINLOG_SERVER, MANAGER, MARIADB, NAME_QUERY, serversOf, virtualIpOf } from './names.ts';
 import type { Deployment } from './options.ts';
 import { helperFile, lastPromoted, mariadbRedundancy, watchMariadb } from './watch.ts';

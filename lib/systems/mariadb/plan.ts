@@ -1,7 +1,7 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import type { MachinePlan, ServicePlan } from '../../core/model/topology.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
-import { SQL_PORT } from '../clients/sql/connection.ts';
+import { SQL_PORT } from '../../protocols/mysql/connection.ts';
 import { BINLOG_SERVER, MANAGER, MARIADB, STATUS_PORT, serversOf, virtualIpOf } from './names.ts';
 import type { Deployment } from './options.ts';
 

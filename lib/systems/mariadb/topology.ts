@@ -2,7 +2,7 @@ import { printVersions, type Versions } from '../../core/cluster/versions.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { settingsOf } from '../../core/model/topology-settings.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
-import { sqlDataModels } from '../clients/sql/data-models.ts';
+import { sqlDataModels } from '../../protocols/mysql/data-models.ts';
 import { mariadbAccess } from './access.ts';
 import { formMariadb, formReplication, stopMariadb } from './form.ts';
 import { isServer, MARIADB } from './names.ts';

@@ -7,9 +7,9 @@ import {
   untilRedundant,
 } from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
+import { memcachedRedundancy } from '../../protocols/memcached/redundancy.ts';
+import { watchMemcached } from '../../protocols/memcached/watch.ts';
 import { MEMCACHED } from './names.ts';
-import { memcachedRedundancy } from './redundancy.ts';
-import { watchMemcached } from './watch.ts';
 
 const FORM_WITHIN_MS = 20_000;
 const STOP_WITHIN_MS = 10_000;

@@ -1,6 +1,6 @@
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
 
-/** How a client handles an unresponsive host. See lib/systems/memcached/clients/settings.ts. */
+/** How a client handles an unresponsive host. See lib/protocols/memcached/settings.ts. */
 export interface MemcachedClientFacts {
   readonly retryAttempts: number;
   readonly retryTimeoutMs: number;
@@ -32,7 +32,7 @@ export interface MemcachedPrediction extends Prediction {
 /**
  * Predicts how long the keys of a lost host have no cache: until every client has removed the host.
  * A client fails once, and again after each `retryTimeoutMs`. If it retries at all, it then fails
- * one last time (lib/systems/memcached/clients/dead-hosts.ts). There is no limit for a client that keeps dead
+ * one last time (lib/protocols/memcached/dead-hosts.ts). There is no limit for a client that keeps dead
  * hosts.
  */
 export function predictMemcachedLoss(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { assertKey } from './clients/limits.ts';
+import { assertKey } from '../../protocols/memcached/limits.ts';
 import { memcached } from './topology.ts';
 
 test('each machine has one service, which does not depend on the machine', () => {

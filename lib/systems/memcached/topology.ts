@@ -6,14 +6,18 @@ import type { Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
-import { memcachedCache } from './clients/cache.ts';
-import { missedServers } from './clients/missed-servers.ts';
-import { differences, hashClient, type MemcachedClient } from './clients/settings.ts';
+import { memcachedCache } from '../../protocols/memcached/cache.ts';
+import { memcachedRedundancy } from '../../protocols/memcached/redundancy.ts';
+import {
+  differences,
+  hashClient,
+  type MemcachedClient,
+} from '../../protocols/memcached/settings.ts';
+import { watchMemcached } from '../../protocols/memcached/watch.ts';
 import { formMemcached, stopMemcached } from './form.ts';
+import { missedServers } from './missed-servers.ts';
 import { MEMCACHED } from './names.ts';
 import { memcachedPlan } from './plan.ts';
-import { memcachedRedundancy } from './redundancy.ts';
-import { watchMemcached } from './watch.ts';
 
 const optionsSchema = z.strictObject({
   nodes: z

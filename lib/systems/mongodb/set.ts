@@ -5,7 +5,7 @@ import { eventually } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import type { Client, DataModel, WorkloadClientOptions } from '../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../clients/failover-client.ts';
+import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
 import { adminCommand, clientFor, endpointOf, onServer } from './connect.ts';
 import { ARBITER, DATABASE, ROUTER } from './names.ts';
 

@@ -1,6 +1,6 @@
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
-import { admin, type Sql } from '../clients/sql/connection.ts';
+import { admin, type Sql } from '../../protocols/mysql/connection.ts';
 import { watchSql } from '../clients/sql/watch.ts';
 import { isMember, MYSQL, PROXY } from './names.ts';
 

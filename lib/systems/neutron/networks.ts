@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type Machine, machineNamed } from '../../core/cluster/machine.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import { type StartupWaitOptions, whileRunning } from '../../core/model/forming.ts';
-import { type HttpRequest, requestJson } from '../clients/http.ts';
+import { type HttpRequest, requestJson } from '../../protocols/http/request.ts';
 import { askGuest } from './clients.ts';
 import { CONTROLLER, GATEWAY, GUEST_MAC, NETWORK_NODES, PORTS } from './names.ts';
 

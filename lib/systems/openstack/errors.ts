@@ -1,5 +1,5 @@
 import { shortLine } from '../../core/text/short-line.ts';
-import type { HttpResponse } from '../clients/http.ts';
+import type { HttpResponse } from '../../protocols/http/request.ts';
 
 /** An unsuccessful request. Its type is `fail` if it definitely had no effect. */
 export class RequestError extends Error {

@@ -3,7 +3,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { type Host, type Machine, machineNamed } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
 import type { DataModel, Outcome, WorkloadClientOptions } from '../../core/model/system.ts';
-import { requestJson } from '../clients/http.ts';
+import { requestJson } from '../../protocols/http/request.ts';
 import { isServer, PORTS, RECEIVER } from './names.ts';
 
 const REQUEST_WITHIN_MS = 5_000;

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Status } from '../../core/model/plain-system.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
-import { requestJson } from '../clients/http.ts';
+import { requestJson } from '../../protocols/http/request.ts';
 import { query } from './clients.ts';
 import { isAlertmanager, isServer, PORTS } from './names.ts';
 

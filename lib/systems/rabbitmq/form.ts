@@ -5,9 +5,9 @@ import type { Service } from '../../core/cluster/service.ts';
 import { logName } from '../../core/cluster/service-startup.ts';
 import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy, System } from '../../core/model/system.ts';
+import { seesAll, watchRabbitmq } from '../../protocols/amqp/watch.ts';
 import { AMQP_PORT, RABBITMQ } from './constants.ts';
 import { assertNodeRuns } from './startup-error.ts';
-import { seesAll, watchRabbitmq } from './watch.ts';
 
 const FORM_WITHIN_MS = 90_000;
 /** A node takes 6 to 10 s to stop. One whose queue is stuck (autoheal) never stops. */

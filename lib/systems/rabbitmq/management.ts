@@ -1,6 +1,6 @@
 import { Agent } from 'node:http';
 import type { Host } from '../../core/cluster/machine.ts';
-import { requestHttp } from '../clients/http.ts';
+import { requestHttp } from '../../protocols/http/request.ts';
 import { account, MANAGEMENT_PORT } from './constants.ts';
 
 const authorization = `Basic ${Buffer.from(`${account.user}:${account.password}`).toString('base64')}`;

@@ -8,10 +8,10 @@ import {
   whileRunning,
 } from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
-import { hasSentinel } from './clients/session.ts';
-import { connectWatcher } from './connection.ts';
+import { connectWatcher } from '../../protocols/redis/connection.ts';
+import { redisRedundancy } from '../../protocols/redis/redundancy.ts';
+import { hasSentinel } from './access.ts';
 import { REDIS, SENTINEL, SENTINEL_PORT, SERVER } from './constants.ts';
-import { redisRedundancy } from './redundancy.ts';
 import { watchRedis } from './watch.ts';
 
 /** A server that restarts as a second primary is demoted after 8 to 20 s. */

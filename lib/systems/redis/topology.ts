@@ -6,14 +6,14 @@ import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
-import { redisRegister } from './clients/register.ts';
-import { redisAccess } from './clients/session.ts';
-import { redisSet } from './clients/set.ts';
+import { redisRedundancy } from '../../protocols/redis/redundancy.ts';
+import { redisRegister } from '../../protocols/redis/register.ts';
+import { redisSet } from '../../protocols/redis/set.ts';
+import { redisAccess } from './access.ts';
 import { REDIS } from './constants.ts';
 import { formRedis, stopRedis } from './form.ts';
 import { sentinelPlan, serverPlan } from './plan.ts';
 import { preloadRedis } from './preload.ts';
-import { redisRedundancy } from './redundancy.ts';
 import { redisVersions } from './versions.ts';
 import { watchRedis } from './watch.ts';
 

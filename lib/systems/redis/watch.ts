@@ -2,11 +2,15 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Watcher } from '../../core/model/system.ts';
-import { hasSentinel } from './clients/session.ts';
-import { type Connection, connectWatcher } from './connection.ts';
+import { type Connection, connectWatcher } from '../../protocols/redis/connection.ts';
+import { fetchSentinelStatus, sentinelFacts } from '../../protocols/redis/sentinel-status.ts';
+import {
+  fetchServerStatus,
+  observationOf,
+  unreachable,
+} from '../../protocols/redis/server-status.ts';
+import { hasSentinel } from './access.ts';
 import { REDIS_PORT, SENTINEL_PORT } from './constants.ts';
-import { fetchSentinelStatus, sentinelFacts } from './sentinel-status.ts';
-import { fetchServerStatus, observationOf, unreachable } from './server-status.ts';
 
 /** A server or sentinel that does not respond within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;

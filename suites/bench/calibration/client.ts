@@ -4,7 +4,7 @@ import type { Clock } from '../../../lib/core/async/clock.ts';
 import { within } from '../../../lib/core/async/within.ts';
 import type { Host } from '../../../lib/core/cluster/machine.ts';
 import type { DataModel, Operation, Outcome } from '../../../lib/core/model/system.ts';
-import { openFailoverClient, type Session } from '../../../lib/systems/clients/failover-client.ts';
+import { openFailoverClient, type Session } from '../../../lib/protocols/failover-client.ts';
 import { METRONOME_PORT } from './servers.ts';
 
 export interface BeatsOptions {

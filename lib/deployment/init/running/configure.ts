@@ -1,6 +1,7 @@
 import { machineNamed } from '../../../core/cluster/machine.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
+import { webLoadFor } from '../../../protocols/http/web-load.ts';
 import { firstOf } from '../../directory.ts';
 import { USUAL_PORTS } from '../../members.ts';
 import type { FoundCluster } from '../findings.ts';
@@ -18,7 +19,6 @@ import {
   tlsLine,
 } from './settings.ts';
 import { trySystem } from './try-system.ts';
-import { webLoadFor } from './web-load.ts';
 
 export interface ConfigureOptions extends RouteOptions {
   readonly routes: Routes;

@@ -1,5 +1,5 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
-import { connectTo, type Endpoint } from '../../../systems/clients/endpoint.ts';
+import { connectTo, type Endpoint } from '../../../protocols/endpoint.ts';
 
 /** What a server speaks. Sentinel has the wire format of Redis, and other commands. */
 export type Spoken = 'mysql' | 'amqp' | 'redis' | 'sentinel' | 'memcached' | 'http';

@@ -1,11 +1,11 @@
 import { lookUp } from '../../../platforms/compose/project/secrets.ts';
-import type { SqlConnection } from '../../../systems/clients/sql/connection.ts';
+import type { SqlConnection } from '../../../protocols/mysql/connection.ts';
+import { sqlAccountOf } from '../../../protocols/mysql/system.ts';
+import { CONNECT_WITHIN_MS, type Members, type Protocol } from '../../../protocols/protocol.ts';
+import { orDestroy, redisAccountOf } from '../../../protocols/redis/system.ts';
 import { endpoints, firstOf } from '../../directory.ts';
 import { protocolOf } from '../../members.ts';
 import type { OptionsOf, TlsOptions } from '../../options.ts';
-import { CONNECT_WITHIN_MS, type Members, type Protocol } from '../../protocol.ts';
-import { sqlAccountOf } from '../../protocols/mysql.ts';
-import { orDestroy, redisAccountOf } from '../../protocols/redis.ts';
 import type { Line } from '../line.ts';
 import type { Candidates } from './candidates.ts';
 import type { Spoken } from './handshake.ts';

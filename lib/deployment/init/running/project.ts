@@ -3,7 +3,7 @@ import type { Inspector } from '../../../core/cluster/inspector.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { FormOptions } from '../../../core/model/system.ts';
 import type { ReadProject } from '../../../platforms/compose/project/secrets.ts';
-import type { Endpoint } from '../../../systems/clients/endpoint.ts';
+import type { Endpoint } from '../../../protocols/endpoint.ts';
 import { endpoints, firstOf, type Server } from '../../directory.ts';
 import type { ComposeOptions, TlsOptions } from '../../options.ts';
 import type { Handshake } from './handshake.ts';

@@ -1,8 +1,8 @@
 import type { AttachedProject } from '../../../core/cluster/attached-project.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
 import type { DataModel, Outcome, WorkloadSettings } from '../../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
-import { connectHttp } from '../../clients/http-connection.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import { connectHttp } from '../../../protocols/http/connection.ts';
 import {
   type Destination,
   dataModelAt,

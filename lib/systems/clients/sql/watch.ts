@@ -2,7 +2,12 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { Observation, Watcher } from '../../../core/model/system.ts';
-import { account, connectSql, type Login, type SqlConnection } from './connection.ts';
+import {
+  account,
+  connectSql,
+  type Login,
+  type SqlConnection,
+} from '../../../protocols/mysql/connection.ts';
 
 /** A server that does not report its status within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;

@@ -1,10 +1,10 @@
 import type { Host, Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Outcome, WorkloadSettings } from '../../../core/model/system.ts';
-import type { Endpoint } from '../../clients/endpoint.ts';
-import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
-import type { HttpResponse } from '../../clients/http.ts';
-import { connectHttp } from '../../clients/http-connection.ts';
+import type { Endpoint } from '../../../protocols/endpoint.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import { connectHttp } from '../../../protocols/http/connection.ts';
+import type { HttpResponse } from '../../../protocols/http/request.ts';
 import { type Classified, classifyError, classifyStatus } from '../errors.ts';
 import { BACKEND_PORT, PUBLIC_PORT, virtualAddress } from '../names.ts';
 

@@ -1,7 +1,7 @@
 import { responseWithin } from '../../../core/async/response-within.ts';
 import type { EffectiveSettingsSource } from '../../../core/product/effective-settings.ts';
 import type { ConfigTexts } from '../../../core/product/parsed-setting.ts';
-import { connectSql } from '../../clients/sql/connection.ts';
+import { connectSql } from '../../../protocols/mysql/connection.ts';
 
 /** Reads the effective configuration from the first node. All nodes have the same files. */
 export const galeraEffective: EffectiveSettingsSource = {

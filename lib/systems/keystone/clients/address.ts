@@ -1,4 +1,4 @@
-import type { Endpoint } from '../../clients/endpoint.ts';
+import type { Endpoint } from '../../../protocols/endpoint.ts';
 
 /** Parses `host` or `host:port` into an endpoint. */
 export function endpointAt(address: string, port: number, name = address): Endpoint {

@@ -7,7 +7,11 @@ import type {
   Outcome,
   WorkloadClientOptions,
 } from '../../../core/model/system.ts';
-import { type HttpRequest, type HttpResponse, requestHttp } from '../../clients/http.ts';
+import {
+  type HttpRequest,
+  type HttpResponse,
+  requestHttp,
+} from '../../../protocols/http/request.ts';
 import { classifyError, classifyResponse, isFromKeystone } from '../errors.ts';
 import { API_PORT, HARNESS_USER, KEYSTONE } from '../names.ts';
 import { endpointAt } from './address.ts';

@@ -1,6 +1,6 @@
 import { Agent } from 'node:http';
-import type { Endpoint } from '../../clients/endpoint.ts';
-import { type HttpRequest, requestHttp } from '../../clients/http.ts';
+import type { Endpoint } from '../../../protocols/endpoint.ts';
+import { type HttpRequest, requestHttp } from '../../../protocols/http/request.ts';
 import { administrator, HARNESS_USER } from '../names.ts';
 
 /**

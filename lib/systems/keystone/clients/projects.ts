@@ -2,7 +2,7 @@ import { Agent } from 'node:http';
 import mysql from 'mysql2/promise';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { requestHttp } from '../../clients/http.ts';
+import { requestHttp } from '../../../protocols/http/request.ts';
 import { API_PORT, administrator, databaseAccount, SQL_PORT } from '../names.ts';
 import { endpointAt } from './address.ts';
 import { issueToken } from './login.ts';

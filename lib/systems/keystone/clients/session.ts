@@ -6,10 +6,10 @@ import type {
   Outcome,
   WorkloadClientOptions,
 } from '../../../core/model/system.ts';
-import type { Endpoint } from '../../clients/endpoint.ts';
-import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
-import type { HttpRequest, HttpResponse } from '../../clients/http.ts';
-import { connectHttp, type HttpConnection } from '../../clients/http-connection.ts';
+import type { Endpoint } from '../../../protocols/endpoint.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import { connectHttp, type HttpConnection } from '../../../protocols/http/connection.ts';
+import type { HttpRequest, HttpResponse } from '../../../protocols/http/request.ts';
 import {
   type Classified,
   classifyError,

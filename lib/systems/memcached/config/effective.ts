@@ -1,8 +1,8 @@
 import { responseWithin } from '../../../core/async/response-within.ts';
 import type { EffectiveSettingsSource } from '../../../core/product/effective-settings.ts';
 import type { ConfigTexts } from '../../../core/product/parsed-setting.ts';
-import { connectLines } from '../../clients/line-connection.ts';
-import { stats } from '../../clients/memcached-protocol.ts';
+import { connectLines } from '../../../protocols/line-connection.ts';
+import { stats } from '../../../protocols/memcached/commands.ts';
 import { MEMCACHED_PORT } from '../names.ts';
 
 /** Every server has the same files, so only the first is queried. */

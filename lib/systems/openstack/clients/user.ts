@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
 import type { Json } from '../../../core/history/format/values.ts';
-import type { HttpRequest, HttpResponse } from '../../clients/http.ts';
-import { connectHttp } from '../../clients/http-connection.ts';
+import { connectHttp } from '../../../protocols/http/connection.ts';
+import type { HttpRequest, HttpResponse } from '../../../protocols/http/request.ts';
 import type { Daemon } from '../daemons.ts';
 import { RequestError, requestErrorOf } from '../errors.ts';
 

@@ -1,7 +1,7 @@
 import { Agent } from 'node:http';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Watcher } from '../../../core/model/system.ts';
-import { requestHttp } from '../../clients/http.ts';
+import { requestHttp } from '../../../protocols/http/request.ts';
 import type { Daemon } from '../daemons.ts';
 
 /** Long, because the request queues in the single process of an API. */

@@ -4,7 +4,7 @@ import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
 import { virtualIp } from '../names.ts';
 import { BACK_OFF_MS } from './requests.ts';
 

@@ -1,8 +1,8 @@
 import type { Host } from '../../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
-import { connectHttp } from '../../clients/http-connection.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import { connectHttp } from '../../../protocols/http/connection.ts';
 import { virtualIp } from '../names.ts';
 
 /**

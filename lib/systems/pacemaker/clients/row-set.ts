@@ -2,9 +2,9 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
-import { connectSql, type Sql } from '../../clients/sql/connection.ts';
-import { classify } from '../../clients/sql/errors.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import { connectSql, type Sql } from '../../../protocols/mysql/connection.ts';
+import { classify } from '../../../protocols/mysql/errors.ts';
 import { virtualIp } from '../names.ts';
 import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
 

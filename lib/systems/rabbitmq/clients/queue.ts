@@ -1,13 +1,13 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Client, DataModel, WorkloadClientOptions } from '../../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../clients/failover-client.ts';
+import { type AmqpLogin, declareOn } from '../../../protocols/amqp/connection.ts';
+import { browse, drain } from '../../../protocols/amqp/read-all.ts';
+import { openSession } from '../../../protocols/amqp/session.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
 import { QUEUE } from '../constants.ts';
 import { keepPolicy } from '../leftover-policy.ts';
 import type { Durability } from '../replication.ts';
-import { type AmqpLogin, declareOn } from './amqp.ts';
 import { declareQueue, mirror } from './declare.ts';
-import { browse, drain } from './read-all.ts';
-import { openSession } from './session.ts';
 
 /** oslo.messaging's kombu_reconnect_delay (impl_rabbit.py, rabbit_opts). */
 const RECONNECT_DELAY_MS = 1_000;

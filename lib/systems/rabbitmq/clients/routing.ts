@@ -2,13 +2,13 @@ import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel } from '../../../core/model/system.ts';
+import { connectAmqp, declareOn, OUR_LOGIN } from '../../../protocols/amqp/connection.ts';
+import { browse } from '../../../protocols/amqp/read-all.ts';
+import { publish } from '../../../protocols/amqp/session.ts';
 import { exchangeName, exchanges, queueName } from '../../../scenario/workloads/routing.ts';
 import type { Durability } from '../replication.ts';
-import { connectAmqp, declareOn, OUR_LOGIN } from './amqp.ts';
 import { declareQueue, mirror } from './declare.ts';
 import { openAmqpClient, rabbitmqQueue } from './queue.ts';
-import { browse } from './read-all.ts';
-import { publish } from './session.ts';
 
 const messageSchema = z.object({
   id: z.number(),

@@ -3,11 +3,11 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel, Outcome } from '../../../core/model/system.ts';
-import { classify } from '../errors.ts';
+import { type Amqp, connectAmqp, declareOn } from '../../../protocols/amqp/connection.ts';
+import { classify } from '../../../protocols/amqp/errors.ts';
+import { numberIn, publish } from '../../../protocols/amqp/session.ts';
 import type { Durability } from '../replication.ts';
-import { type Amqp, connectAmqp, declareOn } from './amqp.ts';
 import { openAmqpClient, rabbitmqQueue } from './queue.ts';
-import { numberIn, publish } from './session.ts';
 
 const STREAM = 'blackstart-stream';
 const PREFETCH = 1_000;

@@ -1,5 +1,6 @@
 import type { System } from '../../../core/model/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
+import { rabbitmqRedundancy, watchRabbitmq } from '../../../protocols/amqp/watch.ts';
 import { rabbitmqQueue } from '../clients/queue.ts';
 import { rabbitmqRouting } from '../clients/routing.ts';
 import { rabbitmqStream } from '../clients/stream.ts';
@@ -7,7 +8,6 @@ import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { copiesOf } from '../replication.ts';
-import { rabbitmqRedundancy, watchRabbitmq } from '../watch.ts';
 import { type Nodes, numbered } from './nodes.ts';
 import { type Preload, withPreload } from './preload.ts';
 

@@ -1,5 +1,5 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
-import { declareOn } from '../clients/amqp.ts';
+import { declareOn } from '../../../protocols/amqp/connection.ts';
 import { mirror, put } from '../clients/declare.ts';
 import { account, QUEUE } from '../constants.ts';
 import type { Durability } from '../replication.ts';

@@ -4,7 +4,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { System, Watcher } from '../../../core/model/system.ts';
-import { declareOn } from '../clients/amqp.ts';
+import { declareOn } from '../../../protocols/amqp/connection.ts';
 import { declareQueue, mirror } from '../clients/declare.ts';
 import { managementRequest } from '../management.ts';
 import type { Durability } from '../replication.ts';

@@ -4,13 +4,13 @@ import { startUnlessRunning, stopIfRunning, whileRunning } from '../../../core/m
 import type { FormOptions, Observation, Redundancy, Watcher } from '../../../core/model/system.ts';
 import type { ServicePlan, Topology } from '../../../core/model/topology.ts';
 import { fixtureFolder } from '../../../core/package-folder.ts';
-import { connectAmqp } from '../clients/amqp.ts';
+import { connectAmqp } from '../../../protocols/amqp/connection.ts';
+import { managementApi } from '../../../protocols/amqp/node-status.ts';
+import { watchNode } from '../../../protocols/amqp/watch.ts';
 import { rabbitmqQueue } from '../clients/queue.ts';
 import { AMQP_PORT, RABBITMQ } from '../constants.ts';
 import { stopRabbitmq } from '../form.ts';
-import { managementApi } from '../node-status.ts';
 import { rabbitmqPlan } from '../plan.ts';
-import { watchNode } from '../watch.ts';
 import { type Nodes, numbered } from './nodes.ts';
 
 const PROXY = 'proxy';

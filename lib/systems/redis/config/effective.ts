@@ -4,10 +4,10 @@ import type {
   AskOptions,
   EffectiveSettingsSource,
 } from '../../../core/product/effective-settings.ts';
-import { hasSentinel } from '../clients/session.ts';
-import { type Connection, connectWatcher, texts } from '../connection.ts';
+import { type Connection, connectWatcher, texts } from '../../../protocols/redis/connection.ts';
+import { type Facts, pairs } from '../../../protocols/redis/info.ts';
+import { hasSentinel } from '../access.ts';
 import { MASTER, REDIS_PORT, SENTINEL_PORT } from '../constants.ts';
-import { type Facts, pairs } from '../info.ts';
 
 /**
  * Reads the effective configuration from the first server and the first sentinel. All machines have

@@ -1,0 +1,145 @@
+import { z } from 'zod';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { eventually, type PollResult } from '../../core/async/eventually.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { DataModel, Observation, Outcome, Redundancy } from '../../core/model/system.ts';
+import { shortLine } from '../../core/text/short-line.ts';
+import { allUp, CONTAINER_POLL_MS, unreachable, watchContainers } from '../../protocols/polling.ts';
+import type { Members, Protocol } from '../../protocols/protocol.ts';
+import { firstOf, serverOn } from '../directory.ts';
+import type { OptionsOf } from '../options.ts';
+import {
+  type ClientAnswer,
+  type ClientChannel,
+  type ClientRequest,
+  openChannel,
+} from './channel.ts';
+
+const STATUS_WITHIN_MS = 1_000;
+const STATUS_EVERY_MS = 250;
+const PREPARE_WITHIN_MS = 60_000;
+const READ_WITHIN_MS = 30_000;
+
+const statusSchema = z.object({ role: z.enum(['primary', 'replica', 'none']) });
+const numbersSchema = z.array(z.number());
+
+/** Any product, through the user's own client. See docs/compose-client.md. */
+export function clientProtocol(
+  { name, nodes, mask }: Members,
+  { client, roles = false }: OptionsOf<'client'>,
+): Protocol {
+  const open = ({ startClient }: Machine): ClientChannel => {
+    if (startClient === undefined) throw new RangeError('only a Compose project has clients');
+    return openChannel(startClient, client, monotonicClock);
+  };
+  const errorOf = ({ type, error = `it answered ${type}` }: ClientAnswer): string =>
+    shortLine(
+      mask(typeof error === 'string' ? error : JSON.stringify(error))
+        .replaceAll(/\s+/g, ' ')
+        .trim(),
+      300,
+    );
+  /** Repeats a request that changes nothing, because the cluster may not serve yet. */
+  const untilOk = async (
+    what: string,
+    machine: Machine,
+    request: ClientRequest,
+    withinMs: number,
+  ): Promise<ClientAnswer> => {
+    const channel = open(machine);
+    const poll = async (): Promise<PollResult<ClientAnswer>> => {
+      const answer = await channel.ask(request, withinMs);
+      return answer.type === 'ok' ? { done: answer } : { state: errorOf(answer) };
+    };
+    const hint = `See clients-${client}.log in the folder of this run, and docs/compose-client.md.`;
+    return eventually(what, poll, { clock: monotonicClock, withinMs, everyMs: 500, hint }).finally(
+      channel.close,
+    );
+  };
+  const outcomeOf = (answer: ClientAnswer): Outcome => {
+    const { type, value, code = 'CLIENT' } = answer;
+    if (type === 'ok') return { type, machine: client, ...(value !== undefined && { value }) };
+    return { type: type === 'fail' ? 'fail' : 'info', error: { code, message: errorOf(answer) } };
+  };
+  const model: DataModel = {
+    prepare: async (machines) => {
+      await untilOk(
+        `${client} answers prepare with ok`,
+        firstOf(machines),
+        { f: 'prepare' },
+        PREPARE_WITHIN_MS,
+      );
+    },
+    open: (machines, { timeoutMs }) => {
+      const channel = open(firstOf(machines));
+      return {
+        invoke: async (operation) => outcomeOf(await channel.ask(operation, timeoutMs)),
+        [Symbol.asyncDispose]: async () => channel.close(),
+      };
+    },
+  };
+  const readAll: DataModel['readAll'] = async (machine) => {
+    const { host: node } = serverOn(nodes, machine);
+    const { value } = await untilOk(
+      `${client} reads ${node}`,
+      machine,
+      { f: 'read-all', node },
+      READ_WITHIN_MS,
+    );
+    const { data } = numbersSchema.safeParse(value);
+    if (data !== undefined) return data;
+    throw new Error(`expected a list of numbers as the value of read-all from ${client}`);
+  };
+  const vocabularies = { set: { ...model, readAll }, register: model };
+  if (!roles) {
+    const notes = () => [
+      `the roles and the redundancy of ${name} are unknown; let ${client} answer status requests, and set \`roles: true\``,
+    ];
+    return {
+      watch: watchContainers(name, 'unknown'),
+      minPollIntervalMs: CONTAINER_POLL_MS,
+      redundancy: allUp,
+      notes,
+      roles: [],
+      vocabularies,
+    };
+  }
+  return {
+    watch: (machine) => {
+      const channel = open(machine);
+      return {
+        observe: async () => {
+          const answer = await channel.ask(
+            { f: 'status', node: serverOn(nodes, machine).host },
+            STATUS_WITHIN_MS,
+          );
+          const { data } = statusSchema.safeParse(answer.value);
+          if (answer.type === 'ok' && data !== undefined)
+            return { reachable: true, role: data.role, members: [machine.name], state: {} };
+          return {
+            ...unreachable,
+            state: {
+              error: answer.type === 'ok' ? 'expected a value with a role' : errorOf(answer),
+            },
+          };
+        },
+        [Symbol.asyncDispose]: async () => channel.close(),
+      };
+    },
+    minPollIntervalMs: STATUS_EVERY_MS,
+    redundancy: allHaveRoles,
+    vocabularies,
+  };
+}
+
+function allHaveRoles(observations: ReadonlyMap<string, Observation>): Redundancy {
+  const without = [...observations].filter(([, { role }]) => role === 'none');
+  const primaries = [...observations.values()].filter(({ role }) => role === 'primary').length;
+  const lacking = without
+    .map(([machine, { state }]) => `; ${machine}: ${state['error'] ?? 'no role'}`)
+    .join('');
+  return {
+    full: without.length === 0 && primaries > 0,
+    detail: `${primaries} of ${observations.size} nodes are primary${lacking}`,
+  };
+}

@@ -1,0 +1,131 @@
+import type { Socket } from 'node:net';
+import amqplib, { type ChannelModel, type ConfirmChannel } from 'amqplib';
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { AMQP_PORT, account, QUEUE } from '../../systems/rabbitmq/constants.ts';
+import type { Endpoint } from '../endpoint.ts';
+
+/** The AMQP heartbeat timeout in seconds: oslo.messaging's heartbeat_timeout_threshold. */
+const HEARTBEAT_S = 60;
+
+/** One connection to one node with one channel in confirm mode. */
+export interface Amqp {
+  readonly channel: ConfirmChannel;
+  /** The queue that the workload uses. */
+  readonly queue: string;
+  readonly exchange: string;
+  /**
+   * Why the node or the network closed the connection or channel; undefined while both are open.
+   */
+  readonly lost: Error | undefined;
+  /** Replaces the channel by a new one on the same connection. If that fails, the connection counts as lost. */
+  renewChannel(): Promise<void>;
+  /** Closes gracefully, so that unacknowledged messages are requeued at once. */
+  close(): Promise<void>;
+  /** Closes the socket at once, even during an operation. */
+  destroy(): void;
+}
+
+/** How clients log in, and which queue they use. */
+export interface AmqpLogin extends Pick<Endpoint, 'port' | 'tls'> {
+  readonly user: string;
+  readonly password: string;
+  readonly vhost: string;
+  readonly queue: string;
+  /** The exchange to which clients publish. By default they publish directly to the queue. */
+  readonly exchange?: string;
+}
+
+export const OUR_LOGIN: AmqpLogin = { ...account, port: AMQP_PORT, vhost: '/', queue: QUEUE };
+
+/** Connects, logs in and opens the channel. Rejects if that takes longer than `withinMs`. */
+export async function connectAmqp(
+  host: Host,
+  withinMs: number,
+  login: AmqpLogin = OUR_LOGIN,
+): Promise<Amqp> {
+  let abandoned = false;
+  const opening = open(host, withinMs, login).then((amqp) => {
+    if (abandoned) amqp.destroy();
+    return amqp;
+  });
+  const found = await within(monotonicClock, withinMs, opening);
+  if (found !== 'late') return found.value;
+  abandoned = true;
+  opening.catch(() => 'the caller has already timed out');
+  throw new Error(`${host.name}: no channel within ${withinMs} ms`);
+}
+
+async function open({ address }: Host, timeoutMs: number, login: AmqpLogin): Promise<Amqp> {
+  const model = await amqplib.connect(
+    {
+      protocol: login.tls === undefined ? 'amqp' : 'amqps',
+      hostname: address,
+      port: login.port,
+      username: login.user,
+      password: login.password,
+      vhost: encodeURIComponent(login.vhost),
+      heartbeat: HEARTBEAT_S,
+    },
+    { ...login.tls, timeout: timeoutMs, noDelay: true },
+  );
+  let lost: Error | undefined;
+  const lose = (error?: Error): void => {
+    lost ??= error ?? new Error('the connection was closed');
+  };
+  model.on('error', lose);
+  model.on('close', lose);
+  const openChannel = async (): Promise<ConfirmChannel> =>
+    (await model.createConfirmChannel()).on('error', lose).on('close', lose);
+  let channel = await openChannel().catch((error: unknown) => {
+    socketOf(model).destroy();
+    throw error;
+  });
+  const renewChannel = async (): Promise<void> => {
+    await channel.off('close', lose).close();
+    channel = await openChannel();
+  };
+  return {
+    get channel() {
+      return channel;
+    },
+    renewChannel: () => renewChannel().catch(lose),
+    queue: login.queue,
+    exchange: login.exchange ?? '',
+    get lost() {
+      return lost;
+    },
+    close: () => model.close(),
+    destroy: () => socketOf(model).destroy(),
+  };
+}
+
+/**
+ * The underlying socket. The driver has no other way to drop a connection to an unresponsive peer.
+ */
+function socketOf(model: ChannelModel): Socket {
+  const connection: { readonly stream?: Socket } = model.connection as object;
+  if (connection.stream === undefined)
+    throw new TypeError('expected amqplib to have its socket in connection.stream');
+  return connection.stream;
+}
+
+const DECLARE_WITHIN_MS = 10_000;
+
+/** Declares queues, exchanges or bindings on a connection of its own. */
+export async function declareOn(
+  host: Host,
+  declare: (channel: ConfirmChannel) => Promise<unknown>,
+): Promise<void> {
+  const amqp = await connectAmqp(host, DECLARE_WITHIN_MS);
+  try {
+    await declare(amqp.channel);
+  } catch (error) {
+    // If the broker closed the connection, its error is more informative than the channel's.
+    const why = amqp.lost ?? error;
+    amqp.destroy();
+    throw why;
+  }
+  await amqp.close();
+}

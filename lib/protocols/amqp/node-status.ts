@@ -1,0 +1,127 @@
+import { z } from 'zod';
+import type { Host } from '../../core/cluster/machine.ts';
+import { nodeHost, nodeName, QUEUE } from '../../systems/rabbitmq/constants.ts';
+import { managementRequest } from '../../systems/rabbitmq/management.ts';
+
+/** The queue's state as one node reports it. */
+export interface QueueStatus {
+  /** The machine that has the queue's leader. */
+  readonly leader: string;
+  /** The online machines that have a copy, including the leader. */
+  readonly copies: readonly string[];
+  /** The machines whose copy is fully synchronised. */
+  readonly synchronised: readonly string[];
+  /** The number of members of a quorum queue; 0 for other queue types. */
+  readonly voters: number;
+  /** Whether a mirror takes over when the leader's node fails, without a majority vote. */
+  readonly isMirrored: boolean;
+}
+
+/** The cluster's state as one node reports it. */
+export interface ClusterStatus {
+  readonly running: readonly string[];
+  /** Machines that some node reports as partitioned, and has not merged with since. */
+  readonly partitioned: readonly string[];
+  /** The machines with RAM nodes. Absent if there is none. */
+  readonly ram?: readonly string[];
+}
+
+/** The management API of one node. */
+export interface ManagementApi {
+  /** Resolves to undefined for status 404. */
+  get(path: string): Promise<unknown>;
+  /** The virtual host and the name of the workload's queue, as in a URL. */
+  readonly queuePath: string;
+  machineOf(node: string): string;
+}
+
+/** The timeout of a request. No new request is sent to a node while one is pending. */
+export const REQUEST_TIMEOUT_MS = 5_000;
+
+/**
+ * The API of a node of our own image.
+ *
+ * @param all the cluster's machines in node order, because node names have the node's number
+ */
+export const managementApi = (host: Host, all: readonly Host[]): ManagementApi => ({
+  get: (path) => managementRequest(host, path, { withinMs: REQUEST_TIMEOUT_MS }),
+  queuePath: `%2f/${QUEUE}`,
+  machineOf: (node) =>
+    all.find(({ name, hostname }, index) =>
+      (hostname === undefined ? [name, nodeHost(index + 1)] : [hostname])
+        .map(nodeName)
+        .includes(node),
+    )?.name ?? node,
+});
+
+const queueSchema = z.object({
+  state: z.string(),
+  node: z.string().optional(),
+  /** Only for mirrored queues. */
+  slave_nodes: z.array(z.string()).optional(),
+  synchronised_slave_nodes: z.array(z.string()).default([]),
+  leader: z.string().optional(),
+  members: z.array(z.string()).default([]),
+  online: z.array(z.string()).default([]),
+});
+
+const nodesSchema = z.array(
+  z.object({
+    name: z.string(),
+    running: z.boolean(),
+    type: z.string().optional(),
+    partitions: z.array(z.string()).default([]),
+  }),
+);
+
+/**
+ * Reads the queue's current state from this node's own tables, without statistics, which takes 1
+ * ms. Undefined if the queue does not exist (yet). For a quorum queue the node contacts the other
+ * members, which takes 2 s if one does not respond.
+ */
+export async function fetchQueueStatus({
+  get,
+  queuePath,
+  machineOf,
+}: ManagementApi): Promise<QueueStatus | undefined> {
+  const found = await get(`queues/${queuePath}?disable_stats=true`);
+  if (found === undefined) return undefined;
+  const queue = queueSchema.parse(found);
+  if (queue.leader !== undefined) {
+    const online = queue.online.map(machineOf);
+    return {
+      leader: machineOf(queue.leader),
+      copies: online,
+      synchronised: online,
+      voters: queue.members.length,
+      isMirrored: false,
+    };
+  }
+  const leader = machineOf(queue.node ?? '');
+  const synchronised = queue.synchronised_slave_nodes.map(machineOf);
+  return {
+    leader,
+    copies: [leader, ...(queue.slave_nodes ?? []).map(machineOf)],
+    synchronised: [leader, ...synchronised],
+    voters: 0,
+    isMirrored: queue.slave_nodes !== undefined,
+  };
+}
+
+/**
+ * Reads the cluster's state from this node. The node contacts the others, and may wait for an
+ * unresponsive one.
+ */
+export async function fetchClusterStatus({
+  get,
+  machineOf,
+}: ManagementApi): Promise<ClusterStatus> {
+  const found = await get('nodes?columns=name,running,partitions,type');
+  const nodes = nodesSchema.parse(found);
+  const ram = nodes.filter(({ type }) => type === 'ram').map(({ name }) => machineOf(name));
+  return {
+    ...(ram.length > 0 && { ram }),
+    running: nodes.filter(({ running }) => running).map(({ name }) => machineOf(name)),
+    partitioned: [...new Set(nodes.flatMap(({ partitions }) => partitions.map(machineOf)))],
+  };
+}

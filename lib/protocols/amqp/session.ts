@@ -1,0 +1,129 @@
+import type { GetMessage } from 'amqplib';
+import type { Host } from '../../core/cluster/machine.ts';
+import type { Json } from '../../core/history/format/values.ts';
+import type { Operation, Outcome } from '../../core/model/system.ts';
+import type { Session } from '../failover-client.ts';
+import { type Amqp, type AmqpLogin, connectAmqp } from './connection.ts';
+import { classify, Refused, Returned } from './errors.ts';
+
+/** How many messages a consumer fetches before it acknowledges them. */
+const BATCH = 10;
+
+/** A publisher and consumer on one connection. */
+export async function openSession(
+  machine: Host,
+  withinMs: number,
+  kib = 0,
+  login?: AmqpLogin,
+): Promise<Session> {
+  const amqp = await connectAmqp(machine, withinMs, login);
+  return {
+    get broken() {
+      return amqp.lost !== undefined;
+    },
+    destroy: amqp.destroy,
+    execute: (operation) => execute(amqp, machine, operation, kib),
+  };
+}
+
+async function execute(
+  amqp: Amqp,
+  machine: Host,
+  { f, value }: Operation,
+  kib: number,
+): Promise<Outcome> {
+  if (f === 'receive') return receive(amqp, machine);
+  const { exchange, queue: key } = amqp;
+  return publish(amqp, machine, { id: Number(value), exchange, key, kib });
+}
+
+/** A numbered message, and where it is sent. */
+export interface Message {
+  readonly id: number;
+  readonly exchange: string;
+  readonly key: string;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
+  readonly kib?: number;
+}
+
+/**
+ * Publishes a message, and classifies the broker's answer. After a nack it opens a new channel. In RabbitMQ 3.10, a
+ * channel whose first message is for the dead leader of a quorum queue keeps asking that node, and nacks every message.
+ */
+export async function publish(amqp: Amqp, machine: Host, message: Message): Promise<Outcome> {
+  try {
+    await send(amqp, message);
+    return { type: 'ok', machine: machine.name };
+  } catch (thrown) {
+    const reason = reasonOf(thrown, amqp);
+    if (reason instanceof Refused) await amqp.renewChannel();
+    return { ...classify(reason), machine: machine.name };
+  }
+}
+
+/**
+ * When a channel closes, a pending operation gets only a generic error. The reason is on the
+ * channel.
+ */
+const reasonOf = (thrown: unknown, { lost }: Amqp): unknown =>
+  lost !== undefined && 'code' in lost ? lost : thrown;
+
+/**
+ * Publishes a persistent, mandatory message. It is confirmed by every queue that received it, or
+ * returned if none did.
+ */
+function send(
+  { channel }: Amqp,
+  { id: value, exchange, key, headers, kib = 0 }: Message,
+): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const returned = () => reject(new Returned(`no queue received message ${value}`));
+    channel.once('return', returned);
+    channel.publish(
+      exchange,
+      key,
+      Buffer.from(`${value}`.padEnd(kib * 1_024)),
+      { persistent: true, mandatory: true, ...(headers && { headers }) },
+      (error: unknown) => {
+        channel.off('return', returned);
+        if (error === null || error === undefined) resolve();
+        else reject(refusalOf(error, value));
+      },
+    );
+  });
+}
+
+/** The driver uses the same error type for a nack and for a closed channel. */
+const refusalOf = (error: unknown, value: number): unknown =>
+  error instanceof Error && error.message === 'message nacked'
+    ? new Refused(`the broker nacked message ${value}`)
+    : error;
+
+/**
+ * Fetches up to one batch of messages and acknowledges them together. The result is empty if the
+ * queue is. After an earlier error the messages were definitely not acknowledged, and are requeued.
+ */
+async function receive(amqp: Amqp, { name: machine }: Host): Promise<Outcome> {
+  const messages: GetMessage[] = [];
+  try {
+    while (messages.length < BATCH) {
+      const message = await amqp.channel.get(amqp.queue, { noAck: false });
+      if (message === false) break;
+      messages.push(message);
+    }
+    const last = messages.at(-1);
+    if (last !== undefined) amqp.channel.ack(last, true);
+    return { type: 'ok', machine, value: messages.map(deliveryOf) };
+  } catch (thrown) {
+    const { error } = classify(reasonOf(thrown, amqp));
+    return { type: 'fail', error, machine, value: messages.map(deliveryOf) };
+  }
+}
+
+const deliveryOf = (message: GetMessage): Json => ({
+  value: numberIn(message),
+  redelivered: message.fields.redelivered,
+});
+
+/** The number that a message carries. */
+export const numberIn = ({ content }: Pick<GetMessage, 'content'>): number => Number(content);

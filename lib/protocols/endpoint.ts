@@ -1,0 +1,36 @@
+import { Agent } from 'node:http';
+import { connect, type Socket } from 'node:net';
+import { type ConnectionOptions, connect as connectTls } from 'node:tls';
+import type { Host } from '../core/cluster/machine.ts';
+
+/** The host and port that a client connects to. */
+export interface Endpoint extends Host {
+  readonly port: number;
+  /** Absent for a connection without TLS. */
+  readonly tls?: ConnectionOptions | undefined;
+}
+
+/** Starts to connect. The socket emits `readyEvent` when it can be used. */
+export function connectTo({ address: host, port, tls }: Endpoint): {
+  readonly socket: Socket;
+  readonly readyEvent: string;
+} {
+  return tls === undefined
+    ? { socket: connect({ host, port, noDelay: true }), readyEvent: 'connect' }
+    : { socket: connectTls({ ...tls, host, port }).setNoDelay(), readyEvent: 'secureConnect' };
+}
+
+/** An HTTP agent that keeps its connections to one endpoint, with or without TLS. */
+export class EndpointAgent extends Agent {
+  readonly #endpoint: Endpoint;
+
+  /** @param idleMs after which it closes an unused connection */
+  constructor(endpoint: Endpoint, idleMs: number) {
+    super({ keepAlive: true, timeout: idleMs });
+    this.#endpoint = endpoint;
+  }
+
+  override createConnection(): Socket {
+    return connectTo(this.#endpoint).socket;
+  }
+}

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest';
+import type { Host } from '../core/cluster/machine.ts';
+import type { Outcome } from '../core/model/system.ts';
+import { virtualClock } from '../platforms/simulated/virtual-clock.ts';
+import { openFailoverClient, type Session } from './failover-client.ts';
+
+const machines: readonly Host[] = ['a', 'b'].map((name) => ({ name, address: name }));
+const add = { f: 'add', value: 1 };
+
+/** A client on a virtual clock whose machines respond as given, and a record of its connections. */
+function clientOf(answers: Readonly<Record<string, () => Promise<Outcome>>>) {
+  const clock = virtualClock();
+  const connections: string[] = [];
+  const connect = async ({ name }: Host): Promise<Session> => {
+    connections.push(`${name} at ${clock.now()}`);
+    const answer = answers[name];
+    if (answer === undefined) throw new Error(`${name} refuses`);
+    return { broken: false, destroy: () => undefined, execute: answer };
+  };
+  const client = openFailoverClient({ clock, machines, timeoutMs: 1_000, backOffMs: 100, connect });
+  return { clock, lane: client, connections };
+}
+
+const ok = async (): Promise<Outcome> => ({ type: 'ok', machine: 'b' });
+const never = () => new Promise<Outcome>(() => undefined);
+
+test('the client tries the next host if one refuses the connection', async () => {
+  const { clock, lane, connections } = clientOf({ b: ok });
+  expect(await clock.run(() => lane.invoke(add))).toMatchObject({ type: 'ok' });
+  expect(connections).toEqual(['a at 0', 'b at 100']);
+});
+
+test('an operation that was sent and got no response may have happened', async () => {
+  const { clock, lane } = clientOf({ a: never });
+  expect(await clock.run(() => lane.invoke(add))).toMatchObject({
+    type: 'info',
+    error: { code: 'NO_ANSWER' },
+  });
+});
+
+test('an operation that never had a connection certainly did not happen', async () => {
+  const { clock, lane } = clientOf({});
+  expect(await clock.run(() => lane.invoke(add))).toMatchObject({
+    type: 'fail',
+    error: { code: 'NOT_SENT' },
+  });
+});
+
+test('an operation that is stuck on one host makes the client move to the next host only once', async () => {
+  const { clock, lane, connections } = clientOf({ a: never, b: ok });
+  const outcomes = await clock.run(() =>
+    Promise.all([add, add, add].map((one) => lane.invoke(one))),
+  );
+  expect(outcomes.map(({ type }) => type)).toEqual(['info', 'fail', 'fail']);
+  expect(await clock.run(() => lane.invoke(add))).toMatchObject({ type: 'ok' });
+  expect(connections).toEqual(['a at 0', 'b at 1000']);
+});

@@ -1,0 +1,120 @@
+import type { Clock } from '../core/async/clock.ts';
+import { FifoLock } from '../core/async/fifo-lock.ts';
+import { Latch } from '../core/async/latch.ts';
+import { within } from '../core/async/within.ts';
+import type { Client, Operation, Outcome } from '../core/model/system.ts';
+
+/** One connection from a client to one machine. */
+export interface Session {
+  /** Never rejects. The system classifies the driver's errors as outcomes. */
+  execute(operation: Operation): Promise<Outcome>;
+  /** Whether the connection is unusable, because it is lost or its server is not serving. */
+  readonly broken: boolean;
+  /** Closes immediately, even with an operation in flight. */
+  destroy(): void;
+}
+
+export interface FailoverClientSettings<M> {
+  readonly clock: Clock;
+  /** In order of preference. The client tries them in turn, and starts over after the last. */
+  readonly machines: readonly M[];
+  /** The timeout for queueing and connecting. It starts again for the response. */
+  readonly timeoutMs: number;
+  /** Pause after a connection failed. */
+  readonly backOffMs: number;
+  /** Rejects if the machine does not accept the client. */
+  readonly connect: (machine: M, withinMs: number) => Promise<Session>;
+}
+
+/**
+ * A client that behaves like that of a typical service. It has one connection and one operation in
+ * flight. It moves to the next host in the list if the connection is lost or a response times out.
+ *
+ * An operation that was never sent is `fail`. One that was sent and got no response is `info`.
+ * Queued operations do not shorten the timeout of a stuck one, or every outage would cause a
+ * reconnect storm.
+ */
+export function openFailoverClient<M>({
+  clock,
+  machines,
+  timeoutMs,
+  backOffMs,
+  connect,
+}: FailoverClientSettings<M>): Client {
+  if (machines.length === 0) throw new RangeError('a client needs at least one machine');
+  const closing = new AbortController();
+  let attempts = 0;
+  let session: Latch<Session> | undefined;
+  const turns = new FifoLock();
+
+  const nextSession = async (): Promise<Session> => {
+    for (;;) {
+      closing.signal.throwIfAborted();
+      const machine = machines[attempts % machines.length];
+      attempts += 1;
+      if (machine === undefined) throw new RangeError(`no machine for attempt ${attempts}`);
+      try {
+        return await connect(machine, timeoutMs);
+      } catch {
+        await clock.sleep(backOffMs, closing.signal);
+      }
+    }
+  };
+  const begin = (): Latch<Session> => {
+    const latch = new Latch<Session>();
+    nextSession().then(
+      (found) => {
+        if (closing.signal.aborted) found.destroy();
+        else latch.open(found);
+      },
+      () => 'the client is closed',
+    );
+    return latch;
+  };
+  const drop = (lost: Session): void => {
+    lost.destroy();
+    session = undefined;
+  };
+
+  const execute = async (operation: Operation, giveUpAt: number): Promise<Outcome> => {
+    session ??= begin();
+    const found = await session.wait(clock, giveUpAt - clock.now());
+    if (found === 'late') return notSent('no connection');
+    const { value: current } = found;
+    if (current.broken) {
+      drop(current);
+      return execute(operation, giveUpAt);
+    }
+    const answer = await within(clock, timeoutMs, current.execute(operation));
+    if (answer === 'late' || current.broken) drop(current);
+    return answer === 'late' ? noAnswer(timeoutMs) : answer.value;
+  };
+
+  return {
+    invoke: async (operation) => {
+      const giveUpAt = clock.now() + timeoutMs;
+      if (!(await turns.take(clock, timeoutMs))) {
+        return notSent('the operations before it took too long');
+      }
+      try {
+        return await execute(operation, giveUpAt);
+      } finally {
+        turns.pass();
+      }
+    },
+    [Symbol.asyncDispose]: async () => {
+      closing.abort();
+      session?.value?.destroy();
+    },
+  };
+}
+
+const notSent = (why: string): Outcome => ({
+  type: 'fail',
+  error: { code: 'NOT_SENT', message: `given up before it was sent: ${why}` },
+});
+
+const noAnswer = (timeoutMs: number): Outcome => ({
+  type: 'info',
+  error: { code: 'NO_ANSWER', message: `no answer within ${timeoutMs} ms` },
+});

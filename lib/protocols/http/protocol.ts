@@ -1,0 +1,93 @@
+import { codeOf, messageOf } from '../../core/errors/errors.ts';
+import type { Outcome } from '../../core/model/system.ts';
+import { firstOf, rotated, type Server } from '../../deployment/directory.ts';
+import type { OptionsOf } from '../../deployment/options.ts';
+import { openFailoverClient, type Session } from '../failover-client.ts';
+import { allUp, CONTAINER_POLL_MS, watchContainers } from '../polling.ts';
+import { CONNECT_WITHIN_MS, type Members, type Protocol } from '../protocol.ts';
+import { connectHttp, type HttpConnection } from './connection.ts';
+
+const BACK_OFF_MS = 50;
+
+/** Retry sooner than the kernel, which retransmits a SYN after one second. */
+const RECONNECT_WITHIN_MS = 500;
+
+/** Long enough for the client to time out first. */
+const ANSWER_WITHIN_MS = 60_000;
+
+/** GET requests. A status below 400 is a success, so a wrong path or password is no pass. */
+export function httpProtocol(
+  members: Members,
+  { user, password, vhost }: OptionsOf<'http'>,
+): Protocol {
+  const { name, nodes, entries, endpointOf, credential } = members;
+  const login =
+    user === undefined ? undefined : `${credential(user)}:${credential(password ?? '')}`;
+  const headers = {
+    ...(login !== undefined && { authorization: `Basic ${Buffer.from(login).toString('base64')}` }),
+    ...(vhost !== undefined && { host: credential(vhost) }),
+  };
+  return {
+    logIn: async (server, inRun) =>
+      (await connectHttp(endpointOf(server, inRun), CONNECT_WITHIN_MS)).destroy(),
+    watch: watchContainers(name, 'none'),
+    minPollIntervalMs: CONTAINER_POLL_MS,
+    redundancy: allUp,
+    roles: [],
+    vocabularies: {
+      requests: {
+        prepare: async () => undefined,
+        open: (machines, { clock, lane, timeoutMs }) =>
+          openFailoverClient({
+            clock,
+            timeoutMs,
+            backOffMs: BACK_OFF_MS,
+            machines: rotated(entries.length > 0 ? entries : nodes, lane),
+            connect: async (server, withinMs) => {
+              const endpoint = endpointOf(server, firstOf(machines));
+              return sessionOn(
+                await connectHttp(endpoint, Math.min(withinMs, RECONNECT_WITHIN_MS)),
+                server,
+                headers,
+              );
+            },
+          }),
+      },
+    },
+  };
+}
+
+const sessionOn = (
+  connection: HttpConnection,
+  { machine, host, port }: Server,
+  given: Readonly<Record<string, string>>,
+): Session => ({
+  get broken() {
+    return connection.closed;
+  },
+  destroy: connection.destroy,
+  execute: async ({ value: path }): Promise<Outcome> => {
+    const headers = { host: port === 80 || port === 443 ? host : `${host}:${port}`, ...given };
+    try {
+      const { status } = await connection.ask(
+        { path: String(path ?? '/'), headers },
+        ANSWER_WITHIN_MS,
+      );
+      const value = { backend: null, status };
+      if (status < 400) return { type: 'ok', machine, value };
+      return {
+        type: 'info',
+        machine,
+        value,
+        error: { code: `HTTP_${status}`, message: `the server answers with status ${status}` },
+      };
+    } catch (thrown) {
+      connection.destroy();
+      return {
+        type: 'info',
+        error: { code: codeOf(thrown), message: messageOf(thrown) },
+        value: { backend: null, status: null },
+      };
+    }
+  },
+});

@@ -1,0 +1,92 @@
+import mysql, {
+  type Connection,
+  type ConnectionOptions,
+  type QueryOptions,
+  type RowDataPacket,
+} from 'mysql2';
+import type { Host } from '../../core/cluster/machine.ts';
+
+/** MariaDB's client port. */
+export const SQL_PORT = 3306;
+
+/** The account that the images create. */
+export const account = { user: 'blackstart', password: 'blackstart', database: 'blackstart' };
+
+/** The administrator in the images of replication and of MySQL. Unlike `account`, it may write to a read-only server. */
+export const admin = { user: 'admin', password: 'admin', database: account.database };
+
+export type Login = ConnectionOptions;
+
+/** A connection to one MariaDB server. It rejects with the driver's own errors. */
+export interface Sql {
+  /** Rows as arrays of column values. */
+  query(text: string, values?: readonly (string | number)[]): Promise<readonly unknown[][]>;
+  /** Whether the connection is lost. */
+  readonly lost: boolean;
+  /** Closes at once, even if a query is in progress. */
+  destroy(): void;
+}
+
+/** A connection that can also return rows with the names of their columns. */
+export interface SqlConnection extends Sql {
+  records(text: string): Promise<readonly Readonly<Record<string, unknown>>[]>;
+}
+
+/** Connects and logs in, or rejects within the time given. `login` replaces our images' account and port. */
+export function connectSql(
+  host: Host,
+  withinMs: number,
+  login: Login = account,
+): Promise<SqlConnection> {
+  const connection = mysql.createConnection({
+    host: host.address,
+    port: SQL_PORT,
+    ...login,
+    connectTimeout: withinMs,
+    // No statement is prepared here, and by default the driver allocates room for 16,000 per
+    // connection.
+    maxPreparedStatements: 1,
+  });
+  let lost = false;
+  const noteLoss = (error: unknown): never => {
+    lost ||= isFatal(error);
+    throw error;
+  };
+  return new Promise((resolve, reject) => {
+    const late = setTimeout(() => {
+      connection.destroy();
+      reject(new Error(`${host.name}: no login within ${withinMs} ms`));
+    }, withinMs);
+    connection.on('error', (error) => {
+      lost = true;
+      clearTimeout(late);
+      reject(error);
+    });
+    connection.once('connect', () => {
+      clearTimeout(late);
+      resolve({
+        query: (sql, values = []) =>
+          query<RowDataPacket[]>(connection, { sql, values: [...values], rowsAsArray: true }).catch(
+            noteLoss,
+          ),
+        records: (sql) => query<RowDataPacket>(connection, { sql }).catch(noteLoss),
+        get lost() {
+          return lost;
+        },
+        destroy: () => connection.destroy(),
+      });
+    });
+  });
+}
+
+/** Whether the connection broke. The driver reports this only to the query in progress. */
+const isFatal = (error: unknown): boolean =>
+  error instanceof Error && 'fatal' in error && error.fatal === true;
+
+function query<Row>(connection: Connection, options: QueryOptions): Promise<readonly Row[]> {
+  return new Promise((resolve, reject) => {
+    connection.query(options, (error, rows) =>
+      error === null ? resolve(rows as Row[]) : reject(error),
+    );
+  });
+}

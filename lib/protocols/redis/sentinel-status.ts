@@ -1,0 +1,53 @@
+import type { Host } from '../../core/cluster/machine.ts';
+import type { Fact } from '../../core/history/format/values.ts';
+import { MASTER } from '../../systems/redis/constants.ts';
+import type { Connection } from './connection.ts';
+import { type Facts, nameAt, pairs } from './info.ts';
+
+/** A sentinel's view: the primary, and the other sentinels and replicas that it knows. */
+export interface SentinelStatus {
+  readonly master: Facts;
+  readonly sentinels: readonly Facts[];
+  readonly replicas: readonly Facts[];
+}
+
+export async function fetchSentinelStatus(
+  connection: Connection,
+  group: string = MASTER,
+): Promise<SentinelStatus> {
+  const [master, sentinels, replicas] = await Promise.all([
+    connection.call('SENTINEL', 'MASTER', group),
+    connection.call('SENTINEL', 'SENTINELS', group),
+    connection.call('SENTINEL', 'REPLICAS', group),
+  ]);
+  return { master: factsOf(master), sentinels: listOf(sentinels), replicas: listOf(replicas) };
+}
+
+const factsOf = (answer: unknown): Facts =>
+  pairs(Array.isArray(answer) ? answer.map((one) => String(one)) : []);
+
+/** Parses a sentinel's list of instances. */
+export const listOf = (answer: unknown): readonly Facts[] =>
+  Array.isArray(answer) ? answer.map(factsOf) : [];
+
+/**
+ * Converts a sentinel's view to observation facts. `opinion` is undefined if the sentinel did not
+ * respond.
+ */
+export function sentinelFacts(
+  opinion: SentinelStatus | undefined,
+  all: readonly Host[],
+): Readonly<Record<string, Fact>> {
+  if (opinion === undefined) return { sentinel: 'no answer' };
+  const { master, sentinels, replicas } = opinion;
+  return {
+    sentinel: nameAt(master['ip'], all),
+    epoch: Number(master['config-epoch']),
+    masterFlags: master['flags'] ?? '',
+    seesSentinels: sentinels.filter(isUp).length,
+    seesReplicas: replicas.filter(isUp).length,
+  };
+}
+
+/** `master_down` is another sentinel's last opinion of the primary, which Valkey keeps after a failover. */
+export const isUp = ({ flags = '' }: Facts): boolean => !/\b[so]_down|disconnected/.test(flags);

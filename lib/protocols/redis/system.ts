@@ -1,0 +1,278 @@
+import { monotonicClock } from '../../core/async/clock.ts';
+import { within } from '../../core/async/within.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import type { DataModel, Observation, Watcher } from '../../core/model/system.ts';
+import { firstOf, rotated, type Server, serverAt, serverOn } from '../../deployment/directory.ts';
+import type { OptionsOf } from '../../deployment/options.ts';
+import { type RedisAccess, sessionOn } from '../../systems/redis/access.ts';
+import { openFailoverClient } from '../failover-client.ts';
+import { allUp, pollOver } from '../polling.ts';
+import { CONNECT_WITHIN_MS, LoginRefused, type Members, type Protocol } from '../protocol.ts';
+import { type Connection, connectRedis, text } from './connection.ts';
+import { parseInfo } from './info.ts';
+import { NO_SERVER, redisRedundancy } from './redundancy.ts';
+import { redisRegister } from './register.ts';
+import { fetchSentinelStatus, isUp, listOf, sentinelFacts } from './sentinel-status.ts';
+import { fetchMinReplicas, observationOf } from './server-status.ts';
+import { redisSet } from './set.ts';
+
+const BACK_OFF_MS = 100;
+
+/** The timeout for a sentinel, and for the primary that it reports. */
+const SILENT_MS = 400;
+
+type Connect = (server: Server, inRun: Host, withinMs: number) => Promise<Connection>;
+
+/** Redis and Valkey with one primary. Clients find it through Sentinel, a proxy, or by trying each server. */
+export function redisProtocol(members: Members, options: OptionsOf<'redis'>): Protocol {
+  const { name, nodes, sentinels } = members;
+  const { connect, user } = redisAccountOf(members, options);
+  const groupOf = async (sentinel: Connection): Promise<string> =>
+    options.master ?? listOf(await sentinel.call('SENTINEL', 'MASTERS'))[0]?.['name'] ?? '';
+  const access = redisAccess(members, connect, groupOf);
+  const grant = (commands: string) => `run ACL SETUSER ${user} ${commands}`;
+  const explained = (model: DataModel): DataModel => ({
+    ...model,
+    keeps: (machine) => nodes.some((node) => node.machine === machine),
+    ...(model.readAll && {
+      readAll: (machine) =>
+        (model.readAll?.(machine) ?? Promise.resolve([])).catch((error: unknown) => {
+          throw isForbidden(error)
+            ? new Error(`${messageOf(error)}; ${grant('+info +lrange ~elements')}`)
+            : error;
+        }),
+    }),
+  });
+  let isInfoHidden = false;
+  const use = async <T>(
+    server: Server,
+    inRun: Host,
+    work: (connection: Connection) => Promise<T>,
+  ): Promise<T> => {
+    const connection = await connect(server, inRun, CONNECT_WITHIN_MS);
+    return work(connection).finally(connection.destroy);
+  };
+  return {
+    logIn: (server, inRun) =>
+      use(server, inRun, async (connection) => {
+        await connection.call('PING');
+      }).catch((error: unknown) => {
+        if (isForbidden(error)) return;
+        throw /^(WRONGPASS|NOAUTH|DENIED|ERR AUTH|ERR invalid password|ERR Client sent AUTH)/.test(
+          messageOf(error),
+        )
+          ? new LoginRefused(messageOf(error))
+          : error;
+      }),
+    inspect: async (machines) => {
+      const info = await use(firstOf(nodes), firstOf(machines), (connection) =>
+        connection.call('INFO', 'cluster'),
+      ).catch((error: unknown) => {
+        if (!isForbidden(error)) throw error;
+      });
+      isInfoHidden = info === undefined;
+      if (!String(info).includes('cluster_enabled:1')) return;
+      throw new UsageError(`${name}: expected a primary with replicas, found Redis Cluster`, {
+        hint: 'Test it with your own client; see docs/compose-client.md.',
+      });
+    },
+    notes: () =>
+      isInfoHidden
+        ? [
+            `the roles and the redundancy of ${name} are unknown, because ${user} may not run INFO; ${grant('+info')}`,
+          ]
+        : [],
+    watch: (machine) => {
+      const [server, sentinel] = [nodes, sentinels].map((all) =>
+        all.find((one) => one.machine === machine.name),
+      );
+      const poll = (own: Server, ask: (connection: Connection) => Promise<Observation>) =>
+        pollOver((withinMs) => connect(own, machine, withinMs), ask);
+      return bothOf(
+        server && poll(server, (connection) => observeServer(connection, server, nodes)),
+        sentinel &&
+          poll(sentinel, async (connection) =>
+            observeSentinel(connection, await groupOf(connection), members),
+          ),
+      );
+    },
+    redundancy: (observations) =>
+      isInfoHidden ? allUp(observations) : redisRedundancy(observations),
+    vocabularies: { set: explained(redisSet(access)), register: explained(redisRegister(access)) },
+  };
+}
+
+const isForbidden = (error: unknown): boolean => messageOf(error).startsWith('NOPERM');
+
+export function redisAccountOf(
+  { credential, endpointOf, sentinels }: Members,
+  options: OptionsOf<'redis'>,
+): { readonly user: string; readonly connect: Connect } {
+  const { user, password, sentinelPassword } = options;
+  const ofServers = [user, password].flatMap((one) => (one === undefined ? [] : credential(one)));
+  const ofSentinels =
+    sentinelPassword === undefined ? [] : [credential(sentinelPassword, sentinels)];
+  return {
+    user: user === undefined ? 'default' : credential(user),
+    connect: async (server, inRun, withinMs) => {
+      const { address: host, port, tls } = endpointOf(server, inRun);
+      const connection = await connectRedis(
+        { host, port, enableReadyCheck: false, ...(tls && { tls }) },
+        withinMs,
+      );
+      const login = sentinels.includes(server) ? ofSentinels : ofServers;
+      if (login.length === 0) return connection;
+      // The driver would report a wrong password only as a closed connection.
+      return orDestroy(connection, withinMs, () => connection.call('AUTH', ...login)).then(
+        () => connection,
+      );
+    },
+  };
+}
+
+/** Runs `work`, and closes the connection if that fails or takes too long. */
+export async function orDestroy<T>(
+  connection: Connection,
+  withinMs: number,
+  work: () => Promise<T>,
+): Promise<T> {
+  try {
+    const answer = await within(monotonicClock, withinMs, work());
+    if (answer !== 'late') return answer.value;
+    throw new Error(`no response within ${withinMs} ms`);
+  } catch (error) {
+    connection.destroy();
+    throw error;
+  }
+}
+
+function redisAccess(
+  { nodes, sentinels, entries }: Members,
+  connect: Connect,
+  groupOf: (sentinel: Connection) => Promise<string>,
+): RedisAccess {
+  const nodeAt = (host: string): Server => {
+    const node = serverAt(nodes, host);
+    if (node !== undefined) return node;
+    throw new Error(`expected the name or address of a node as the primary, found ${host}`);
+  };
+  const primaryBy = async (sentinel: Server, inRun: Host): Promise<Server> => {
+    const connection = await connect(sentinel, inRun, SILENT_MS);
+    const reply = await orDestroy(connection, SILENT_MS, async () =>
+      connection.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', await groupOf(connection)),
+    );
+    connection.destroy();
+    return nodeAt(String(Array.isArray(reply) ? reply[0] : reply));
+  };
+  const servers = [entries, sentinels].find(({ length }) => length > 0) ?? nodes;
+  return {
+    open: (machines, { clock, lane, timeoutMs }, execute) =>
+      openFailoverClient({
+        clock,
+        timeoutMs,
+        backOffMs: BACK_OFF_MS,
+        machines: rotated(servers, lane),
+        connect: async (asked, withinMs) => {
+          const inRun = firstOf(machines);
+          const server = servers === sentinels ? await primaryBy(asked, inRun) : asked;
+          const connection = await connect(
+            server,
+            inRun,
+            servers === sentinels ? SILENT_MS : withinMs,
+          );
+          // As drivers do, so that a replica serves no reads. The user may not be allowed to ask.
+          await orDestroy(connection, withinMs, async () => {
+            const role = await connection
+              .call('ROLE')
+              .catch((error: unknown) =>
+                error instanceof Error && error.name === 'ReplyError' ? [] : Promise.reject(error),
+              );
+            if (Array.isArray(role) && role[0] === 'slave')
+              throw new Error(`${server.id} is a replica`);
+          });
+          return sessionOn(connection, server.machine, execute);
+        },
+      }),
+    connect: (machine, withinMs) => connect(serverOn(nodes, machine), machine, withinMs),
+    connectPrimary: async (machine, { host }, withinMs) => connect(nodeAt(host), machine, withinMs),
+  };
+}
+
+/** Every name and address of the nodes, in the form in which the status of our own image is read. */
+const hostsOf = (nodes: readonly Server[]): readonly Host[] =>
+  nodes.flatMap(({ machine: name, aliases }) =>
+    aliases
+      .filter((alias) => serverAt(nodes, alias) !== undefined)
+      .map((address) => ({ name, address })),
+  );
+
+async function observeServer(
+  connection: Connection,
+  { machine, address }: Server,
+  nodes: readonly Server[],
+): Promise<Observation> {
+  try {
+    // Before Redis 7, INFO takes only one section.
+    const [replication, persistence, replicasWanted] = await Promise.all([
+      connection.call('INFO', 'replication'),
+      connection.call('INFO', 'persistence'),
+      fetchMinReplicas(connection),
+    ]);
+    const info = { ...parseInfo(text(replication)), ...parseInfo(text(persistence)) };
+    const observed = observationOf(
+      { info, replicasWanted },
+      { name: machine, address },
+      hostsOf(nodes),
+    );
+    return { ...observed, members: [...new Set(observed.members)] };
+  } catch (error) {
+    if (!isForbidden(error)) throw error;
+    return { reachable: true, role: 'unknown', members: [], state: {} };
+  }
+}
+
+async function observeSentinel(
+  connection: Connection,
+  group: string,
+  { nodes, sentinels }: Members,
+): Promise<Observation> {
+  const status = await fetchSentinelStatus(connection, group);
+  const primary = serverAt(nodes, status.master['ip'] ?? '');
+  // A sentinel may know one server twice: by its name and by its address, or at an old port.
+  const once = (all: typeof status.replicas, among: readonly Server[]) => {
+    const known = all
+      .filter(isUp)
+      .map((one) => [serverAt(among, one['ip'] ?? '') ?? one['ip'], one] as const);
+    return [...new Map(known.filter(([server]) => server !== primary)).values()];
+  };
+  const distinct = {
+    ...status,
+    replicas: once(status.replicas, nodes),
+    sentinels: once(status.sentinels, sentinels),
+  };
+  return {
+    reachable: true,
+    role: 'none',
+    members: [],
+    state: sentinelFacts(distinct, hostsOf(nodes)),
+  };
+}
+
+/** The observation of a machine with a server, a sentinel, or both. */
+const bothOf = (server: Watcher | undefined, sentinel: Watcher | undefined): Watcher => ({
+  observe: async () => {
+    const [own, opinion] = await Promise.all([server?.observe(), sentinel?.observe()]);
+    const facts = opinion?.reachable === false ? sentinelFacts(undefined, []) : opinion?.state;
+    if (own !== undefined) return { ...own, state: { ...own.state, ...facts } };
+    return {
+      reachable: opinion?.reachable === true,
+      role: 'none',
+      members: [],
+      state: { server: NO_SERVER, ...facts },
+    };
+  },
+  [Symbol.asyncDispose]: async () => {
+    await Promise.all([server, sentinel].map((one) => one?.[Symbol.asyncDispose]()));
+  },
+});

@@ -1,0 +1,144 @@
+import { isIP } from 'node:net';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Client, Operation, Outcome, WorkloadClientOptions } from '../../core/model/system.ts';
+import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
+import { type Connection, connectRedis, connectServer } from '../../protocols/redis/connection.ts';
+import { classify } from '../../protocols/redis/errors.ts';
+import { hostAt } from '../../protocols/redis/info.ts';
+import { MASTER, REDIS_PORT, SENTINEL, SENTINEL_PORT } from './constants.ts';
+
+/**
+ * How clients find the primary. `sentinel`: they query the sentinels on every connect, and keep
+ * that connection while it works, as most drivers do. `direct`: they try the servers in order, and
+ * move to the next one when they are rejected.
+ */
+export type ClientMode = 'sentinel' | 'direct';
+
+/** Runs one operation of a data model. Rejects with the driver's errors. */
+export type Execute = (
+  connection: Connection,
+  operation: Operation,
+) => Promise<Pick<Outcome, 'value'>>;
+
+const BACK_OFF_MS = 100;
+
+/** The timeout for a sentinel, and for the primary that it reports. */
+const SILENT_MS = 400;
+
+/** How the data models reach a Redis group. */
+export interface RedisAccess {
+  open(machines: readonly Machine[], options: WorkloadClientOptions, execute: Execute): Client;
+  /** Connects to the server on a machine. */
+  connect(machine: Machine, withinMs: number): Promise<Connection>;
+  /** Connects to the primary that the server on a machine names. */
+  connectPrimary(
+    machine: Machine,
+    primary: { readonly host: string; readonly port: number },
+    withinMs: number,
+  ): Promise<Connection>;
+}
+
+/** Access to the servers of our own image. `know` gives it the machines whose names servers report. */
+export function redisAccess(
+  mode: ClientMode,
+): RedisAccess & { know(machines: readonly Machine[]): void } {
+  let all: readonly Machine[] = [];
+  return {
+    know: (machines) => {
+      all = machines;
+    },
+    open: (machines, options, execute) => openClient(machines, options, { mode, execute }),
+    connect: ({ address }, withinMs) => connectServer(address, REDIS_PORT, withinMs),
+    connectPrimary: (_, { host, port }, withinMs) =>
+      connectServer(addressOf(host, all), port, withinMs),
+  };
+}
+
+/** The names of a run mean nothing to this host's DNS, so it is never asked. */
+function addressOf(place: string, machines: readonly Machine[]): string {
+  const address = hostAt(place, machines)?.address ?? place;
+  if (isIP(address) === 0) throw new Error(`no machine has the name ${place}`);
+  return address;
+}
+
+const openClient = (
+  machines: readonly Machine[],
+  { clock, lane, timeoutMs }: WorkloadClientOptions,
+  { mode, execute }: { readonly mode: ClientMode; readonly execute: Execute },
+): Client =>
+  openFailoverClient({
+    clock,
+    timeoutMs,
+    machines: mode === 'direct' ? machines : rotate(machines.filter(hasSentinel), lane),
+    backOffMs: BACK_OFF_MS,
+    connect: async (machine, withinMs) => {
+      const connection =
+        mode === 'direct'
+          ? await connectServer(machine.address, REDIS_PORT, withinMs)
+          : await connectThroughSentinels(machine, machines, withinMs);
+      return sessionOn(connection, nameOf(connection.address, machines), execute);
+    },
+  });
+
+/** Queries this machine's sentinel first, then the others. */
+const connectThroughSentinels = (
+  first: Machine,
+  machines: readonly Machine[],
+  withinMs: number,
+): Promise<Connection> => {
+  const asked = machines.filter(hasSentinel);
+  return connectRedis(
+    {
+      name: MASTER,
+      sentinels: rotate(asked, asked.indexOf(first)).map(({ address }) => ({
+        host: address,
+        port: SENTINEL_PORT,
+      })),
+      natMap: (key) => {
+        const [host = '', port] = key.split(':');
+        return { host: addressOf(host, machines), port: Number(port) };
+      },
+      // A sentinel that another one names may have a name that no machine has any more.
+      updateSentinels: false,
+      sentinelRetryStrategy: () => null,
+      sentinelCommandTimeout: SILENT_MS,
+      connectTimeout: SILENT_MS,
+    },
+    withinMs,
+  );
+};
+
+export const hasSentinel = ({ services }: Machine): boolean =>
+  services.some(({ name }) => name === SENTINEL);
+
+/** A client's session on an open connection to the server on `machine`. */
+export function sessionOn(connection: Connection, machine: string, execute: Execute): Session {
+  let serves = true;
+  return {
+    get broken() {
+      return connection.lost || !serves;
+    },
+    destroy: connection.destroy,
+    execute: async (operation): Promise<Outcome> => {
+      try {
+        return { type: 'ok', machine, ...(await execute(connection, operation)) };
+      } catch (thrown) {
+        const { type, error, serves: stillServes } = classify(thrown);
+        serves = stillServes;
+        return { type, error, machine };
+      }
+    },
+  };
+}
+
+function nameOf(address: string, machines: readonly Machine[]): string {
+  const found = machines.find((machine) => machine.address === address);
+  if (found === undefined) throw new RangeError(`no machine has the address ${address}`);
+  return found.name;
+}
+
+/** Each client prefers a different sentinel. */
+const rotate = <T>(items: readonly T[], by: number): readonly T[] => {
+  const start = by % items.length;
+  return [...items.slice(start), ...items.slice(0, start)];
+};
