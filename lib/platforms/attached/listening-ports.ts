@@ -1,7 +1,7 @@
 import { readdirSync, readlinkSync } from 'node:fs';
 import { listenersIn } from '../../core/cluster/listening-sockets.ts';
 import { readIfThere } from '../docker/host/read-if-there.ts';
-import { cgroupPaths, hasProcess, type Watched } from './kernel-view.ts';
+import { cgroupPaths, hasProcess, type Watched } from '../docker/machines/kernel-view.ts';
 
 /**
  * The TCP ports that a container's processes listen on, except on loopback. Undefined if this user

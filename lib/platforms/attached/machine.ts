@@ -13,7 +13,7 @@ import type { HelperOptions } from './helper-container.ts';
 import { listeningPorts } from './listening-ports.ts';
 import { type AttachedNetwork, attachedNetwork } from './network.ts';
 import { restore } from './restore.ts';
-import { attachedService } from './service.ts';
+import { attachedService } from '../docker/machines/user-service.ts';
 
 export interface AttachedMachineOptions {
   readonly docker: Docker;

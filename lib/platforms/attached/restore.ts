@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { AttachedService } from '../../core/cluster/attached-project.ts';
 import { statusOf, unlessAlready } from '../docker/api/refusals.ts';
-import { limitAttached, limitsNow, sameLimits } from './limits.ts';
+import { limitAttached, limitsNow, sameLimits } from '../docker/machines/user-limits.ts';
 
 /**
  * Restores a container to its original state: running, not paused, with its original limits.

@@ -21,12 +21,12 @@ import { type NameServers, nameServers } from '../../docker/network/name-servers
 import { hookName, type Mount, projectOf, serviceIn } from '../project/project.ts';
 import type { ContainerPlace } from '../project/rewrite.ts';
 import { planStorage } from '../project/storage.ts';
-import { type AddressBook, addressBook } from './address-book.ts';
+import { type AddressBook, addressBook } from '../../docker/private-network/address-book.ts';
 import type { ProjectImages } from './images.ts';
-import { type Namespace, RESOLVER, startNamespace } from './namespace.ts';
-import type { Listener } from './observers.ts';
+import { type Namespace, RESOLVER, startNamespace } from '../../docker/private-network/namespace.ts';
+import type { Listener } from '../../docker/private-network/observers.ts';
 import { createStorage } from './storage.ts';
-import { type Switch, startSwitch } from './switch.ts';
+import { type Switch, startSwitch } from '../../docker/private-network/switch.ts';
 import { BUSYBOX, TOOLS } from './tools.ts';
 
 export interface HardwareOptions {

@@ -6,16 +6,16 @@ import type { MachineNetwork, NetworkObserver } from '../../../core/cluster/netw
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
-import { cgroupPaths } from '../../attached/kernel-view.ts';
+import { cgroupPaths } from '../../docker/machines/kernel-view.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import { readIfThere } from '../../docker/host/read-if-there.ts';
 import { setSkew } from '../../docker/machines/clock-skew.ts';
 import { destroyConnections, removeAddedAddresses } from '../../docker/machines/forget-network.ts';
 import { type LinkDegrader, machineNetwork } from '../../docker/network/machine-network.ts';
-import type { Namespace } from './namespace.ts';
-import { countReceived } from './received-bytes.ts';
+import type { Namespace } from '../../docker/private-network/namespace.ts';
+import { countReceived } from '../../docker/private-network/received-bytes.ts';
 import type { ProjectService } from './service.ts';
-import type { Switch } from './switch.ts';
+import type { Switch } from '../../docker/private-network/switch.ts';
 
 export interface ProjectMachineOptions extends Pick<Machine, 'data' | 'names'> {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { planNamespaces } from '../project/namespaces.ts';
-import { placeContainers } from '../project/placement.ts';
-import { literalProject } from '../testing/literal-project.ts';
+import { planNamespaces } from '../../compose/project/namespaces.ts';
+import { placeContainers } from '../../compose/project/placement.ts';
+import { literalProject } from '../../compose/testing/literal-project.ts';
 import { type AddressBook, addressBook } from './address-book.ts';
 
 /** `db` and `proxy` share the networks `a` and `b`. The settings are those of `a`, and of `proxy` in `b`. */

@@ -1,8 +1,8 @@
 import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
 import type { Replacement } from '../../../core/cluster/machine.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import type { NameRecord } from '../../docker/network/name-servers.ts';
-import { parseSubnet, sizeOf, toAddress } from '../project/addresses.ts';
+import type { NameRecord } from '../network/name-servers.ts';
+import { parseSubnet, sizeOf, toAddress } from '../../compose/project/addresses.ts';
 
 /** The current names and addresses of a project's namespaces. A replaced machine changes them. */
 export interface AddressBook {

@@ -8,9 +8,9 @@ import type {
   SocketAddress,
   TraceOptions,
 } from '../../../core/cluster/inspector.ts';
-import { demultiplex } from '../../docker/api/demultiplex.ts';
-import type { Agent } from '../../docker/machines/agent.ts';
-import type { HardwareOptions } from './hardware.ts';
+import { demultiplex } from '../api/demultiplex.ts';
+import type { Agent } from '../machines/agent.ts';
+import type { HardwareOptions } from '../../compose/cluster/hardware.ts';
 
 /** A container, with the agent in its network namespace. */
 export interface Inspected {

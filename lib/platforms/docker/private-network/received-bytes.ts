@@ -1,6 +1,6 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { ReceivedBytes, TrafficFilter } from '../../../core/cluster/machine.ts';
-import type { Agent } from '../../docker/machines/agent.ts';
+import type { Agent } from '../machines/agent.ts';
 
 export interface CountOptions extends Omit<TrafficFilter, 'notFrom'> {
   /** The addresses that the namespace was given. */

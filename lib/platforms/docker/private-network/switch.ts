@@ -2,14 +2,14 @@ import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
-import { type Agent, runOrThrow, startAgent } from '../../docker/machines/agent.ts';
-import { cgroupParent } from '../../docker/machines/cgroup-parent.ts';
-import { HARDWARE_SHARES } from '../../docker/machines/cpu-shares.ts';
-import type { Network } from '../../docker/network/create.ts';
-import type { LinkDegrader } from '../../docker/network/machine-network.ts';
-import { PROBE_PORT } from '../../docker/network/observer.ts';
-import { machineAddress } from '../../docker/network/subnet.ts';
-import { harnessAddress } from '../project/addresses.ts';
+import { type Agent, runOrThrow, startAgent } from '../machines/agent.ts';
+import { cgroupParent } from '../machines/cgroup-parent.ts';
+import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
+import type { Network } from '../network/create.ts';
+import type { LinkDegrader } from '../network/machine-network.ts';
+import { PROBE_PORT } from '../network/observer.ts';
+import { machineAddress } from '../network/subnet.ts';
+import { harnessAddress } from '../../compose/project/addresses.ts';
 
 export interface SwitchOptions {
   readonly docker: Docker;

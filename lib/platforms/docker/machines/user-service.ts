@@ -1,20 +1,20 @@
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
-import { type Clock, monotonicClock } from '../../core/async/clock.ts';
-import { ATTACHED_SYSTEM, type AttachedService } from '../../core/cluster/attached-project.ts';
-import type { Service } from '../../core/cluster/service.ts';
-import { HarnessError, UsageError } from '../../core/errors/errors.ts';
-import { serviceStateOf } from '../docker/api/container-state.ts';
-import { demultiplex } from '../docker/api/demultiplex.ts';
-import { exec } from '../docker/api/exec.ts';
-import { PauseLock } from '../docker/api/pause-lock.ts';
-import { pauseWithRetry, statusOf, unlessAlready, unlessEnded } from '../docker/api/refusals.ts';
-import { runUserCommand } from '../docker/api/user-command.ts';
-import { cpuShare } from '../docker/machines/heartbeat.ts';
-import { reach } from '../docker/network/tcp.ts';
+import { type Clock, monotonicClock } from '../../../core/async/clock.ts';
+import { ATTACHED_SYSTEM, type AttachedService } from '../../../core/cluster/attached-project.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { serviceStateOf } from '../api/container-state.ts';
+import { demultiplex } from '../api/demultiplex.ts';
+import { exec } from '../api/exec.ts';
+import { PauseLock } from '../api/pause-lock.ts';
+import { pauseWithRetry, statusOf, unlessAlready, unlessEnded } from '../api/refusals.ts';
+import { runUserCommand } from '../api/user-command.ts';
+import { cpuShare } from './heartbeat.ts';
+import { reach } from '../network/tcp.ts';
 import { hasProcess, memoryLimit, watchFreezer, watchProcess } from './kernel-view.ts';
-import { limitAttached } from './limits.ts';
+import { limitAttached } from './user-limits.ts';
 
 export interface AttachedServiceOptions {
   readonly docker: Docker;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cpuUpdate, sameLimits } from './limits.ts';
+import { cpuUpdate, sameLimits } from './user-limits.ts';
 
 const none = { nanoCpus: 0, cpuQuota: 0, cpuPeriod: 0, memory: 0, memorySwap: 0 };
 const TOTAL = 8 * 2 ** 30;

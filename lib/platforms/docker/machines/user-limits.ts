@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
-import type { ContainerLimits } from '../../core/cluster/attached-project.ts';
-import type { Limits } from '../../core/cluster/service.ts';
-import { ANY_SWAP, updateInAnyState, withoutSwap } from '../docker/machines/limits.ts';
+import type { ContainerLimits } from '../../../core/cluster/attached-project.ts';
+import type { Limits } from '../../../core/cluster/service.ts';
+import { ANY_SWAP, updateInAnyState, withoutSwap } from './limits.ts';
 
 const PERIOD_US = 100_000;
 const NANO = 1e9;

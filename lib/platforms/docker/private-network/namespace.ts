@@ -2,10 +2,10 @@ import type Docker from 'dockerode';
 import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
 import type { Identity, Replacement } from '../../../core/cluster/machine.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
-import { type Agent, currentAgent, startAgent } from '../../docker/machines/agent.ts';
-import { identityOf } from '../../docker/machines/identity.ts';
-import type { NameServers } from '../../docker/network/name-servers.ts';
-import { PROBE_PORT } from '../../docker/network/observer.ts';
+import { type Agent, currentAgent, startAgent } from '../machines/agent.ts';
+import { identityOf } from '../machines/identity.ts';
+import type { NameServers } from '../network/name-servers.ts';
+import { PROBE_PORT } from '../network/observer.ts';
 import type { AddressBook } from './address-book.ts';
 import { helperSettings, ip, type Switch } from './switch.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import type { Clock } from '../../core/async/clock.ts';
-import type { DeathWatch, PulseWatch } from '../../core/cluster/service.ts';
-import { processStat } from '../docker/host/process-stat.ts';
-import { readIfThere } from '../docker/host/read-if-there.ts';
+import type { Clock } from '../../../core/async/clock.ts';
+import type { DeathWatch, PulseWatch } from '../../../core/cluster/service.ts';
+import { processStat } from '../host/process-stat.ts';
+import { readIfThere } from '../host/read-if-there.ts';
 
 /** The process of a container, by its pid on this host. */
 export interface Watched {

@@ -1,7 +1,7 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { NetworkObserver } from '../../../core/cluster/network.ts';
-import type { Agent } from '../../docker/machines/agent.ts';
-import { agentObserver } from '../../docker/network/observer.ts';
+import type { Agent } from '../machines/agent.ts';
+import { agentObserver } from '../network/observer.ts';
 
 /** An agent, and the addresses of its network namespace. */
 export interface Listener {

@@ -5,10 +5,10 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { silent } from '../../../core/async/progress.ts';
 import { compose } from '../../../deployment/topology.ts';
 import { observersOf, probeConnectivity } from '../../../scenario/faults/network/connectivity.ts';
-import { helperRun } from '../../docker/api/labels.ts';
-import { prepare } from '../platform.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
-import { BUSYBOX } from './tools.ts';
+import { helperRun } from '../api/labels.ts';
+import { prepare } from '../../compose/platform.ts';
+import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
+import { BUSYBOX } from '../../compose/cluster/tools.ts';
 
 const PROJECT = `
 services:
