@@ -6,8 +6,11 @@ import { CRASH_LOOP_RESTARTS, exitedError } from '../core/cluster/service-startu
 import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
 import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
-import { LoginRefused, type Members, type Protocol } from '../protocols/protocol.ts';
-import { firstOf, type Server } from './directory.ts';
+import type { Members, ProtocolSystem } from '../protocols/members.ts';
+import { LoginRefused } from '../protocols/members.ts';
+import type { Protocol } from '../protocols/protocol.ts';
+import type { Server } from '../protocols/servers.ts';
+import { firstOf } from '../protocols/servers.ts';
 
 /** A proxy needs a few health checks, and a virtual IP an election, after the nodes are ready. */
 const ENTRY_WITHIN_MS = 30_000;
@@ -15,26 +18,32 @@ const ENTRY_WITHIN_MS = 30_000;
 /** After this time, a refusal is shown. Only one by TLS ends the wait, because a script may create the user much later. */
 const REFUSED_FOR_MS = 15_000;
 
+interface Forming {
+  readonly members: Members;
+  readonly protocol: Protocol;
+  readonly system: ProtocolSystem;
+}
+
 /** Waits until a cluster that Compose has started accepts the credentials, is redundant, and is reachable for clients. */
 export const formOf =
-  (members: Members, protocol: Protocol, withinMs: number): System['form'] =>
+  ({ members, protocol, system }: Forming, withinMs: number): System['form'] =>
   async (machines, options) => {
-    const { name, nodes, sentinels, entries } = members;
+    const { name, nodes, monitors, entries } = members;
     members.follow(machines);
     const services = machines
       .flatMap((machine) => machine.services)
-      .filter(({ system }) => system === name);
+      .filter((service) => service.system === name);
     const waiting = { ...options, services, withinMs, assertAlive: assertAliveSince() };
     const logInAt = (servers: readonly Server[], how: StartupWaitOptions) =>
       allAfterSettled(
         servers.map((server) =>
-          untilLoggedIn(server, firstOf(machines), { members, protocol }, how),
+          untilLoggedIn(server, firstOf(machines), { members, protocol, system }, how),
         ),
       );
     options.progress(`waiting for ${name} to form a cluster`);
-    await logInAt([...nodes, ...sentinels], waiting);
-    await protocol.inspect?.(machines);
-    const { watch, redundancy, redundancyWithoutLoad = redundancy } = protocol;
+    await logInAt([...nodes, ...monitors], waiting);
+    await system.inspect?.(machines);
+    const { watch, redundancy, redundancyWithoutLoad = redundancy } = system;
     await untilRedundant(
       `${name} has full redundancy`,
       machines,
@@ -50,13 +59,15 @@ const TLS_ERROR = /CERT|SIGNATURE|^ERR_SSL_|^HANDSHAKE_(NO_)?SSL/;
 async function untilLoggedIn(
   server: Server,
   inRun: Machine,
-  { members, protocol: { logIn } }: { readonly members: Members; readonly protocol: Protocol },
+  { members, protocol, system: { logIn } }: Forming,
   options: StartupWaitOptions,
 ): Promise<void> {
   if (logIn === undefined) return;
   const { clock, progress } = options;
   const place = `${server.id}:${server.port}`;
-  const keys = members.sentinels.includes(server) ? '`sentinelPassword`' : '`user`, `password`';
+  const keys = members.monitors.includes(server)
+    ? `\`${protocol.monitors?.keys.password}\``
+    : '`user`, `password`';
   let refusal: { readonly since: number; readonly state: string } | undefined;
   const refused = (state: string) =>
     new HarnessError(

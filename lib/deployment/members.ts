@@ -1,32 +1,13 @@
 import type { ComposePlan } from '../core/cluster/compose-plan.ts';
 import { UsageError } from '../core/errors/errors.ts';
-import { amqpProtocol } from '../protocols/amqp/system.ts';
-import { httpProtocol } from '../protocols/http/protocol.ts';
-import { memcachedProtocol } from '../protocols/memcached/protocol.ts';
-import { SQL_PORT } from '../protocols/mysql/connection.ts';
-import { mysqlProtocol } from '../protocols/mysql/system.ts';
-import type { Members, Protocol } from '../protocols/protocol.ts';
-import { redisProtocol } from '../protocols/redis/system.ts';
-import { MEMCACHED_PORT } from '../systems/memcached/names.ts';
-import { AMQP_PORT } from '../systems/rabbitmq/constants.ts';
-import { REDIS_PORT, SENTINEL_PORT } from '../systems/redis/constants.ts';
-import { clientProtocol } from './client/protocol.ts';
+import { protocols } from '../protocols/index.ts';
+import type { Members } from '../protocols/members.ts';
+import type { Ports, SystemOptions } from '../protocols/options.ts';
+import type { Protocol } from '../protocols/protocol.ts';
+import { ownClient } from './client/protocol.ts';
 import { entriesOf, serversOf } from './directory.ts';
-import type { SystemOptions } from './options.ts';
 
-/** The usual port of each protocol, without and with TLS. The harness does not connect to the nodes of a client. */
-export const USUAL_PORTS: Readonly<
-  Record<SystemOptions['protocol'], readonly [plain: number, tls: number]>
-> = {
-  mysql: [SQL_PORT, SQL_PORT],
-  amqp: [AMQP_PORT, 5671],
-  redis: [REDIS_PORT, REDIS_PORT],
-  memcached: [MEMCACHED_PORT, MEMCACHED_PORT],
-  http: [80, 443],
-  client: [0, 0],
-};
-
-export type SystemServers = Pick<Members, 'nodes' | 'sentinels' | 'entries'>;
+export type SystemServers = Pick<Members, 'nodes' | 'monitors' | 'entries'>;
 
 /** The servers that the options of a system name. */
 export function serversOfSystem(
@@ -37,37 +18,25 @@ export function serversOfSystem(
     throw new UsageError('expected at least one service in nodes, found none', {
       hint: 'List the services of the cluster.',
     });
-  if (options.protocol === 'client')
-    return { nodes: serversOf(plan, options.nodes, () => 0), sentinels: [], entries: [] };
-  const { protocol, nodes, tls, through, port } = options;
+  const { nodes, tls, through, port } = options;
+  const { usualPorts, monitors } = protocolOf(options);
+  const given = monitors?.given(options);
   return {
-    nodes: serversOf(plan, nodes, portOf(port, USUAL_PORTS[protocol][tls === undefined ? 0 : 1])),
-    sentinels:
-      protocol === 'redis'
-        ? serversOf(plan, options.sentinels ?? [], portOf(options.sentinelPort, SENTINEL_PORT))
-        : [],
+    nodes: serversOf(plan, nodes, portOf(port, tls ? usualPorts.tls : usualPorts.plain)),
+    monitors: monitors
+      ? serversOf(plan, given?.services ?? [], portOf(given?.port, monitors.usualPort))
+      : [],
     entries: through === undefined ? [] : entriesOf(plan, through),
   };
 }
 
 const portOf =
-  (given: number | Readonly<Record<string, number>> | undefined, usual: number) =>
+  (given: Ports | undefined, usual: number) =>
   (service: string): number =>
     (typeof given === 'object' ? given[service] : given) ?? usual;
 
-export function protocolOf(members: Members, options: SystemOptions): Protocol {
-  switch (options.protocol) {
-    case 'mysql':
-      return mysqlProtocol(members, options);
-    case 'amqp':
-      return amqpProtocol(members, options);
-    case 'redis':
-      return redisProtocol(members, options);
-    case 'memcached':
-      return memcachedProtocol(members);
-    case 'http':
-      return httpProtocol(members, options);
-    case 'client':
-      return clientProtocol(members, options);
-  }
+export function protocolOf({ protocol }: SystemOptions): Protocol {
+  const found = [...protocols, ownClient].find(({ name }) => name === protocol);
+  if (found === undefined) throw new RangeError(`there is no protocol ${protocol}`);
+  return found;
 }

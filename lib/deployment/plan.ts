@@ -13,10 +13,12 @@ import {
 } from '../platforms/compose/project/placement.ts';
 import { readProject } from '../platforms/compose/project/read.ts';
 import { credentialOf, type Reference } from '../platforms/compose/project/secrets.ts';
-import type { Members } from '../protocols/protocol.ts';
-import { endpoints, type Server } from './directory.ts';
-import { type SystemServers, serversOfSystem } from './members.ts';
-import { type ComposeOptions, type SystemOptions, whyNoReference } from './options.ts';
+import type { Members } from '../protocols/members.ts';
+import type { SystemOptions } from '../protocols/options.ts';
+import type { Server } from '../protocols/servers.ts';
+import { endpoints } from './directory.ts';
+import { protocolOf, type SystemServers, serversOfSystem } from './members.ts';
+import { type ComposeOptions, whyNoReference } from './options.ts';
 import { planScript } from './script.ts';
 
 export const START_WITHIN_MS = 120_000;
@@ -115,7 +117,7 @@ export function planProject(options: ComposeOptions): PlannedProject {
       ]),
     ],
     storesData: systems
-      .filter(({ own }) => !['http', 'memcached'].includes(own.protocol))
+      .filter(({ own }) => protocolOf(own).storesData)
       .flatMap(({ servers }) => servers.nodes.map(({ id }) => id)),
     afterUp: afterUp === undefined ? undefined : planScript(resolve(afterUp), source),
     operatorStarts: operatorStarts
@@ -139,10 +141,10 @@ export function planProject(options: ComposeOptions): PlannedProject {
       const servers = {
         ...planned,
         nodes: planned.nodes.map(followed),
-        sentinels: planned.sentinels.map(followed),
+        monitors: planned.monitors.map(followed),
       };
       const named =
-        servers.entries.length > 0 ? servers.entries : [...servers.nodes, ...servers.sentinels];
+        servers.entries.length > 0 ? servers.entries : [...servers.nodes, ...servers.monitors];
       const endpointOf = naming(name, () =>
         endpoints(plan, 'tls' in own ? own.tls : undefined, named),
       );
@@ -165,11 +167,11 @@ export function planProject(options: ComposeOptions): PlannedProject {
 /** The references to a system's passwords, each with the servers whose environment may have it. */
 function passwordsOf(
   options: SystemOptions,
-  { nodes, sentinels }: SystemServers,
+  { nodes, monitors }: SystemServers,
 ): readonly (readonly [Reference, readonly Server[]])[] {
   const all = [
-    ['password' in options ? options.password : undefined, nodes],
-    ['sentinelPassword' in options ? options.sentinelPassword : undefined, sentinels],
+    [options.password, nodes],
+    [protocolOf(options).monitors?.given(options).password, monitors],
   ] as const;
   return all.flatMap(([reference, of]) => {
     const why = whyNoReference(reference);

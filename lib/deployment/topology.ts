@@ -9,7 +9,7 @@ import { recipe } from '../core/schema/recipe.ts';
 import { notesOn } from '../platforms/compose/project/notes.ts';
 import { projectOf, serviceIn } from '../platforms/compose/project/project.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
-import type { Server } from './directory.ts';
+import type { Server } from '../protocols/servers.ts';
 import { formOf } from './form.ts';
 import { protocolOf } from './members.ts';
 import { type ComposeOptions, optionsSchema } from './options.ts';
@@ -76,17 +76,18 @@ function composeTopology(options: ComposeOptions): Topology {
     services.some(({ system }) => system === OTHERS),
   );
   const systems = planned.systems.map(({ members, options: own }, index): System => {
-    const protocol = protocolOf(members, own);
-    const { logIn: _, inspect: __, ...system } = protocol;
+    const protocol = protocolOf(own);
+    const system = protocol.system(members, own);
+    const { logIn: _, inspect: __, ...rest } = system;
     return {
-      ...system,
+      ...rest,
       name: members.name,
       after: [],
       stop: async () => undefined,
       parts: { nodes: idsOf(members.nodes), proxies: idsOf(members.entries) },
       traffic: trafficOf(members),
-      form: formOf(members, protocol, plan.startWithinMs),
-      notes: () => [...(index === 0 ? notes : []), ...(protocol.notes?.() ?? [])],
+      form: formOf({ members, protocol, system }, plan.startWithinMs),
+      notes: () => [...(index === 0 ? notes : []), ...(system.notes?.() ?? [])],
     };
   });
   return {
@@ -128,8 +129,8 @@ function serviceOf(
     mem_reservation: reserved,
     deploy,
   } = serviceIn(projectOf(plan), service);
-  const owners = systems.flatMap(({ members: { name, nodes, sentinels } }) =>
-    [...nodes, ...sentinels]
+  const owners = systems.flatMap(({ members: { name, nodes, monitors } }) =>
+    [...nodes, ...monitors]
       .filter((server) => server.id === id)
       .map(({ port }) => ({ name, port })),
   );

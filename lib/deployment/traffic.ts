@@ -1,8 +1,8 @@
 import { allAfterSettled } from '../core/async/all-after-settled.ts';
 import { machineNamed } from '../core/cluster/machine.ts';
 import type { Traffic } from '../core/model/system.ts';
-import type { Members } from '../protocols/protocol.ts';
-import type { Server } from './directory.ts';
+import type { Members } from '../protocols/members.ts';
+import type { Server } from '../protocols/servers.ts';
 
 /**
  * How to find the nodes that serve, if the harness does not connect to them itself. Behind a proxy,

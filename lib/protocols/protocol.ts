@@ -1,36 +1,69 @@
-import type { Host, Machine } from '../core/cluster/machine.ts';
-import type { System } from '../core/model/system.ts';
-import type { EndpointOf, Server } from '../deployment/directory.ts';
-import type { Reference } from '../platforms/compose/project/secrets.ts';
-
-/** A system of a user's project, as its protocol gets it. */
-export interface Members {
-  readonly name: string;
-  readonly nodes: readonly Server[];
-  readonly sentinels: readonly Server[];
-  /** The proxies or the virtual IP. Empty if clients connect to the nodes. */
-  readonly entries: readonly Server[];
-  readonly endpointOf: EndpointOf;
-  /** Resolves a reference in the environment of these servers, by default of the nodes. */
-  credential(reference: Reference, of?: readonly Server[]): string;
-  /** From now on, a server also has the names and addresses that its machine gets when it is replaced. */
-  follow(machines: readonly Machine[]): void;
-  readonly mask: (text: string) => string;
+import type { z } from 'zod';
+import type { Access, Discovery, Login, LoginValues } from './discovery.ts';
+import type { Hints } from './hints.ts';
+import type { Line } from './line.ts';
+import type { Members, ProtocolSystem } from './members.ts';
+import type { Ports, Reference, SystemOptions } from './options.ts';
+import type { Server } from './servers.ts';
+/** A way to test a user's cluster: a built-in protocol, or the user's own client. */
+export interface Protocol<Options extends SystemOptions = SystemOptions> {
+  readonly name: Options['protocol'];
+  readonly options: z.ZodType<Options>;
+  readonly usualPorts: { readonly plain: number; readonly tls: number };
+  /** Whether acknowledged writes must survive a fault. */
+  readonly storesData: boolean;
+  /** The name that `init` gives to a system. A built-in product's name would be refused. */
+  readonly systemName: string;
+  /** The name of the workload that `init` proposes. */
+  readonly workload: string;
+  readonly monitors?: Monitors<Options>;
+  /** The login, the roles, the sessions and the final read. */
+  system(members: Members, options: Options): ProtocolSystem;
 }
 
-/** How to poll and load a cluster through one protocol, knowing only addresses and credentials. */
-export interface Protocol extends Omit<System, 'name' | 'after' | 'form' | 'stop'> {
+/** A protocol that Blackstart speaks itself, and whose servers `init` can therefore find. */
+export interface WireProtocol<Options extends SystemOptions = SystemOptions>
+  extends Protocol<Options> {
   /**
-   * Connects and logs in once. Rejects with the driver's error, or with `LoginRefused`. Absent if the
-   * harness does not connect itself.
+   * What makes several servers one system. `replicating` ones keep connections to each other. Of `sharded` ones, only
+   * the clients know. `stateless` ones share a proxy or a virtual IP, and a single one may be just a status page.
    */
-  readonly logIn?: (server: Server, inRun: Host) => Promise<void>;
-  /** Finds out what the credentials allow, once every node has accepted them. */
-  readonly inspect?: (machines: readonly Machine[]) => Promise<void>;
+  readonly servers: 'replicating' | 'sharded' | 'stateless';
+  readonly signature: Signature;
+  readonly hints: Hints;
+  readonly discovery: Discovery;
 }
 
-/** A server is up, and rejects the credentials. */
-export class LoginRefused extends Error {}
+/** How `init` recognises one kind of server, and logs in to it. */
+export interface Signature {
+  /** Matches the name of its program, its image or its service. */
+  readonly product: RegExp;
+  /** The declared ports that suggest it. */
+  readonly ports: readonly number[];
+  /** Whether these first bytes are its answer to the `hello` of any protocol. */
+  answers(bytes: string): boolean;
+  /** The logins to try, the likely ones first. */
+  logins(found: LoginValues): readonly Login[];
+}
 
-/** The timeout of a connection outside the workload. */
-export const CONNECT_WITHIN_MS = 5_000;
+/** Servers beside the nodes that speak the same protocol and store no data, such as Sentinels. */
+export interface Monitors<Options extends SystemOptions = SystemOptions> {
+  readonly name: string;
+  /** The name of one in a sentence. */
+  readonly title: string;
+  readonly usualPort: number;
+  /** The names of the options that `given` reads. */
+  readonly keys: Readonly<Record<keyof GivenMonitors, string>>;
+  given(options: Options): GivenMonitors;
+  readonly signature: Signature;
+  /** Matches the command of one that runs the image of a node. */
+  readonly command: RegExp;
+  /** Asks a running one for further settings of the system. */
+  settings(monitor: Access, nodes: readonly Server[]): Promise<readonly Line[]>;
+}
+
+interface GivenMonitors {
+  readonly services: readonly string[] | undefined;
+  readonly port: Ports | undefined;
+  readonly password: Reference | undefined;
+}

@@ -1,3 +1,4 @@
+import { REDIS_PORT } from '../protocols/redis/ports.ts';
 // Hardened deployments: each cluster gets its files as `--config` gives them, and must form, be observed correctly and
 // serve a client. No fault is scheduled and no time is asserted.
 
@@ -27,7 +28,7 @@ import { galera } from './galera/topology.ts';
 import { keystone } from './keystone/topology.ts';
 import { memcached } from './memcached/topology.ts';
 import { rabbitmq } from './rabbitmq/topology.ts';
-import { REDIS_PORT, SERVER } from './redis/constants.ts';
+import { SERVER } from './redis/constants.ts';
 import { redisSentinel } from './redis/topology.ts';
 
 const WITHIN_MS = 60_000;

@@ -4,10 +4,11 @@ import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModel, Observation, Outcome, Redundancy } from '../../core/model/system.ts';
 import { shortLine } from '../../core/text/short-line.ts';
+import type { Members, ProtocolSystem } from '../../protocols/members.ts';
+import { commonOptions } from '../../protocols/options.ts';
 import { allUp, CONTAINER_POLL_MS, unreachable, watchContainers } from '../../protocols/polling.ts';
-import type { Members, Protocol } from '../../protocols/protocol.ts';
-import { firstOf, serverOn } from '../directory.ts';
-import type { OptionsOf } from '../options.ts';
+import type { Protocol } from '../../protocols/protocol.ts';
+import { firstOf, serverOn } from '../../protocols/servers.ts';
 import {
   type ClientAnswer,
   type ClientChannel,
@@ -23,11 +24,34 @@ const READ_WITHIN_MS = 30_000;
 const statusSchema = z.object({ role: z.enum(['primary', 'replica', 'none']) });
 const numbersSchema = z.array(z.number());
 
+const clientOptions = z.strictObject({
+  protocol: z.literal('client'),
+  ...commonOptions,
+  client: z.string().describe('The service that generates the load; see docs/compose-client.md.'),
+  roles: z
+    .boolean()
+    .exactOptional()
+    .describe('Whether the client answers `status` requests. Default: false.'),
+});
+
+type ClientOptions = z.output<typeof clientOptions>;
+
 /** Any product, through the user's own client. See docs/compose-client.md. */
-export function clientProtocol(
+export const ownClient = {
+  name: 'client',
+  options: clientOptions,
+  // The harness does not connect to the nodes.
+  usualPorts: { plain: 0, tls: 0 },
+  storesData: true,
+  systemName: 'store',
+  workload: 'set',
+  system: clientSystem,
+} satisfies Protocol<ClientOptions>;
+
+function clientSystem(
   { name, nodes, mask }: Members,
-  { client, roles = false }: OptionsOf<'client'>,
-): Protocol {
+  { client, roles = false }: ClientOptions,
+): ProtocolSystem {
   const open = ({ startClient }: Machine): ClientChannel => {
     if (startClient === undefined) throw new RangeError('only a Compose project has clients');
     return openChannel(startClient, client, monotonicClock);

@@ -1,25 +1,17 @@
-import type { SystemOptions } from '../options.ts';
-import type { Line } from './line.ts';
-
-/** The requests that a web site has been seen to serve. */
-export interface WebLoad {
-  readonly path: string;
-  readonly ratePerSecond: number;
-}
+import type { FoundLoad } from '../../protocols/discovery.ts';
+import type { Guess } from '../../protocols/hints.ts';
+import type { Line } from '../../protocols/line.ts';
+import type { Protocol } from '../../protocols/protocol.ts';
 
 /** A cluster, or a single server, that `init` has found. */
-export interface FoundCluster {
+export interface FoundCluster extends Guess {
   readonly name: string;
-  readonly protocol: SystemOptions['protocol'];
+  readonly protocol: Protocol;
   /** Services, or single replicas. */
   readonly nodes: readonly string[];
   /** The services through which clients reach the nodes. */
   readonly proxies: readonly string[];
-  /** Its settings, after `protocol` and `nodes`. */
-  readonly lines: readonly Line[];
-  /** Whether it has a queue, and Blackstart can see which node is its leader. */
-  readonly hasLeader: boolean;
-  readonly load?: WebLoad;
+  readonly load?: FoundLoad['load'];
   /** Why it did not work when it was tried. */
   readonly problem?: string | undefined;
 }
@@ -36,16 +28,6 @@ export interface Findings {
   readonly isFromFiles: boolean;
 }
 
-/** The names of systems. A built-in product's name would be refused. */
-export const SYSTEM_NAMES: Readonly<Record<SystemOptions['protocol'], string>> = {
-  mysql: 'db',
-  amqp: 'mq',
-  redis: 'kv',
-  memcached: 'cache',
-  http: 'web',
-  client: 'store',
-};
-
 /** The values of a setting that is not just an example. */
 export const valuesOf = ({ lines }: Pick<FoundCluster, 'lines'>, key: string): readonly string[] =>
   lines.flatMap((one) => (one.key === key && !one.isExample ? [one.value].flat().map(String) : []));
@@ -53,3 +35,8 @@ export const valuesOf = ({ lines }: Pick<FoundCluster, 'lines'>, key: string): r
 /** The service or the virtual IP in `through`. */
 export const throughHost = (cluster: Pick<FoundCluster, 'lines'>): string | undefined =>
   valuesOf(cluster, 'through')[0]?.replace(/:\d+$/, '');
+
+export function monitorsOf(cluster: FoundCluster): readonly string[] {
+  const { monitors } = cluster.protocol;
+  return monitors === undefined ? [] : valuesOf(cluster, monitors.keys.services);
+}

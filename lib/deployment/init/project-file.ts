@@ -6,8 +6,11 @@ import {
 } from '../../platforms/compose/project/placement.ts';
 import { type Project, serviceIn } from '../../platforms/compose/project/project.ts';
 import type { ReadProject } from '../../platforms/compose/project/secrets.ts';
-import { type Findings, type FoundCluster, valuesOf } from './findings.ts';
-import { formatLine, inline, type Line } from './line.ts';
+import { protocols } from '../../protocols/index.ts';
+import type { Line } from '../../protocols/line.ts';
+import { ownClient } from '../client/protocol.ts';
+import { type Findings, type FoundCluster, monitorsOf, valuesOf } from './findings.ts';
+import { formatLine, inline } from './line.ts';
 import { machineLines, machinesFor } from './machines.ts';
 import { scenarioLines } from './scenarios.ts';
 
@@ -97,23 +100,24 @@ const startedServices = (project: Project): readonly string[] => [
 
 function describeCluster(cluster: FoundCluster, { isFromFiles }: Findings): string {
   const { name, protocol, nodes, problem } = cluster;
-  const others = ['sentinels', 'through'].flatMap((key) => {
+  const others = [protocol.monitors?.keys.services ?? [], 'through'].flat().flatMap((key) => {
     const values = valuesOf(cluster, key);
     return values.length === 0 ? [] : `${key} ${values.join(', ')}`;
   });
-  const isGuess = isFromFiles || protocol === 'client';
+  const isGuess = isFromFiles || protocol === ownClient;
   const result = isGuess
     ? []
     : [problem === undefined ? 'a test operation succeeded' : 'it does not work yet'];
-  return `${isGuess ? 'guessed' : 'found'} ${name} (${protocol}): ${[nodes.join(', '), ...others, ...result].join('; ')}`;
+  return `${isGuess ? 'guessed' : 'found'} ${name} (${protocol.name}): ${[nodes.join(', '), ...others, ...result].join('; ')}`;
 }
 
 const describeApart = (clusters: readonly FoundCluster[]): readonly string[] =>
-  [...Map.groupBy(clusters, ({ protocol }) => protocol)].flatMap(([protocol, alike]) =>
-    alike.length === 1 || protocol === 'http' || protocol === 'client'
+  protocols.flatMap((protocol) => {
+    const alike = clusters.filter((one) => one.protocol === protocol);
+    return alike.length < 2 || protocol.servers === 'stateless'
       ? []
-      : `these systems do not replicate with each other: ${alike.map(({ name }) => name).join(', ')}`,
-  );
+      : `these systems do not replicate with each other: ${alike.map(({ name }) => name).join(', ')}`;
+  });
 
 function describeLeftOut(
   { project }: ReadProject,
@@ -122,7 +126,7 @@ function describeLeftOut(
   const used = clusters.flatMap((one) => [
     ...one.nodes,
     ...one.proxies,
-    ...valuesOf(one, 'sentinels'),
+    ...monitorsOf(one),
     ...valuesOf(one, 'client'),
   ]);
   const others = replicasOf(project).filter(
@@ -145,7 +149,7 @@ const systemLines = ({
 }: FoundCluster): readonly string[] => [
   `${name}:`,
   ...indented([
-    `protocol: ${protocol}`,
+    `protocol: ${protocol.name}`,
     formatLine({ key: 'nodes', value: nodes, todo: problem }),
     ...lines.map(formatLine),
   ]),

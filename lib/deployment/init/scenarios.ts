@@ -1,9 +1,5 @@
 import { isIPv4 } from 'node:net';
-import { cache } from '../../scenario/workloads/cache.ts';
-import { queue } from '../../scenario/workloads/queue.ts';
-import { requests } from '../../scenario/workloads/requests.ts';
-import { set } from '../../scenario/workloads/set.ts';
-import { type FoundCluster, throughHost, valuesOf } from './findings.ts';
+import { type FoundCluster, monitorsOf, throughHost } from './findings.ts';
 import { inline } from './line.ts';
 
 /** A target for each container of these services, as YAML. */
@@ -20,26 +16,13 @@ export const scenarioLines = (
     return [
       ...(other === undefined ? restartLines(one, first) : failoverLines(one)),
       ...proxyLines(one, targetsOf),
-      ...sentinelLines(one, targetsOf),
+      ...monitorLines(one, targetsOf),
     ];
   }),
 ];
 
-/** The workload for each protocol. */
-export const WORKLOADS = {
-  mysql: set,
-  redis: set,
-  client: set,
-  amqp: queue,
-  memcached: cache,
-  http: requests,
-} as const;
-
-const keepsData = ({ protocol }: FoundCluster): boolean =>
-  protocol !== 'memcached' && protocol !== 'http';
-
 const workloadLine = ({ name, protocol, load }: FoundCluster): string =>
-  `    - ${WORKLOADS[protocol].recipe.word}: ${inline({ on: name, name, ratePerSecond: 50, clients: 3, ...load })}`;
+  `    - ${protocol.workload}: ${inline({ on: name, name, ratePerSecond: 50, clients: 3, ...load })}`;
 
 const limitLine = (seconds: number): string =>
   `    - { measure: rto.all, atMost: ${seconds}s }   # a proposal: write the downtime that you can accept`;
@@ -93,15 +76,18 @@ function proxyLines(cluster: FoundCluster, targetsOf: TargetsOf): readonly strin
   });
 }
 
-/** Clients should not notice. If they wait for the Sentinel, the RTO is a lower bound, and no pass. */
-const sentinelLines = (cluster: FoundCluster, targetsOf: TargetsOf): readonly string[] =>
-  scenario(cluster, {
-    name: `${cluster.name}-sentinel`,
-    title: `Each Sentinel of ${cluster.name} is killed alone`,
-    faults: targetsOf(valuesOf(cluster, 'sentinels')).map(
+/** Clients should not notice. If they wait for the monitor, the RTO is a lower bound, and no pass. */
+function monitorLines(cluster: FoundCluster, targetsOf: TargetsOf): readonly string[] {
+  const { monitors } = cluster.protocol;
+  if (monitors === undefined) return [];
+  return scenario(cluster, {
+    name: `${cluster.name}-${monitors.name}`,
+    title: `Each ${monitors.title} of ${cluster.name} is killed alone`,
+    faults: targetsOf(monitorsOf(cluster)).map(
       (target) => `{ kill: { downFor: 5s } }, target: ${target}`,
     ),
   });
+}
 
 interface Faults {
   readonly name: string;
@@ -128,13 +114,13 @@ function scenario(
     ),
     '  expect:',
     limitLine(limitSeconds),
-    ...(keepsData(cluster) ? [NOTHING_LOST] : []),
+    ...(cluster.protocol.storesData ? [NOTHING_LOST] : []),
     '',
   ];
 }
 
 function blackoutLines(clusters: readonly FoundCluster[]): readonly string[] {
-  const stores = clusters.filter(keepsData);
+  const stores = clusters.filter(({ protocol }) => protocol.storesData);
   return [
     '- name: blackout',
     '  title: All machines lose power at once',

@@ -3,8 +3,8 @@ import amqplib, { type ChannelModel, type ConfirmChannel } from 'amqplib';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
-import { AMQP_PORT, account, QUEUE } from '../../systems/rabbitmq/constants.ts';
 import type { Endpoint } from '../endpoint.ts';
+import { AMQP_PORT, account, QUEUE } from './constants.ts';
 
 /** The AMQP heartbeat timeout in seconds: oslo.messaging's heartbeat_timeout_threshold. */
 const HEARTBEAT_S = 60;

@@ -7,14 +7,15 @@ import type { Client } from '../../core/model/system.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUpFor } from '../../run/preflight/set-up-docker.ts';
 import { rabbitmqQueue } from '../../systems/rabbitmq/clients/queue.ts';
-import { QUEUE, RABBITMQ } from '../../systems/rabbitmq/constants.ts';
+import { RABBITMQ } from '../../systems/rabbitmq/constants.ts';
 import { formRabbitmq } from '../../systems/rabbitmq/form.ts';
 import { rabbitmqctl } from '../../systems/rabbitmq/leftover-policy.ts';
-import { managementRequest } from '../../systems/rabbitmq/management.ts';
+import { managementApi, managementRequest } from '../../systems/rabbitmq/management.ts';
 import { definitionOf, type MirrorPolicy } from '../../systems/rabbitmq/replication.ts';
 import { rabbitmq } from '../../systems/rabbitmq/topology.ts';
 import { type Amqp, connectAmqp } from './connection.ts';
-import { fetchQueueStatus, managementApi } from './node-status.ts';
+import { QUEUE } from './constants.ts';
+import { fetchQueueStatus } from './node-status.ts';
 
 const WITHIN_MS = 10_000;
 const mirrored: MirrorPolicy = { haMode: 'all' };

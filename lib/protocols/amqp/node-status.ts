@@ -1,7 +1,4 @@
 import { z } from 'zod';
-import type { Host } from '../../core/cluster/machine.ts';
-import { nodeHost, nodeName, QUEUE } from '../../systems/rabbitmq/constants.ts';
-import { managementRequest } from '../../systems/rabbitmq/management.ts';
 
 /** The queue's state as one node reports it. */
 export interface QueueStatus {
@@ -37,22 +34,6 @@ export interface ManagementApi {
 
 /** The timeout of a request. No new request is sent to a node while one is pending. */
 export const REQUEST_TIMEOUT_MS = 5_000;
-
-/**
- * The API of a node of our own image.
- *
- * @param all the cluster's machines in node order, because node names have the node's number
- */
-export const managementApi = (host: Host, all: readonly Host[]): ManagementApi => ({
-  get: (path) => managementRequest(host, path, { withinMs: REQUEST_TIMEOUT_MS }),
-  queuePath: `%2f/${QUEUE}`,
-  machineOf: (node) =>
-    all.find(({ name, hostname }, index) =>
-      (hostname === undefined ? [name, nodeHost(index + 1)] : [hostname])
-        .map(nodeName)
-        .includes(node),
-    )?.name ?? node,
-});
 
 const queueSchema = z.object({
   state: z.string(),

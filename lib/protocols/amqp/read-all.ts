@@ -4,8 +4,8 @@ import { eventually } from '../../core/async/eventually.ts';
 import { within, withTimeout } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { messageOf } from '../../core/errors/errors.ts';
-import { QUEUE } from '../../systems/rabbitmq/constants.ts';
 import { type Amqp, type AmqpLogin, connectAmqp } from './connection.ts';
+import { QUEUE } from './constants.ts';
 import { numberIn } from './session.ts';
 
 const CONNECT_WITHIN_MS = 5_000;

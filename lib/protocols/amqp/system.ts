@@ -1,16 +1,18 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { DataModel, Observation, Redundancy } from '../../core/model/system.ts';
-import { firstOf, rotated, type Server, serverAt, serverOn } from '../../deployment/directory.ts';
-import type { OptionsOf } from '../../deployment/options.ts';
-import { MANAGEMENT_PORT } from '../../systems/rabbitmq/constants.ts';
 import { type Endpoint, EndpointAgent } from '../endpoint.ts';
 import { openFailoverClient } from '../failover-client.ts';
 import { requestHttp } from '../http/request.ts';
+import type { Members, ProtocolSystem } from '../members.ts';
+import { CONNECT_WITHIN_MS, LoginRefused } from '../members.ts';
 import { allUp, pollOver } from '../polling.ts';
-import { CONNECT_WITHIN_MS, LoginRefused, type Members, type Protocol } from '../protocol.ts';
+import type { Server } from '../servers.ts';
+import { firstOf, rotated, serverAt, serverOn } from '../servers.ts';
 import { type Amqp, type AmqpLogin, connectAmqp } from './connection.ts';
+import { MANAGEMENT_PORT } from './constants.ts';
 import { type ManagementApi, REQUEST_TIMEOUT_MS } from './node-status.ts';
+import type { AmqpOptions } from './options.ts';
 import { drain } from './read-all.ts';
 import { openSession } from './session.ts';
 import { rabbitmqRedundancy, seesAll, watchNode } from './watch.ts';
@@ -24,7 +26,7 @@ const IDLE_MS = 3_000;
 type LoginAt = (server: Server, inRun: Host) => readonly [Endpoint, AmqpLogin];
 
 /** RabbitMQ. Roles and redundancy come from its management API, if the user may use that. */
-export function amqpProtocol(members: Members, options: OptionsOf<'amqp'>): Protocol {
+export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSystem {
   const { name, nodes, credential, endpointOf } = members;
   const account = {
     user: credential(options.user ?? 'guest'),
@@ -113,7 +115,7 @@ interface ApiPlace {
 
 /** The plugin starts before the AMQP listeners do, so a port that refuses now has no API. */
 async function findApi(
-  { managementPort, tls }: OptionsOf<'amqp'>,
+  { managementPort, tls }: AmqpOptions,
   user: string,
   apiAt: (place: ApiPlace) => ManagementApi,
 ): Promise<ApiPlace | { readonly missing: string }> {
@@ -166,7 +168,7 @@ function managementAt(
 function queueOn(
   { name, nodes, entries }: Members,
   loginAt: LoginAt,
-  { queueType }: OptionsOf<'amqp'>,
+  { queueType }: AmqpOptions,
 ): DataModel {
   const servers = entries.length > 0 ? entries : nodes;
   let isDrained = false;

@@ -1,15 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { unreachable } from '../polling.ts';
 import { viewCluster } from './cluster-view.ts';
 import {
   type ClusterStatus,
   fetchClusterStatus,
   fetchQueueStatus,
   type ManagementApi,
-  managementApi,
   type QueueStatus,
 } from './node-status.ts';
 
@@ -27,10 +26,6 @@ const PAUSES_WITHIN_MS = 2_000;
  * and, for a quorum queue, a majority of the members. It then acts on behalf of all nodes that have
  * a copy.
  */
-export const watchRabbitmq = (machine: Machine, all: readonly Machine[]): Watcher =>
-  watchNode(machine.name, managementApi(machine, all), all.length);
-
-/** Like `watchRabbitmq`, for any node of a cluster with so many nodes. */
 export function watchNode(machine: string, api: ManagementApi, nodes: number): Watcher {
   const cluster = viewCluster(() => fetchClusterStatus(api), { clock: monotonicClock, nodes });
   let before: QueueStatus | undefined;
@@ -75,8 +70,6 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
     [Symbol.asyncDispose]: async () => undefined,
   };
 }
-
-const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
 /** Converts a node's responses to an observation. */
 export function observationOf(

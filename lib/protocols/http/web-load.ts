@@ -1,12 +1,7 @@
-import { firstOf } from '../../deployment/directory.ts';
-import type { WebLoad } from '../../deployment/init/findings.ts';
-import type { Listener } from '../../deployment/init/running/project.ts';
-import {
-  type RouteOptions,
-  reachedFrom,
-  requestPage,
-} from '../../deployment/init/running/routes.ts';
-import { serviceIn } from '../../platforms/compose/project/project.ts';
+import { monotonicClock } from '../../core/async/clock.ts';
+import type { Access, FoundLoad, LoadSearch } from '../discovery.ts';
+import { exchange, PADDING } from '../discovery.ts';
+import { firstOf } from '../servers.ts';
 
 /** A page of an application costs far more than an insert. The second rate is for a slow or rate-limited one. */
 const RATES: readonly number[] = [15, 3];
@@ -19,54 +14,57 @@ const RECOVERS_WITHIN_MS = 11_000;
  * Finds a request that succeeds, that no cache answers, and that is served at twice the proposed rate.
  * Otherwise a run would measure its own load. Resolves to the reason if there is none.
  */
-export async function webLoadFor(
-  nodes: readonly Listener[],
-  entry: Listener | undefined,
-  options: RouteOptions,
-): Promise<(WebLoad & { readonly vhost?: string }) | string> {
-  const { clock, signal, logins, read } = options;
-  const front = entry ?? firstOf(nodes);
-  const known = logins.get(front) ?? {};
+export async function findWebLoad(search: LoadSearch): Promise<FoundLoad | string> {
+  const { clock, signal, front, healthCheck, reachesNodes } = search;
+  const { login: known, server } = front;
   // An application may refuse other names than the one by which its owner reaches it.
   const hosts = known.vhost === undefined ? [known, { vhost: 'localhost' }] : [known];
-  const check = JSON.stringify(
-    serviceIn(read.project, firstOf(nodes).service)['healthcheck'] ?? '',
-  );
-  const paths = new Set([/https?:\/\/[^/\s]+(\/[\w./-]*)/.exec(check)?.[1] ?? '/', '/']);
+  const paths = new Set([/https?:\/\/[^/\s]+(\/[\w./-]*)/.exec(healthCheck)?.[1] ?? '/', '/']);
   let problem = '';
   for (const [attempt, ratePerSecond] of [firstOf(RATES), ...RATES].entries()) {
     await clock.sleep(attempt === 0 ? 0 : RECOVERS_WITHIN_MS, signal);
     for (const request of [...paths].flatMap((path) => hosts.map((host) => ({ ...host, path })))) {
-      const asking = { ...options, logins: new Map([[front, request]]) };
-      const failure = await firstFailure(front, 2 * ratePerSecond, asking);
-      if (
-        failure === undefined &&
-        (entry === undefined || (await reachedFrom(entry, [], asking)).length > 0)
-      )
-        return { ...request, ratePerSecond };
-      problem = `GET ${request.path} at ${front.id} ${failure ?? 'is answered without asking the nodes'}`;
+      const { path, vhost } = request;
+      const failure = await firstFailure({ ...front, login: request }, 2 * ratePerSecond, search);
+      if (failure === undefined && (await reachesNodes(request)))
+        return {
+          load: { path, ratePerSecond },
+          lines: vhost ? [{ key: 'vhost', value: vhost }] : [],
+        };
+      problem = `GET ${path} at ${server.id} ${failure ?? 'is answered without asking the nodes'}`;
     }
   }
-  return problem;
+  return `${problem}; the workload \`requests\` needs another \`path\``;
 }
 
 async function firstFailure(
-  server: Listener,
+  access: Access,
   ratePerSecond: number,
-  options: RouteOptions,
+  { clock, signal }: LoadSearch,
 ): Promise<string | undefined> {
   let failure: string | undefined;
   const sent: Promise<void>[] = [];
   while (failure === undefined && sent.length < LOAD_SECONDS * ratePerSecond) {
     sent.push(
-      requestPage(server, options).then((answer) => {
+      exchange(access.endpoint, largeRequest(access)).then((answer) => {
         const [, status] = answer.split(/\s/);
         if (!(Number(status) < 400))
           failure ??= status ? `gets status ${status}` : 'gets no answer';
       }),
     );
-    await options.clock.sleep(1_000 / ratePerSecond, options.signal);
+    await clock.sleep(1_000 / ratePerSecond, signal);
   }
   await Promise.all(sent);
   return failure;
 }
+
+export function largeRequest({ server, login }: Access): string {
+  const { vhost = `${server.host}:${server.port}` } = login;
+  // Until a page is chosen, the query keeps a cache from answering.
+  const path = login.path ?? `/?blackstart=${monotonicClock.now()}`;
+  return httpRequest(vhost, path, `X-Padding: ${PADDING}\r\n`);
+}
+
+/** An HTTP request as the workload sends it. */
+export const httpRequest = (host: string, path: string, headers = ''): string =>
+  `GET ${path} HTTP/1.1\r\nHost: ${host}\r\nConnection: close\r\n${headers}\r\n`;

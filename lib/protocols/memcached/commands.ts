@@ -1,5 +1,8 @@
 import type { LineConnection } from '../line-connection.ts';
 
+/** Where clients connect. */
+export const MEMCACHED_PORT = 11211;
+
 /** An error line from the server. The connection is unusable afterwards. */
 export class Refused extends Error {
   constructor(line: string) {

@@ -1,9 +1,9 @@
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
-import { MEMCACHED_PORT } from '../../systems/memcached/names.ts';
 import type { Endpoint } from '../endpoint.ts';
 import { connectLines, type LineConnection } from '../line-connection.ts';
+import { MEMCACHED_PORT } from './commands.ts';
 
 /** A server. Those of our own image have the usual port, and no TLS. */
 export type Server = Host & Partial<Pick<Endpoint, 'port' | 'tls'>>;

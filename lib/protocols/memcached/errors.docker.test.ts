@@ -9,11 +9,11 @@ import { packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { formMemcached } from '../../systems/memcached/form.ts';
-import { MEMCACHED, MEMCACHED_PORT } from '../../systems/memcached/names.ts';
+import { MEMCACHED } from '../../systems/memcached/names.ts';
 import { memcached } from '../../systems/memcached/topology.ts';
 import { connectLines, type LineConnection } from '../line-connection.ts';
 import { memcachedCache } from './cache.ts';
-import { get, set } from './commands.ts';
+import { get, MEMCACHED_PORT, set } from './commands.ts';
 import { classify } from './errors.ts';
 import { memcachePool } from './settings.ts';
 

@@ -1,32 +1,75 @@
+import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
-import { firstOf, serverOn } from '../../deployment/directory.ts';
+import { PADDING } from '../discovery.ts';
+import { portInFiles } from '../hints.ts';
 import { connectLines } from '../line-connection.ts';
-import { CONNECT_WITHIN_MS, type Members, type Protocol } from '../protocol.ts';
+import type { Members, ProtocolSystem } from '../members.ts';
+import { CONNECT_WITHIN_MS } from '../members.ts';
+import { wireOptions } from '../options.ts';
+import type { WireProtocol } from '../protocol.ts';
+import { firstOf, serverOn } from '../servers.ts';
 import { memcachedCache } from './cache.ts';
-import { get } from './commands.ts';
+import { get, MEMCACHED_PORT } from './commands.ts';
 import { memcachedRedundancy } from './redundancy.ts';
 import { hashClient } from './settings.ts';
 import { watchMemcached } from './watch.ts';
 
+const memcachedOptions = z.strictObject({ protocol: z.literal('memcached'), ...wireOptions });
+
+type MemcachedOptions = z.output<typeof memcachedOptions>;
+
+export const memcached = {
+  name: 'memcached',
+  options: memcachedOptions,
+  usualPorts: { plain: MEMCACHED_PORT, tls: MEMCACHED_PORT },
+  storesData: false,
+  systemName: 'cache',
+  workload: 'cache',
+  system: memcachedSystem,
+  servers: 'sharded',
+  signature: {
+    product: /memcached/,
+    ports: [MEMCACHED_PORT],
+    answers: (bytes) => bytes.startsWith('END\r\n'),
+    logins: () => [{}],
+  },
+  hints: {
+    guess: ({ nodes, through }) => {
+      const { port, lines } = portInFiles(nodes, MEMCACHED_PORT, {
+        flag: /\s(?:-p|--port)[= ]?(\d+)/,
+      });
+      return { lines: [...lines, ...through(port)] };
+    },
+  },
+  discovery: {
+    hello: 'get blackstart\r\n',
+    largeMessage: (_, number) => `set blackstart-${number} 0 1 ${PADDING.length}\r\n${PADDING}\r\n`,
+  },
+} satisfies WireProtocol<MemcachedOptions>;
+
 /** memcached's text protocol. Clients choose a server, or a proxy, by the key. */
-export const memcachedProtocol = ({ nodes, entries, endpointOf }: Members): Protocol => ({
-  logIn: async (server, inRun) => {
-    const endpoint = endpointOf(server, inRun);
-    const connection = await connectLines(endpoint, endpoint.port, CONNECT_WITHIN_MS);
-    const answer = await within(
-      monotonicClock,
-      CONNECT_WITHIN_MS,
-      get(connection, 'blackstart'),
-    ).finally(connection.close);
-    if (answer === 'late') throw new Error(`no response within ${CONNECT_WITHIN_MS} ms`);
-  },
-  watch: (machine) => watchMemcached(endpointOf(serverOn(nodes, machine), machine)),
-  redundancy: memcachedRedundancy,
-  roles: [],
-  vocabularies: {
-    cache: memcachedCache(hashClient, (machines) =>
-      (entries.length > 0 ? entries : nodes).map((server) => endpointOf(server, firstOf(machines))),
-    ),
-  },
-});
+function memcachedSystem({ nodes, entries, endpointOf }: Members): ProtocolSystem {
+  return {
+    logIn: async (server, inRun) => {
+      const endpoint = endpointOf(server, inRun);
+      const connection = await connectLines(endpoint, endpoint.port, CONNECT_WITHIN_MS);
+      const answer = await within(
+        monotonicClock,
+        CONNECT_WITHIN_MS,
+        get(connection, 'blackstart'),
+      ).finally(connection.close);
+      if (answer === 'late') throw new Error(`no response within ${CONNECT_WITHIN_MS} ms`);
+    },
+    watch: (machine) => watchMemcached(endpointOf(serverOn(nodes, machine), machine)),
+    redundancy: memcachedRedundancy,
+    roles: [],
+    vocabularies: {
+      cache: memcachedCache(hashClient, (machines) =>
+        (entries.length > 0 ? entries : nodes).map((server) =>
+          endpointOf(server, firstOf(machines)),
+        ),
+      ),
+    },
+  };
+}

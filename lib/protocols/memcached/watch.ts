@@ -1,9 +1,8 @@
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Observation, Watcher } from '../../core/model/system.ts';
-import { MEMCACHED_PORT } from '../../systems/memcached/names.ts';
 import { connectLines, type LineConnection } from '../line-connection.ts';
-import { stats } from './commands.ts';
+import { MEMCACHED_PORT, stats } from './commands.ts';
 import type { Server } from './connections.ts';
 
 /** A server that has not responded within this time counts as unreachable. */

@@ -19,6 +19,9 @@ const READ_WITHIN_MS = 10_000;
 /** Galera itself waits up to repl.causal_read_timeout (30 s) until a node has caught up. */
 const WORK_WITHIN_MS = 60_000;
 
+/** Makes reads wait until a Galera node has applied everything that the cluster has committed. */
+export const CAUGHT_UP = 'SET SESSION wsrep_sync_wait = 15';
+
 /** Runs one operation and returns its result. Rejects with the driver's errors. */
 export type Execute = (sql: Sql, operation: Operation) => Promise<Json | undefined>;
 

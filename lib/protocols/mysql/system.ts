@@ -5,17 +5,16 @@ import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
-import { firstOf, rotated, type Server, serverAt, serverOn } from '../../deployment/directory.ts';
-import type { OptionsOf } from '../../deployment/options.ts';
-import { CAUGHT_UP } from '../../systems/galera/access.ts';
 import { openFailoverClient } from '../failover-client.ts';
+import type { Members, ProtocolSystem } from '../members.ts';
+import { CONNECT_WITHIN_MS, LoginRefused } from '../members.ts';
 import { pollOver } from '../polling.ts';
-import { CONNECT_WITHIN_MS, LoginRefused, type Members, type Protocol } from '../protocol.ts';
-import { type SqlAccess, sessionOn } from './access.ts';
-import { sqlBank } from './bank.ts';
+import type { Server } from '../servers.ts';
+import { firstOf, rotated, serverAt, serverOn } from '../servers.ts';
+import { CAUGHT_UP, type SqlAccess, sessionOn } from './access.ts';
 import { connectSql, type Sql, type SqlConnection } from './connection.ts';
-import { sqlListAppend } from './list-append.ts';
-import { sqlSet } from './set.ts';
+import { sqlDataModels } from './data-models.ts';
+import type { MysqlOptions } from './options.ts';
 import { fetchSqlStatus, isWriter, type SqlStatus, sqlView } from './status.ts';
 
 const OUR_DATABASE = 'blackstart';
@@ -26,7 +25,7 @@ const CATCHES_UP_WITHIN_MS = 10_000;
 const WORK_WITHIN_MS = 60_000;
 
 /** MySQL and MariaDB, with Galera or with replication from a primary. */
-export function mysqlProtocol(members: Members, options: OptionsOf<'mysql'>): Protocol {
+export function mysqlSystem(members: Members, options: MysqlOptions): ProtocolSystem {
   const { name, nodes } = members;
   const account = sqlAccountOf(members, options);
   const view = sqlView(nodes.length);
@@ -59,11 +58,7 @@ export function mysqlProtocol(members: Members, options: OptionsOf<'mysql'>): Pr
         async (sql) => view.observe(machine.name, await fetchSqlStatus(sql)),
       ),
     redundancy: view.redundancy,
-    vocabularies: {
-      set: sqlSet(access),
-      bank: sqlBank(access),
-      'list-append': sqlListAppend(access),
-    },
+    vocabularies: sqlDataModels(access),
   };
 }
 
@@ -82,7 +77,7 @@ interface Account {
 
 export function sqlAccountOf(
   { credential, endpointOf, entries, nodes }: Members,
-  options: OptionsOf<'mysql'>,
+  options: Partial<MysqlOptions>,
 ): Account {
   const user = credential(options.user ?? 'root');
   const password = options.password === undefined ? '' : credential(options.password);

@@ -1,9 +1,9 @@
 import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { RedisAccess } from '../../systems/redis/access.ts';
 import { type Connection, text } from './connection.ts';
 import { type Facts, parseInfo } from './info.ts';
+import type { RedisAccess } from './session.ts';
 
 const WITHIN_MS = 10_000;
 

@@ -11,11 +11,12 @@ import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { redisAccess } from '../../systems/redis/access.ts';
-import { REDIS, REDIS_PORT } from '../../systems/redis/constants.ts';
+import { REDIS } from '../../systems/redis/constants.ts';
 import { serverPlan } from '../../systems/redis/plan.ts';
 import { type Connection, connectServer, connectWatcher, text } from './connection.ts';
 import { classify } from './errors.ts';
 import { parseInfo } from './info.ts';
+import { REDIS_PORT } from './ports.ts';
 import { redisRegister } from './register.ts';
 import { redisSet } from './set.ts';
 

@@ -1,7 +1,7 @@
 import type { Json } from '../../core/history/format/values.ts';
 import type { DataModel } from '../../core/model/system.ts';
-import type { RedisAccess } from '../../systems/redis/access.ts';
 import type { Connection } from './connection.ts';
+import type { RedisAccess } from './session.ts';
 
 /** An atomic compare-and-set. A register that was never written compares as ''. */
 const COMPARE_AND_SET = `

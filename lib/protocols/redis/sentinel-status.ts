@@ -1,6 +1,5 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Fact } from '../../core/history/format/values.ts';
-import { MASTER } from '../../systems/redis/constants.ts';
 import type { Connection } from './connection.ts';
 import { type Facts, nameAt, pairs } from './info.ts';
 
@@ -13,7 +12,7 @@ export interface SentinelStatus {
 
 export async function fetchSentinelStatus(
   connection: Connection,
-  group: string = MASTER,
+  group: string,
 ): Promise<SentinelStatus> {
   const [master, sentinels, replicas] = await Promise.all([
     connection.call('SENTINEL', 'MASTER', group),

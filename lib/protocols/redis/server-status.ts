@@ -35,9 +35,6 @@ export async function fetchMinReplicas(connection: Connection): Promise<number |
   }
 }
 
-/** The observation of a machine whose server does not respond. */
-export const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
-
 /**
  * Converts a server's status to an observation. A server is primary if it reports the role master
  * and would acknowledge a write now. It is not while it is loading, cannot persist, or has too few

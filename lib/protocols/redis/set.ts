@@ -1,8 +1,8 @@
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModel } from '../../core/model/system.ts';
-import type { RedisAccess } from '../../systems/redis/access.ts';
 import { awaitCaughtUp } from './caught-up.ts';
 import { type Connection, texts } from './connection.ts';
+import type { RedisAccess } from './session.ts';
 
 const KEY = 'elements';
 const READ_WITHIN_MS = 10_000;

@@ -3,30 +3,28 @@ import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { DataModel, Observation, Watcher } from '../../core/model/system.ts';
-import { firstOf, rotated, type Server, serverAt, serverOn } from '../../deployment/directory.ts';
-import type { OptionsOf } from '../../deployment/options.ts';
-import { type RedisAccess, sessionOn } from '../../systems/redis/access.ts';
 import { openFailoverClient } from '../failover-client.ts';
+import type { Members, ProtocolSystem } from '../members.ts';
+import { CONNECT_WITHIN_MS, LoginRefused } from '../members.ts';
 import { allUp, pollOver } from '../polling.ts';
-import { CONNECT_WITHIN_MS, LoginRefused, type Members, type Protocol } from '../protocol.ts';
+import type { Server } from '../servers.ts';
+import { firstOf, rotated, serverAt, serverOn } from '../servers.ts';
 import { type Connection, connectRedis, text } from './connection.ts';
 import { parseInfo } from './info.ts';
+import type { RedisOptions } from './options.ts';
 import { NO_SERVER, redisRedundancy } from './redundancy.ts';
 import { redisRegister } from './register.ts';
 import { fetchSentinelStatus, isUp, listOf, sentinelFacts } from './sentinel-status.ts';
 import { fetchMinReplicas, observationOf } from './server-status.ts';
+import type { RedisAccess } from './session.ts';
+import { BACK_OFF_MS, SILENT_MS, sessionOn } from './session.ts';
 import { redisSet } from './set.ts';
-
-const BACK_OFF_MS = 100;
-
-/** The timeout for a sentinel, and for the primary that it reports. */
-const SILENT_MS = 400;
 
 type Connect = (server: Server, inRun: Host, withinMs: number) => Promise<Connection>;
 
 /** Redis and Valkey with one primary. Clients find it through Sentinel, a proxy, or by trying each server. */
-export function redisProtocol(members: Members, options: OptionsOf<'redis'>): Protocol {
-  const { name, nodes, sentinels } = members;
+export function redisSystem(members: Members, options: RedisOptions): ProtocolSystem {
+  const { name, nodes, monitors: sentinels } = members;
   const { connect, user } = redisAccountOf(members, options);
   const groupOf = async (sentinel: Connection): Promise<string> =>
     options.master ?? listOf(await sentinel.call('SENTINEL', 'MASTERS'))[0]?.['name'] ?? '';
@@ -106,8 +104,8 @@ export function redisProtocol(members: Members, options: OptionsOf<'redis'>): Pr
 const isForbidden = (error: unknown): boolean => messageOf(error).startsWith('NOPERM');
 
 export function redisAccountOf(
-  { credential, endpointOf, sentinels }: Members,
-  options: OptionsOf<'redis'>,
+  { credential, endpointOf, monitors: sentinels }: Members,
+  options: Partial<RedisOptions>,
 ): { readonly user: string; readonly connect: Connect } {
   const { user, password, sentinelPassword } = options;
   const ofServers = [user, password].flatMap((one) => (one === undefined ? [] : credential(one)));
@@ -148,7 +146,7 @@ export async function orDestroy<T>(
 }
 
 function redisAccess(
-  { nodes, sentinels, entries }: Members,
+  { nodes, monitors: sentinels, entries }: Members,
   connect: Connect,
   groupOf: (sentinel: Connection) => Promise<string>,
 ): RedisAccess {
@@ -235,7 +233,7 @@ async function observeServer(
 async function observeSentinel(
   connection: Connection,
   group: string,
-  { nodes, sentinels }: Members,
+  { nodes, monitors: sentinels }: Members,
 ): Promise<Observation> {
   const status = await fetchSentinelStatus(connection, group);
   const primary = serverAt(nodes, status.master['ip'] ?? '');

@@ -1,13 +1,11 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import {
+  CAUGHT_UP,
   onConnection,
   openSqlClient,
   readFrom,
   type SqlAccess,
 } from '../../protocols/mysql/access.ts';
-
-/** Makes reads wait until this node has applied everything that the cluster has committed. */
-export const CAUGHT_UP = 'SET SESSION wsrep_sync_wait = 15';
 
 /** A proxy in front of the nodes, to which clients connect instead. */
 export interface ClientProxy {

@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
-import { MEMCACHED, MEMCACHED_PORT } from './names.ts';
+import { MEMCACHED_PORT } from '../../protocols/memcached/commands.ts';
+import { MEMCACHED } from './names.ts';
 
 export interface MemcachedPlanOptions {
   /** Folder with the operator's memcached.conf. */

@@ -5,8 +5,10 @@ import type { Service } from '../../core/cluster/service.ts';
 import { logName } from '../../core/cluster/service-startup.ts';
 import { startUnlessRunning, untilAccepts, untilRedundant } from '../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy, System } from '../../core/model/system.ts';
-import { seesAll, watchRabbitmq } from '../../protocols/amqp/watch.ts';
-import { AMQP_PORT, RABBITMQ } from './constants.ts';
+import { AMQP_PORT } from '../../protocols/amqp/constants.ts';
+import { seesAll } from '../../protocols/amqp/watch.ts';
+import { RABBITMQ } from './constants.ts';
+import { watchRabbitmq } from './management.ts';
 import { assertNodeRuns } from './startup-error.ts';
 
 const FORM_WITHIN_MS = 90_000;

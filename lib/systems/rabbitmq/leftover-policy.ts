@@ -1,6 +1,7 @@
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
-import { QUEUE, RABBITMQ } from './constants.ts';
+import { QUEUE } from '../../protocols/amqp/constants.ts';
+import { RABBITMQ } from './constants.ts';
 import { definitionOf, type MirrorPolicy } from './replication.ts';
 
 /** The name that operators usually give this policy. */

@@ -1,7 +1,12 @@
 import { Agent } from 'node:http';
-import type { Host } from '../../core/cluster/machine.ts';
+import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { Watcher } from '../../core/model/system.ts';
+import { account, MANAGEMENT_PORT, QUEUE } from '../../protocols/amqp/constants.ts';
+import type { ManagementApi } from '../../protocols/amqp/node-status.ts';
+import { REQUEST_TIMEOUT_MS } from '../../protocols/amqp/node-status.ts';
+import { watchNode } from '../../protocols/amqp/watch.ts';
 import { requestHttp } from '../../protocols/http/request.ts';
-import { account, MANAGEMENT_PORT } from './constants.ts';
+import { nodeHost, nodeName } from './constants.ts';
 
 const authorization = `Basic ${Buffer.from(`${account.user}:${account.password}`).toString('base64')}`;
 
@@ -38,3 +43,22 @@ export async function managementRequest(
   if (status >= 300) throw new Error(`${name}: ${method} ${path}: ${status} ${text}`);
   return text === '' ? {} : JSON.parse(text);
 }
+
+/**
+ * The API of a node of our own image.
+ *
+ * @param all the cluster's machines in node order, because node names have the node's number
+ */
+export const managementApi = (host: Host, all: readonly Host[]): ManagementApi => ({
+  get: (path) => managementRequest(host, path, { withinMs: REQUEST_TIMEOUT_MS }),
+  queuePath: `%2f/${QUEUE}`,
+  machineOf: (node) =>
+    all.find(({ name, hostname }, index) =>
+      (hostname === undefined ? [name, nodeHost(index + 1)] : [hostname])
+        .map(nodeName)
+        .includes(node),
+    )?.name ?? node,
+});
+
+export const watchRabbitmq = (machine: Machine, all: readonly Machine[]): Watcher =>
+  watchNode(machine.name, managementApi(machine, all), all.length);

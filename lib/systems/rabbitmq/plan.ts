@@ -1,7 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
-import { AMQP_PORT, nodeName, RABBITMQ } from './constants.ts';
+import { AMQP_PORT } from '../../protocols/amqp/constants.ts';
+import { nodeName, RABBITMQ } from './constants.ts';
 
 export interface RabbitmqPlanOptions {
   /** The folder under images/. */

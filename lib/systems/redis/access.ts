@@ -1,11 +1,14 @@
 import { isIP } from 'node:net';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { Client, Operation, Outcome, WorkloadClientOptions } from '../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
+import type { Client, WorkloadClientOptions } from '../../core/model/system.ts';
+import { openFailoverClient } from '../../protocols/failover-client.ts';
 import { type Connection, connectRedis, connectServer } from '../../protocols/redis/connection.ts';
-import { classify } from '../../protocols/redis/errors.ts';
 import { hostAt } from '../../protocols/redis/info.ts';
-import { MASTER, REDIS_PORT, SENTINEL, SENTINEL_PORT } from './constants.ts';
+import { REDIS_PORT, SENTINEL_PORT } from '../../protocols/redis/ports.ts';
+import type { Execute, RedisAccess } from '../../protocols/redis/session.ts';
+import { BACK_OFF_MS, SILENT_MS, sessionOn } from '../../protocols/redis/session.ts';
+import { rotated } from '../../protocols/servers.ts';
+import { MASTER, SENTINEL } from './constants.ts';
 
 /**
  * How clients find the primary. `sentinel`: they query the sentinels on every connect, and keep
@@ -13,30 +16,6 @@ import { MASTER, REDIS_PORT, SENTINEL, SENTINEL_PORT } from './constants.ts';
  * move to the next one when they are rejected.
  */
 export type ClientMode = 'sentinel' | 'direct';
-
-/** Runs one operation of a data model. Rejects with the driver's errors. */
-export type Execute = (
-  connection: Connection,
-  operation: Operation,
-) => Promise<Pick<Outcome, 'value'>>;
-
-const BACK_OFF_MS = 100;
-
-/** The timeout for a sentinel, and for the primary that it reports. */
-const SILENT_MS = 400;
-
-/** How the data models reach a Redis group. */
-export interface RedisAccess {
-  open(machines: readonly Machine[], options: WorkloadClientOptions, execute: Execute): Client;
-  /** Connects to the server on a machine. */
-  connect(machine: Machine, withinMs: number): Promise<Connection>;
-  /** Connects to the primary that the server on a machine names. */
-  connectPrimary(
-    machine: Machine,
-    primary: { readonly host: string; readonly port: number },
-    withinMs: number,
-  ): Promise<Connection>;
-}
 
 /** Access to the servers of our own image. `know` gives it the machines whose names servers report. */
 export function redisAccess(
@@ -69,7 +48,7 @@ const openClient = (
   openFailoverClient({
     clock,
     timeoutMs,
-    machines: mode === 'direct' ? machines : rotate(machines.filter(hasSentinel), lane),
+    machines: mode === 'direct' ? machines : rotated(machines.filter(hasSentinel), lane),
     backOffMs: BACK_OFF_MS,
     connect: async (machine, withinMs) => {
       const connection =
@@ -90,7 +69,7 @@ const connectThroughSentinels = (
   return connectRedis(
     {
       name: MASTER,
-      sentinels: rotate(asked, asked.indexOf(first)).map(({ address }) => ({
+      sentinels: rotated(asked, asked.indexOf(first)).map(({ address }) => ({
         host: address,
         port: SENTINEL_PORT,
       })),
@@ -111,34 +90,8 @@ const connectThroughSentinels = (
 export const hasSentinel = ({ services }: Machine): boolean =>
   services.some(({ name }) => name === SENTINEL);
 
-/** A client's session on an open connection to the server on `machine`. */
-export function sessionOn(connection: Connection, machine: string, execute: Execute): Session {
-  let serves = true;
-  return {
-    get broken() {
-      return connection.lost || !serves;
-    },
-    destroy: connection.destroy,
-    execute: async (operation): Promise<Outcome> => {
-      try {
-        return { type: 'ok', machine, ...(await execute(connection, operation)) };
-      } catch (thrown) {
-        const { type, error, serves: stillServes } = classify(thrown);
-        serves = stillServes;
-        return { type, error, machine };
-      }
-    },
-  };
-}
-
 function nameOf(address: string, machines: readonly Machine[]): string {
   const found = machines.find((machine) => machine.address === address);
   if (found === undefined) throw new RangeError(`no machine has the address ${address}`);
   return found.name;
 }
-
-/** Each client prefers a different sentinel. */
-const rotate = <T>(items: readonly T[], by: number): readonly T[] => {
-  const start = by % items.length;
-  return [...items.slice(start), ...items.slice(0, start)];
-};

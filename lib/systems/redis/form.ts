@@ -9,9 +9,10 @@ import {
 } from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
 import { connectWatcher } from '../../protocols/redis/connection.ts';
+import { SENTINEL_PORT } from '../../protocols/redis/ports.ts';
 import { redisRedundancy } from '../../protocols/redis/redundancy.ts';
 import { hasSentinel } from './access.ts';
-import { REDIS, SENTINEL, SENTINEL_PORT, SERVER } from './constants.ts';
+import { REDIS, SENTINEL, SERVER } from './constants.ts';
 import { watchRedis } from './watch.ts';
 
 /** A server that restarts as a second primary is demoted after 8 to 20 s. */

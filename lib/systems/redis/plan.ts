@@ -2,7 +2,8 @@ import { readdirSync } from 'node:fs';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
-import { MASTER, REDIS, REDIS_PORT, SENTINEL, SENTINEL_PORT, SERVER } from './constants.ts';
+import { REDIS_PORT, SENTINEL_PORT } from '../../protocols/redis/ports.ts';
+import { MASTER, REDIS, SENTINEL, SERVER } from './constants.ts';
 
 /**
  * How a restarted server chooses its role. `as-it-was`: it uses the role in its own file, as with

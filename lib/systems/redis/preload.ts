@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { System } from '../../core/model/system.ts';
 import { awaitCaughtUp } from '../../protocols/redis/caught-up.ts';
-import type { RedisAccess } from './access.ts';
+import type { RedisAccess } from '../../protocols/redis/session.ts';
 
 const VALUE_KIB = 64;
 const CONNECT_WITHIN_MS = 5_000;

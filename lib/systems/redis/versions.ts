@@ -1,5 +1,6 @@
 import { printVersions, type Versions } from '../../core/cluster/versions.ts';
-import { MASTER, REDIS, REDIS_PORT, SENTINEL_PORT, SERVER } from './constants.ts';
+import { REDIS_PORT, SENTINEL_PORT } from '../../protocols/redis/ports.ts';
+import { MASTER, REDIS, SERVER } from './constants.ts';
 
 /**
  * Redis's manual, "Upgrading or restarting a Redis instance without downtime": a replica is promoted before the primary

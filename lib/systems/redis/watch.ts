@@ -2,15 +2,13 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Watcher } from '../../core/model/system.ts';
+import { unreachable } from '../../protocols/polling.ts';
 import { type Connection, connectWatcher } from '../../protocols/redis/connection.ts';
+import { REDIS_PORT, SENTINEL_PORT } from '../../protocols/redis/ports.ts';
 import { fetchSentinelStatus, sentinelFacts } from '../../protocols/redis/sentinel-status.ts';
-import {
-  fetchServerStatus,
-  observationOf,
-  unreachable,
-} from '../../protocols/redis/server-status.ts';
+import { fetchServerStatus, observationOf } from '../../protocols/redis/server-status.ts';
 import { hasSentinel } from './access.ts';
-import { REDIS_PORT, SENTINEL_PORT } from './constants.ts';
+import { MASTER } from './constants.ts';
 
 /** A server or sentinel that does not respond within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;
@@ -24,7 +22,7 @@ const CONNECT_WITHIN_MS = 400;
 export function watchRedis(machine: Machine, all: readonly Machine[]): Watcher {
   const server = poll(machine, REDIS_PORT, fetchServerStatus);
   const sentinel = hasSentinel(machine)
-    ? poll(machine, SENTINEL_PORT, fetchSentinelStatus)
+    ? poll(machine, SENTINEL_PORT, (connection) => fetchSentinelStatus(connection, MASTER))
     : undefined;
   return {
     observe: async () => {

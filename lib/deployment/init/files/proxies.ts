@@ -1,7 +1,8 @@
 import { isIPv4 } from 'node:net';
-import { declaredPorts } from '../../../platforms/compose/project/project.ts';
-import type { Line } from '../line.ts';
+import { protocols } from '../../../protocols/index.ts';
+import type { Line } from '../../../protocols/line.ts';
 import type { Recognised } from './recognise.ts';
+import { serverIn } from './recognise.ts';
 
 /** The `through` line for nodes with this port, if the project has a proxy for them. */
 export function throughFor(
@@ -10,7 +11,8 @@ export function throughFor(
   all: readonly Recognised[],
 ): readonly Line[] {
   const proxies = all.filter(
-    (one) => (one.kind === 'proxy' || one.kind === 'http') && !nodes.includes(one),
+    (one) =>
+      (one.kind === 'proxy' || serverIn(one)?.protocol.hints.proxyText) && !nodes.includes(one),
   );
   for (const { name, texts } of proxies) {
     const [bind] = texts.flatMap((text) => [
@@ -23,14 +25,12 @@ export function throughFor(
     if (entry !== undefined)
       return [{ key: 'through', value: `${isVirtual ? address : name}:${entry}` }];
   }
-  const mentions = ({ texts, service }: Recognised) =>
-    nodes.some(({ name }) =>
-      [...texts, JSON.stringify(service)].some((text) => text.includes(name)),
-    );
+  const mentions = ({ texts, definition }: Recognised) =>
+    nodes.some(({ name }) => [...texts, definition].some((text) => text.includes(name)));
   const proxy = proxies.find((one) => one.kind === 'proxy' && mentions(one));
   if (proxy === undefined) return [];
-  const ports = declaredPorts(proxy.service);
-  const entry = [...SQL_PROXY_PORTS, port].find((one) => ports.includes(one)) ?? ports[0] ?? port;
+  const { ports } = proxy;
+  const entry = [...PROXY_PORTS, port].find((one) => ports.includes(one)) ?? ports[0] ?? port;
   return [
     {
       key: 'through',
@@ -41,8 +41,7 @@ export function throughFor(
   ];
 }
 
-/** Those of ProxySQL, MaxScale and MySQL Router. */
-const SQL_PROXY_PORTS: readonly number[] = [6033, 4006, 6446];
+const PROXY_PORTS = protocols.flatMap(({ hints }) => hints.proxyPorts ?? []);
 
 /** The addresses at which HAProxy accepts connections for servers with this port. Those for reads come last. */
 function haproxyBinds(text: string, port: number): readonly string[] {

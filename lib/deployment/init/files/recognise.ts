@@ -10,66 +10,54 @@ import {
 import {
   filesOf,
   inlineConfigsOf,
+  optionOf,
   type ReadProject,
 } from '../../../platforms/compose/project/secrets.ts';
+import type { ServiceFiles } from '../../../protocols/hints.ts';
+import type { ServerKind } from '../../../protocols/index.ts';
+import { isStateless, protocols, serverKinds } from '../../../protocols/index.ts';
+import type { Reference } from '../../../protocols/options.ts';
 
 /** What a service runs. `database` is a product for which the user must supply a client. */
-export type Kind =
-  | 'mysql'
-  | 'amqp'
-  | 'redis'
-  | 'sentinel'
-  | 'memcached'
-  | 'http'
-  | 'proxy'
-  | 'database'
-  | 'other';
+type Kind = ServerKind | 'proxy' | 'database' | 'other';
 
-export interface Recognised {
-  readonly name: string;
+export interface Recognised extends ServiceFiles {
   readonly service: ComposeService;
   readonly kind: Kind;
-  /** Its entry point and command. */
-  readonly command: string;
-  /** The configuration files that it mounts, and those that its Dockerfile copies. */
-  readonly texts: readonly string[];
 }
+
+/** Undefined unless a service runs a server of a built-in protocol. */
+export const serverIn = ({ kind }: Recognised): ServerKind | undefined =>
+  typeof kind === 'string' ? undefined : kind;
 
 /** Tools around a cluster, whose names contain that of the product. */
 const TOOL =
   /exporter|admin|commander|insight|garbd|arbitrator|backup|orchestrator|keepalived|browser|benchmark|perf-?test/;
 
-/** In this order: a proxy or a sentinel is often named after the product, or runs its image. */
+/** In this order: a proxy is often named after the product. */
 const PRODUCTS: readonly (readonly [Kind, RegExp])[] = [
   ['proxy', /haproxy|proxysql|maxscale|router|pgbouncer|pgpool|twemproxy|nutcracker|traefik|envoy/],
-  ['sentinel', /sentinel/],
-  ['mysql', /mariadb|mysql|percona(?!.*(mongo|postgres))|galera|pxc/],
-  ['amqp', /rabbitmq/],
-  ['redis', /redis|valkey|keydb/],
-  ['memcached', /memcached/],
-  ['http', /nginx|httpd|apache2|caddy|whoami/],
+  ...serverKinds.map((kind) => [kind, kind.signature.product] as const),
   [
     'database',
     /postgres|patroni|spilo|mongo|cockroach|cassandra|scylla|kafka|nats|minio|opensearch|elasticsearch|etcd|zookeeper|consul/,
   ],
 ];
 
+const portsOf = (kind: ServerKind) => kind.signature.ports.map((port) => [kind, port] as const);
+
+/** A database may have a status page too. */
 const PORTS: readonly (readonly [Kind, number])[] = [
-  ['sentinel', 26379],
-  ['mysql', 3306],
-  ['amqp', 5672],
-  ['amqp', 5671],
-  ['redis', 6379],
-  ['memcached', 11211],
+  ...serverKinds.filter((kind) => !isStateless(kind)).flatMap(portsOf),
   ['database', 5432],
-  ['http', 80],
-  ['http', 8080],
+  ...serverKinds.filter(isStateless).flatMap(portsOf),
 ];
 
-/** A container that runs one of these, and no server, sets the cluster up or is there for its operator. */
-const CLIENT =
-  /\b(redis-cli|valkey-cli|rabbitmqctl|rabbitmqadmin|mysqlsh|(?<!=)(mysql|mariadb) +-|sleep +infinity|tail +-f)/;
-const SERVER = /(redis|valkey|keydb)-(server|sentinel)|mysqld|mariadbd|rabbitmq-server|entrypoint/;
+const COMMANDS = [
+  { client: /\b(sleep +infinity|tail +-f)/, server: /entrypoint/ },
+  ...protocols.flatMap(({ hints }) => hints.commands ?? []),
+];
+
 const JOB_NAME = /(^|[-_])(init|setup|config(ure|urator)?|migrat\w+|seed|cli|client)($|[-_\d])/;
 
 /** For each service. Anything beyond this is data. */
@@ -90,17 +78,30 @@ export function recognise(read: ReadProject): readonly Recognised[] {
     const { base, copied } = dockerfileOf(built);
     // A vendor's name, before the last slash, is also on its other products.
     const image = `${service.image ?? ''} ${base}`.replaceAll(/\S*\/|[:@]\S+/g, '').toLowerCase();
+    const runs = (part: 'client' | 'server') => COMMANDS.some((one) => one[part].test(command));
+    // A container that runs a client, and no server, sets the cluster up or is there for its operator.
     const isHelper =
       isAwaitedJob(project, name) ||
       TOOL.test(`${image} ${name}`) ||
-      ((CLIENT.test(command) || JOB_NAME.test(name)) && !SERVER.test(command));
+      ((runs('client') || JOB_NAME.test(name)) && !runs('server'));
     const kind = isHelper ? 'other' : kindOf({ name, service, command, image });
     const texts = [
       ...configurationTexts(filesOf(service, read), CONFIGURATION_BYTES),
       ...inlineConfigsOf(service, project),
       ...copied,
     ];
-    return { name, service, kind, command, texts };
+    return {
+      name,
+      service,
+      kind,
+      command,
+      texts,
+      definition: JSON.stringify(service),
+      environment: service.environment ?? {},
+      ports: declaredPorts(service),
+      variable: (names) => variableIn(service, names),
+      option: (option) => optionOf(option, service, read),
+    };
   });
 }
 
@@ -120,11 +121,26 @@ function kindOf({
     (service.build && productIn(name)) ??
     byPort ??
     'other';
-  const isSentinel =
-    /--sentinel|-sentinel\b|sentinel\w*\.(conf|sh)/.test(command) ||
-    /sentinel/.test(name) ||
-    byPort === 'sentinel';
-  return kind === 'redis' && isSentinel ? 'sentinel' : kind;
+  if (typeof kind === 'string' || kind.protocol.monitors === undefined) return kind;
+  const { monitors } = kind.protocol;
+  const monitor = serverKinds.find(({ spoken }) => spoken === monitors.name) ?? kind;
+  const isMonitor =
+    monitors.command.test(command) || monitors.signature.product.test(name) || byPort === monitor;
+  return isMonitor ? monitor : kind;
+}
+
+/** A reference to the first of these variables that a service has, also in its `_FILE` form. */
+function variableIn(service: ComposeService, names: RegExp): Reference | undefined {
+  for (const [name, value] of Object.entries(service.environment ?? {})) {
+    if (!value) continue;
+    if (names.test(name)) return `$${name}`;
+    const isFile = name.endsWith('_FILE') && names.test(name.slice(0, -'_FILE'.length));
+    const secret = service.secrets?.find(
+      ({ source, target = source }) => basename(target) === basename(value),
+    );
+    if (isFile && secret !== undefined) return { secret: secret.source };
+  }
+  return undefined;
 }
 
 /** The last base image of a build, and the small files that it copies. */

@@ -12,6 +12,7 @@ import {
   valueAfter,
 } from '../../../platforms/compose/project/secrets.ts';
 import { outsideVariables } from '../../../platforms/compose/project/variables.ts';
+import { protocols } from '../../../protocols/index.ts';
 
 /** A value in a project that may be a part of a login, with the way to refer to it. */
 export interface Candidate {
@@ -24,6 +25,8 @@ export interface Candidate {
 export type Candidates = Readonly<Record<'user' | 'password' | 'vhost', readonly Candidate[]>>;
 
 const PASSWORD_NAME = /pass|pwd?$|secret|auth|credential/i;
+
+const PASSWORD_OPTIONS = protocols.flatMap(({ hints }) => hints.passwordOption ?? []);
 
 /** The texts that precede a password in a configuration file, a script, a Dockerfile or a URL. */
 const BEFORE_PASSWORD =
@@ -64,7 +67,7 @@ export function candidatesIn(read: ReadProject, scriptPaths: readonly string[]):
     value: lookUp({ secret }, [], read) ?? '',
   }));
   const options = services.flatMap(([service, definition]) =>
-    ['requirepass', 'default_pass'].map((option) => ({
+    PASSWORD_OPTIONS.map((option) => ({
       service,
       reference: { option },
       value: optionOf(option, definition, read) ?? '',

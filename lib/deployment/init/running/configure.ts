@@ -1,23 +1,17 @@
 import { machineNamed } from '../../../core/cluster/machine.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
-import { webLoadFor } from '../../../protocols/http/web-load.ts';
-import { firstOf } from '../../directory.ts';
-import { USUAL_PORTS } from '../../members.ts';
+import { serviceIn } from '../../../platforms/compose/project/project.ts';
+import type { LoadSearch, Login } from '../../../protocols/discovery.ts';
+import type { Line } from '../../../protocols/line.ts';
+import { missingPassword, portLines } from '../../../protocols/line.ts';
+import { firstOf } from '../../../protocols/servers.ts';
 import type { FoundCluster } from '../findings.ts';
-import { type Line, missingPassword } from '../line.ts';
 import type { Group } from './groups.ts';
-import { acceptedLogins, type Login, logInAt, loginLines, protocolAt } from './logins.ts';
+import { acceptedLogins, accessTo, logInAt, loginLines, systemAt } from './logins.ts';
 import type { Listener } from './project.ts';
-import { type RouteOptions, type Routes, serversBehind } from './routes.ts';
-import {
-  databaseChoices,
-  namesOf,
-  portLines,
-  queueChoices,
-  sentinelLines,
-  tlsLine,
-} from './settings.ts';
+import { type RouteOptions, type Routes, reachedFrom, serversBehind } from './routes.ts';
+import { monitorLines, namesOf, tlsLine } from './settings.ts';
 import { trySystem } from './try-system.ts';
 
 export interface ConfigureOptions extends RouteOptions {
@@ -45,8 +39,8 @@ export async function configure(
   const front = entry ?? nodes.find(({ virtualIp }) => virtualIp !== undefined);
   const { hasTls } = firstOf(nodes);
   const placed = [
-    ...portLines('port', nodes, USUAL_PORTS[protocol][hasTls ? 1 : 0]),
-    ...(await sentinelLines(group, options)),
+    ...portLines('port', nodes, protocol.usualPorts[hasTls ? 'tls' : 'plain']),
+    ...(await monitorLines(group, options)),
     ...(front === undefined
       ? []
       : [{ key: 'through', value: `${front.virtualIp ?? front.service}:${front.port}` }]),
@@ -59,24 +53,18 @@ export async function configure(
         ]
       : []),
   ];
-  if (protocol === 'http') {
-    const found = await webLoadFor(nodes, entry, options);
-    const site = { ...named, lines: placed, hasLeader: false };
-    if (typeof found === 'string')
-      return { ...site, problem: `${found}; the workload \`requests\` needs another \`path\`` };
-    const { vhost, ...load } = found;
-    const tried = {
-      ...site,
-      load,
-      lines: [...placed, ...(vhost ? [{ key: 'vhost', value: vhost }] : [])],
-    };
+  const { findLoad, primary } = protocol.discovery;
+  if (findLoad !== undefined) {
+    const found = await findLoad(loadSearchFor(firstOf(nodes), entry, options));
+    if (typeof found === 'string') return { ...named, lines: placed, problem: found };
+    const tried = { ...named, load: found.load, lines: [...placed, ...found.lines] };
     return { ...tried, problem: (await trySystem(tried, options)).problem };
   }
   const failed: FoundCluster[] = [];
   for await (const own of choicesFor(group, entry, options)) {
     const cluster = { ...named, lines: [...placed, ...own] };
     const { problem, hasFormed, hasRoles } = await trySystem(cluster, options);
-    const found = { ...cluster, problem, hasLeader: protocol === 'amqp' && hasRoles };
+    const found = { ...cluster, problem, hasLeader: primary === 'leader' && hasRoles };
     if (problem === undefined) return found;
     failed.push(found);
     if (!hasFormed || failed.length === MOST_ATTEMPTS) break;
@@ -89,10 +77,27 @@ export async function configure(
     failed[0] ?? {
       ...named,
       lines: [...placed, password],
-      hasLeader: false,
       problem: await whyNoLogin(nodes, options),
     }
   );
+}
+
+function loadSearchFor(
+  node: Listener,
+  entry: Listener | undefined,
+  options: RouteOptions,
+): LoadSearch {
+  const { clock, signal, logins, read } = options;
+  const front = entry ?? node;
+  return {
+    clock,
+    signal,
+    front: accessTo(front, logins.get(front) ?? {}, options),
+    healthCheck: JSON.stringify(serviceIn(read.project, node.service)['healthcheck'] ?? ''),
+    reachesNodes: async (login) =>
+      entry === undefined ||
+      (await reachedFrom(entry, [], { ...options, logins: new Map([[entry, login]]) })).length > 0,
+  };
 }
 
 /** Each accepted login with each place for the workload's data. */
@@ -106,10 +111,12 @@ async function* choicesFor(
     const lines = loginLines(login, nodes, options);
     if (lines === undefined) continue;
     const tls = login.tls === undefined ? [] : [{ key: 'tls', value: login.tls }];
-    const all = nodes.map((server) => ({ server, login }));
-    const choose =
-      protocol === 'mysql' ? databaseChoices : protocol === 'amqp' ? queueChoices : undefined;
-    for (const place of (await choose?.(all, options)) ?? [[]]) yield [...tls, ...lines, ...place];
+    const all = nodes.map((server) => accessTo(server, login, options));
+    const ports = options.listeners
+      .filter(({ id }) => id === firstOf(nodes).id)
+      .map((server) => accessTo(server, {}, options));
+    for (const place of (await protocol.discovery.places?.(all, ports)) ?? [[]])
+      yield [...tls, ...lines, ...place];
   }
 }
 
@@ -152,9 +159,9 @@ async function replicasIn(
   { protocol, nodes }: Group,
   options: ConfigureOptions,
 ): Promise<readonly Listener[]> {
-  if (protocol !== 'mysql' && protocol !== 'redis') return [];
+  if (protocol.discovery.primary !== 'only-writer') return [];
   const roleOf = async (node: Listener, login: Login = {}) => {
-    await using watcher = protocolAt(node, login, options).watch(
+    await using watcher = systemAt(node, login, options).watch(
       machineNamed(options.machines, node.machine),
       [],
     );

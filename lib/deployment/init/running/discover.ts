@@ -5,16 +5,18 @@ import { assertNoneExited, describeExit } from '../../../core/cluster/service-st
 import { shortList } from '../../../core/text/short-list.ts';
 import { textOf } from '../../../platforms/compose/project/mounted-files.ts';
 import { workingFolder } from '../../../platforms/compose/project/program.ts';
-import { firstOf } from '../../directory.ts';
+import type { Login } from '../../../protocols/discovery.ts';
+import { isStateless, serverKinds } from '../../../protocols/index.ts';
+import type { Line } from '../../../protocols/line.ts';
+import { firstOf } from '../../../protocols/servers.ts';
 import { START_WITHIN_MS } from '../../plan.ts';
 import { ownClientFor } from '../files/clusters.ts';
-import { recognise } from '../files/recognise.ts';
-import { type Findings, type FoundCluster, SYSTEM_NAMES } from '../findings.ts';
-import type { Line } from '../line.ts';
+import { recognise, serverIn } from '../files/recognise.ts';
+import type { Findings, FoundCluster } from '../findings.ts';
 import { candidatesIn } from './candidates.ts';
 import { type ConfigureOptions, configure } from './configure.ts';
 import { type Group, groupsOf } from './groups.ts';
-import { acceptedLogins, askRedis, type Login, type LoginSearch } from './logins.ts';
+import { acceptedLogins, accessTo, type LoginSearch } from './logins.ts';
 import type { Listener, RunningProject } from './project.ts';
 import { serversBehind, traceRoutes } from './routes.ts';
 import { type Survey, survey } from './survey.ts';
@@ -30,7 +32,7 @@ export async function discover(
   const { read, progress } = project;
   const guesses = recognise(read);
   const expected = guesses
-    .filter(({ kind }) => ['mysql', 'amqp', 'redis', 'sentinel'].includes(kind))
+    .filter((one) => serverIn(one)?.protocol.servers === 'replicating')
     .map(({ name }) => name);
   if (script !== undefined) {
     await survey(project, { expected, until: 'listening' });
@@ -54,14 +56,12 @@ export async function discover(
 
   const all = groupsOf({ ...state, listeners }, routes);
   // Many products have a status page, which says nothing about their data.
-  const main = all.filter(
-    ({ protocol, nodes, entries }) => protocol !== 'http' || nodes.length + entries.length > 1,
-  );
+  const main = all.filter((one) => !isStateless(one) || one.nodes.length + one.entries.length > 1);
   const groups = main.length > 0 || guesses.some(({ kind }) => kind === 'database') ? main : all;
   const clusters: FoundCluster[] = [];
   for (const group of groups) {
     const found = await configure(nameOf(group, groups), group, options);
-    if (found.protocol !== 'http' || found.problem === undefined || clusters.length === 0)
+    if (!isStateless(group) || found.problem === undefined || clusters.length === 0)
       clusters.push(found);
     else
       for (const { service } of [...group.nodes, ...group.entries])
@@ -76,7 +76,7 @@ export async function discover(
     (name) => !servicesOf(state.containers).includes(name),
   );
   const mayBeUnformed = clusters.some(
-    ({ name, protocol, problem }) => problem !== undefined || name !== SYSTEM_NAMES[protocol],
+    ({ name, protocol, problem }) => problem !== undefined || name !== protocol.systemName,
   );
   return {
     clusters:
@@ -111,7 +111,7 @@ async function exitsIn({ machines, plan }: RunningProject): Promise<Map<string, 
 /** A job or a definitions file may create the user some seconds after the server listens. */
 const REFUSED_FOR_MS = 15_000;
 
-/** A listener with its first login. Some versions show only after the login that they are a Sentinel. */
+/** A listener with its first login. Some servers show only after the login what they are. */
 async function loggedIn(
   server: Listener,
   search: LoginSearch,
@@ -120,21 +120,21 @@ async function loggedIn(
   for (const waitMs of [0, REFUSED_FOR_MS]) {
     await clock.sleep(waitMs, signal);
     for await (const login of acceptedLogins([server], search)) {
-      const isSentinel =
-        server.spoken === 'redis' &&
-        (await askRedis({ server, login }, ['SENTINEL', 'MASTERS'], search).then(
-          Array.isArray,
-          () => false,
-        ));
-      return [isSentinel ? { ...server, spoken: 'sentinel' } : server, login];
+      const { protocol } = server;
+      const name = isMonitor(server)
+        ? undefined
+        : await protocol.discovery.identify?.(accessTo(server, login, search));
+      return [{ ...server, ...serverKinds.find(({ spoken }) => spoken === name) }, login];
     }
   }
   return [server, undefined];
 }
 
+const isMonitor = ({ spoken, protocol }: Listener): boolean => spoken !== protocol.name;
+
 /** `db`, or `db-orders` after its first node if several systems have the protocol. */
 function nameOf(group: Group, all: readonly Group[]): string {
-  const usual = SYSTEM_NAMES[group.protocol];
+  const usual = group.protocol.systemName;
   const alike = all.filter(({ protocol }) => protocol === group.protocol);
   const endings = alike.map(({ nodes }) =>
     firstOf(nodes)
@@ -160,8 +160,9 @@ function whyNoSystem(
   const proxy = own.find((one) => routes.has(one));
   if (proxy !== undefined)
     return `a proxy for ${shortList(serversBehind(proxy, routes).map(({ id }) => id))}; \`through\` takes one proxy, which leads to one system`;
-  if (own.some(({ spoken }) => spoken === 'sentinel'))
-    return 'a Sentinel without a connection to a server of the project';
+  const monitors = own.find(isMonitor)?.protocol.monitors;
+  if (monitors !== undefined)
+    return `a ${monitors.title} without a connection to a server of the project`;
   const unknown = [...new Set(running.listeners.map(({ port }) => port))].filter((port) =>
     own.every((one) => one.port !== port),
   );

@@ -1,27 +1,26 @@
-import { USUAL_PORTS } from '../../members.ts';
-import type { Spoken } from './handshake.ts';
+import { isStateless, protocols } from '../../../protocols/index.ts';
+import type { WireProtocol } from '../../../protocols/protocol.ts';
 import type { Listener } from './project.ts';
 import { type Routes, serversBehind } from './routes.ts';
-import { groupsBy, linkedGroups, REPLICATING, type Survey } from './survey.ts';
+import { groupsBy, linkedGroups, type Survey } from './survey.ts';
 
 /** The listeners that make up one system. */
 export interface Group {
-  readonly protocol: Exclude<Spoken, 'sentinel'>;
+  readonly protocol: WireProtocol;
   readonly nodes: readonly Listener[];
-  readonly sentinels: readonly Listener[];
+  readonly monitors: readonly Listener[];
   /** The ports of proxies that lead only to these nodes. The one that clients most likely use is first. */
   readonly entries: readonly Listener[];
 }
 
-/** Sorts the listeners of a project into systems. A container is a node or a Sentinel of at most one. */
+/** Sorts the listeners of a project into systems. A container is a node or a monitor of at most one. */
 export function groupsOf({ listeners, links }: Survey, routes: Routes): readonly Group[] {
   const proxies = [...routes.keys()];
   const taken = new Set<string>();
   // A proxy's other ports are for its statistics and its administration.
   const isServer = ({ id, address, virtualIp }: Listener) =>
     address !== virtualIp && !taken.has(id) && proxies.every((one) => one.id !== id);
-  const serversOf = (spoken: Spoken): readonly Listener[] => {
-    const usual: readonly number[] = spoken === 'sentinel' ? [] : USUAL_PORTS[spoken];
+  const serversOf = (spoken: string, usual: readonly number[] = []): readonly Listener[] => {
     const behind = [...routes.values()].flat();
     const ranked = rankedBy(
       listeners.filter((one) => one.spoken === spoken && isServer(one)),
@@ -29,23 +28,24 @@ export function groupsOf({ listeners, links }: Survey, routes: Routes): readonly
     );
     return listeners.filter((one) => one === ranked.find(({ id }) => id === one.id));
   };
-  const groupOf = (protocol: Group['protocol'], nodes: readonly Listener[]): Group => {
+  const groupOf = (protocol: WireProtocol, nodes: readonly Listener[]): Group => {
     const isNode = (id: string) => nodes.some((one) => one.id === id);
-    const sentinels = (protocol === 'redis' ? serversOf('sentinel') : []).filter(({ id }) =>
+    const monitors = (protocol.monitors ? serversOf(protocol.monitors.name) : []).filter(({ id }) =>
       links.some(({ from, to }) => from === id && isNode(to)),
     );
-    for (const { id } of [...nodes, ...sentinels]) taken.add(id);
+    for (const { id } of [...nodes, ...monitors]) taken.add(id);
     const entries = proxies.filter(
-      (one) => one.spoken === protocol && serversBehind(one, routes).every(({ id }) => isNode(id)),
+      (one) =>
+        one.spoken === protocol.name && serversBehind(one, routes).every(({ id }) => isNode(id)),
     );
     const inner = entries.flatMap((one) => routes.get(one) ?? []);
     // Of a database's ports, the one for writes leads to the fewest servers.
     const spread = (one: Listener) =>
-      serversBehind(one, routes).length * (protocol === 'http' ? -1 : 1);
+      serversBehind(one, routes).length * (isStateless(one) ? -1 : 1);
     return {
       protocol,
       nodes,
-      sentinels,
+      monitors,
       entries: rankedBy(entries, (one) => [
         inner.includes(one),
         one.virtualIp === undefined,
@@ -60,14 +60,14 @@ export function groupsOf({ listeners, links }: Survey, routes: Routes): readonly
     proxies.some((proxy) =>
       [one, other].every((server) => serversBehind(proxy, routes).includes(server)),
     );
-  return [
-    ...REPLICATING.flatMap((protocol) =>
-      linkedGroups(serversOf(protocol), links).map((nodes) => groupOf(protocol, nodes)),
-    ),
-    // Only their clients know which servers are one cache.
-    ...groupsBy(serversOf('memcached'), () => true).map((nodes) => groupOf('memcached', nodes)),
-    ...groupsBy(serversOf('http'), areOneSite).map((nodes) => groupOf('http', nodes)),
-  ];
+  return protocols.flatMap((protocol) => {
+    const servers = serversOf(protocol.name, Object.values(protocol.usualPorts));
+    const groups =
+      protocol.servers === 'replicating'
+        ? linkedGroups(servers, links)
+        : groupsBy(servers, protocol.servers === 'sharded' ? () => true : areOneSite);
+    return groups.map((nodes) => groupOf(protocol, nodes));
+  });
 }
 
 /** Sorts by the first key that differs, the lowest first. */

@@ -4,8 +4,11 @@ import type { Machine } from '../../../core/cluster/machine.ts';
 import type { FormOptions } from '../../../core/model/system.ts';
 import type { ReadProject } from '../../../platforms/compose/project/secrets.ts';
 import type { Endpoint } from '../../../protocols/endpoint.ts';
-import { endpoints, firstOf, type Server } from '../../directory.ts';
-import type { ComposeOptions, TlsOptions } from '../../options.ts';
+import type { TlsOptions } from '../../../protocols/options.ts';
+import type { Server } from '../../../protocols/servers.ts';
+import { firstOf } from '../../../protocols/servers.ts';
+import { endpoints } from '../../directory.ts';
+import type { ComposeOptions } from '../../options.ts';
 import type { Handshake } from './handshake.ts';
 
 /** A project that has been started without systems. */
@@ -27,10 +30,6 @@ export interface Listener extends Server, Handshake {
   /** One of them that a service has added, such as keepalived. It is also `address` if there is no other. */
   readonly virtualIp: string | undefined;
 }
-
-/** TLS without a check of the certificate, if the listener needs TLS. */
-export const anyTls = ({ hasTls }: Handshake): TlsOptions | undefined =>
-  hasTls ? { insecure: true } : undefined;
 
 /** Where the harness reaches a server. */
 export const endpointAt = (

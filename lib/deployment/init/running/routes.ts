@@ -1,6 +1,8 @@
-import { exchange, httpRequest } from './handshake.ts';
-import { askRedis, askSql, type Login, type LoginSearch, loginsFor } from './logins.ts';
-import { anyTls, endpointAt, type Listener } from './project.ts';
+import type { Login } from '../../../protocols/discovery.ts';
+import { exchange, PADDING } from '../../../protocols/discovery.ts';
+import { isStateless } from '../../../protocols/index.ts';
+import { accessTo, type LoginSearch, loginsFor } from './logins.ts';
+import type { Listener } from './project.ts';
 
 /** For each port of a proxy, the listeners to which it passes requests on. */
 export type Routes = ReadonlyMap<Listener, readonly Listener[]>;
@@ -10,8 +12,6 @@ export interface RouteOptions extends LoginSearch {
   /** The first login of each. For a web proxy, tracing puts in the virtual host that it passes on. */
   readonly logins: Map<Listener, Login | undefined>;
 }
-
-const PADDING = 'x'.repeat(2_000);
 
 /** HAProxy's default checks take 6 s to give up on a server. */
 const FAILS_OVER_WITHIN_MS = 8_000;
@@ -26,7 +26,7 @@ export async function traceRoutes(options: RouteOptions): Promise<Routes> {
   for (const one of listeners) {
     signal?.throwIfAborted();
     // A web proxy may pass on only the requests for some virtual hosts.
-    for (const login of one.spoken === 'http' ? loginsFor([one], candidates) : [logins.get(one)]) {
+    for (const login of isStateless(one) ? loginsFor([one], candidates) : [logins.get(one)]) {
       const reached = await reachedFrom(one, [], { ...options, logins: new Map([[one, login]]) });
       if (reached.length === 0) continue;
       routes.set(one, reached);
@@ -37,10 +37,10 @@ export async function traceRoutes(options: RouteOptions): Promise<Routes> {
   // Nothing else links web servers, and a backup gets requests only while the others are down.
   for (const [proxy, first] of routes) {
     const isSpare = (one: Listener) =>
-      one.spoken === 'http' &&
-      first.some(({ spoken, port }) => spoken === 'http' && port === one.port) &&
+      isStateless(one) &&
+      first.some(({ spoken, port }) => spoken === one.spoken && port === one.port) &&
       ![...routes].flat(2).includes(one) &&
-      listeners.every(({ id, spoken }) => id !== one.id || spoken === 'http');
+      listeners.every(({ id, spoken }) => id !== one.id || spoken === one.spoken);
     let foundAt = clock.now();
     while (listeners.some(isSpare) && clock.now() - foundAt < FAILS_OVER_WITHIN_MS) {
       const known = routes.get(proxy) ?? [];
@@ -86,28 +86,11 @@ export async function reachedFrom(
 
 /** No server replicates these requests. Without a login, plain bytes still pass a TCP proxy. */
 function sendLarge(server: Listener, number: number, options: RouteOptions): Promise<unknown> {
-  const { spoken } = server;
+  const { discovery } = server.protocol;
   const login = options.logins.get(server);
-  const send = (message: string) => exchange(endpointAt(server, anyTls(server), options), message);
-  if (spoken === 'http') return requestPage(server, options);
-  if (spoken === 'memcached')
-    return send(`set blackstart-${number} 0 1 ${PADDING.length}\r\n${PADDING}\r\n`);
-  if (login === undefined || spoken === 'amqp') return send(`${PADDING}\r\n`);
-  // A proxy that sends each SELECT to a replica sends this one where writes go.
-  if (spoken === 'mysql') return askSql({ server, login }, `DO '${PADDING}'`, options);
-  return askRedis({ server, login }, ['GET', `${number}${PADDING}`], options);
-}
-
-/** Sends a large request to a web server, and returns the start of its answer. */
-export function requestPage(server: Listener, options: RouteOptions): Promise<string> {
-  const { vhost = `${server.host}:${server.port}`, path } = options.logins.get(server) ?? {};
-  // Until a page is chosen, the query keeps a cache from answering.
-  const request = httpRequest(
-    vhost,
-    path ?? `/?blackstart=${options.clock.now()}`,
-    `X-Padding: ${PADDING}\r\n`,
-  );
-  return exchange(endpointAt(server, anyTls(server), options), request);
+  const access = accessTo(server, login ?? {}, options);
+  if (login !== undefined && discovery.sendLarge) return discovery.sendLarge(access, number);
+  return exchange(access.endpoint, discovery.largeMessage?.(access, number) ?? `${PADDING}\r\n`);
 }
 
 /** The servers at the end of a proxy's routes, which may lead through other proxies. */

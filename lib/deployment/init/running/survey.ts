@@ -1,6 +1,7 @@
 import type { ContainerView } from '../../../core/cluster/inspector.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { isHostIn, parseSubnet } from '../../../platforms/compose/project/addresses.ts';
+import { isStateless, protocols } from '../../../protocols/index.ts';
 import { serversOf } from '../../directory.ts';
 import { type Handshake, handshake } from './handshake.ts';
 import { endpointAt, type Listener, type RunningProject } from './project.ts';
@@ -73,8 +74,7 @@ export async function survey(
   }
 }
 
-/** Galera's own ports. A stray connection there takes the place of a state transfer, or crashes older versions. */
-const NEVER_ASKED: readonly number[] = [4444, 4567, 4568];
+const NEVER_ASKED = protocols.flatMap(({ discovery }) => discovery.fragilePorts ?? []);
 
 async function poll(
   project: RunningProject,
@@ -150,19 +150,17 @@ function linksIn(now: readonly ContainerView[], before: readonly ContainerView[]
   );
 }
 
-/** The protocols whose servers can replicate. */
-export const REPLICATING = ['mysql', 'amqp', 'redis'] as const;
-
 /** Divides servers of one protocol into those that keep connections to each other. */
 export function linkedGroups(
   servers: readonly Listener[],
   links: readonly Link[],
 ): readonly (readonly Listener[])[] {
-  // A shovel or a federation connects two clusters, as a client does.
   const connects = (one: Listener, other: Listener) =>
     links.some(
       ({ from, to, port }) =>
-        from === one.id && to === other.id && (other.spoken !== 'amqp' || port !== other.port),
+        from === one.id &&
+        to === other.id &&
+        (!other.protocol.discovery.hasPeerPort || port !== other.port),
     );
   return groupsBy(
     servers,
@@ -186,12 +184,14 @@ export function groupsBy<T>(
 }
 
 const groupIds = ({ listeners, links }: Survey): readonly (readonly (readonly string[])[])[] =>
-  REPLICATING.map((protocol) =>
-    linkedGroups(
-      listeners.filter(({ spoken }) => spoken === protocol),
-      links,
-    ).map((group) => group.map(({ id }) => id)),
-  );
+  protocols
+    .filter(({ servers }) => servers === 'replicating')
+    .map(({ name }) =>
+      linkedGroups(
+        listeners.filter(({ spoken }) => spoken === name),
+        links,
+      ).map((group) => group.map(({ id }) => id)),
+    );
 
 /** An application opens and closes connections all the time, so only those between servers count. */
 const summaryOf = (state: Survey): string =>
@@ -210,7 +210,7 @@ function awaitedIn(
   const silent = state.containers
     .filter(({ id, listeners, declaredPorts }) => {
       const own = state.listeners.filter((one) => one.id === id);
-      if (own.some(({ spoken }) => spoken !== 'http')) return false;
+      if (!own.every(isStateless)) return false;
       return listeners.length === 0
         ? declaredPorts.length > 0
         : listeners.some(({ port }) => own.every((one) => one.port !== port));

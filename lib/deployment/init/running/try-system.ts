@@ -2,13 +2,12 @@ import { eventually, type PollResult } from '../../../core/async/eventually.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import type { DataModel } from '../../../core/model/system.ts';
 import type { Workload } from '../../../core/model/workload.ts';
-import { firstOf } from '../../directory.ts';
+import { firstOf } from '../../../protocols/servers.ts';
+import { workloads } from '../../../scenario/workloads/index.ts';
 import { formOf } from '../../form.ts';
-import { protocolOf } from '../../members.ts';
 import { optionsSchema } from '../../options.ts';
 import { planProject } from '../../plan.ts';
 import type { FoundCluster } from '../findings.ts';
-import { WORKLOADS } from '../scenarios.ts';
 import type { RunningProject } from './project.ts';
 
 /** How far a system got. */
@@ -29,13 +28,7 @@ const SERVES_WITHIN_MS = 15_000;
  * for full redundancy, creates the workload's table or queue, and sends an operation.
  */
 export async function trySystem(
-  {
-    name,
-    protocol: word,
-    nodes,
-    lines,
-    load,
-  }: Pick<FoundCluster, 'name' | 'protocol' | 'nodes' | 'lines' | 'load'>,
+  { name, protocol, nodes, lines, load }: FoundCluster,
   project: RunningProject,
 ): Promise<Attempt> {
   const settings = lines.flatMap(({ key, value, isExample }) => (isExample ? [] : [[key, value]]));
@@ -43,21 +36,23 @@ export async function trySystem(
   let { mask } = project.plan;
   try {
     const systems = optionsSchema.shape.systems.parse({
-      [name]: { protocol: word, nodes, ...Object.fromEntries(settings) },
+      [name]: { protocol: protocol.name, nodes, ...Object.fromEntries(settings) },
     });
     const planned = planProject({ ...project.options, systems });
     const { members, options } = firstOf(planned.systems);
     mask = members.mask;
     await project.inspector.forward(planned.plan.reachable);
-    const servers = [...members.nodes, ...members.sentinels];
+    const servers = [...members.nodes, ...members.monitors];
     const machines = project.machines.filter((one) =>
       servers.some(({ machine }) => machine === one.name),
     );
-    const protocol = protocolOf(members, options);
-    await formOf(members, protocol, FORMS_WITHIN_MS)(machines, project);
-    Object.assign(reached, { hasFormed: true, hasRoles: (protocol.notes?.() ?? []).length === 0 });
-    const workload = WORKLOADS[word]({ on: name, ...load });
-    await serveOnce(protocol.vocabularies[workload.vocabulary], workload, { ...project, machines });
+    const system = protocol.system(members, options);
+    await formOf({ members, protocol, system }, FORMS_WITHIN_MS)(machines, project);
+    Object.assign(reached, { hasFormed: true, hasRoles: (system.notes?.() ?? []).length === 0 });
+    const recipe = workloads.find(({ word }) => word === protocol.workload);
+    if (recipe === undefined) throw new RangeError(`there is no workload ${protocol.workload}`);
+    const workload = recipe.make({ on: name, ...load });
+    await serveOnce(system.vocabularies[workload.vocabulary], workload, { ...project, machines });
     return reached;
   } catch (error) {
     project.signal?.throwIfAborted();

@@ -2,8 +2,7 @@ import { responseWithin } from '../../../core/async/response-within.ts';
 import type { EffectiveSettingsSource } from '../../../core/product/effective-settings.ts';
 import type { ConfigTexts } from '../../../core/product/parsed-setting.ts';
 import { connectLines } from '../../../protocols/line-connection.ts';
-import { stats } from '../../../protocols/memcached/commands.ts';
-import { MEMCACHED_PORT } from '../names.ts';
+import { MEMCACHED_PORT, stats } from '../../../protocols/memcached/commands.ts';
 
 /** Every server has the same files, so only the first is queried. */
 export const memcachedEffective: EffectiveSettingsSource = {

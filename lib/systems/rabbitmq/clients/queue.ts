@@ -1,10 +1,10 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Client, DataModel, WorkloadClientOptions } from '../../../core/model/system.ts';
 import { type AmqpLogin, declareOn } from '../../../protocols/amqp/connection.ts';
+import { QUEUE } from '../../../protocols/amqp/constants.ts';
 import { browse, drain } from '../../../protocols/amqp/read-all.ts';
 import { openSession } from '../../../protocols/amqp/session.ts';
 import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
-import { QUEUE } from '../constants.ts';
 import { keepPolicy } from '../leftover-policy.ts';
 import type { Durability } from '../replication.ts';
 import { declareQueue, mirror } from './declare.ts';

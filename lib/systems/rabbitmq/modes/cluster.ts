@@ -1,11 +1,12 @@
 import type { System } from '../../../core/model/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
-import { rabbitmqRedundancy, watchRabbitmq } from '../../../protocols/amqp/watch.ts';
+import { rabbitmqRedundancy } from '../../../protocols/amqp/watch.ts';
 import { rabbitmqQueue } from '../clients/queue.ts';
 import { rabbitmqRouting } from '../clients/routing.ts';
 import { rabbitmqStream } from '../clients/stream.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
+import { watchRabbitmq } from '../management.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { copiesOf } from '../replication.ts';
 import { type Nodes, numbered } from './nodes.ts';

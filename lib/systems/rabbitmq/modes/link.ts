@@ -1,7 +1,7 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
 import { declareOn } from '../../../protocols/amqp/connection.ts';
+import { account, QUEUE } from '../../../protocols/amqp/constants.ts';
 import { mirror, put } from '../clients/declare.ts';
-import { account, QUEUE } from '../constants.ts';
 import type { Durability } from '../replication.ts';
 
 /** The two clusters. Clients publish upstream, and consume downstream. */

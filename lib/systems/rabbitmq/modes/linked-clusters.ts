@@ -12,12 +12,12 @@ import type {
 } from '../../../core/model/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { OUR_LOGIN } from '../../../protocols/amqp/connection.ts';
-import { rabbitmqRedundancy, watchRabbitmq } from '../../../protocols/amqp/watch.ts';
+import { rabbitmqRedundancy } from '../../../protocols/amqp/watch.ts';
 import { openQueueClient, rabbitmqQueue } from '../clients/queue.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, stopRabbitmq } from '../form.ts';
 import { rabbitmqctl } from '../leftover-policy.ts';
-import { managementRequest } from '../management.ts';
+import { managementRequest, watchRabbitmq } from '../management.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { copiesOf } from '../replication.ts';
 import { type Link, type LinkSettings, SIDES, type Side } from './link.ts';

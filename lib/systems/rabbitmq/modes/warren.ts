@@ -5,11 +5,12 @@ import type { FormOptions, Observation, Redundancy, Watcher } from '../../../cor
 import type { ServicePlan, Topology } from '../../../core/model/topology.ts';
 import { fixtureFolder } from '../../../core/package-folder.ts';
 import { connectAmqp } from '../../../protocols/amqp/connection.ts';
-import { managementApi } from '../../../protocols/amqp/node-status.ts';
+import { AMQP_PORT } from '../../../protocols/amqp/constants.ts';
 import { watchNode } from '../../../protocols/amqp/watch.ts';
 import { rabbitmqQueue } from '../clients/queue.ts';
-import { AMQP_PORT, RABBITMQ } from '../constants.ts';
+import { RABBITMQ } from '../constants.ts';
 import { stopRabbitmq } from '../form.ts';
+import { managementApi } from '../management.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { type Nodes, numbered } from './nodes.ts';
 

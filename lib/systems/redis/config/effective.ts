@@ -6,8 +6,9 @@ import type {
 } from '../../../core/product/effective-settings.ts';
 import { type Connection, connectWatcher, texts } from '../../../protocols/redis/connection.ts';
 import { type Facts, pairs } from '../../../protocols/redis/info.ts';
+import { REDIS_PORT, SENTINEL_PORT } from '../../../protocols/redis/ports.ts';
 import { hasSentinel } from '../access.ts';
-import { MASTER, REDIS_PORT, SENTINEL_PORT } from '../constants.ts';
+import { MASTER } from '../constants.ts';
 
 /**
  * Reads the effective configuration from the first server and the first sentinel. All machines have

@@ -1,0 +1,108 @@
+import { monotonicClock } from '../core/async/clock.ts';
+import type { Host } from '../core/cluster/machine.ts';
+import type { FormOptions } from '../core/model/system.ts';
+import type { Endpoint } from './endpoint.ts';
+import { connectTo } from './endpoint.ts';
+import type { Line } from './line.ts';
+import type { Members } from './members.ts';
+import type { TlsOptions } from './options.ts';
+import type { Server } from './servers.ts';
+/** How `init` finds the members and the settings of a system that is running. */
+export interface Discovery {
+  /** A first message that needs no login, and changes nothing. Empty if the server speaks first. */
+  readonly hello: string;
+  /** Ports to which `init` must never connect. */
+  readonly fragilePorts?: readonly number[];
+  /** Set if a connection from one server to the clients' port of another does not make them one cluster. */
+  readonly hasPeerPort?: true;
+  /** With `only-writer`, a proxy must not lead to a replica. With `leader`, every node passes writes on. */
+  readonly primary?: 'only-writer' | 'leader';
+  /** The name of another kind of server, if the server shows only after the login that it is one. */
+  identify?(access: Access): Promise<string | undefined>;
+  /** Sends a request with `PADDING` after a login. No server may replicate it. */
+  sendLarge?(access: Access, number: number): Promise<unknown>;
+  /** Such a request as bytes, if it needs no login. */
+  largeMessage?(access: Access, number: number): string;
+  /** The places for the workload's data, the best first. `ports` has every port of the first node. */
+  places?(
+    nodes: readonly Access[],
+    ports: readonly Access[],
+  ): Promise<readonly (readonly Line[])[]>;
+  /** Replaces the search for a login and a place. Resolves to the reason if no load is served. */
+  findLoad?(search: LoadSearch): Promise<FoundLoad | string>;
+}
+
+/** The values of a login. For an absent one, the protocol's default applies. */
+export interface Login {
+  readonly user?: string;
+  readonly password?: string;
+  readonly vhost?: string;
+  /** The page of a web server. */
+  readonly path?: string;
+  readonly tls?: TlsOptions;
+}
+
+/** The values in a project that may be parts of a login, the likely ones first. */
+export type LoginValues = Readonly<Record<'users' | 'passwords' | 'vhosts', readonly string[]>>;
+
+/** A server with a login that it accepts. */
+export interface Access {
+  readonly server: Server & { readonly service: string; readonly spoken: string };
+  readonly login: Login;
+  readonly endpoint: Endpoint;
+  /** A system with this server as its only node. */
+  readonly members: Members;
+  readonly inRun: Host;
+}
+
+/** The options of a workload that a system has been seen to serve, and the settings that it needs for that. */
+export interface FoundLoad {
+  readonly load: Readonly<Record<string, string | number>>;
+  readonly lines: readonly Line[];
+}
+
+export interface LoadSearch extends Pick<FormOptions, 'clock' | 'signal'> {
+  /** The proxy, or else the first node. */
+  readonly front: Access;
+  /** The health check of the first node. */
+  readonly healthCheck: string;
+  reachesNodes(login: Login): Promise<boolean>;
+}
+
+/** Makes a request so large that `init` can follow its packets through a proxy. */
+export const PADDING = 'x'.repeat(2_000);
+
+/** Each user without a password, and with each of these. Undefined stands for the protocol's default user. */
+export const loginsOf = (
+  users: readonly (string | undefined)[],
+  passwords: readonly string[],
+): readonly Login[] =>
+  [...new Set(users)].flatMap((user) =>
+    [undefined, ...passwords].map((password) => ({
+      ...(user && { user }),
+      ...(password && { password }),
+    })),
+  );
+
+const ANSWER_WITHIN_MS = 1_500;
+
+/**
+ * Sends bytes on a new connection, and returns the first that come back, or else an empty text. Without
+ * a message, it only connects. Never rejects.
+ */
+export function exchange(endpoint: Endpoint, message: string | undefined): Promise<string> {
+  return new Promise((resolve) => {
+    const { socket, readyEvent } = connectTo(endpoint);
+    const cancel = monotonicClock.alarm(ANSWER_WITHIN_MS, () => end(''));
+    const end = (answer: string): void => {
+      cancel();
+      socket.destroy();
+      resolve(answer);
+    };
+    socket.once(readyEvent, () =>
+      message === undefined ? end(readyEvent) : socket.write(message, 'latin1'),
+    );
+    socket.once('data', (bytes: Buffer) => end(bytes.toString('latin1')));
+    socket.on('error', () => end('')).once('close', () => end(''));
+  });
+}

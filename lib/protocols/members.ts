@@ -1,0 +1,37 @@
+import type { Host, Machine } from '../core/cluster/machine.ts';
+import type { System } from '../core/model/system.ts';
+import type { Reference } from './options.ts';
+import type { EndpointOf, Server } from './servers.ts';
+
+/** A system of a user's project, as its protocol gets it. */
+export interface Members {
+  readonly name: string;
+  readonly nodes: readonly Server[];
+  /** The servers that watch the nodes, and store no data. */
+  readonly monitors: readonly Server[];
+  /** The proxies or the virtual IP. Empty if clients connect to the nodes. */
+  readonly entries: readonly Server[];
+  readonly endpointOf: EndpointOf;
+  /** Resolves a reference in the environment of these servers, by default of the nodes. */
+  credential(reference: Reference, of?: readonly Server[]): string;
+  /** From now on, a server also has the names and addresses that its machine gets when it is replaced. */
+  follow(machines: readonly Machine[]): void;
+  readonly mask: (text: string) => string;
+}
+
+/** How to poll and load a cluster through one protocol, knowing only addresses and credentials. */
+export interface ProtocolSystem extends Omit<System, 'name' | 'after' | 'form' | 'stop'> {
+  /**
+   * Connects and logs in once. Rejects with the driver's error, or with `LoginRefused`. Absent if the
+   * harness does not connect itself.
+   */
+  readonly logIn?: (server: Server, inRun: Host) => Promise<void>;
+  /** Finds out what the credentials allow, once every node has accepted them. */
+  readonly inspect?: (machines: readonly Machine[]) => Promise<void>;
+}
+
+/** A server is up, and rejects the credentials. */
+export class LoginRefused extends Error {}
+
+/** The timeout of a connection outside the workload. */
+export const CONNECT_WITHIN_MS = 5_000;

@@ -1,0 +1,94 @@
+import { z } from 'zod';
+
+const places = [
+  z.strictObject({ secret: z.string().describe('The name of one of the project’s secrets.') }),
+  z.strictObject({
+    file: z.string().describe('A file, relative to the Compose file.'),
+    after: z
+      .string()
+      .min(1)
+      .exactOptional()
+      .describe(
+        'The text before the value, such as requirepass. Default: the first line is the value.',
+      ),
+  }),
+  z.strictObject({
+    option: z
+      .string()
+      .describe('An option in the service’s command or in a mounted file, such as requirepass.'),
+  }),
+] as const;
+
+export const reference = z.union([z.string(), ...places]);
+
+/** A string must be `$VARIABLE`. `whyNoReference` checks that, because a schema's message quotes the value. */
+export const password = reference;
+
+export const port = z.int().min(1).max(65_535);
+
+export const ports = z.union([port, z.record(z.string(), port)]);
+
+const path = (what: string) =>
+  z.string().exactOptional().describe(`${what}, relative to the Compose file.`);
+
+const tls = z.strictObject({
+  ca: path('The certificate authority. Default: those that Node.js trusts. A file'),
+  cert: path('The client’s certificate, if the server asks for one. A file'),
+  key: path('The key of that certificate. A file'),
+  serverName: z
+    .string()
+    .exactOptional()
+    .describe(
+      'The name that the certificate must have. Default: the name that clients connect to.',
+    ),
+  insecure: z.boolean().exactOptional().describe('Accept any certificate. Default: false.'),
+});
+
+export const names = z.array(z.string()).readonly();
+
+export const commonOptions = {
+  nodes: names.describe('The services that are its nodes. No two may be on one machine.'),
+  data: z
+    .array(z.string().startsWith('/'))
+    .readonly()
+    .exactOptional()
+    .describe(
+      'Folders of the nodes to put on the machine’s disk, if no volume covers their data. Default: no folders.',
+    ),
+};
+
+export const wireOptions = {
+  ...commonOptions,
+  port: ports
+    .exactOptional()
+    .describe(
+      'The port of the nodes, or of each by its service. Default: the protocol’s usual port.',
+    ),
+  through: z
+    .string()
+    .regex(/^[\w.-]+:\d{1,5}$/, {
+      error: 'expected a service or a virtual IP with a port, such as haproxy:3306',
+    })
+    .exactOptional()
+    .describe(
+      'The proxy or virtual IP to which clients connect, such as haproxy:3306. Default: the nodes.',
+    ),
+  tls: tls.exactOptional().describe('Set it if clients use TLS. Default: no TLS.'),
+};
+
+export const loginOptions = (usual: string, usualPassword = 'no password') => ({
+  user: reference.exactOptional().describe(`The user, or a reference to it. Default: ${usual}.`),
+  password: password
+    .exactOptional()
+    .describe(`A reference to the password, such as $DB_PASSWORD. Default: ${usualPassword}.`),
+});
+
+export type Reference = z.output<typeof reference>;
+export type Ports = z.output<typeof ports>;
+export type TlsOptions = z.output<typeof tls>;
+
+/** The options that mean the same in every protocol that has them. */
+export interface SystemOptions extends z.output<z.ZodObject<typeof wireOptions>> {
+  readonly protocol: string;
+  readonly password?: Reference;
+}

@@ -1,0 +1,20 @@
+import { z } from 'zod';
+import { loginOptions, names, password, ports, wireOptions } from '../options.ts';
+export const redisOptions = z.strictObject({
+  protocol: z.literal('redis'),
+  ...wireOptions,
+  ...loginOptions('the user named default'),
+  sentinels: names
+    .exactOptional()
+    .describe('The services that run Sentinel. Default: no sentinels.'),
+  sentinelPort: ports.exactOptional().describe('Their port. Default: 26379.'),
+  sentinelPassword: password
+    .exactOptional()
+    .describe('A reference to their password. Default: no password.'),
+  master: z
+    .string()
+    .exactOptional()
+    .describe('The name under which they monitor the nodes. Default: the first one.'),
+});
+
+export type RedisOptions = z.output<typeof redisOptions>;

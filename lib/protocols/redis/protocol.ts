@@ -1,0 +1,129 @@
+import type { Access } from '../discovery.ts';
+import { loginsOf, PADDING } from '../discovery.ts';
+import type { Guess, ServiceFiles, SystemFiles } from '../hints.ts';
+import { credentialLines, mentions, optionIn, portInFiles, variableOf } from '../hints.ts';
+import type { Line } from '../line.ts';
+import { CONNECT_WITHIN_MS } from '../members.ts';
+import type { Monitors, WireProtocol } from '../protocol.ts';
+import { serverAt } from '../servers.ts';
+import type { RedisOptions } from './options.ts';
+import { redisOptions } from './options.ts';
+import { REDIS_PORT, SENTINEL_PORT } from './ports.ts';
+import { listOf } from './sentinel-status.ts';
+import { orDestroy, redisAccountOf, redisSystem } from './system.ts';
+
+const sentinel: Monitors<RedisOptions> = {
+  name: 'sentinel',
+  title: 'Sentinel',
+  usualPort: SENTINEL_PORT,
+  keys: { services: 'sentinels', port: 'sentinelPort', password: 'sentinelPassword' },
+  given: ({ sentinels: services, sentinelPort: port, sentinelPassword: password }) => ({
+    services,
+    port,
+    password,
+  }),
+  signature: {
+    product: /sentinel/,
+    ports: [SENTINEL_PORT],
+    answers: (bytes) => /^-ERR unknown command .GET/i.test(bytes),
+    logins: ({ passwords }) => loginsOf([undefined], passwords),
+  },
+  command: /--sentinel|-sentinel\b|sentinel\w*\.(conf|sh)/,
+  settings: async (access, nodes) => {
+    const masters = await askRedis(access, 'SENTINEL', 'MASTERS').then(listOf, () => []);
+    return masterLines(masters.find(({ ip = '' }) => serverAt(nodes, ip) !== undefined)?.['name']);
+  },
+};
+
+export const redis = {
+  name: 'redis',
+  options: redisOptions,
+  usualPorts: { plain: REDIS_PORT, tls: REDIS_PORT },
+  storesData: true,
+  systemName: 'kv',
+  workload: 'set',
+  monitors: sentinel,
+  system: redisSystem,
+  servers: 'replicating',
+  signature: {
+    product: /redis|valkey|keydb/,
+    ports: [REDIS_PORT],
+    answers: (bytes) =>
+      /^(\$-1\r|-(NOAUTH|NOPERM|DENIED|MOVED|CLUSTERDOWN|MASTERDOWN) )/.test(bytes),
+    // Redis would take a lone user name for the password.
+    logins: ({ users, passwords }) =>
+      loginsOf([undefined, ...users], passwords).filter(
+        ({ user, password }) => user === undefined || password !== undefined,
+      ),
+  },
+  hints: {
+    commands: { client: /\b(redis|valkey)-cli/, server: /(redis|valkey|keydb)-(server|sentinel)/ },
+    passwordOption: 'requirepass',
+    guess,
+  },
+  discovery: {
+    hello: '*2\r\n$3\r\nGET\r\n$10\r\nblackstart\r\n',
+    primary: 'only-writer',
+    identify: async (access) => {
+      const masters = await askRedis(access, 'SENTINEL', 'MASTERS').catch(() => undefined);
+      return Array.isArray(masters) ? sentinel.name : undefined;
+    },
+    sendLarge: (access, number) => askRedis(access, 'GET', `${number}${PADDING}`),
+  },
+} satisfies WireProtocol<RedisOptions>;
+
+/** Runs one command on a new connection. */
+async function askRedis(
+  { server, login, members, inRun }: Access,
+  ...command: readonly [string, string]
+): Promise<unknown> {
+  const connection = await redisAccountOf(members, login).connect(server, inRun, CONNECT_WITHIN_MS);
+  return orDestroy(connection, CONNECT_WITHIN_MS, () => connection.call(...command)).finally(
+    connection.destroy,
+  );
+}
+
+/** Applications ask for the group by its name. Without this line, a run would follow a new name. */
+const masterLines = (name: string | undefined): readonly Line[] =>
+  name === undefined ? [] : [{ key: 'master', value: name }];
+
+function guess({ nodes, monitors, through }: SystemFiles): Guess | undefined {
+  if (mentions(nodes, /^[ \t]*cluster-enabled yes|--cluster-enabled\W+yes|redis-cluster/m))
+    return undefined;
+  const { port, lines } = portInFiles(nodes, REDIS_PORT);
+  const [master] = monitors
+    .flatMap(({ texts }) => texts)
+    .flatMap((text) => /^[ \t]*sentinel[ \t]+monitor[ \t]+([\w.-]+)[ \t]/m.exec(text)?.[1] ?? []);
+  return {
+    lines: [
+      ...lines,
+      ...(monitors.length === 0
+        ? []
+        : [{ key: 'sentinels', value: monitors.map(({ name }) => name) }]),
+      ...portInFiles(monitors, SENTINEL_PORT, { key: 'sentinelPort', isMonitor: true }).lines,
+      ...masterLines(master),
+      ...through(port),
+      ...redisLogin(nodes, monitors),
+    ],
+  };
+}
+
+function redisLogin(
+  nodes: readonly ServiceFiles[],
+  sentinels: readonly ServiceFiles[],
+): readonly Line[] {
+  // Servers and sentinels may mount one folder, so only a sentinel's own text counts for it.
+  const hasOwnPassword = sentinels.some(({ command, texts }) =>
+    [command, ...texts].some(
+      (text) => /sentinel monitor/.test(text) && /^[ \t]*(echo +["']?)?requirepass/m.test(text),
+    ),
+  );
+  return credentialLines({
+    password: variableOf(nodes, /^(REDIS|VALKEY)_PASSWORD$/) ?? optionIn(nodes, 'requirepass'),
+    ...(sentinels.length > 0 && {
+      sentinelPassword:
+        variableOf(sentinels, /SENTINEL_PASSWORD$/) ??
+        (hasOwnPassword ? optionIn(sentinels, 'requirepass') : undefined),
+    }),
+  });
+}

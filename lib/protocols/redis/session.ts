@@ -1,0 +1,48 @@
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Client, Operation, Outcome, WorkloadClientOptions } from '../../core/model/system.ts';
+import type { Session } from '../failover-client.ts';
+import type { Connection } from './connection.ts';
+import { classify } from './errors.ts';
+/** Runs one operation of a data model. Rejects with the driver's errors. */
+export type Execute = (
+  connection: Connection,
+  operation: Operation,
+) => Promise<Pick<Outcome, 'value'>>;
+
+export const BACK_OFF_MS = 100;
+
+/** The timeout for a sentinel, and for the primary that it reports. */
+export const SILENT_MS = 400;
+
+/** How the data models reach a Redis group. */
+export interface RedisAccess {
+  open(machines: readonly Machine[], options: WorkloadClientOptions, execute: Execute): Client;
+  /** Connects to the server on a machine. */
+  connect(machine: Machine, withinMs: number): Promise<Connection>;
+  /** Connects to the primary that the server on a machine names. */
+  connectPrimary(
+    machine: Machine,
+    primary: { readonly host: string; readonly port: number },
+    withinMs: number,
+  ): Promise<Connection>;
+}
+
+/** A client's session on an open connection to the server on `machine`. */
+export function sessionOn(connection: Connection, machine: string, execute: Execute): Session {
+  let serves = true;
+  return {
+    get broken() {
+      return connection.lost || !serves;
+    },
+    destroy: connection.destroy,
+    execute: async (operation): Promise<Outcome> => {
+      try {
+        return { type: 'ok', machine, ...(await execute(connection, operation)) };
+      } catch (thrown) {
+        const { type, error, serves: stillServes } = classify(thrown);
+        serves = stillServes;
+        return { type, error, machine };
+      }
+    },
+  };
+}
