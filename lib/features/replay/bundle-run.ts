@@ -1,11 +1,14 @@
-import { realpathSync, statSync } from 'node:fs';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { imageName } from '../../core/cluster/image-name.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import { configFiles } from '../../core/model/copied-files.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
 import { secretsIn, valueWithoutSecrets } from '../../core/text/secrets.ts';
+import { plannedServices } from '../../run/preflight/planned-services.ts';
 import { readHistoryFile } from '../../run/recording/history-file.ts';
 import { bundleEntries, countsIn, type MaskedFile } from './bundle-entries.ts';
 import { currentSetUp, fullScenario } from './current-set-up.ts';
-import { configurationTexts, servicesAsPlanned } from './planned-services.ts';
 import { readStoredRun } from './stored-run.ts';
 import { type TarEntry, writeTarFile } from './tar-file.ts';
 
@@ -123,3 +126,31 @@ versions.json     the software versions of the run
 *.pcap            packet captures, if any were made
 bundle.json       what was masked (***), what could not be masked, and what was left out
 `;
+
+/** How a service is started, without the addresses of a particular run. */
+export interface PlannedService {
+  readonly machine: string;
+  readonly service: string;
+  readonly image: string;
+  readonly environment: Readonly<Record<string, string>>;
+  readonly arguments: readonly string[];
+}
+
+/** The environment and arguments of each service of a scenario. */
+const servicesAsPlanned = ({ topology }: Scenario): readonly PlannedService[] =>
+  plannedServices(topology).map(({ service, self, hosts }) => ({
+    machine: self.name,
+    service: service.name,
+    image: imageName(service.image),
+    environment: service.environment(self, hosts),
+    arguments: service.arguments(self, hosts),
+  }));
+
+/** The content of every configuration file that the services read. */
+const configurationTexts = ({ topology: { machines } }: Scenario): readonly string[] => [
+  ...new Set(
+    machines
+      .flatMap(({ services }) => services.flatMap(({ config }) => configFiles(config)))
+      .map(({ source }) => readFileSync(source, 'utf8')),
+  ),
+];

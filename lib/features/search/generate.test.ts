@@ -9,9 +9,9 @@ import { checkSchedule } from '../../run/phases/chaos/check-schedule.ts';
 import { faults } from '../../scenario/faults/index.ts';
 import { documentOf } from '../../scenario/files/document-of.ts';
 import { galera } from '../../systems/galera/topology.ts';
+import { scenarioOfSchedule } from './explore.ts';
 import { type GeneratedSchedule, type Limit, schedulesFrom } from './generate.ts';
 import { promiseFor, promiseNamed, searchable } from './promises.ts';
-import { scenarioOfSchedule } from './scenario-of-schedule.ts';
 import { toyPromise } from './testing/toy-promise.ts';
 import { withUnpromisedMoves } from './unpromised-moves.ts';
 

@@ -18,12 +18,10 @@ import {
 import { toyTopology } from '../../platforms/simulated/toy-system.ts';
 import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
 import { kill } from '../../scenario/faults/process/kill.ts';
-import { type ExploreOptions, explore } from './explore.ts';
+import { type ExploreOptions, explore, scenarioOfSchedule } from './explore.ts';
 import { schedulesFrom } from './generate.ts';
-import { pinned } from './pinned.ts';
 import { parseRepeats } from './repeats.ts';
-import { scenarioOfSchedule } from './scenario-of-schedule.ts';
-import { shrink } from './shrink.ts';
+import { pinned, shrink } from './shrink.ts';
 import { toyPromise } from './testing/toy-promise.ts';
 
 const topology = toyTopology(

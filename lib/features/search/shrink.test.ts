@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '../../core/errors/errors.ts';
 import { ddmin } from './ddmin.ts';
 import { parseRepeats, repeated } from './repeats.ts';
-import { shortest } from './shortest-duration.ts';
+import { shortest } from './shrink.ts';
 
 const items = fc
   .integer({ min: 1, max: 9 })

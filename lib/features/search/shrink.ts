@@ -1,10 +1,10 @@
 import type { Scenario } from '../../core/model/scenario.ts';
+import { named } from '../../core/model/target.ts';
 import { faultsOf, type KeptFault, withSchedule } from '../../core/model/with-schedule.ts';
 import type { Report } from '../../core/verdict/report.ts';
+import { planFaults } from '../../run/phases/chaos/plan-faults.ts';
 import { ddmin } from './ddmin.ts';
-import { pinned } from './pinned.ts';
 import { type RepeatResult, type Repeats, repeated } from './repeats.ts';
-import { shortest } from './shortest-duration.ts';
 import { reproduces, type Violation, violationIn } from './violation.ts';
 
 /** One candidate and the result of its runs. */
@@ -84,6 +84,25 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
   return end('shrunk', withSchedule(whole, shorter));
 }
 
+/**
+ * The scenario with its seed's choices made explicit: the times, and the machines that are not
+ * selected by role. Otherwise, dropping one fault would change the choices for the others.
+ */
+export function pinned(scenario: Scenario, seed: number): Scenario {
+  const schedule = planFaults(scenario, seed).map(({ blow, jitterMs, whom }) => {
+    const { when, target } = blow;
+    const names = whom.by === 'seed' ? whom.machines : undefined;
+    const selection = names === undefined ? target.selection : named(...names).selection;
+    // The jitter after recovery stays random, because a file cannot express a fixed delay there.
+    const time =
+      'atMs' in when
+        ? { when: { atMs: Math.round(when.atMs + jitterMs) }, jitterMs: 0 }
+        : { when, jitterMs: blow.jitterMs };
+    return { ...blow, ...time, target: { ...target, selection } };
+  });
+  return { ...scenario, schedule };
+}
+
 /** Shortens each fault in turn as far as possible. */
 async function shortened(
   injections: readonly KeptFault[],
@@ -110,3 +129,31 @@ const lastingFor = ({ was, blow }: KeptFault, lastsMs: number): KeptFault => ({
 
 const faultsInWords = (injections: readonly KeptFault[]): string =>
   `${injections.length === 1 ? 'fault' : 'faults'} ${injections.map(({ was }) => was + 1).join(', ')}`;
+
+/** The shortest fault that is tried. Verifying a fault takes about this long. */
+const LEAST_MS = 500;
+
+/** The search stops when the failing time is within this factor of a time that did not fail. */
+const CLOSE = 1.25;
+
+/**
+ * Finds the shortest duration that still fails, to within 25 %. It tries the minimum first, which
+ * is often enough, and then bisects. `lastsMs` must be known to fail. Durations are rounded to 0.1
+ * s.
+ */
+export async function shortest(
+  lastsMs: number,
+  shows: (lastsMs: number) => Promise<boolean>,
+): Promise<number> {
+  if (lastsMs <= LEAST_MS) return lastsMs;
+  if (await shows(LEAST_MS)) return LEAST_MS;
+  let tooShort = LEAST_MS;
+  let enough = lastsMs;
+  while (enough / tooShort > CLOSE) {
+    const tried = Math.round(Math.sqrt(tooShort * enough) / 100) * 100;
+    if (tried <= tooShort || tried >= enough) return enough;
+    if (await shows(tried)) enough = tried;
+    else tooShort = tried;
+  }
+  return enough;
+}

@@ -12,13 +12,14 @@ import { ceph } from '../ceph/topology.ts';
 import { virtualAddress } from '../edge/names.ts';
 import { edge } from '../edge/topology.ts';
 import { galera } from '../galera/topology.ts';
+import { issueToken } from '../keystone/clients/login.ts';
 import { API_PORT } from '../keystone/names.ts';
 import { keystone } from '../keystone/topology.ts';
 import { memcached } from '../memcached/topology.ts';
+import type { Infrastructure } from '../openstack/infrastructure.ts';
 import { OPENSTACK, openstack } from '../openstack/topology.ts';
 import { rabbitmq } from '../rabbitmq/topology.ts';
 import { redisSentinel } from '../redis/topology.ts';
-import { infrastructure } from './infrastructure.ts';
 import { type ControlPlaneOptions, optionsSchema } from './options.ts';
 
 export type { ControlPlaneOptions };
@@ -129,6 +130,19 @@ function controllersTogether({
       : beside(cloud.length === 0 ? plane.name : OPENSTACK, plane, ...others);
   return withRetries(whole, { tcp_syn_retries: synRetries, tcp_retries2: tcpRetries2 });
 }
+
+/** The account in images/galera/accounts.sql that has all privileges. */
+const ACCOUNT = 'blackstart:blackstart';
+
+/** The infrastructure that the control plane provides to the other OpenStack services. */
+const infrastructure: Infrastructure = {
+  systems: ['galera', 'rabbitmq', 'memcached', 'keystone', 'edge'],
+  broker: 'rabbitmq',
+  api: (machine) => virtualAddress(machine),
+  database: (machine) => `mysql+pymysql://${ACCOUNT}@${virtualAddress(machine, 'database')}`,
+  logIn: (address, withinMs) =>
+    issueToken({ name: 'Keystone', address, port: API_PORT }, { scope: 'project', withinMs }),
+};
 
 /** Where users log in. */
 const identityAt = (machine: Host): string => `${virtualAddress(machine)}:${API_PORT}`;

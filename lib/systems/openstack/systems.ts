@@ -1,13 +1,14 @@
-import type { System } from '../../core/model/system.ts';
+import { z } from 'zod';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Observation, Redundancy, System, Watcher } from '../../core/model/system.ts';
+import { openGatewayConnection } from '../clients/gateway-connection.ts';
 import { openstackGuests } from './clients/guests.ts';
 import { openstackOrders } from './clients/orders.ts';
 import { type Daemon, DEPLOYER, DEPLOYER_PORT, HYPERVISOR, HYPERVISOR_PORT } from './daemons.ts';
 import { formDaemon, stopDaemon, untilServedAt } from './form.ts';
 import type { Infrastructure } from './infrastructure.ts';
-import { openstackRedundancy } from './redundancy.ts';
 import { kinds } from './resources/index.ts';
 import { watchApi } from './watch/api.ts';
-import { watchLiveness } from './watch/liveness.ts';
 import { watchRpc } from './watch/rpc.ts';
 
 /** These services have no role to track, and each poll costs a Python process some milliseconds. */
@@ -29,6 +30,20 @@ export const openstackSystems = (
   },
   ...daemons.map((daemon) => (daemon.speaks === 'http' ? apiOf : listenerOf)(daemon, ground)),
 ];
+
+const ANSWER_WITHIN_MS = 3_000;
+
+/** A liveness check for one of our own helper programs. */
+function watchLiveness(machine: Machine, port: number): Watcher {
+  const line = openGatewayConnection(machine, port, ANSWER_WITHIN_MS);
+  return {
+    observe: async () => {
+      const reachable = (await line.ask({ do: 'state' }, z.object({}))) !== undefined;
+      return { reachable, role: 'none', members: reachable ? [machine.name] : [], state: {} };
+    },
+    [Symbol.asyncDispose]: async () => line.close(),
+  };
+}
 
 function apiOf(daemon: Daemon, ground: Infrastructure): System {
   const system = systemOf(daemon.name, [DEPLOYER, ...(daemon.after ?? [])]);
@@ -59,3 +74,17 @@ const systemOf = (name: string, after: readonly string[]): Omit<System, 'watch'>
   roles: [],
   vocabularies: {},
 });
+
+/** Redundancy is full if every instance is reachable, and every RPC service replies to pings. */
+function openstackRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
+  const silent = [...observations].flatMap(([name, { reachable, answers = true }]) => {
+    if (!reachable) return [`${name} (gone)`];
+    return answers === true ? [] : [`${name} (${answers === null ? 'not known' : 'running'})`];
+  });
+  const { size } = observations;
+  const others = silent.length === 0 ? '' : `; not: ${silent.join(', ')}`;
+  return {
+    full: silent.length === 0,
+    detail: `${size - silent.length} of ${size} answer${others}`,
+  };
+}

@@ -12,17 +12,17 @@ import { chooseScenarios, loadScenarios } from '../../../run/selection/suites.ts
 import { faults } from '../../../scenario/faults/index.ts';
 import { changedScenario } from '../../../scenario/files/changed-scenario.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
-import { writeArms } from '../diff/write-arms.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import { predictScenario } from '../plan/predicted-times.ts';
+import { writeArms } from '../plan/write-scenarios.ts';
 import { mutationsPage } from '../testing/mutations-page.ts';
 import { DOES_NOT_FORM, NOT_STEADY } from '../verdict/regressions.ts';
-import { DOES_NOT_START } from './failed-measures.ts';
 import { mutationKinds, publishedMutationSchema } from './mutation.ts';
 import { prepareMutation } from './prepare.ts';
 import { readMutations } from './read.ts';
 import { mutationArms, resolveMutation } from './resolve.ts';
 import { readResults } from './results-file.ts';
+import { DOES_NOT_START } from './run.ts';
 import { mutationTable } from './table.ts';
 
 let folder = '';

@@ -10,8 +10,11 @@ import { virtualClock } from '../../../platforms/simulated/virtual-clock.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import type { GatePreview } from '../report/report.ts';
 import { gateTrialOf } from '../run/trial.ts';
+import { simulatedPlan } from '../testing/simulated-gate.ts';
+import { judgeGate } from '../verdict/judge.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import type { Mutation } from './mutation.ts';
-import { runMutation } from './run.ts';
+import { failedMeasures, runMutation } from './run.ts';
 import { outcomeOf } from './table.ts';
 
 let folder = '';
@@ -113,4 +116,64 @@ test('a change that fails for the wrong reason does not count as caught', async 
 test('a harmless change passes, and one that turns out to be harmful is reported', async () => {
   expect((await toyMutation(harmless, {})).outcome).toBe('passed');
   expect((await toyMutation(harmless, { replication: 'late' })).outcome).toBe('mistaken');
+});
+
+const trial = (changes: Partial<GateTrial>): GateTrial => ({
+  scenario: 'a-blow',
+  arm: 'baseline',
+  pair: 0,
+  seed: 1,
+  verdict: 'pass',
+  because: '',
+  steady: 'yes',
+  error: undefined,
+  assertions: [],
+  findings: [],
+  samples: [],
+  replay: '',
+  ...changes,
+});
+const assertion = (name: string, kind: 'safety' | 'timing', verdict: 'pass' | 'fail') => ({
+  measure: { name, unit: 'ms', kind } as const,
+  subject: {},
+  atMost: 0,
+  verdict,
+  because: '',
+});
+const plan = simulatedPlan({ scenarios: { 'a-blow': [] } });
+const fourTimes = (both: readonly GateTrial[]) =>
+  [0, 1, 2, 3].flatMap((pair) => both.map((one) => ({ ...one, pair })));
+const against = (trials: readonly GateTrial[]) =>
+  failedMeasures(judgeGate({ plan, trials }), trials);
+
+test('every assertion that the candidate fails is listed, not only the first', () => {
+  const assertions = (verdict: 'pass' | 'fail') => [
+    assertion('two-primaries', 'safety', verdict),
+    assertion('divergence', 'safety', verdict),
+  ];
+  const trials = [
+    trial({ assertions: assertions('pass') }),
+    trial({ arm: 'candidate', assertions: assertions('fail') }),
+  ];
+  expect(against(fourTimes(trials))).toEqual(['two-primaries', 'divergence']);
+});
+
+test('a product that rejects its files is listed as not starting', () => {
+  const error = { code: 'SERVICE_ENDED', message: 'a-1/db ended with code 7' };
+  const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error })];
+  expect(against(trials)).toEqual(['does not start']);
+});
+
+test('a cluster that did not form in four runs is listed as not forming', () => {
+  const error = { code: 'TIMEOUT', message: 'not within 60 s' };
+  const late = trial({ arm: 'candidate', verdict: 'error', error });
+  expect(against(fourTimes([trial({}), late]))).toEqual(['does not form']);
+});
+
+test('nothing is listed for a candidate that did not fail', () => {
+  const trials = [
+    trial({}),
+    trial({ arm: 'candidate', assertions: [assertion('rto.all', 'timing', 'fail')] }),
+  ];
+  expect(against(trials)).toEqual([]);
 });

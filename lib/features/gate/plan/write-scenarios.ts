@@ -1,13 +1,14 @@
-import { join, relative } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { filesOf, systemsOf } from '../../../configuration/files.ts';
 import type { FolderOf } from '../../../configuration/predict/predict-fault.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import type { Arm, Arms } from '../diff/arms.ts';
 import { type DurabilityChange, losesMore, needsPartition } from '../diff/durability-changes.ts';
-import { writeArms } from '../diff/write-arms.ts';
-import { addedFault } from './added-fault.ts';
-import { addedPartition } from './added-partition.ts';
+import { type AddedFault, addedFault, MAX_LIMIT_MS, singleFaultScenario } from './added-fault.ts';
 import type { Margin } from './margin.ts';
-import { predictScenario, type ScenarioPredictions } from './predicted-times.ts';
+import { predictOrWhyNot, predictScenario, type ScenarioPredictions } from './predicted-times.ts';
 
 /** A scenario whose files are written to disk, with their predictions. */
 export interface WrittenScenario extends Arms, ScenarioPredictions {
@@ -43,4 +44,45 @@ export function writeAddedFault(
   if (!saveScenario(path, fitted.scenario)) return [];
   const scenario = { ...fitted.scenario, file: relative(process.cwd(), path) };
   return [writeScenarioFiles({ ...from, scenario }, folder)];
+}
+
+/**
+ * A partition that lasts until the baseline has detected it, if the scenario's own partition ends
+ * sooner. Only after detection can both sides accept writes. The scenario keeps its run-wide
+ * assertions with a limit of 0.
+ */
+function addedPartition(scenario: Scenario, folderOf: FolderOf): AddedFault | undefined {
+  const index = scenario.schedule.findIndex(({ fault }) => fault.kind === 'partition');
+  const [injection, workload] = [scenario.schedule[index], scenario.workloads[0]];
+  if (injection === undefined || workload === undefined) return undefined;
+  const found = predictOrWhyNot({ blow: injection, workload, scenario }, folderOf);
+  const needsMs = found !== undefined && 'why' in found ? found.else?.maxMs : undefined;
+  if (needsMs === undefined || needsMs > MAX_LIMIT_MS) return undefined;
+  const expect = scenario.expect.filter((one) => one.atMost === 0 && one.blow === undefined);
+  return {
+    from: scenario.name,
+    scenario: { ...singleFaultScenario(scenario, index, needsMs), expect },
+  };
+}
+
+/**
+ * Copies the files of both arms into a folder. All runs then use the same files, even if the
+ * candidate is edited meanwhile, and any run can be repeated later.
+ */
+export function writeArms(
+  { scenario, files }: Arms,
+  folder: string,
+): Readonly<Record<Arm, FolderOf>> {
+  const write = (arm: Arm): FolderOf => {
+    const folderOf: FolderOf = (system) => join(folder, scenario.name, arm, system);
+    for (const system of systemsOf(files[arm])) {
+      for (const [name, text] of filesOf(files[arm], system)) {
+        const path = join(folderOf(system), name);
+        mkdirSync(dirname(path), { recursive: true });
+        writeFileSync(path, text);
+      }
+    }
+    return folderOf;
+  };
+  return { baseline: write('baseline'), candidate: write('candidate') };
 }

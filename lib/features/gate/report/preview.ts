@@ -1,5 +1,6 @@
 import { styleText } from 'node:util';
 import Table from 'cli-table3';
+import { type Translation, translationWords } from '../../../configuration/apply/translate.ts';
 import { differenceLine } from '../../../configuration/changes/difference.ts';
 import { type ChangedSetting, isNotUnderstood } from '../../../configuration/changes/settings.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
@@ -23,7 +24,6 @@ import {
   formatMinutes,
   formatPrediction,
 } from './format.ts';
-import { hostSpecificLines } from './host-specific-lines.ts';
 import { shortPatchLines } from './patch-lines.ts';
 import { previewSummary } from './preview-summary.ts';
 import type { GatePreview } from './report.ts';
@@ -95,6 +95,24 @@ export function previewReport(outlook: GatePreview, { colour }: ConsoleOptions):
     formatExpectedTime(outlook),
   ].join('\n');
 }
+
+/**
+ * Host-specific settings for a terminal: one line for each translated setting, and one line per
+ * file for the settings that the harness supplies.
+ */
+export function hostSpecificLines(translations: readonly Translation[]): readonly string[] {
+  const files = Map.groupBy(translations, ({ where }) => where.replace(/ line \d+$/, ''));
+  return [...files].flatMap(([file, own]) => {
+    const left = new Set(own.flatMap((one) => (isLeft(one) ? one.setting : [])));
+    return [
+      ...own.filter((one) => !isLeft(one)).map(translationWords),
+      ...(left.size === 0 ? [] : [`${file}: ${[...left].join(', ')} -> left to the harness`]),
+    ];
+  });
+}
+
+/** A masked secret has the same text before and after. */
+const isLeft = ({ said, becomes = said }: Translation): boolean => becomes === said;
 
 function formatExpectedTime({ plan, budgetMs = Number.POSITIVE_INFINITY }: GatePreview): string {
   if (plan.pairs < MIN_SAMPLES) return `the gate cannot pass with --trials below ${MIN_SAMPLES}`;

@@ -4,10 +4,8 @@ import type { GatePlan } from '../plan/plan.ts';
 import { labelOf } from './assertions.ts';
 import { blocksPass, type Comparison } from './comparison.ts';
 import { median } from './difference.ts';
-import type { Series } from './groups.ts';
-import { nameOf, ofArm, runsOf } from './groups.ts';
+import { nameOf, ofArm, runsOf, type Series } from './groups.ts';
 import type { Conclusion, GateJudgement } from './judgement.ts';
-import { changesNotInEffect } from './not-in-effect.ts';
 import type { GateTrial } from './trial.ts';
 
 export type Found = Pick<
@@ -103,6 +101,31 @@ function inconclusiveReason(found: Found, trials: readonly GateTrial[]): Reason 
   return {
     because: `inconclusive: ${pairs} of samples cannot determine whether ${named(open)} is worse by more than the margin${andMore(others)}${slowHostNote(open)}`,
   };
+}
+
+/**
+ * The changed settings for which the running products reported the same value under both
+ * configurations, in every scenario. A `setup` step can override a file in that way. One sentence each.
+ */
+export function changesNotInEffect(
+  { changed = [] }: Pick<GatePlan, 'changed'>,
+  trials: readonly Pick<GateTrial, 'scenario' | 'arm' | 'notInEffect'>[],
+): readonly string[] {
+  const scenarios = [...Map.groupBy(trials, ({ scenario }) => scenario).values()];
+  return changed.flatMap(({ where, before, after }) => {
+    const values = scenarios.map((runs) => {
+      const reportedBy = (arm: GateTrial['arm']): string | undefined =>
+        runs
+          .flatMap((run) => (run.arm === arm ? (run.notInEffect ?? []) : []))
+          .find(({ setting }) => setting === where)?.effective;
+      const [baseline, candidate] = [reportedBy('baseline'), reportedBy('candidate')];
+      const isSame = (baseline ?? before)?.toLowerCase() === (candidate ?? after)?.toLowerCase();
+      return isSame ? (candidate ?? baseline) : undefined;
+    });
+    const [value] = values;
+    if (value === undefined || values.includes(undefined)) return [];
+    return [`no run has tested the change of ${where}: it was ${value} under both configurations`];
+  });
 }
 
 /** Names a slow host as the cause, so that the reader does not search for it in the product. */

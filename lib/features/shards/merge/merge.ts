@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { type VerdictKind, worst } from '../../../core/verdict/verdict.ts';
 import { makeFolder } from '../../../run/record-run.ts';
 import { newRunId } from '../../../run/run-id.ts';
 import { readStore } from '../../../run/store/run-store.ts';
@@ -12,10 +13,9 @@ import { combineTrials } from '../commands/run.ts';
 import { combineTests } from '../commands/tests.ts';
 import { linkRuns, runFoldersIn } from '../link-runs.ts';
 import type { ShardFile, StoredShard } from '../shard-file.ts';
-import { checkShards } from './check-shards.ts';
+import { type CheckedShards, checkShards } from './check-shards.ts';
 import { hostDifferences } from './host-times.ts';
 import { type MergeReport, mergeHtml, mergeJson, mergeMarkdown } from './report.ts';
-import { worstVerdict } from './worst-verdict.ts';
 
 const combiners: Readonly<Record<ShardFile['command'], Combine<never>>> = {
   run: combineTrials,
@@ -62,4 +62,36 @@ export function mergeShards(folders: readonly string[], reports: string): Merged
   writeFileSync(files.json, `${JSON.stringify(mergeJson(report), null, 2)}\n`);
   writeFileSync(files.summary, mergeMarkdown(report));
   return { report, folder, files };
+}
+
+/**
+ * The worst of what all results show together, and of the shards' own verdicts. A failure that was observed stays a
+ * failure. Any other verdict needs all shards.
+ *
+ * @param lacksOnlySamples whether a shard is `unknown` only because its share is too small, which the others can make up for
+ */
+function worstVerdict(
+  together: Conclusion,
+  { shards, incomplete }: CheckedShards,
+  lacksOnlySamples: (shard: StoredShard) => boolean,
+): Conclusion {
+  const own = shards.flatMap((shard) =>
+    shard.verdict === undefined || (shard.verdict === 'unknown' && lacksOnlySamples(shard))
+      ? []
+      : { verdict: shard.verdict, because: describe(shard) },
+  );
+  const all = [together, ...own];
+  const verdict = worst(all.map((one) => one.verdict));
+  const of = (kind: VerdictKind): string | undefined =>
+    all.find((one) => one.verdict === kind)?.because;
+  if (verdict !== 'fail' && verdict !== 'error' && incomplete !== undefined)
+    return { verdict: 'unknown', because: incomplete };
+  const reasons = [of(verdict), verdict === 'error' ? of('fail') : undefined, incomplete];
+  return { verdict, because: reasons.filter(Boolean).join('. Also, ') };
+}
+
+function describe({ shard, host, verdict, results }: StoredShard): string {
+  const { because }: { readonly because?: string } = Object(results);
+  const why = because ?? (results === undefined ? 'it has no results' : undefined);
+  return `shard ${shard.index} on ${host} has the verdict ${verdict}${why === undefined ? '' : `: ${why}`}`;
 }

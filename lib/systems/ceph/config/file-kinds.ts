@@ -1,15 +1,18 @@
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 import { volatileFolderCaveats } from '../../../configuration/text/volatile-folders.ts';
+import type { Caveat } from '../../../core/product/caveat.ts';
 import { type FileKind, hostSpecificNames } from '../../../core/product/file-kind.ts';
-import { lastOf } from '../../../core/product/parsed-setting.ts';
+import { addressOf, type ConfiguredListener } from '../../../core/product/listener.ts';
+import { lastOf, type ParsedSetting } from '../../../core/product/parsed-setting.ts';
+import { errorsIn, type SyntaxChecker } from '../../../core/product/syntax-checker.ts';
+import { shellQuote } from '../../../core/text/shell-quote.ts';
+import { nearest } from '../../../core/text/suggest.ts';
+import { untestedCacheSettings } from './client-cache.ts';
 import { cephNames } from './known-names.ts';
-import { cephListeners } from './listeners.ts';
 import { readCephConf } from './parse.ts';
 import { withEffectiveMinSize } from './pool-sizes.ts';
 import { translateConf } from './translate.ts';
-import { untestedCephSettings } from './untested-settings.ts';
 import { cephValues } from './valid-values.ts';
-import { cephChecker } from './validate.ts';
-import { unreadSections } from './warnings.ts';
 
 const hostSpecific = hostSpecificNames(
   ...['fsid', 'mon_host', 'mon_initial_members', 'keyring', 'log_file', 'admin_socket', 'pid_file'],
@@ -17,6 +20,82 @@ const hostSpecific = hostSpecificNames(
   '(?:public|cluster)_(?:addr|network|bind_addr)',
   'ms_bind_(?:port_(?:min|max)|msgr1|msgr2)',
 );
+
+/**
+ * Ceph rejects only a file that it cannot parse. It ignores unknown names and invalid values;
+ * warnings report those.
+ */
+const cephChecker: SyntaxChecker = {
+  name: 'ceph-conf',
+  image: 'ceph',
+  home: '/etc/ceph',
+  script: ({ mains }) => [`ceph-conf -c ${shellQuote(mains[0] ?? '')} --show-config-value fsid`],
+  errors: (output) => errorsIn(output, /^global_init: (.+)$/gm),
+};
+
+/** The settings that select the addresses a daemon listens on, and what connects to each. */
+const LISTENERS = [
+  { of: 'its clients', names: /^public_(addr|network|bind_addr)$/ },
+  { of: 'other daemons', names: /^cluster_(addr|network|bind_addr)$/ },
+];
+
+const cephListeners = (settings: readonly ParsedSetting[]): readonly ConfiguredListener[] => [
+  ...LISTENERS.map(({ of, names }) => ({
+    of,
+    at: settings
+      .filter(({ name }) => names.test(name))
+      .flatMap((setting) =>
+        setting.value
+          .split(/[,\s]+/)
+          .filter((one) => one !== '')
+          .map((one) => addressOf(setting, one.replace(/\/\d+$/, ''))),
+      ),
+  })),
+  {
+    of: 'the object gateway',
+    at: settings
+      .filter(({ name }) => name === 'rgw_frontends')
+      .flatMap((setting) =>
+        [...setting.value.matchAll(/\b(?:ssl_)?endpoint=(\S+)/g)].map(([, one = '']) =>
+          addressOf(setting, one),
+        ),
+      ),
+  },
+];
+
+/** Waiting up to an hour hardly increases the risk of losing a second disk. */
+const LONG_S = 3_600;
+
+/** docs.ceph.com/en/pacific/rados/configuration, and OSDMonitor::tick (src/mon/OSDMonitor.cc). */
+const untestedDiskSettings = whyUntestable([
+  {
+    names: /^mon_osd_down_out_interval$/,
+    isRisky: (after) => after === 0,
+    why: 'no run loses a disk permanently; with 0 an OSD is never marked out, and its data has one copy less until an operator does so',
+  },
+  {
+    names: /^mon_osd_down_out_interval$/,
+    isRisky: (after, before) => isLess(after, before) || after > LONG_S,
+    why: 'no run keeps a disk down for this long, and only then is its data re-replicated',
+  },
+  {
+    names:
+      /^(osd_max_backfills|osd_backfill_\w+|mon_osd_min_in_ratio|mon_osd_down_out_subtree_limit)$/,
+    why: 'no run backfills a whole disk',
+  },
+  {
+    names: /^(mon_osd_(nearfull|backfillfull|full)|osd_failsafe_full)_ratio$/,
+    why: 'no run fills a disk',
+  },
+  // The scrub schedule and speed do not decide whether scrubbing happens.
+  {
+    names: /^osd_(deep_)?scrub_(?!(begin|end)_|sleep|stride|chunk_|priority)\w+$/,
+    why: 'no disk in a run returns corrupt data',
+  },
+]);
+
+const untestedCephSettings: typeof untestedDiskSettings = (...setting) =>
+  untestedCacheSettings(...setting) ?? untestedDiskSettings(...setting);
 
 const ceph: FileKind = {
   program: 'ceph',
@@ -49,3 +128,18 @@ const ceph: FileKind = {
 };
 
 export const cephFiles: readonly FileKind[] = [ceph];
+
+/** The daemon and client types (src/common/entity_name.cc). Section names must match exactly. */
+const KINDS = ['global', 'mon', 'mgr', 'osd', 'mds', 'client', 'auth'];
+
+/** Warns about sections that Ceph never reads, such as `[osds]` or `[Global]`. */
+export function unreadSections(settings: readonly ParsedSetting[]): readonly Caveat[] {
+  const unread = settings.filter(({ section }) => !KINDS.includes(section.split('.')[0] ?? ''));
+  return [...Map.groupBy(unread, ({ section }) => section)].flatMap(([section, [setting]]) => {
+    if (setting === undefined) return [];
+    const [kind = '', ...id] = section.split('.');
+    const meant = nearest(kind.toLowerCase(), KINDS);
+    const ending = meant === undefined ? '' : `; did you mean [${[meant, ...id].join('.')}]?`;
+    return [{ setting, words: `no ceph daemon or client reads the section [${section}]${ending}` }];
+  });
+}

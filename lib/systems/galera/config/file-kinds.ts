@@ -1,17 +1,16 @@
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 import { volatileFolderCaveats } from '../../../configuration/text/volatile-folders.ts';
-import { type FileKind, hostSpecificNames } from '../../../core/product/file-kind.ts';
-import { lastOf } from '../../../core/product/parsed-setting.ts';
+import { type FileKind, hostSpecificNames, type Risks } from '../../../core/product/file-kind.ts';
+import { addressOf, type ConfiguredListener } from '../../../core/product/listener.ts';
+import { lastOf, type ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import { removedProvider } from './checks/removed-provider.ts';
 import { conflictsWithRunning } from './checks/running-cluster.ts';
 import { unreadGroups } from './checks/unread-groups.ts';
 import { folderOrder, folderPrefix } from './included-folders.ts';
 import { galeraNames } from './known-names.ts';
-import { galeraListeners } from './listeners.ts';
-import { galeraRisks } from './risks.ts';
 import { readGaleraServer } from './server-settings.ts';
 import { tooLargeForRun } from './size-limits.ts';
 import { translateOptions } from './translate.ts';
-import { untestedGaleraSettings } from './untested-settings.ts';
 import { galeraValues } from './valid-values.ts';
 import { mariadbChecker } from './validate.ts';
 import { galeraCaveats } from './warnings.ts';
@@ -59,6 +58,59 @@ const MUST_MATCH = new Map([
     'if one node has half of the total weight or more, the others lose quorum when it fails',
   ],
 ]);
+
+/** Risks that a run cannot show, because it has its own SST login and starts with new data. */
+const galeraRisks: Risks = (settings) => {
+  const reported = (name: string): string => lastOf(settings, name)?.value ?? '';
+  return {
+    'mariabackup without a login':
+      reported('wsrep_sst_method') === 'mariabackup' && reported('wsrep_sst_auth') === '',
+    'existing tables were created with a different lower_case_table_names':
+      reported('lower_case_table_names') || '0',
+  };
+};
+
+/** mariadb.com/docs/galera-cluster, "Flow Control in Galera Cluster" */
+const untestedGaleraSettings = whyUntestable([
+  {
+    names: /^gcs\.fc_\w+$/,
+    why: 'no node in a run falls far behind, and these settings control when flow control makes the others wait for it',
+  },
+  {
+    names: /^max_allowed_packet$/,
+    isRisky: isLess,
+    why: 'no run sends a large statement, and statements above this limit are rejected',
+  },
+  // 3,600 s is the default connection_recycle_time of oslo.db.
+  {
+    names: /^wait_timeout$/,
+    isRisky: (after, before) => after < Math.min(before, 3_600),
+    why: 'no connection in a run is idle, and idle pooled connections are closed after this time',
+  },
+]);
+
+/** The settings for listen addresses. The last occurrence of each wins. */
+const LISTENERS = [
+  { name: 'bind_address', port: '3306' },
+  { name: 'gmcast.listen_addr', port: '4567', of: 'other nodes' },
+  // The address that the node advertises to donors for state transfers.
+  { name: 'wsrep_node_address', port: '4568', of: 'state transfers' },
+];
+
+/** bind_address may have several addresses (mysqld.cc, network_init). */
+const galeraListeners = (settings: readonly ParsedSetting[]): readonly ConfiguredListener[] =>
+  LISTENERS.map(({ name, port, ...of }) => {
+    const setting = lastOf(settings, name);
+    const reported = setting === undefined ? [] : setting.value.split(',');
+    return {
+      ...of,
+      at: reported.flatMap((one) =>
+        setting === undefined
+          ? []
+          : [addressOf(setting, one.trim().replace(/^(tcp|ssl):\/\//, ''), port)],
+      ),
+    };
+  });
 
 export const galeraFiles: readonly FileKind[] = [
   {

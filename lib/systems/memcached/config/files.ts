@@ -1,16 +1,13 @@
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 import { type FileKind, hostSpecificNames } from '../../../core/product/file-kind.ts';
-import { lastOf } from '../../../core/product/parsed-setting.ts';
-import { memcachedNames } from './known-names.ts';
-import { memcachedListeners } from './listeners.ts';
-import { readMemcachedFiles } from './parse.ts';
+import type { KnownNames } from '../../../core/product/known-names.ts';
+import { addressOf, type ConfiguredListener } from '../../../core/product/listener.ts';
+import { lastOf, type ParsedSetting } from '../../../core/product/parsed-setting.ts';
+import { LONG, readMemcachedFiles } from './parse.ts';
 import { translateOptions } from './translate.ts';
-import { untestedMemcachedSettings } from './untested-settings.ts';
 import { memcachedChecker } from './validate.ts';
 import { memcachedValues } from './value-kinds.ts';
-import { ignoredLines } from './warnings/ignored-lines.ts';
-import { itemSizeCaveats } from './warnings/item-size.ts';
-import { newAuthWarnings } from './warnings/new-auth.ts';
-import { strayValueWarnings } from './warnings/stray-values.ts';
+import { ignoredLines, itemSizeCaveats, newAuthWarnings, strayValueWarnings } from './warnings.ts';
 
 const byName = hostSpecificNames(
   ...['-l', '-p', '-U', '-s', '-a', '-u', '-d', '-P', 'logfile', '-v'],
@@ -24,6 +21,32 @@ const hostSpecific: FileKind['owned'] = (setting) => {
   return setting.name === '-o' && name !== undefined
     ? { key: `-o ${name}`, value }
     : byName(setting);
+};
+
+/** Settings whose effect no run tests. Source: `memcached -h`. */
+const untestedMemcachedSettings = whyUntestable([
+  {
+    names: /^-M$/,
+    why: 'no run fills the cache: with -M a full cache rejects new items, without it the least recently used are evicted',
+  },
+  {
+    names: /^-m$/,
+    isRisky: isLess,
+    why: 'no run fills the cache: a smaller one evicts entries sooner',
+  },
+]);
+
+/** `memcached -h` of 1.6. */
+const LETTERS = /^-[aAbBcCdDefFhiIklLmMnNoPprRsStuUvVWXYZ]$/;
+
+/**
+ * memcached exits with "Illegal argument" for an unknown option. Lines that do not start with -
+ * never reach it (systemd-memcached-wrapper).
+ */
+export const memcachedNames: KnownNames = {
+  has: ({ name }) => LETTERS.test(name) || !name.startsWith('-'),
+  more: Object.keys(LONG).map((name) => `--${name}`),
+  otherwise: 'refused',
 };
 
 const memcached: FileKind = {
@@ -43,7 +66,7 @@ const memcached: FileKind = {
   // An option without a value is stored with its own letter as the value.
   inWords: ({ name, value }) => (name === `-${value}` ? 'on' : undefined),
   listeners: memcachedListeners,
-  port: (settings) => lastOf(settings, '-p')?.value ?? '11211',
+  port: (settings) => lastOf(settings, '-p')?.value ?? PORT,
   inFolder: /^memcached(-[^/]+)?\.conf$/,
   alone: /^memcached(-[^/]+)?\.conf$/,
   // Red Hat's file, which its unit turns into a command line.
@@ -56,3 +79,24 @@ const memcached: FileKind = {
 };
 
 export const memcachedFiles: readonly FileKind[] = [memcached];
+
+const PORT = '11211';
+
+/**
+ * The listeners of memcached. -s disables TCP. -l may be repeated, or list several addresses (main
+ * in memcached.c).
+ */
+function memcachedListeners(settings: readonly ParsedSetting[]): readonly ConfiguredListener[] {
+  const socket = lastOf(settings, '-s');
+  if (socket !== undefined) return [{ at: [addressOf(socket, socket.value)] }];
+  const port = lastOf(settings, '-p')?.value ?? PORT;
+  return [
+    {
+      at: settings
+        .filter(({ name }) => name === '-l')
+        .flatMap((setting) =>
+          setting.value.split(',').map((one) => addressOf(setting, one.trim(), port)),
+        ),
+    },
+  ];
+}

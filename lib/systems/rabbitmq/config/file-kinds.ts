@@ -1,3 +1,4 @@
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
 import type { FileKind } from '../../../core/product/file-kind.ts';
 import { environmentFile } from './environment/file-kind.ts';
 import { owned } from './host-specific.ts';
@@ -6,10 +7,31 @@ import { rabbitmqListeners } from './listeners.ts';
 import { LEFT_OUT, readRabbitmqFiles } from './parse.ts';
 import { translateNodes } from './translate-nodes.ts';
 import { translateTerms } from './translate-terms.ts';
-import { untestedRabbitmqSettings } from './untested-settings.ts';
 import { rabbitmqValues } from './valid-values.ts';
 import { rabbitmqChecker } from './validate.ts';
 import { rabbitmqCaveats } from './warnings.ts';
+
+/**
+ * www.rabbitmq.com/docs/3.13/memory. A consumer timeout closes the channel with "delivery
+ * acknowledgement on channel 1 timed out".
+ */
+const untestedRabbitmqSettings = whyUntestable([
+  {
+    names: /^consumer_timeout$/,
+    isRisky: isLess,
+    why: 'no consumer in a run keeps a message this long, and after this time its channel is closed',
+  },
+  {
+    names: /^vm_memory_high_watermark\..+/,
+    isRisky: isLess,
+    why: 'no run fills a node’s memory, and above this limit publishers are blocked',
+  },
+  {
+    names: /^max_message_size$/,
+    isRisky: isLess,
+    why: 'no run sends a large message, and messages above this limit are rejected',
+  },
+]);
 
 const rabbitmq: FileKind = {
   program: 'rabbitmq',

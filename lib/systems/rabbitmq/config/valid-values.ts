@@ -4,7 +4,7 @@ import {
   type InvalidValueEffect,
   type ValueKind,
 } from '../../../core/product/value-kind.ts';
-import { limitValues } from './limit-values.ts';
+import { bytesOf } from './normalize.ts';
 import { schemaTypes } from './schema-types.ts';
 
 /** rabbitmq.conf is checked against a schema before a node starts. Erlang terms are not checked. */
@@ -15,6 +15,39 @@ const bySchema = ({ file, value }: ParsedSetting): InvalidValueEffect => {
 
 /** Erlang terms that are valid where the schema expects a number or a keyword. */
 const TERM = /^(?:[{[].*|infinity|undefined)$/s;
+
+/** A fraction must be an Erlang float: 40 and .4 are not. */
+const FRACTION = /^\+?\d+\.\d+$/;
+
+const isAmount = (value: string): boolean => !/^\d+$/.test(value) && bytesOf(value) !== undefined;
+
+/**
+ * Valid memory and disk limits. The schema accepts any text as an absolute limit, but the broker
+ * may not be able to parse it.
+ */
+const limitValues: readonly ValueKind[] = [
+  {
+    isOf: (name) => name === 'vm_memory_high_watermark',
+    takes: { test: (value) => (FRACTION.test(value) && Number(value) <= 1) || isAmount(value) },
+    expected: 'a fraction of the memory like 0.4, or an amount like 2GB',
+    // parse_mem_limit, vm_memory_monitor
+    otherwise: (setting) => (FRACTION.test(setting.value) ? { takes: '1.0' } : notRead(setting)),
+  },
+  {
+    isOf: (name) => name === 'disk_free_limit',
+    takes: { test: (value) => /^\{mem_relative, \+?\d+\.\d+\}$/.test(value) || isAmount(value) },
+    expected: 'a multiple of the memory like 1.5, or an amount like 5GB',
+    otherwise: notRead,
+  },
+];
+
+/**
+ * The schema rejects an invalid relative limit. The broker ignores an invalid absolute limit, and
+ * logs it.
+ */
+function notRead({ written }: ParsedSetting): InvalidValueEffect {
+  return written.endsWith('.relative') ? 'refused' : 'ignored';
+}
 
 /** deps/rabbit/priv/schema/rabbit.schema */
 export const rabbitmqValues: readonly ValueKind[] = [

@@ -1,4 +1,10 @@
-import { type FileKind, hostSpecificNames, INCLUDED } from '../../../core/product/file-kind.ts';
+import { isLess, whyUntestable } from '../../../configuration/text/untestable-settings.ts';
+import {
+  type FileKind,
+  hostSpecificNames,
+  INCLUDED,
+  type Risks,
+} from '../../../core/product/file-kind.ts';
 import { lastOf, type ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import { MASK } from '../../../core/text/secrets.ts';
 import { MASTER } from '../constants.ts';
@@ -8,12 +14,10 @@ import { sentinelPasswordMismatch } from './checks/sentinel-password.ts';
 import { redisNames, sentinelNames } from './known-names.ts';
 import { sentinelListeners, serverListeners } from './listeners.ts';
 import { readSentinelFiles, readServerFiles } from './parse.ts';
-import { redisRisks } from './risks.ts';
 import { sentinelCaveats } from './sentinel-warnings.ts';
 import { serverCaveats } from './server-warnings.ts';
 import { translateSentinel } from './translate-sentinel.ts';
 import { includesIn, translateRedis } from './translate-server.ts';
-import { untestedRedisSettings } from './untested-settings.ts';
 import { redisValues, sentinelValues } from './valid-values.ts';
 import { redisChecker, sentinelChecker } from './validate.ts';
 
@@ -54,6 +58,35 @@ const inWords: FileKind['inWords'] = ({ name, value }) => {
 
 const impliesVersion = (path: string): string | undefined =>
   /(^|\/)valkey(\/sentinel|[^/]*)\.conf$/.test(path) ? 'valkey-9' : undefined;
+
+/** redis.conf of 7.0, "MEMORY MANAGEMENT" */
+const untestedRedisSettings = whyUntestable([
+  {
+    names: /^(maxmemory-(policy|samples|eviction-tenacity)|lfu-.+)$/,
+    why: 'no run fills a server’s memory; a full server rejects writes with noeviction, and evicts keys with other policies',
+  },
+  {
+    names: /^maxmemory$/,
+    isRisky: (after, before) => after > 0 && isLess(after, before),
+    why: 'no run fills a server’s memory; above this limit it rejects writes or evicts keys',
+  },
+]);
+
+const DATA_FILES = {
+  dbfilename: 'dump.rdb',
+  appenddirname: 'appendonlydir',
+  appendfilename: 'appendonly.aof',
+};
+
+/**
+ * Risks that a run cannot show. It starts without data, so it does not miss the old files after a
+ * file name changes.
+ */
+const redisRisks: Risks = (settings) => ({
+  'the server expects its data in different files': Object.entries(DATA_FILES)
+    .map(([name, byDefault]) => lastOf(settings, name)?.value ?? byDefault)
+    .join('\n'),
+});
 
 const redis: FileKind = {
   program: 'redis',

@@ -8,9 +8,7 @@ import type {
   ParseProblem,
 } from '../../../core/product/parsed-setting.ts';
 import { argumentCountError, type Line } from './argument-count.ts';
-import { directives } from './directives.ts';
-import { withoutEmpty } from './empty-settings.ts';
-import { normalizeValue } from './normalize.ts';
+import { directives, kindOf } from './directives.ts';
 import { splitLine } from './split-line.ts';
 
 /** Parses redis.conf and then redis-*.conf (the order of images/redis), as src/config.c does. */
@@ -109,6 +107,21 @@ function meaningsOf(line: Line): readonly Meaning[] {
   );
 }
 
+/** Settings that are empty by default, and are not host-specific. */
+const EMPTY = /^(notify-keyspace-events|\w+_cpulist)$/;
+
+/**
+ * Drops empty settings such as `notify-keyspace-events ""` from the example file. They have no
+ * effect unless they reset an earlier value.
+ */
+const withoutEmpty = (settings: readonly ParsedSetting[]): readonly ParsedSetting[] =>
+  settings.filter(
+    ({ name, value }, index) =>
+      value !== '' ||
+      !EMPTY.test(name) ||
+      settings.slice(0, index).some((one) => one.name === name && one.value !== ''),
+  );
+
 function meaningOf({ name, written, words }: Line): Meaning {
   const adding = CUMULATIVE[name];
   if (adding === 'by its first word') {
@@ -148,4 +161,28 @@ function canonicalName(written: string): string {
     .replace('slave', 'replica')
     .replace('ziplist', 'listpack')
     .replace(/^lua-time-limit$/, 'busy-reply-threshold');
+}
+
+/** Normalizes a value: keywords in lower case, sizes in bytes. Free text is unchanged. */
+function normalizeValue(words: readonly string[], name: string): string {
+  const kind = kindOf(name) ?? '';
+  if (kind.includes('|')) return words.join(' ').toLowerCase();
+  return (/^(bytes|limits)/.test(kind) ? words.map(inBytes) : words).join(' ');
+}
+
+const UNITS: Readonly<Record<string, number>> = {
+  b: 1,
+  k: 1_000,
+  kb: 1_024,
+  m: 1_000_000,
+  mb: 1_024 ** 2,
+  g: 1_000_000_000,
+  gb: 1_024 ** 3,
+};
+
+/** 1k is 1000, 1kb is 1024. */
+function inBytes(value: string): string {
+  const [, digits = '', unit = ''] = /^(\d+)([kmg]?b|[kmg])$/i.exec(value) ?? [];
+  const scale = UNITS[unit.toLowerCase()];
+  return scale === undefined ? value : `${Number(digits) * scale}`;
 }

@@ -1,9 +1,8 @@
 import { type CycleName, type CycleType, cycleTypes, type Order } from '../anomaly.ts';
 import { componentsOf, NO_COMPONENT } from './components.ts';
 import { type Hop, nameOfCycle, simpleCycles } from './cycle.ts';
-import { DATA, PROCESS, REALTIME, RELAY, RW, WR, WW } from './edges.ts';
-import type { Graph } from './graph.ts';
-import { splitAtRw } from './split-at-rw.ts';
+import { addEdge, DATA, noEdges, PROCESS, REALTIME, RELAY, RW, WR, WW } from './edges.ts';
+import { type Graph, graphOf } from './graph.ts';
 import { type Budget, type Rule, walkFinder } from './walks.ts';
 
 export interface FoundCycle {
@@ -117,6 +116,29 @@ function variantsOf(orders: readonly Order[]) {
   if (process !== 0) variants.push({ mask: PROCESS, need: PROCESS });
   if (orders.includes('realtime')) variants.push({ mask: process | REALTIME, need: REALTIME });
   return variants;
+}
+
+/**
+ * Duplicates each vertex v, so that no walk has two rw edges in a row. The copy v + vertices is
+ * entered by an rw edge and has no outgoing rw edge. The original v is entered by all other edges.
+ *
+ * A component of this graph with an rw edge proves G-single or G-nonadjacent (or a cycle with fewer
+ * rw edges), without a path search for every rw edge.
+ */
+function splitAtRw({ vertices, from, to, kind }: Graph, mask: number): Graph {
+  const edges = noEdges(0);
+  edges.vertices = 2 * vertices;
+  for (let edge = 0; edge < to.length; edge++) {
+    const step = kind[edge] as number;
+    if ((step & mask) === 0) continue;
+    const source = from[edge] as number;
+    const target = to[edge] as number;
+    if (step === RW) addEdge(edges, source, target + vertices, step);
+    else addEdge(edges, source, target, step);
+    if (step === RELAY) addEdge(edges, source + vertices, target + vertices, step);
+    else if (step !== RW) addEdge(edges, source + vertices, target, step);
+  }
+  return graphOf(edges);
 }
 
 function typeOf(name: CycleName): CycleType {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changesNotInEffect } from './not-in-effect.ts';
+import { changesNotInEffect } from './conclude.ts';
 
 const changed = [{ where: 'redis: hz', before: '10', after: '20' }];
 

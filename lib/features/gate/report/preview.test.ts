@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hostSpecificLines } from './host-specific-lines.ts';
+import { hostSpecificLines } from './preview.ts';
 
 test('the settings that a file leaves to the harness are shown in one line', () => {
   expect(

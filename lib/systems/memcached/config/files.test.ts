@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { extendedOptions } from './extended-options.ts';
-import { memcachedNames } from './known-names.ts';
+import { memcachedNames } from './files.ts';
 import { readMemcachedFiles } from './parse.ts';
+import { extendedOptions } from './value-kinds.ts';
 
 const unknownIn = (text: string) =>
   readMemcachedFiles(new Map([['memcached.conf', text]]))

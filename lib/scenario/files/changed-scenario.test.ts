@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withOptions } from './with-options.ts';
+import { withOptions } from './changed-scenario.ts';
 
 test('one option changes, the others stay, and a bare name gets its first option', () => {
   const named = {

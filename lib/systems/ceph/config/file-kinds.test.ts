@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { unreadSections } from './file-kinds.ts';
 import { readCephConf } from './parse.ts';
-import { unreadSections } from './warnings.ts';
 
 const found = (text: string) =>
   unreadSections(readCephConf(new Map([['ceph.conf', text]])).settings).map(({ words }) => words);
