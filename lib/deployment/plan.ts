@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import type { ComposePlan } from '../core/cluster/compose-plan.ts';
 import type { Machine } from '../core/cluster/machine.ts';
+import { allParts } from '../core/cluster/parts.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { maskerOf } from '../core/text/masker.ts';
 import { isHostIn, toAddress } from '../platforms/compose/project/addresses.ts';
@@ -96,6 +97,7 @@ export function planProject(options: ComposeOptions): PlannedProject {
   );
   const plan: ComposePlan = {
     name: 'compose',
+    parts: { has: allParts },
     images: [],
     startsServices: true,
     refuseUpgrade: (step) => refuseUpgrade(step, placed),

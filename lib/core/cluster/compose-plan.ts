@@ -1,3 +1,4 @@
+import type { NetworkPlan } from './network-plan.ts';
 import type { PlatformPlan } from './platform-plan.ts';
 /** A part of a Compose file as `docker compose config` prints it. A `$` is written as `$$`. */
 export type Definition = Readonly<Record<string, unknown>>;
@@ -8,43 +9,6 @@ export interface ComposeSource {
   readonly files: readonly string[];
   readonly envFiles: readonly string[];
   readonly profiles: readonly string[];
-}
-
-/** One network of a project. It exists only between the machines of a run. */
-export interface PlannedNetwork {
-  readonly name: string;
-  readonly prefixLength: number;
-  /** The address from which the harness's clients connect. It is also the default route. */
-  readonly gateway: string;
-  /** Addresses that no container is given, such as a virtual IP. */
-  readonly reserved: readonly string[];
-  readonly mtu: number;
-}
-
-export interface PlannedInterface {
-  readonly device: string;
-  readonly network: string;
-  readonly address: string;
-  readonly mac: string;
-  /** The names that resolve to this address in this network. A reverse lookup gives the first. */
-  readonly names: readonly string[];
-}
-
-/** A network namespace: that of one container, or that of a machine for host networking. */
-export interface PlannedNamespace {
-  readonly id: string;
-  /** `CLIENTS` for a container that generates load. */
-  readonly machine: string;
-  readonly hostname: string;
-  readonly domainname: string | undefined;
-  readonly interfaces: readonly PlannedInterface[];
-  /** Its networks, in the order in which a name is looked up. The first that has the name answers. */
-  readonly lookupOrder: readonly string[];
-  /** Entries for /etc/hosts. */
-  readonly hosts: readonly (readonly [name: string, address: string])[];
-  readonly dnsSearch: readonly string[];
-  readonly dnsOptions: readonly string[];
-  readonly sysctls: Readonly<Record<string, string>>;
 }
 
 /** One container of a Compose service. */
@@ -67,16 +31,12 @@ export interface PlannedScript {
 }
 
 /** A user's Compose project, placed on machines. It contains secrets, and is never stored. */
-export interface ComposePlan extends PlatformPlan {
+export interface ComposePlan extends PlatformPlan, NetworkPlan {
   readonly name: 'compose';
   readonly source: ComposeSource;
   /** The whole resolved project. */
   readonly project: Definition;
   readonly containers: readonly PlannedContainer[];
-  readonly networks: readonly PlannedNetwork[];
-  readonly namespaces: readonly PlannedNamespace[];
-  /** The project's addresses to which the harness can connect. See `harnessAddress`. */
-  readonly reachable: readonly string[];
   /** The nodes of the systems that store data. */
   readonly storesData: readonly string[];
   /** The time that the containers get to start and become healthy. */

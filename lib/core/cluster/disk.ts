@@ -40,8 +40,22 @@ export interface DiskProbeResult {
   readonly tookMs: number;
 }
 
+/** The data that a machine's services keep on its disk. They must not run while it is changed. */
+export interface MachineData {
+  /** The volumes with the data, in the order of the services. */
+  readonly volumes: readonly string[];
+  /** Whether any file that the services have written during the run is there. */
+  exists(): Promise<boolean>;
+  erase(): Promise<void>;
+  /** Replaces the data of a machine with the same services, and erases it here. */
+  moveTo(target: MachineData): Promise<void>;
+}
+
 /** The disk of one machine. */
 export interface MachineDisk {
+  readonly data: MachineData;
+  /** Makes all writes so far durable. */
+  sync(): Promise<void>;
   /**
    * Ticks for each flush that the drive completes. Absent if the machine has no drive of its own.
    */

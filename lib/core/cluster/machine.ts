@@ -2,7 +2,13 @@ import type { Proof } from '../history/format/fault-events.ts';
 import type { Instant, TickSource } from '../history/instant.ts';
 import type { StartClient } from './compose-plan.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
-import type { ImposeOptions, MachineNames, MachineNetwork, NetworkObserver } from './network.ts';
+import type {
+  ImposeOptions,
+  MachineInterfaces,
+  MachineNames,
+  MachineNetwork,
+  NetworkObserver,
+} from './network.ts';
 import type { Service } from './service.ts';
 
 /** The clock error of a machine's services. */
@@ -46,17 +52,6 @@ export interface Identity {
   readonly address: string;
 }
 
-/** The data that a machine's services keep on its disk. They must not run while it is changed. */
-export interface MachineData {
-  /** The volumes with the data, in the order of the services. */
-  readonly volumes: readonly string[];
-  /** Whether any file that the services have written during the run is there. */
-  exists(): Promise<boolean>;
-  erase(): Promise<void>;
-  /** Replaces the data of a machine with the same services, and erases it here. */
-  moveTo(target: MachineData): Promise<void>;
-}
-
 /** The TCP traffic to count. */
 export interface TrafficFilter {
   readonly forMs: number;
@@ -72,74 +67,78 @@ export interface ReceivedBytes {
   readonly virtual: number;
 }
 
-/**
- * A simulated server that loses power as a unit: one network namespace and address, one disk, and
- * its services.
- */
-export interface Machine {
-  readonly name: string;
-  /** It changes if the machine is replaced, so read it for each new connection. */
-  readonly address: string;
-  /** Its host name, if it was replaced by a machine with a new one. It keeps its `name` in the run. */
-  readonly hostname?: string | undefined;
-  /** In a Compose project: the names and addresses that it got when it was replaced. */
-  readonly newAliases?: readonly string[];
-  /** Copied from its plan. */
-  readonly outOfBand?: true;
-  readonly services: readonly Service[];
-  readonly network: MachineNetwork;
-  readonly disk: MachineDisk;
-  readonly data: MachineData;
-  /** Absent unless the run has a name server. */
-  readonly names?: MachineNames | undefined;
-  /** Sends and receives test datagrams at the machine's address, independently of its services. */
-  readonly vantage: NetworkObserver;
+/** The power supply of a machine. */
+export interface MachinePower {
   /**
    * Cuts the power in three steps: drop all network traffic, snapshot the disk, kill the processes.
    * Data that was not synced is lost.
    */
-  powerOff(options?: PowerOffOptions): Promise<PowerCut>;
+  cut(options?: PowerOffOptions): Promise<PowerCut>;
   /** Stops the services in order, unmounts the disk, and then cuts the power. */
   shutDown(): Promise<Instant>;
   /**
    * Powers it on if it is off. It restores the link, mounts the disk (with journal replay), and
    * starts the services that were running.
    */
-  powerOn(options?: PowerOnOptions): Promise<void>;
-  hasPower(): boolean;
-  /**
-   * Gives it a new network stack and new containers, and leaves its disk alone. Does nothing if it
-   * has power.
-   */
-  replace(replacement: Replacement): Promise<void>;
-  identity(): Promise<Identity>;
-  /** Flushes all writes so far to its disk. */
-  sync(): Promise<void>;
+  restore(options?: PowerOnOptions): Promise<void>;
+  isOn(): boolean;
+}
+
+/** The wall clock of a machine's services. */
+export interface MachineClock {
+  /** A second call replaces the first, and `undefined` restores the clock. */
+  skew(skew: Skew | undefined): Promise<Instant>;
+}
+
+/** The optional parts of a machine that a fault can ask for. A run builds only those that it needs. */
+export interface MachineParts {
+  readonly power: MachinePower;
+  readonly disk: MachineDisk;
+  readonly clock: MachineClock;
+  readonly network: MachineNetwork;
+  readonly interfaces: MachineInterfaces;
+  readonly names: MachineNames;
+  readonly identity: () => Promise<Identity>;
+  /** Gives a machine without power a new network stack and new containers. Its disk stays. */
+  readonly replace: (replacement: Replacement) => Promise<void>;
+}
+
+type Optional<T> = { readonly [K in keyof T]?: T[K] | undefined };
+
+/** A server with an address and its services. */
+export interface Machine extends Optional<MachineParts> {
+  readonly name: string;
+  /** It changes if the machine is replaced, so read it for each new connection. */
+  readonly address: string;
+  /** Its host name, if it was replaced by a machine with a new one. It keeps its `name` in the run. */
+  readonly hostname?: string | undefined;
+  /** The names and addresses that it got in a private network when it was replaced. */
+  readonly newAliases?: readonly string[];
+  /** Copied from its plan. */
+  readonly outOfBand?: true;
+  readonly services: readonly Service[];
+  /** Sends and receives test datagrams at the machine's address, independently of its services. */
+  readonly vantage: NetworkObserver;
   /**
    * Evidence that its services do not store their data on its disk. A power cut or disk fault would
    * then do less damage than in production. Absent if their data paths are known.
    */
   readonly missingData?: () => Promise<readonly Proof[]>;
-  /**
-   * Ticks for each of its packets that matches a pcap-filter(7) expression. Absent for attached
-   * machines.
-   */
+  /** Ticks for each of its packets that matches a pcap-filter(7) expression. */
   readonly packets?: (filter: string) => TickSource;
-  /** In a Compose project: counts the bytes that its servers receive, except the harness's status checks. */
+  /** Counts the bytes that its servers receive, except the harness's status checks. */
   readonly receivedBytes?: (filter: TrafficFilter) => Promise<ReceivedBytes>;
-  /** In a Compose project: starts the user's own client, on the clients' side of the network. */
+  /** Starts the user's own client, on the clients' side of the network. */
   readonly startClient?: StartClient;
   /**
    * Lowers or restores the CPU priority of its services. They yield to other clusters while they
    * are not being measured.
    */
-  giveWay(yes: boolean): Promise<void>;
-  /**
-   * Skews its services' clock. A second call replaces the first, and `undefined` restores the
-   * clock.
-   */
-  skew(skew: Skew | undefined): Promise<Instant>;
+  giveWay?(yes: boolean): Promise<void>;
 }
+
+/** A machine whose power cannot be cut always has it. */
+export const hasPower = ({ power }: Machine): boolean => power?.isOn() ?? true;
 
 /** The name and address of a machine. A configuration file needs nothing else about its peers. */
 export interface Host {

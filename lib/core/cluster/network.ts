@@ -49,12 +49,16 @@ export interface MachineNetwork {
   lift(name: string): Promise<Instant>;
   /** Whether the kernel's packet filter lists a rule of that name. It does not list one that only degrades a link. */
   hasRule(name: string): Promise<boolean>;
+  /** The longest time for which its rules together hold a packet back. */
+  longestDelayMs(): number;
+}
+
+/** A machine's own network interfaces. The rules `link-down` and `reset-peers` need them. */
+export interface MachineInterfaces {
   /** Its established TCP connections with these peers, each as `<local end> <remote end>`. */
   connectionsWith(peers: readonly string[]): Promise<readonly string[]>;
   /** Whether the kernel reports that its network interfaces are up. */
   isLinkUp(): Promise<boolean>;
-  /** The longest time for which its rules together hold a packet back. */
-  longestDelayMs(): number;
 }
 
 /** The delays of several rules add up. */

@@ -1,3 +1,5 @@
+import type { PlatformParts } from './parts.ts';
+
 /**
  * Names the platform of a topology, and says how a run must treat its machines. Each platform adds
  * fields that only its own folder reads.
@@ -5,6 +7,8 @@
 export interface PlatformPlan {
   /** Its name in lib/platforms/index.ts. */
   readonly name: string;
+  /** A fault or a step that needs another part is refused before anything starts. */
+  readonly parts: PlatformParts;
   /** The images that Blackstart builds for it. By default, those that the services name. */
   readonly images?: readonly string[];
   /**

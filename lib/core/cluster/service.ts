@@ -79,8 +79,36 @@ export interface Limits {
   readonly memoryMiB?: number | undefined;
 }
 
+/** Limits the CPU and the memory of a service. */
+export interface ServiceLimits {
+  set(limits: Limits): Promise<void>;
+  /** The limit that the kernel enforces now. Undefined if there is none. */
+  memoryMiB(): Promise<number | undefined>;
+  /** Runs a busy loop next to its process for `forMs`, and returns how many CPUs the loop got. */
+  cpuShare(options: { readonly forMs: number }): Promise<number>;
+}
+
+/** Pauses a service. */
+export interface ServiceFreezer {
+  /** Freezes all its processes. Connections stay open, but nothing responds. */
+  pause(): Promise<void>;
+  /** Unfreezes it. Does nothing if it is not paused. */
+  resume(): Promise<void>;
+  /**
+   * Starts a process next to it that sends a heartbeat every few milliseconds while it is
+   * scheduled.
+   */
+  watchPulse(): Promise<PulseWatch>;
+}
+
+/** The optional parts of a service that a fault can ask for. */
+export interface ServiceParts {
+  readonly limits: ServiceLimits;
+  readonly freezer: ServiceFreezer;
+}
+
 /** One product process on one machine, with the actions that a fault or a system can take on it. */
-export interface Service {
+export interface Service extends Partial<ServiceParts> {
   readonly name: string;
   readonly system: string;
   readonly machine: string;
@@ -93,7 +121,7 @@ export interface Service {
   readonly takesAddress?: true;
   /** Starts it. On a machine without power, it starts when the power is back. */
   start(): Promise<void>;
-  /** Starts it in a new container. The next `start` is a usual one. Absent for attached services. */
+  /** Starts it in a new container. The next `start` is a usual one. */
   startWith?(changes: StartChanges): Promise<void>;
   /** Absent if its image cannot be replaced. */
   readonly upgrade?: ServiceUpgrade | undefined;
@@ -106,15 +134,6 @@ export interface Service {
    * policy. Absent if process 1 is an init program, which exits with the service.
    */
   crash?(): Promise<void>;
-  /** Freezes all its processes. Connections stay open, but nothing responds. */
-  pause(): Promise<void>;
-  /** Unfreezes it. Does nothing if it is not paused. */
-  resume(): Promise<void>;
-  limit(limits: Limits): Promise<void>;
-  /** The limit that the kernel enforces now. Undefined if there is none. */
-  memoryLimitMiB(): Promise<number | undefined>;
-  /** Runs a busy loop next to its process for `forMs`, and returns how many CPUs the loop got. */
-  cpuShare(options: { readonly forMs: number }): Promise<number>;
   state(): Promise<ServiceState>;
   /**
    * The last 100 lines of its output at most. If it has exited, they include its very last line.
@@ -132,12 +151,7 @@ export interface Service {
    * Watches from outside the machine for the instant at which its process dies, if that is
    * observable.
    */
-  watchDeath(): Promise<DeathWatch>;
-  /**
-   * Starts a process next to it that sends a heartbeat every few milliseconds while it is
-   * scheduled.
-   */
-  watchPulse(): Promise<PulseWatch>;
+  watchDeath?(): Promise<DeathWatch>;
 }
 
 /** An open connection to a service: the kernel closes it at the instant the process dies. */

@@ -4,6 +4,14 @@ import type { Random } from '../async/random.ts';
 import type { Capability } from '../cluster/capability.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
+import {
+  assertParts,
+  capabilitiesIn,
+  type Need,
+  type Part,
+  partsFor,
+  type Targets,
+} from '../cluster/parts.ts';
 import type { Service, ServiceState } from '../cluster/service.ts';
 import type { Proof } from '../history/format/fault-events.ts';
 import type { Fact } from '../history/format/values.ts';
@@ -29,20 +37,16 @@ export interface FaultSpec {
 export const UNTIL_HEALED_MS = 24 * 3_600_000;
 
 /** What healing a fault may access. The heal may run in a later process than the injection. */
-export interface HealContext {
+export interface HealContext<N extends Need = never> extends Targets<N> {
   readonly clock: Clock;
   /** Unique to this injection. It names the rules and other resources that the fault creates. */
   readonly id: string;
-  /** The targets. */
-  readonly machines: readonly Machine[];
   /** The machines that are not targets. */
   readonly others: readonly Machine[];
-  /** The targeted services on the target machines. By default, all of them. */
-  readonly services: readonly Service[];
 }
 
 /** What injecting a fault may access. */
-export interface FaultContext extends HealContext {
+export interface FaultContext<N extends Need = never> extends HealContext<N> {
   /** The network position of the clients. */
   readonly clients: NetworkObserver;
   /** For faults that target the peer that a machine reports. */
@@ -80,26 +84,27 @@ export interface ActiveFault extends Instant {
 /**
  * One kind of fault, with settings S. It knows about machines and services, but not about products.
  */
-export interface Fault<S = unknown> {
+export interface Fault<S = unknown, N extends Need = never> {
   readonly kind: string;
   /** How suites and scenario files create it. */
   readonly builder: { readonly recipe: Recipe<FaultSpec> };
   /** What it affects. A machine fault affects every service on the machine. */
   readonly affects: 'machines' | 'services';
-  readonly needs: readonly Capability[];
+  /** The compiler lets it use only these parts of its targets. A platform without them refuses it. */
+  readonly needs: readonly N[];
   /** Set if it affects only the data that services keep on disk. */
   readonly needsData?: true;
-  /** Further capabilities that some settings need. */
-  readonly alsoNeeds?: (settings: S) => readonly Capability[];
+  /** What some settings need in addition. */
+  readonly alsoNeeds?: (settings: S) => readonly Need[];
   readonly settings: ZodType<S>;
   /** The options of its builder that give these settings. Absent if they have the same form. */
   readonly optionsOf?: (settings: S) => object;
-  inject(context: FaultContext, settings: S): Promise<ActiveFault>;
+  inject(context: FaultContext<NoInfer<N>>, settings: S): Promise<ActiveFault>;
   /**
    * Heals the fault, knowing only its targets. It is registered before the injection, and may run
    * more than once or in another process. It must be correct after a partial injection.
    */
-  heal(context: HealContext, settings: S): Promise<void>;
+  heal(context: HealContext<NoInfer<N>>, settings: S): Promise<void>;
 }
 
 /** A fault with validated settings, so that one schedule can hold faults of different kinds. */
@@ -107,6 +112,7 @@ export interface ConfiguredFault {
   readonly kind: string;
   readonly affects: Fault['affects'];
   readonly needs: readonly Capability[];
+  readonly parts: readonly Part[];
   inject(context: FaultContext): Promise<ActiveFault>;
   heal(context: HealContext): Promise<void>;
 }
@@ -116,6 +122,7 @@ export interface AnyFault {
   readonly kind: string;
   readonly recipe: Recipe<FaultSpec>;
   readonly needs: readonly Capability[];
+  readonly parts: readonly Part[];
   readonly needsData?: true | undefined;
   readonly optionsOf?: (settings: FaultSpec['settings']) => object;
   /** Validates the settings. Throws a ZodError if they are invalid. */
@@ -123,22 +130,31 @@ export interface AnyFault {
 }
 
 /** Defines a fault together with the schema of its settings. */
-export function fault<S>(definition: Fault<S>): AnyFault {
+export function fault<S, N extends Need = never>(definition: Fault<S, N>): AnyFault {
   const { kind, needs, needsData, affects, builder, optionsOf } = definition;
   return {
     kind,
     recipe: builder.recipe,
-    needs,
+    needs: capabilitiesIn(needs),
+    parts: partsFor(needs),
     needsData,
     ...(optionsOf && { optionsOf: (raw) => optionsOf(definition.settings.parse(raw)) }),
     bind: (raw) => {
       const settings = definition.settings.parse(raw);
+      const all = [...needs, ...(definition.alsoNeeds?.(settings) ?? [])];
       return {
         kind,
         affects,
-        needs: [...needs, ...(definition.alsoNeeds?.(settings) ?? [])],
-        inject: (context) => definition.inject(context, settings),
-        heal: (context) => definition.heal(context, settings),
+        needs: capabilitiesIn(all),
+        parts: partsFor(all),
+        inject: async (context) => {
+          assertParts(context, needs);
+          return definition.inject(context, settings);
+        },
+        heal: async (context) => {
+          assertParts(context, needs);
+          await definition.heal(context, settings);
+        },
       };
     },
   };

@@ -1,6 +1,7 @@
 import { isAbsolute } from 'node:path';
 import type { Capability } from '../cluster/capability.ts';
 import type { Host } from '../cluster/machine.ts';
+import { allParts } from '../cluster/parts.ts';
 import type { PlatformPlan } from '../cluster/platform-plan.ts';
 import { imageOfVersion, type Versions } from '../cluster/versions.ts';
 import type { Fact } from '../history/format/values.ts';
@@ -116,7 +117,7 @@ export interface Topology {
   readonly upgrades?: readonly Release[];
 }
 
-const BUILT_IN: PlatformPlan = { name: 'built-in' };
+const BUILT_IN: PlatformPlan = { name: 'built-in', parts: { has: allParts } };
 
 export const platformPlanOf = ({ platform = BUILT_IN }: Topology): PlatformPlan => platform;
 

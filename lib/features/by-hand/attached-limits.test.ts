@@ -7,6 +7,7 @@ import {
   literalService,
 } from '../../core/testing/literal-project.ts';
 import { seconds } from '../../core/text/duration.ts';
+import { checkParts, faultKindsOn } from '../../run/phases/chaos/check-parts.ts';
 import { faults } from '../../scenario/faults/index.ts';
 import { degrade } from '../../scenario/faults/network/degrade.ts';
 import { partition } from '../../scenario/faults/network/partition.ts';
@@ -14,7 +15,8 @@ import { reset } from '../../scenario/faults/network/reset.ts';
 import { unplug } from '../../scenario/faults/network/unplug.ts';
 import { kill } from '../../scenario/faults/process/kill.ts';
 import { pause } from '../../scenario/faults/process/pause.ts';
-import { kindsOf, missingInProject, refusalAt } from './attached-limits.ts';
+import { attachedTopology } from '../../systems/attached/topology.ts';
+import { refusalAt } from './attached-limits.ts';
 
 const project = literalProject(
   literalMachine('proxy', { networks: ['front'] }),
@@ -38,31 +40,20 @@ function why(fault: FaultSpec, machines: readonly string[], service?: string): s
 }
 
 test('every fault kind is either supported or refused with a reason and a hint', () => {
-  const withheld = missingInProject(project, new Map());
-  for (const { kind, needs } of faults.filter((one) => one.kind !== 'none')) {
-    const reasons = needs.flatMap((need) => withheld.get(need) ?? []);
-    expect(kindsOf(reasons.length === 0 ? 'here' : 'never'), kind).toContain(kind);
-    for (const { because, cure } of reasons) {
-      expect(because).toContain('the containers of shop were not started by Blackstart');
-      expect(cure).toContain('blackstart up');
-    }
+  const topology = attachedTopology(project);
+  const { available, refused } = faultKindsOn(topology, faults);
+  expect(available.join(' ')).toBe(
+    'kill crash stop restart pause partition unplug degrade reset cpu-starve memory-squeeze',
+  );
+  expect(refused).toHaveLength(faults.length - available.length - 1);
+  for (const fault of faults.filter(({ kind }) => refused.includes(kind))) {
+    expect(() => checkParts(fault, 'fault 1', topology, faults), fault.kind).toThrow(
+      expect.objectContaining({
+        message: expect.stringContaining('the containers of shop were not started by Blackstart'),
+        hint: expect.stringMatching(/^Available faults: kill, .*blackstart up\.$/),
+      }),
+    );
   }
-  expect(kindsOf('here')).toEqual(
-    expect.arrayContaining(['kill', 'stop', 'pause', 'partition', 'degrade']),
-  );
-  expect(kindsOf('never')).toEqual(
-    expect.arrayContaining(['power-cycle', 'reboot', 'disk-full', 'clock-skew']),
-  );
-});
-
-test('a capability that the kernel lacks is unavailable, as it is in a normal run', () => {
-  const lacking = new Map([
-    ['link-quality', 'no netem'],
-    ['disks', 'no loop devices'],
-  ] as const);
-  const withheld = missingInProject(project, lacking);
-  expect(withheld.get('link-quality')?.because).toContain('no netem');
-  expect(withheld.get('disks')?.because).not.toContain('no loop devices');
 });
 
 describe('network faults', () => {

@@ -6,59 +6,13 @@ import type { FaultSpec } from '../../core/model/fault.ts';
 import { faults } from '../../scenario/faults/index.ts';
 import { cutOf, partitionSettings } from '../../scenario/faults/network/partition.ts';
 import type { TargetedFault } from './active-fault.ts';
-import { missingInKernel } from './capabilities.ts';
-import type { MissingCapability, Refusal } from './manual-faults.ts';
+import type { Refusal } from './manual-faults.ts';
 
 /** What containers that Blackstart did not start support, if the Docker host's kernel allows it. */
 export const ATTACHED_CAPABILITIES: ReadonlySet<Capability> = new Set([
   'network-rules',
   'link-quality',
 ]);
-
-const DISKS =
-  'Blackstart does not manage their disks, so it cannot cut their power, fill them or make them fail';
-
-/** Capabilities that only machines built by Blackstart have, each with the reason. */
-const UNSUPPORTED: ReadonlyMap<Capability, string> = new Map([
-  ['disks', DISKS],
-  ['faulty-disks', DISKS],
-  ['own-network', 'Blackstart does not manage their network interfaces or their open connections'],
-  ['name-server', 'Docker resolves their names'],
-  [
-    'skewable-clock',
-    'a clock can be skewed only for services that were started with a skewable clock',
-  ],
-]);
-
-/** Fault kinds, grouped by whether an attached project supports them. */
-export const attachedFaults = Map.groupBy(
-  faults.filter(({ kind }) => kind !== 'none'),
-  ({ needs }) => (needs.some((need) => UNSUPPORTED.has(need)) ? 'never' : 'here'),
-);
-
-/** Names of the fault kinds that an attached project supports (`here`) or does not (`never`). */
-export const kindsOf = (which: 'here' | 'never'): readonly string[] =>
-  (attachedFaults.get(which) ?? []).map(({ kind }) => kind);
-
-/** The capabilities that a project's containers lack, each with the reason. */
-export function missingInProject(
-  { project }: Pick<AttachedProject, 'project'>,
-  lacking: ReadonlyMap<Capability, string>,
-): ReadonlyMap<Capability, MissingCapability> {
-  const hint = `Available faults: ${kindsOf('here').join(', ')}. For the others, start a cluster with blackstart up.`;
-  const notThere = [...UNSUPPORTED].map(
-    ([capability, why]) =>
-      [
-        capability,
-        {
-          because: `the containers of ${project} were not started by Blackstart: ${why}`,
-          cure: hint,
-        },
-      ] as const,
-  );
-  const short = [...lacking].filter(([capability]) => ATTACHED_CAPABILITIES.has(capability));
-  return new Map([...notThere, ...missingInKernel(new Map(short))]);
-}
 
 /**
  * Returns why a fault cannot be injected into its targets in this project, if there is a reason.
@@ -81,8 +35,7 @@ function checkOwnNetwork(
   { machines: names }: TargetedFault,
   { machines }: AttachedProject,
 ): UsageError | undefined {
-  const needs = faults.find((fault) => fault.kind === kind)?.needs ?? [];
-  if (!needs.includes('network-rules')) return undefined;
+  if (!faults.some((one) => one.kind === kind && one.parts.includes('network'))) return undefined;
   for (const { name, network } of machines.filter((one) => names.includes(one.name))) {
     if (network !== 'own') return refused(kind, name, networkReasons[network]);
   }

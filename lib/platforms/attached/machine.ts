@@ -1,11 +1,14 @@
 import type Docker from 'dockerode';
-import { monotonicClock } from '../../core/async/clock.ts';
-import { type AttachedMachine, NOTES_SERVICE } from '../../core/cluster/attached-project.ts';
+import {
+  ATTACHED_SYSTEM,
+  type AttachedMachine,
+  NOTES_SERVICE,
+} from '../../core/cluster/attached-project.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { MachineNetwork, NetworkObserver } from '../../core/cluster/network.ts';
+import type { NetworkObserver } from '../../core/cluster/network.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import type { LogLine } from '../../core/model/platform.ts';
-import { noDisk } from '../docker/disks/no-disk.ts';
+import { userService } from '../docker/machines/user-service.ts';
 import type { AddressBook } from './address-book.ts';
 import { clientPort } from './client-port.ts';
 import { followAcrossRestarts } from './follow-logs.ts';
@@ -13,7 +16,6 @@ import type { HelperOptions } from './helper-container.ts';
 import { listeningPorts } from './listening-ports.ts';
 import { type AttachedNetwork, attachedNetwork } from './network.ts';
 import { restore } from './restore.ts';
-import { attachedService } from '../docker/machines/user-service.ts';
 
 export interface AttachedMachineOptions {
   readonly docker: Docker;
@@ -55,9 +57,10 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
     const logs = followAcrossRestarts(docker, own, (line) =>
       onLog({ machine: name, service: own.name, line }),
     );
-    return attachedService({
+    return userService({
       docker,
       machine: name,
+      system: ATTACHED_SYSTEM,
       found: own,
       ownsNetwork: isOwner,
       address,
@@ -86,20 +89,8 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
       return address();
     },
     services,
-    network: network ?? withoutNetwork(name),
-    disk: noDisk(name),
+    network,
     vantage: network?.vantage ?? nowhere(name),
-    powerOff: refuse,
-    shutDown: refuse,
-    powerOn: refuse,
-    skew: refuse,
-    replace: refuse,
-    identity: refuse,
-    data: { volumes: [], exists: refuse, erase: refuse, moveTo: refuse },
-    hasPower: () => true,
-    // Blackstart does not flush attached containers or change their CPU shares.
-    sync: async () => undefined,
-    giveWay: async () => undefined,
     join: async () => {
       for (const service of services) await service.state();
       listening = (await network?.listening()) ?? [];
@@ -121,6 +112,7 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
   };
 }
 
+/** Undefined for a namespace of the host or of a foreign container, which must get no rules. */
 function networkOf(
   { docker, found, helper, book }: AttachedMachineOptions,
   note: (line: string) => void,
@@ -145,24 +137,6 @@ const placesIn = ({ NetworkSettings }: Docker.ContainerInspectInfo) =>
       .map((address) => ({ network, address })),
   );
 
-/**
- * For a namespace of the host or of a container outside the project, where we must not add rules.
- */
-function withoutNetwork(machine: string): MachineNetwork {
-  return {
-    impose: async () => {
-      throw new HarnessError('CAPABILITY', `${machine} has no network of its own`, {
-        hint: 'Only a container with its own network namespace can be cut off.',
-      });
-    },
-    lift: async () => ({ at: monotonicClock.now(), uncertaintyMs: 0 }),
-    hasRule: async () => false,
-    connectionsWith: async () => [],
-    isLinkUp: async () => true,
-    longestDelayMs: () => 0,
-  };
-}
-
 /** An observer that shares no network with any other and receives nothing. */
 const nowhere = (name: string): NetworkObserver => ({
   name,
@@ -171,16 +145,6 @@ const nowhere = (name: string): NetworkObserver => ({
   send: async () => undefined,
   heard: async () => [],
 });
-
-const refuse = (): never => {
-  throw new HarnessError(
-    'CAPABILITY',
-    'this machine was not started by Blackstart, which cannot control its power or its clock',
-    {
-      hint: 'Power faults and clock skew work only on the machines of a run.',
-    },
-  );
-};
 
 const notRestoredError = (machine: string, failures: readonly unknown[]): HarnessError =>
   new HarnessError(

@@ -129,9 +129,6 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
         });
       }),
     hasRule: (name) => inTurn(async () => (await joinIfItRuns())?.network.hasRule(name) ?? false),
-    connectionsWith: (peers) =>
-      inTurn(async () => (await joinIfItRuns())?.network.connectionsWith(peers) ?? []),
-    isLinkUp: () => inTurn(async () => (await joinIfItRuns())?.network.isLinkUp() ?? false),
     longestDelayMs: () => joined?.network.longestDelayMs() ?? 0,
     vantage: attachedObserver(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
     lives: (now) => {

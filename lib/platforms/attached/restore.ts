@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { AttachedService } from '../../core/cluster/attached-project.ts';
 import { statusOf, unlessAlready } from '../docker/api/refusals.ts';
-import { limitAttached, limitsNow, sameLimits } from '../docker/machines/user-limits.ts';
+import { limitsNow, limitUserContainer, sameLimits } from '../docker/machines/user-limits.ts';
 
 /**
  * Restores a container to its original state: running, not paused, with its original limits.
@@ -25,7 +25,7 @@ export async function restore(
   }
   const { MemTotal } = await docker.info();
   if (!sameLimits(limitsNow(info), found.limits, MemTotal)) {
-    await limitAttached(docker, container, found.limits, {});
+    await limitUserContainer(docker, container, found.limits, {});
     done.push('it had been limited: its original limits were restored');
   }
   return done;

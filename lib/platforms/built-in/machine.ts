@@ -3,8 +3,6 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { Capability } from '../../core/cluster/capability.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import { HarnessError } from '../../core/errors/errors.ts';
-import { firstInstant } from '../../core/history/instant.ts';
 import type { LogLine } from '../../core/model/platform.ts';
 import type { MachinePlan } from '../../core/model/topology.ts';
 import { serviceContainerName } from '../docker/api/container-names.ts';
@@ -13,11 +11,12 @@ import { isUserDefined } from '../docker/disks/data-folders.ts';
 import { dockerDisk, type PoweredDisk } from '../docker/disks/disk.ts';
 import { machineData } from '../docker/disks/machine-data.ts';
 import { writesOffDisk } from '../docker/disks/missing-data.ts';
-import { noDisk } from '../docker/disks/no-disk.ts';
 import type { DiskStore } from '../docker/disks/store.ts';
+import type { Agent } from '../docker/machines/agent.ts';
 import { FAKE_CLOCK_FOLDER, fakeClockEnvironment, setSkew } from '../docker/machines/clock-skew.ts';
-import { destroyConnections, removeAddedAddresses } from '../docker/machines/forget-network.ts';
+import { removeAddedAddresses } from '../docker/machines/forget-network.ts';
 import { identityOf } from '../docker/machines/identity.ts';
+import { machinePower, type PowerOptions } from '../docker/machines/power.ts';
 import type { Network } from '../docker/network/create.ts';
 import { type LinkDegrader, machineNetwork } from '../docker/network/machine-network.ts';
 import type { NameServers } from '../docker/network/name-servers.ts';
@@ -52,9 +51,6 @@ export interface DockerMachineOptions {
   readonly onContainer: (service: string, id: string) => void;
 }
 
-const SILENCE = 'power';
-const STOP_WITHIN_MS = 30_000;
-
 /**
  * A machine as containers: one for its network namespace, one for its disk, and one per service.
  */
@@ -71,25 +67,16 @@ export async function dockerMachine(
   const { addresses } = book;
   const services = servicesOf(options, { netns, disk, marked, clock });
   const network = machineNetwork({ agent, machine: self.name, addresses, degrader });
-  // The services that can add IP addresses to the machine.
-  const givers = new Set(
-    options.plan.services
-      .filter(({ capabilities = [] }) => capabilities.includes('NET_ADMIN'))
-      .map(({ name }) => name),
-  );
   const usersOwn = new Set(options.plan.services.filter(isUserDefined).map(({ name }) => name));
-  const off = async (kill: (service: DockerService) => Promise<void>) => {
-    // Kill these first, so that the machine loses its addresses at once. On a busy host, killing
-    // all other services takes longer than another machine needs to take the addresses over.
-    await allAfterSettled(services.filter(({ name }) => givers.has(name)).map(kill));
-    await removeAddedAddresses(agent, [{ device: 'eth0', address: self.address }]);
-    await allAfterSettled(services.filter(({ name }) => !givers.has(name)).map(kill));
-    await disk.cut();
-  };
-  const killOf = (service: DockerService) => service.cutPower();
-  let powered = true;
-  /** A boot that ended after a later power cut would leave the machine off for good, so that cut waits for it. */
-  let booting: Promise<unknown> = Promise.resolve();
+  const power =
+    disk &&
+    machinePower({
+      machine: self.name,
+      network,
+      disk,
+      agents: [agent],
+      ...processesOf(services, agent, options),
+    });
   return {
     name: self.name,
     get address() {
@@ -101,17 +88,21 @@ export async function dockerMachine(
     ...(options.plan.outOfBand ? { outOfBand: true } : {}),
     services,
     network,
-    disk,
-    data: machineData({
-      docker,
-      disk,
-      volumes: disk.volumes,
-      image: options.imageOf('machine'),
-      labels: marked,
-      afterErase: async () => {
-        for (const service of services) service.renew({ disk: 'empty' });
-      },
-    }),
+    interfaces: network,
+    power,
+    disk: disk && {
+      ...disk,
+      data: machineData({
+        docker,
+        disk,
+        volumes: disk.volumes,
+        image: options.imageOf('machine'),
+        labels: marked,
+        afterErase: async () => {
+          for (const service of services) service.renew({ disk: 'empty' });
+        },
+      }),
+    },
     names: options.nameServers?.namesOf(self.name),
     vantage: {
       ...agentObserver(self.name, self.address, agent),
@@ -121,47 +112,13 @@ export async function dockerMachine(
         return self.address;
       },
     },
-    hasPower: () => powered,
     identity: () => identityOf(netns, agent),
     replace: async (replacement) => {
-      if (powered) return;
       book.change(self.name, replacement);
       await stack.renew();
       for (const service of services) service.renew();
     },
-    powerOff: async ({ cache, ...when } = {}) => {
-      await booting;
-      powered = false;
-      const silence = await network.impose(SILENCE, { kind: 'silence' }, when);
-      const cacheLoss = await disk.snapshot(cache);
-      await off(killOf);
-      return { ...silence, cacheLoss };
-    },
-    shutDown: async () => {
-      await booting;
-      powered = false;
-      const ran = services.filter((service) => service.wasStarted());
-      const from = monotonicClock.now();
-      await allAfterSettled(ran.map((service) => service.shutDown({ withinMs: STOP_WITHIN_MS })));
-      const silence = await network.impose(SILENCE, { kind: 'silence' });
-      await disk.sync();
-      await off(killOf);
-      return firstInstant([{ at: from, uncertaintyMs: 0 }, silence]);
-    },
-    powerOn: async (how) => {
-      if (powered) return;
-      const boot = (async () => {
-        await disk.mount();
-        await destroyConnections(agent, self.name);
-        await network.lift(SILENCE);
-        for (const service of services) await service.restorePower(how);
-        powered = true;
-      })();
-      booting = boot.catch(() => undefined);
-      await boot;
-    },
     packets: (filter) => watchPackets(options.docker, netns, filter),
-    sync: () => disk.sync(),
     missingData: async () => {
       const checks = services
         .filter(({ name }) => usersOwn.has(name))
@@ -171,21 +128,37 @@ export async function dockerMachine(
     giveWay: async (yes) => {
       await allAfterSettled(services.map((service) => service.giveWay(yes)));
     },
-    skew: (skew) => {
-      if (!options.needs.has('skewable-clock'))
-        throw missingCapabilityError(self.name, 'skewable-clock');
-      return setSkew(agent, skew);
-    },
+    ...(options.needs.has('skewable-clock') && { clock: { skew: (skew) => setSkew(agent, skew) } }),
     [Symbol.asyncDispose]: async () => {
       agent[Symbol.dispose]();
     },
   };
 }
 
-export const missingCapabilityError = (machine: string, capability: Capability): HarnessError =>
-  new HarnessError('CAPABILITY', `${machine} was created without the capability ${capability}`, {
-    hint: 'A fault must list the capabilities that it uses in `needs`.',
-  });
+function processesOf(
+  services: readonly DockerService[],
+  agent: Agent,
+  { plan, self }: DockerMachineOptions,
+): Pick<PowerOptions, 'stop' | 'kill' | 'start'> {
+  const addsAddresses = ({ name }: DockerService): boolean =>
+    plan.services.some((one) => one.name === name && one.capabilities?.includes('NET_ADMIN'));
+  const kill = (some: readonly DockerService[]) =>
+    allAfterSettled(some.map((service) => service.cutPower()));
+  return {
+    stop: () =>
+      allAfterSettled(services.filter((one) => one.wasStarted()).map((one) => one.shutDown())),
+    kill: async () => {
+      // Kill these first, so that the machine loses its addresses at once. On a busy host, killing
+      // all other services takes longer than another machine needs to take the addresses over.
+      await kill(services.filter(addsAddresses));
+      await removeAddedAddresses(agent, [{ device: 'eth0', address: self.address }]);
+      await kill(services.filter((service) => !addsAddresses(service)));
+    },
+    start: async (how) => {
+      for (const service of services) await service.restorePower(how);
+    },
+  };
+}
 
 /** Starts the machine's network container and the agent in it. */
 async function networkOf(
@@ -213,9 +186,9 @@ async function networkOf(
 async function diskOf(
   options: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,
-): Promise<PoweredDisk> {
+): Promise<PoweredDisk | undefined> {
   const { docker, plan, self, diskStore, imageOf, name } = options;
-  if (diskStore === undefined) return noDisk(self.name);
+  if (diskStore === undefined) return undefined;
   const folders = plan.services.flatMap(({ data }) => data).length;
   return dockerDisk({
     docker,
@@ -247,7 +220,7 @@ async function fakeClock(
 
 interface Parts {
   readonly netns: Docker.Container;
-  readonly disk: PoweredDisk;
+  readonly disk: PoweredDisk | undefined;
   readonly marked: Readonly<Record<string, string>>;
   readonly clock: FakeClock;
 }
@@ -267,7 +240,7 @@ function servicesOf(
   }: DockerMachineOptions,
   { netns, disk, marked, clock }: Parts,
 ): readonly DockerService[] {
-  const volumes = [...disk.volumes];
+  const volumes = [...(disk?.volumes ?? [])];
   const dataBinds = new Map(
     plan.services.map(({ name, data }) => [
       name,

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually } from '../../core/async/eventually.ts';
 import { silent } from '../../core/async/progress.ts';
+import { partOf } from '../../core/cluster/parts.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import type { Cluster, LogLine, Platform } from '../../core/model/platform.ts';
 import { packageFolder } from '../../core/package-folder.ts';
@@ -119,17 +120,17 @@ test('the output of a service is captured line by line, with the name of the ser
 test('the heartbeat process exits when its watch is disposed of', async () => {
   const beating = ['sh', '-c', 'grep -ls "echo bea[t]" /proc/[0-9]*/cmdline'];
   const found = async () => (await node.exec(beating)).output;
-  const pulse = await node.watchPulse();
+  const pulse = await partOf(node, 'freezer').watchPulse();
   expect(await found()).toContain('/cmdline');
   await pulse[Symbol.asyncDispose]();
   await expect.poll(found, { timeout: 10_000 }).toBe('');
 });
 
 test('the death of a process is observed from outside within 100 ms of the kill', async () => {
-  await using watch = await node.watchDeath();
+  await using watch = await node.watchDeath?.();
   const orderedAt = monotonicClock.now();
   await node.kill();
-  const seenAt = await watch.seen({ withinMs: 1_000 });
+  const seenAt = await watch?.seen({ withinMs: 1_000 });
   expect(seenAt).toBeGreaterThan(orderedAt);
   expect(seenAt).toBeLessThan(orderedAt + 100);
   await startAndListen();
@@ -138,9 +139,9 @@ test('the death of a process is observed from outside within 100 ms of the kill'
 test('an unreachable node is killed, although its death cannot be observed', async () => {
   const network = one.machines[2]?.network;
   await network?.impose('unreachable', { kind: 'silence' });
-  await using watch = await node.watchDeath();
+  await using watch = await node.watchDeath?.();
   await node.kill();
-  expect(await watch.seen({ withinMs: 60_000 })).toBeUndefined();
+  expect(await watch?.seen({ withinMs: 60_000 })).toBeUndefined();
   expect(await node.state()).toMatchObject({ running: false, exitCode: 137 });
   await network?.lift('unreachable');
   await startAndListen();
@@ -164,11 +165,11 @@ test('limits that are set while a service is dying apply after its restart', asy
   const dying = node.kill().then(() => {
     dead = true;
   });
-  while (!dead) await node.limit({ memoryMiB: 900 });
+  while (!dead) await partOf(node, 'limits').set({ memoryMiB: 900 });
   await dying;
   await startAndListen();
-  expect(await node.memoryLimitMiB()).toBe(900);
-  await node.limit({});
+  expect(await partOf(node, 'limits').memoryMiB()).toBe(900);
+  await partOf(node, 'limits').set({});
 });
 
 test('a clean stop ends the process by SIGTERM, and stopping it again is no error', async () => {

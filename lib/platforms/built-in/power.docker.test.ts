@@ -7,6 +7,7 @@ import { eventually } from '../../core/async/eventually.ts';
 import { silent } from '../../core/async/progress.ts';
 import { within, withTimeout } from '../../core/async/within.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
+import { partOf } from '../../core/cluster/parts.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { ledger } from '../../systems/ledger/topology.ts';
@@ -54,7 +55,7 @@ beforeAll(async () => {
   if (first === undefined) throw new RangeError('the topology has machines');
   machine = first;
   // Flush the files from the image, as on a machine that has run for a long time.
-  await machine.sync();
+  await partOf(machine, 'disk').sync();
   [service, fellow, stranger] = [
     serviceAt(machines, 0),
     serviceAt(machines, 1),
@@ -65,7 +66,7 @@ beforeAll(async () => {
 afterAll(() => kept.disposeAsync());
 
 beforeEach(async () => {
-  await machine.powerOn();
+  await partOf(machine, 'power').restore();
   if (!(await service.state()).running) await service.start();
   await serves();
 });
@@ -197,7 +198,7 @@ test('peers of a machine without power get no FIN, no RST and no refused connect
   using asking = await hold();
   const readCode = onConnection(fellow, 'read -r -t 4 line <&3; echo $?');
   await holdsConnection(fellow);
-  await machine.powerOff();
+  await partOf(machine, 'power').cut();
   asking.say('add 1');
   const [heard, ofFellow, fromHost, fromFellow, fromStranger] = await Promise.all([
     within(monotonicClock, SILENT_FOR_MS, Promise.race([idle.firstSign, asking.firstSign])),
@@ -215,8 +216,8 @@ test('peers of a machine without power get no FIN, no RST and no refused connect
 
 test('after power is restored, a machine has the same address and none of its old connections', async () => {
   using old = await hold();
-  await machine.powerOff();
-  await machine.powerOn();
+  await partOf(machine, 'power').cut();
+  await partOf(machine, 'power').restore();
   await serves();
   // Well beyond the 70 ms after which a kernel that still knew the connection would send FIN.
   expect(await within(monotonicClock, 500, old.firstSign)).toBe('late');
@@ -226,9 +227,9 @@ test('after power is restored, a machine has the same address and none of its ol
 });
 
 test('a machine that loses power while it boots can be switched on again', async () => {
-  await machine.powerOff();
-  await Promise.all([machine.powerOn(), machine.powerOff()]);
-  expect(machine.hasPower()).toBe(false);
-  await machine.powerOn();
+  await partOf(machine, 'power').cut();
+  await Promise.all([partOf(machine, 'power').restore(), partOf(machine, 'power').cut()]);
+  expect(machine.power?.isOn()).toBe(false);
+  await partOf(machine, 'power').restore();
   expect(await service.state()).toMatchObject({ running: true });
 });

@@ -12,13 +12,12 @@ import { imageOfVersion, versionIn } from '../../core/cluster/versions.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
 import type { LogLine } from '../../core/model/platform.ts';
 import { serviceStateOf } from '../docker/api/container-state.ts';
-import { exec } from '../docker/api/exec.ts';
 import { imageSwitch } from '../docker/api/image-switch.ts';
-import { PauseLock } from '../docker/api/pause-lock.ts';
-import { pauseWithRetry, unlessAlready, unlessEnded } from '../docker/api/refusals.ts';
+import { unlessAlready, unlessEnded } from '../docker/api/refusals.ts';
 import { type Following, followLogs } from '../docker/api/service-logs.ts';
 import { runUserCommand } from '../docker/api/user-command.ts';
 import type { PoweredDisk } from '../docker/disks/disk.ts';
+import { containerControl } from '../docker/machines/container-control.ts';
 import { cpuShare, watchPulse } from '../docker/machines/heartbeat.ts';
 import { giveWay, limit, memoryLimitMiB, sharesOf } from '../docker/machines/limits.ts';
 import { reach, watchDeath } from '../docker/network/tcp.ts';
@@ -53,8 +52,8 @@ export interface DockerService extends Service {
    * Resolves when all its processes are gone. If it was running, `restorePower` starts it again.
    */
   cutPower(): Promise<void>;
-  /** Sends SIGTERM, then SIGKILL after the timeout, as an operating system does at shutdown. */
-  shutDown(options: { readonly withinMs: number }): Promise<void>;
+  /** Sends SIGTERM, then SIGKILL after a timeout, as an operating system does at shutdown. */
+  shutDown(): Promise<void>;
   /** Starts it if it was running when the power was cut, or if a start was requested since. */
   restorePower(options?: PowerOnOptions): Promise<void>;
   /** Makes its next start create a new container. */
@@ -62,6 +61,7 @@ export interface DockerService extends Service {
 }
 
 const REACH_WITHIN_MS = 1_000;
+const SHUTDOWN_SECONDS = 30;
 const GONE_WITHIN_MS = 30_000;
 const LOGS_WITHIN_MS = 2_000;
 const LAST_LINES = 100;
@@ -82,13 +82,13 @@ export function dockerService(options: DockerServiceOptions): DockerService {
   const onCreated = async (fresh: Docker.Container): Promise<void> => {
     isLayerOnDisk = (await options.layersOn?.takeLayers([fresh])) === true;
   };
-  const pauseLock = new PauseLock();
   const lines: string[] = [];
   let logs: Following | undefined;
   const created = (): Docker.Container => {
     if (container !== undefined) return container;
     throw new RangeError(`${self.name}/${plan.name} has not been started yet`);
   };
+  const { kill, exec, pause, resume, pauseLock } = containerControl(docker, created);
   const isRunning = async (): Promise<boolean> =>
     container !== undefined && (await container.inspect()).State.Running;
   const losePower = async (): Promise<boolean> => {
@@ -173,19 +173,18 @@ export function dockerService(options: DockerServiceOptions): DockerService {
         { hint: `See the end of ${self.name}-${plan.name}.log in the folder of this run.` },
       );
     },
-    kill: async () => {
-      await created().kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+    kill,
+    exec,
+    freezer: {
+      pause,
+      resume,
+      watchPulse: () => pauseLock.enter(() => watchPulse(docker, created(), clock)),
     },
-    pause: async () => {
-      await pauseLock.close(() => pauseWithRetry(created(), clock));
+    limits: {
+      set: (limits) => limit(docker, created(), limits),
+      memoryMiB: () => pauseLock.enter(() => memoryLimitMiB(docker, created())),
+      cpuShare: (how) => pauseLock.enter(() => cpuShare(docker, created(), how)),
     },
-    resume: async () => {
-      const { State: state } = await created().inspect();
-      if (state.Paused) await created().unpause();
-    },
-    limit: (limits) => limit(docker, created(), limits),
-    memoryLimitMiB: () => pauseLock.enter(() => memoryLimitMiB(docker, created())),
-    cpuShare: (how) => pauseLock.enter(() => cpuShare(docker, created(), how)),
     state: async () =>
       container === undefined ? neverStarted : serviceStateOf(await container.inspect()),
     lastLines: async () => {
@@ -194,7 +193,6 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       }
       return [...lines];
     },
-    exec: (command) => pauseLock.enter(() => exec(docker, created(), command)),
     run: async (command, how) => {
       if (how.offline !== true) return runUserCommand(docker, created(), command, how);
       offlineCommands += 1;
@@ -208,7 +206,6 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       reach({ address: self.address, port }, { withinMs: REACH_WITHIN_MS }),
     watchDeath: () =>
       watchDeath({ address: self.address, port: plan.port }, clock, { withinMs: REACH_WITHIN_MS }),
-    watchPulse: () => pauseLock.enter(() => watchPulse(docker, created(), clock)),
     wasStarted: () => container !== undefined,
     foldersOffDisk: async () => {
       if (container === undefined) return [];
@@ -224,15 +221,12 @@ export function dockerService(options: DockerServiceOptions): DockerService {
     },
     cutPower: async () => {
       if (!(await losePower())) return;
-      await created().kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+      await kill();
       const gone = created().wait();
       await withTimeout(clock, gone, GONE_WITHIN_MS, `${self.name}/${plan.name} to exit`);
     },
-    shutDown: async ({ withinMs }) => {
-      if (!(await losePower())) return;
-      await created()
-        .stop({ t: Math.ceil(withinMs / 1_000) })
-        .catch(unlessAlready);
+    shutDown: async () => {
+      if (await losePower()) await created().stop({ t: SHUTDOWN_SECONDS }).catch(unlessAlready);
     },
     restorePower: async ({ services = 'started' } = {}) => {
       power = 'on';

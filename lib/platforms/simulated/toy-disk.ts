@@ -15,6 +15,7 @@ export interface ToyDisk extends MachineDisk {
 
 export function toyDisk(harms: 'done' | 'ignored'): ToyDisk {
   let dials: DiskBehaviour = workingDisk;
+  let hasData = true;
   let full = false;
   let readOnly = false;
   const trial = (outcome: string, kib: number, requests = 1): DiskProbeResult => {
@@ -28,6 +29,15 @@ export function toyDisk(harms: 'done' | 'ignored'): ToyDisk {
     return trial(full ? 'ENOSPC' : 'ok', kib, writes);
   };
   return {
+    data: {
+      volumes: ['data'],
+      exists: async () => hasData,
+      erase: async () => {
+        if (harms === 'done') hasData = false;
+      },
+      moveTo: async () => undefined,
+    },
+    sync: async () => undefined,
     turn: async (wanted) => {
       if (harms === 'done') dials = wanted;
     },

@@ -2,7 +2,7 @@ import type { Clock } from '../../core/async/clock.ts';
 import { nothingCached } from '../../core/cluster/disk.ts';
 import type { Identity, Machine, Skew } from '../../core/cluster/machine.ts';
 import type { DnsFailure, MachineNames } from '../../core/cluster/network.ts';
-import type { Limits, Service } from '../../core/cluster/service.ts';
+import type { DeathWatch, Limits, Service } from '../../core/cluster/service.ts';
 import type { ToyCluster, ToyNode } from './toy-cluster.ts';
 import { toyDisk } from './toy-disk.ts';
 import type { ToyNetwork } from './toy-network.ts';
@@ -27,7 +27,6 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
   const clockOf = toyClock(clock);
   let powered = true;
   let runsWithPower = false;
-  let hasData = true;
   let identity: Identity = { id: node.name, hostname: node.name, address: '10.0.0.1' };
   const off = (end: (node: ToyNode) => void) => async () => {
     if (harms === 'done') {
@@ -47,26 +46,27 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
     address: node.name,
     services: [{ ...service, start }],
     network,
+    interfaces: network,
     disk,
     vantage: air.vantageOf(node.name),
-    powerOff: async () => ({
-      ...(await off((one) => cluster.kill(one))()),
-      cacheLoss: nothingCached,
-    }),
-    shutDown: off((one) => cluster.stop(one)),
-    hasPower: () => powered,
-    data: {
-      volumes: ['data'],
-      exists: async () => hasData,
-      erase: async () => {
-        if (harms === 'done') hasData = false;
+    power: {
+      cut: async () => ({
+        ...(await off((one) => cluster.kill(one))()),
+        cacheLoss: nothingCached,
+      }),
+      shutDown: off((one) => cluster.stop(one)),
+      isOn: () => powered,
+      restore: async ({ services = 'started' } = {}) => {
+        disk.remount();
+        await network.lift(POWER);
+        powered = true;
+        if (runsWithPower && services === 'started') cluster.start(node);
+        runsWithPower = false;
       },
-      moveTo: async () => undefined,
     },
     names: toyNames(() => identity.address, harms, clock),
     identity: async () => identity,
     replace: async ({ hostname = identity.hostname, address }) => {
-      if (powered) return;
       const same = address === 'same';
       identity = {
         id: `${identity.id}+`,
@@ -74,22 +74,15 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
         address: `${identity.address}${same ? '' : '0'}`,
       };
     },
-    powerOn: async ({ services = 'started' } = {}) => {
-      disk.remount();
-      await network.lift(POWER);
-      powered = true;
-      if (runsWithPower && services === 'started') cluster.start(node);
-      runsWithPower = false;
-    },
-    sync: async () => undefined,
     missingData: async () =>
       cluster.dials.data === 'on-disk'
         ? []
         : [{ claim: 'toyd keeps its data there', vantage: 'disk', observed: 'none', holds: false }],
-    giveWay: async () => undefined,
-    skew: async (skew) => {
-      if (harms === 'done') clockOf.set(skew);
-      return { at: clock.now(), uncertaintyMs: 0 };
+    clock: {
+      skew: async (skew) => {
+        if (harms === 'done') clockOf.set(skew);
+        return { at: clock.now(), uncertaintyMs: 0 };
+      },
     },
   };
 }
@@ -155,17 +148,25 @@ function toyService(
     start: async () => cluster.start(node),
     stop: ifDone(() => cluster.stop(node)),
     kill: ifDone(() => cluster.kill(node)),
-    pause: ifDone(() => {
-      pausedAt = clock.now();
-    }),
-    resume: async () => {
-      pausedAt = undefined;
+    freezer: {
+      pause: ifDone(() => {
+        pausedAt = clock.now();
+      }),
+      resume: async () => {
+        pausedAt = undefined;
+      },
+      watchPulse: async () => ({
+        last: () => ({ at: pausedAt ?? clock.now() + PULSE_MS, uncertaintyMs: PULSE_MS }),
+        [Symbol.asyncDispose]: async () => undefined,
+      }),
     },
-    limit: async (wanted) => {
-      if (harms === 'done') limits = wanted;
+    limits: {
+      set: async (wanted) => {
+        if (harms === 'done') limits = wanted;
+      },
+      memoryMiB: async () => inProcess(limits.memoryMiB),
+      cpuShare: async () => inProcess(Math.min(1, limits.cpus ?? CPUS)),
     },
-    memoryLimitMiB: async () => inProcess(limits.memoryMiB),
-    cpuShare: async () => inProcess(Math.min(1, limits.cpus ?? CPUS)),
     state: async () => ({
       running: node.running || node.hangs,
       pid: node.pid,
@@ -197,14 +198,10 @@ function toyService(
       return node.running && !air.resets(node.name, port) ? 'accepts' : 'refuses';
     },
     watchDeath: async () => watchToyDeath(node, clock),
-    watchPulse: async () => ({
-      last: () => ({ at: pausedAt ?? clock.now() + PULSE_MS, uncertaintyMs: PULSE_MS }),
-      [Symbol.asyncDispose]: async () => undefined,
-    }),
   };
 }
 
-function watchToyDeath(node: ToyNode, clock: Clock): Awaited<ReturnType<Service['watchDeath']>> {
+function watchToyDeath(node: ToyNode, clock: Clock): DeathWatch {
   let diedAt: number | undefined;
   const listener = () => {
     diedAt = clock.now();

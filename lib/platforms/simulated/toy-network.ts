@@ -4,6 +4,7 @@ import {
   type Datagrams,
   type LinkQuality,
   longestDelayOf,
+  type MachineInterfaces,
   type MachineNetwork,
   type NetworkObserver,
   type NetworkRule,
@@ -33,7 +34,7 @@ export class ToyNetwork {
   }
 
   /** The network of one machine. With `ignored`, rules have no effect. */
-  networkOf(machine: string, harms: 'done' | 'ignored'): MachineNetwork {
+  networkOf(machine: string, harms: 'done' | 'ignored'): MachineNetwork & MachineInterfaces {
     const rules = new Map<string, NetworkRule>();
     this.#rules.set(machine, rules);
     const now = async () => ({ at: this.#clock.now(), uncertaintyMs: 0 });

@@ -2,6 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { silent } from '../../core/async/progress.ts';
 import { serviceOf } from '../../core/cluster/machine.ts';
+import { partOf } from '../../core/cluster/parts.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { helperRun } from '../../platforms/docker/api/labels.ts';
 import { setUpFor } from '../../run/preflight/set-up-docker.ts';
@@ -31,7 +32,7 @@ test('a publisher that began during an election is confirmed while the old leade
   const send = () => session.execute({ f: 'send', value: 1 });
 
   // The followers need seconds to notice a silent leader, so the first message is for that one.
-  await leader.network.impose('off', { kind: 'silence' });
+  await partOf(leader, 'network').impose('off', { kind: 'silence' });
   const first = send();
   await serviceOf(leader, RABBITMQ).kill();
   expect(await first).toMatchObject({ type: 'info', error: { code: 'NACK' } });

@@ -156,7 +156,7 @@ async function sixPhases(
   // A cluster that is not being measured must not take CPU from one that is.
   const giveWay = async (): Promise<void> => {
     if ((await cluster.hasNeighbours?.()) !== true) return;
-    await allAfterSettled(machines.map((machine) => machine.giveWay(true)));
+    await allAfterSettled(machines.map(async (machine) => machine.giveWay?.(true)));
   };
   await giveWay();
   const undo = new UndoStack();
@@ -210,9 +210,9 @@ async function sixPhases(
   const [settings] = await Promise.all([
     askSettings(systems),
     // Otherwise the data from forming would still be in the page cache when the power is cut.
-    ...machines.map((machine) => machine.sync()),
+    ...machines.map(async ({ disk }) => disk?.sync()),
   ]);
-  await allAfterSettled(machines.map((machine) => machine.giveWay(false)));
+  await allAfterSettled(machines.map(async (machine) => machine.giveWay?.(false)));
   const roll = new Map(await runningServicesOf(machines));
   const everyMs = timing.observeEveryMs;
   const watching = { clock, timeline, recorder, everyMs, allMachines: machines };

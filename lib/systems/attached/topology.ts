@@ -4,6 +4,7 @@ import type {
   AttachedService,
 } from '../../core/cluster/attached-project.ts';
 import { ATTACHED_SETTING, ATTACHED_SYSTEM } from '../../core/cluster/attached-project.ts';
+import type { PlatformParts } from '../../core/cluster/parts.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { attachedSystem } from './index.ts';
 
@@ -24,9 +25,24 @@ export const attachedTopology = (project: AttachedProject): Topology => ({
 
 const attachedPlan = (project: AttachedProject): AttachedPlan => ({
   name: 'attached',
+  parts: attachedParts(project),
   images: [],
   project,
 });
+
+function attachedParts({ project }: AttachedProject): PlatformParts {
+  const since = `the containers of ${project} were not started by Blackstart`;
+  return {
+    has: ['network', 'limits', 'freezer'],
+    reasons: {
+      disk: `${since}: Blackstart does not manage their disks, so it cannot cut their power, fill them or make them fail`,
+      interfaces: `${since}: Blackstart does not manage their network interfaces or their open connections`,
+      names: `${since}: Docker resolves their names`,
+      clock: `${since}: a clock can be skewed only for services that were started with a skewable clock`,
+    },
+    remedy: 'For the others, start a cluster with blackstart up.',
+  };
+}
 
 /** An empty plan, because the harness does not start these services. */
 const planOf = ({ name, image, ports }: AttachedService): ServicePlan => ({

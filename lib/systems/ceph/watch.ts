@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
+import { hasPower } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { requestGateway } from '../clients/gateway.ts';
 import { connectJsonLines, type JsonConnection } from '../clients/json-lines-connection.ts';
@@ -47,7 +48,7 @@ export const watchCeph = (machine: Machine): Watcher =>
 
 /** A machine without a monitor has no role. The monitors report whether its OSDs are up. */
 const watchOsdHost = (machine: Machine): Watcher => ({
-  observe: async () => ({ ...unreachable, reachable: machine.hasPower() }),
+  observe: async () => ({ ...unreachable, reachable: hasPower(machine) }),
   [Symbol.asyncDispose]: async () => undefined,
 });
 

@@ -6,6 +6,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually } from '../../core/async/eventually.ts';
 import { silent } from '../../core/async/progress.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
+import { partOf } from '../../core/cluster/parts.ts';
 import type { Service } from '../../core/cluster/service.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import type { FormOptions, Outcome } from '../../core/model/system.ts';
@@ -210,9 +211,9 @@ test('the resident check releases the virtual IP only while HAProxy is frozen or
   const state = () =>
     expect.poll(async () => (await watcher.observe()).state, { timeout: WITHIN_MS });
   await state().toMatchObject({ keepalived: 'MASTER', holds: 'business' });
-  await haproxy.pause();
+  await partOf(haproxy, 'freezer').pause();
   await state().toMatchObject({ keepalived: 'FAULT', holds: '' });
-  await haproxy.resume();
+  await partOf(haproxy, 'freezer').resume();
   await state().toMatchObject({ keepalived: 'BACKUP' });
   await haproxy.kill();
   await state().toMatchObject({ keepalived: 'FAULT' });

@@ -6,6 +6,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import { silent } from '../../core/async/progress.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import { partOf } from '../../core/cluster/parts.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
@@ -128,7 +129,7 @@ async function prepare(server: Server): Promise<void> {
   await sql.query('CREATE OR REPLACE TABLE numbers (number BIGINT PRIMARY KEY) ENGINE = InnoDB');
   await postponeFlush(server, sql);
   sql.destroy();
-  await server.machine.sync();
+  await partOf(server.machine, 'disk').sync();
 }
 
 /**
@@ -232,16 +233,16 @@ test('a killed MariaDB loses acknowledged rows only with flush 0: otherwise the 
 
 test('with a battery-backed drive cache, a power cut loses only what was still in memory or the page cache', async () => {
   const outcomes = await injectUnderLoad(
-    (machine) => machine.powerOff(),
-    (machine) => machine.powerOn(),
+    (machine) => partOf(machine, 'power').cut(),
+    (machine) => partOf(machine, 'power').restore(),
   );
   expectLoss(outcomes, { 0: 'some', 2: 'some', 1: 'none', nosync: 'none' });
 });
 
 test('with a volatile drive cache, acknowledged rows survive only with flush 1, and not with nosync', async () => {
   const outcomes = await injectUnderLoad(
-    (machine) => machine.powerOff({ cache: { keptPercent: 0, seed: 0 } }),
-    (machine) => machine.powerOn(),
+    (machine) => partOf(machine, 'power').cut({ cache: { keptPercent: 0, seed: 0 } }),
+    (machine) => partOf(machine, 'power').restore(),
   );
   expectLoss(outcomes, { 0: 'some', 2: 'some', 1: 'none', nosync: 'some' });
 });

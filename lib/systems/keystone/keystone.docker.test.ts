@@ -7,6 +7,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually } from '../../core/async/eventually.ts';
 import { silent } from '../../core/async/progress.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import { partOf } from '../../core/cluster/parts.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import type { Client, Observation, System, Watcher } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
@@ -332,9 +333,9 @@ test('a hung or dead database is distinguished from a dead Keystone', async () =
   const isBack = ({ state }: Observation) => state['database'] === 'reached';
   await untilSeen('it reaches its database', watcher, isBack);
   const token = await tokenOf(numbered(3));
-  await database.pause();
+  await partOf(database, 'freezer').pause();
   await untilSeen('its database hangs', watcher, ({ state }) => state['database'] === 'no answer');
-  await database.resume();
+  await partOf(database, 'freezer').resume();
   await untilSeen('it reaches its database again', watcher, isBack);
   await database.kill();
   await untilSeen(

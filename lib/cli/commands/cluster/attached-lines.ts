@@ -2,10 +2,13 @@ import {
   type AttachedProject,
   servicesWithMachines,
 } from '../../../core/cluster/attached-project.ts';
-import { kindsOf } from '../../../features/by-hand/attached-limits.ts';
+import { faultKindsOn } from '../../../run/phases/chaos/check-parts.ts';
+import { faults } from '../../../scenario/faults/index.ts';
+import { attachedTopology } from '../../../systems/attached/topology.ts';
 
 /** The containers that Blackstart may touch, and the faults that are and are not available. */
 export function attachedLines(project: AttachedProject): readonly string[] {
+  const { available, refused } = faultKindsOn(attachedTopology(project), faults);
   const rows = servicesWithMachines(project).map(({ machine, service }) => [
     machine.services.length === 1 ? machine.name : `${machine.name}/${service.name}`,
     service.containerName,
@@ -20,8 +23,8 @@ export function attachedLines(project: AttachedProject): readonly string[] {
     `${project.project}: these containers may be touched, and are restored at the end`,
     ...rows.map((row) => `  ${row.map((cell, at) => cell.padEnd(widths[at] ?? 0)).join('  ')}`),
     ...project.leftAlone.map(({ name, because }) => `  not touched: ${name}, ${because}`),
-    `  faults: ${kindsOf('here').join(', ')}${isPlain ? '' : '; network faults only for containers with their own network'}`,
-    `  not available: ${kindsOf('never').join(', ')}`,
+    `  faults: ${available.join(', ')}${isPlain ? '' : '; network faults only for containers with their own network'}`,
+    `  not available: ${refused.join(', ')}`,
   ];
 }
 
@@ -44,9 +47,9 @@ const describePublishedPort = ({ address, port, to }: Published): string =>
 type Published = AttachedProject['machines'][number]['services'][number]['published'][number];
 
 /** The same information as JSON. */
-export const attachedAsJson = ({ project, machines, leftAlone }: AttachedProject) => ({
-  project,
-  machines: machines.map(({ name, network, networks, services }) => ({
+export const attachedAsJson = (project: AttachedProject) => ({
+  project: project.project,
+  machines: project.machines.map(({ name, network, networks, services }) => ({
     name,
     network,
     networks,
@@ -58,8 +61,8 @@ export const attachedAsJson = ({ project, machines, leftAlone }: AttachedProject
       published,
     })),
   })),
-  leftAlone,
-  faults: kindsOf('here'),
+  leftAlone: project.leftAlone,
+  faults: faultKindsOn(attachedTopology(project), faults).available,
 });
 
 /** Suggests the next commands. */

@@ -11,8 +11,8 @@ import { type RunResult, reportRun } from '../../../run/report-run.ts';
 import { faultsAndSteps } from '../../../scenario/faults/index.ts';
 import { parseScenario } from '../../../scenario/files/parse-parts.ts';
 import { encodeDocument, yamlOf } from '../../../scenario/files/write-scenario.ts';
-import { ATTACHED_CAPABILITIES, missingInProject, refusalAt } from '../attached-limits.ts';
-import { capabilitiesFor, missingCapabilities } from '../capabilities.ts';
+import { ATTACHED_CAPABILITIES, refusalAt } from '../attached-limits.ts';
+import { capabilitiesFor, missingCapabilities, missingInKernel } from '../capabilities.ts';
 import { scenarioOfSpec } from '../cluster-scenario.ts';
 import {
   type ClusterSpec,
@@ -102,11 +102,10 @@ function startSession(
         withheld: missingCapabilities(offer, lacking),
       });
     } else {
-      const withheld = missingInProject(project, lacking);
       control = manualControl({
         topology,
         faults: faultsAndSteps,
-        withheld,
+        withheld: missingInKernel(lacking),
         refusal: refusalAt(project),
       });
     }

@@ -151,7 +151,7 @@ async function recovery(stage: SteadyStage, forMs: number, withinMs: number): Pr
   const whole = await awaitHealthy(stage, { forMs: 1, withinMs });
   if (!whole.steady) return whole;
   // A state transfer may be in the page cache only. The next power cut would destroy it, and be blamed for that.
-  await allAfterSettled(cluster.machines.map((machine) => machine.sync()));
+  await allAfterSettled(cluster.machines.map(async ({ disk }) => disk?.sync()));
   // Healing can cause an outage of its own.
   await clock.sleep(forMs, signal);
   return awaitHealthy(stage, { forMs, withinMs: Math.max(forMs, endBy - clock.now()) });

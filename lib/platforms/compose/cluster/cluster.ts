@@ -9,6 +9,7 @@ import type { Cluster, ProvisionOptions } from '../../../core/model/platform.ts'
 import type { Topology } from '../../../core/model/topology.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
+import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
 import { harnessAddress } from '../project/addresses.ts';
 import { declaredPorts, projectOf, serviceIn } from '../project/project.ts';
 import { projectForRun } from '../project/rewrite.ts';
@@ -17,9 +18,7 @@ import { startClientProcess } from './client-process.ts';
 import { type ContainerLog, containerLog } from './container-log.ts';
 import { watchContainers } from './events.ts';
 import { buildHardware, type Hardware, type HardwareOptions } from './hardware.ts';
-import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
 import { projectMachine } from './machine.ts';
-import { projectObserver } from '../../docker/private-network/observers.ts';
 import { untilDependenciesRun } from './operator.ts';
 import { runScript } from './script/run-script.ts';
 import { type ProjectService, projectService } from './service.ts';
@@ -96,7 +95,7 @@ export async function startProject(
       targets.map((member) => inspected(member, hardware, options)),
       options,
     ),
-    forward: hardware.networkSwitch.forward,
+    forward: hardware.networks.networkSwitch.forward,
     runScript: (script) => runScript(script, { ...options, targets }),
   };
   if (plan.afterUp !== undefined) {
@@ -105,21 +104,14 @@ export async function startProject(
     await inspector.runScript(plan.afterUp);
   }
   const startClient = clientStarter(members, options);
-  const { networkSwitch, addresses, listeners } = hardware;
-  const machines = topology.machines.map(({ name }, number) => {
+  const machines = topology.machines.map(({ name }) => {
     const own = members.filter(({ machine }) => machine === name);
     return projectMachine({
       name,
-      number,
-      networkSwitch,
-      addresses,
+      hardware,
       startClient,
-      degrader: options.degrader,
-      ...hardware.partsOf(name),
-      gateways: plan.networks.map(({ gateway }) => gateway),
       address: addressOf(own[0]?.planned, hardware, options),
       services: own.flatMap((member) => services.get(member) ?? []),
-      vantage: projectObserver(name, listeners),
       hasSkewableClock: options.needs.has('skewable-clock'),
       missingData: async () => {
         const checks = own.map(async (member) => {
@@ -138,7 +130,7 @@ export async function startProject(
       },
     });
   });
-  return { machines, inspector, clients: projectObserver(CLIENTS, listeners) };
+  return { machines, inspector, clients: hardware.networks.clients };
 }
 
 function memberOf(
@@ -241,7 +233,7 @@ async function firstListening(
 /** A container without a network gets the switch's address, at which nothing listens. */
 function addressOf(
   planned: PlannedContainer | undefined,
-  { networkSwitch }: Hardware,
+  { networks: { networkSwitch } }: Hardware,
   { plan }: ProjectClusterOptions,
 ): string {
   const own = plan.namespaces.find(({ id }) => id === planned?.namespace)?.interfaces[0]?.address;

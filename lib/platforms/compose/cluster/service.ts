@@ -4,15 +4,15 @@ import { serialQueue } from '../../../core/async/serial-queue.ts';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import type { PowerOnOptions } from '../../../core/cluster/machine.ts';
 import type { OwnExit, Service, StartChanges } from '../../../core/cluster/service.ts';
-import { limitsNow } from '../../docker/machines/user-limits.ts';
-import { attachedService } from '../../docker/machines/user-service.ts';
 import { serviceStateOf } from '../../docker/api/container-state.ts';
 import { imageSwitch } from '../../docker/api/image-switch.ts';
-import { unlessAlready, unlessEnded } from '../../docker/api/refusals.ts';
+import { unlessAlready } from '../../docker/api/refusals.ts';
 import { runUserCommand } from '../../docker/api/user-command.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import { cpuShare } from '../../docker/machines/heartbeat.ts';
 import { giveWay } from '../../docker/machines/limits.ts';
+import { limitsNow } from '../../docker/machines/user-limits.ts';
+import { userService } from '../../docker/machines/user-service.ts';
 import type { ContainerLog } from './container-log.ts';
 import { createLike, onImage, type Template } from './copy-container.ts';
 import { BUSYBOX, withOurTools } from './tools.ts';
@@ -70,22 +70,17 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     name,
     container: info.Id,
     containerName: info.Name,
-    image: info.Image,
-    ports: [],
-    published: [],
     terminal: info.Config.Tty,
     limits: limitsNow(info),
   };
-  const plain = attachedService({
+  const plain = userService({
     docker,
     machine,
     container,
     found,
-    ownsNetwork: false,
+    system,
     address: () => address,
     port: () => port,
-    seen: () => undefined,
-    started: async () => undefined,
   });
   let hasPower = true;
   let startsWithPower = false;
@@ -146,8 +141,6 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
   };
   return {
     ...plain,
-    system,
-    port,
     state,
     containerId: () => found.container,
     start: () => start(),
@@ -196,7 +189,10 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       if (whyNotRestarted(before, SIGKILLED) === undefined) await start();
     },
     exec: (command) => plain.exec(withOurTools(command)),
-    cpuShare: (how) => cpuShare(docker, container, { ...how, shell: [BUSYBOX, 'sh'] }),
+    limits: {
+      ...plain.limits,
+      cpuShare: (how) => cpuShare(docker, container, { ...how, shell: [BUSYBOX, 'sh'] }),
+    },
     lastLines: async () => log.lastLines((await state()).running ? 'running' : 'ended'),
     exited: (code) => {
       isFinished ||= mayFinish && code === 0 && !isEndedByUs;
@@ -218,7 +214,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       const before = await container.inspect();
       if (!before.State.Running) return;
       isEndedByUs = true;
-      if (how === 'cut') await container.kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+      if (how === 'cut') await plain.kill();
       else await container.stop().catch(unlessAlready);
       const exitCode = how === 'cut' ? LOST : (await container.inspect()).State.ExitCode;
       const why = whyNotRestarted(before, exitCode);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { MachineData } from '../../../core/cluster/machine.ts';
+import type { MachineData } from '../../../core/cluster/disk.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { machineContainerName } from '../../docker/api/container-names.ts';
 import { exec } from '../../docker/api/exec.ts';

@@ -1,4 +1,5 @@
-import type { PlannedNetwork } from '../../../core/cluster/compose-plan.ts';
+import type {} from '../../../core/cluster/compose-plan.ts';
+import type { PlannedNetwork } from '../../../core/cluster/network-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import {
   isHostIn,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { silent } from '../../../core/async/progress.ts';
+import { partOf } from '../../../core/cluster/parts.ts';
 import type { Cluster } from '../../../core/model/platform.ts';
 import type { ServicePlan } from '../../../core/model/topology.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
@@ -88,7 +89,8 @@ test('a power cut affects the container’s own files, and writes to an anonymou
   const inside = async (script: string) =>
     (await machine?.services[0]?.exec(['sh', '-c', script]))?.output;
   await inside('echo flushed > /kept && sync /kept / && echo cached > /tmp/lost');
-  await machine?.powerOff();
-  await machine?.powerOn();
+  const power = machine && partOf(machine, 'power');
+  await power?.cut();
+  await power?.restore();
   expect(await inside('cat /kept /tmp/lost 2> /dev/null')).toBe('flushed\n');
 });

@@ -35,7 +35,7 @@ export interface DockerDiskOptions {
 }
 
 /** A disk that the machine's services can be given, and that can lose power. */
-export interface PoweredDisk extends MachineDisk {
+export interface PoweredDisk extends Omit<MachineDisk, 'data'> {
   /** The names of the volumes, one per folder. */
   readonly volumes: readonly string[];
   /**
@@ -61,8 +61,6 @@ export interface PoweredDisk extends MachineDisk {
    * false if this Docker daemon does not allow that.
    */
   takeLayers(containers: readonly Docker.Container[]): Promise<boolean>;
-  /** Makes all writes so far durable. */
-  sync(): Promise<void>;
 }
 
 const GONE_WITHIN_MS = 30_000;

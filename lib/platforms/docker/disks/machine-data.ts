@@ -1,5 +1,5 @@
 import type Docker from 'dockerode';
-import type { MachineData } from '../../../core/cluster/machine.ts';
+import type { MachineData } from '../../../core/cluster/disk.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { exec } from '../api/exec.ts';
 import { withoutNetwork } from '../api/no-network.ts';

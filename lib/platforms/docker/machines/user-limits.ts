@@ -7,10 +7,10 @@ const PERIOD_US = 100_000;
 const NANO = 1e9;
 
 /**
- * Limits the CPU and memory of an attached container. An omitted limit returns to its original
+ * Limits the CPU and memory of a user's container. An omitted limit returns to its original
  * value, and is not touched if it already has that value.
  */
-export async function limitAttached(
+export async function limitUserContainer(
   docker: Docker,
   container: Docker.Container,
   found: ContainerLimits,

@@ -2,60 +2,61 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { type Clock, monotonicClock } from '../../../core/async/clock.ts';
-import { ATTACHED_SYSTEM, type AttachedService } from '../../../core/cluster/attached-project.ts';
-import type { Service } from '../../../core/cluster/service.ts';
+import type { AttachedService } from '../../../core/cluster/attached-project.ts';
+import type { ServiceWith } from '../../../core/cluster/parts.ts';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { serviceStateOf } from '../api/container-state.ts';
 import { demultiplex } from '../api/demultiplex.ts';
 import { exec } from '../api/exec.ts';
-import { PauseLock } from '../api/pause-lock.ts';
-import { pauseWithRetry, statusOf, unlessAlready, unlessEnded } from '../api/refusals.ts';
+import { statusOf, unlessAlready } from '../api/refusals.ts';
 import { runUserCommand } from '../api/user-command.ts';
-import { cpuShare } from './heartbeat.ts';
 import { reach } from '../network/tcp.ts';
+import { containerControl } from './container-control.ts';
+import { cpuShare } from './heartbeat.ts';
 import { hasProcess, memoryLimit, watchFreezer, watchProcess } from './kernel-view.ts';
-import { limitAttached } from './user-limits.ts';
+import { limitUserContainer } from './user-limits.ts';
 
-export interface AttachedServiceOptions {
+export interface UserServiceOptions {
   readonly docker: Docker;
   readonly machine: string;
-  readonly found: AttachedService;
+  readonly system: string;
+  readonly found: Omit<AttachedService, 'image' | 'ports' | 'published'>;
   /** For a container that can be created anew: a handle by name. `found` then has its current id. */
   readonly container?: Docker.Container;
   /** Whether its container owns the machine's network namespace. */
-  readonly ownsNetwork: boolean;
+  readonly ownsNetwork?: boolean;
   /** The current address of its machine. */
   readonly address: () => string;
   /** The listening port that its clients use. */
   readonly port: () => number | undefined;
   /** Called with the result of every `docker inspect` of its container. */
-  readonly seen: (info: Docker.ContainerInspectInfo) => void;
+  readonly seen?: (info: Docker.ContainerInspectInfo) => void;
   /** Called after it has been started. */
-  readonly started: () => Promise<void>;
+  readonly started?: () => Promise<void>;
 }
 
 const LAST_LINES = 100;
 const REACH_WITHIN_MS = 1_000;
 const MIB = 2 ** 20;
 
-/** A service in a container that the user has started, and that is restored at the end. */
-export function attachedService(options: AttachedServiceOptions): Service {
+/** A service in a user's container. Its image may have no tools, so the host's kernel observes it. */
+export function userService(options: UserServiceOptions): ServiceWith<'limits'> {
   const { docker, machine, found, address, ownsNetwork } = options;
   const clock: Clock = monotonicClock;
   const container = options.container ?? docker.getContainer(found.container);
-  const pauseLock = new PauseLock();
   const inspect = async (): Promise<Docker.ContainerInspectInfo> => {
     const info = await container.inspect().catch(unlessRemoved(found.containerName));
-    options.seen(info);
+    options.seen?.(info);
     return info;
   };
+  const control = containerControl(docker, () => container, inspect);
   const watched = async () => ({
     container: found.container,
     pid: (await inspect()).State.Pid,
   });
   return {
     name: found.name,
-    system: ATTACHED_SYSTEM,
+    system: options.system,
     machine,
     get port() {
       return options.port();
@@ -64,42 +65,46 @@ export function attachedService(options: AttachedServiceOptions): Service {
     start: async () => {
       await container.start().catch(unlessAlready).catch(unlessRemoved(found.containerName));
       await inspect();
-      await options.started();
+      await options.started?.();
     },
     // Uses the container's own stop timeout, like `docker compose stop`. The exit code shows a
     // kill.
     stop: async () => {
       await container.stop().catch(unlessAlready);
     },
-    kill: async () => {
-      await container.kill({ signal: 'SIGKILL' }).catch(unlessEnded);
+    kill: control.kill,
+    exec: control.exec,
+    freezer: {
+      pause: control.pause,
+      resume: control.resume,
+      watchPulse: async () => {
+        const pulse = watchFreezer(await watched(), clock);
+        if (pulse === undefined) throw unseen(found.containerName, 'freezer');
+        return pulse;
+      },
     },
-    pause: async () => {
-      await pauseLock.close(() => pauseWithRetry(container, clock));
+    limits: {
+      set: (limits) => limitUserContainer(docker, container, found.limits, limits),
+      memoryMiB: async () => {
+        const bytes = memoryLimit(await watched());
+        if (bytes === undefined) throw unseen(found.containerName, 'memory limit');
+        const { MemTotal: total } = await docker.info();
+        return bytes / MIB >= total / MIB - 1 ? undefined : bytes / MIB;
+      },
+      cpuShare: (how) =>
+        control.pauseLock.enter(async () => {
+          const tools = ['sh', '-c', 'command -v date && command -v getconf'];
+          const isThere = await exec(docker, container, tools).then(
+            ({ exitCode }) => exitCode === 0,
+            () => false,
+          );
+          if (isThere) return cpuShare(docker, container, how);
+          throw new UsageError(
+            `${machine}/${found.name}: expected an image with sh, date and getconf, found none`,
+            { hint: 'Its share of the CPUs is measured by a busy loop in its container.' },
+          );
+        }),
     },
-    resume: async () => {
-      if ((await inspect()).State.Paused) await container.unpause();
-    },
-    limit: (limits) => limitAttached(docker, container, found.limits, limits),
-    memoryLimitMiB: async () => {
-      const bytes = memoryLimit(await watched());
-      if (bytes === undefined) throw unseen(found.containerName, 'memory limit');
-      const { MemTotal: total } = await docker.info();
-      return bytes / MIB >= total / MIB - 1 ? undefined : bytes / MIB;
-    },
-    cpuShare: (how) =>
-      pauseLock.enter(async () => {
-        const tools = ['sh', '-c', 'command -v date && command -v getconf'];
-        const isThere = await exec(docker, container, tools).then(
-          ({ exitCode }) => exitCode === 0,
-          () => false,
-        );
-        if (isThere) return cpuShare(docker, container, how);
-        throw new UsageError(
-          `${machine}/${found.name}: expected an image with sh, date and getconf, found none`,
-          { hint: 'Its share of the CPUs is measured by a busy loop in its container.' },
-        );
-      }),
     hasProcess: (pid) => hasProcess({ container: found.container, pid }),
     state: async () => {
       const info = await inspect();
@@ -120,18 +125,12 @@ export function attachedService(options: AttachedServiceOptions): Service {
       const outputs = demultiplex(docker, Readable.from([reported]));
       return (await Promise.all(outputs.map((output) => text(output)))).join('').split('\n');
     },
-    exec: (command) => pauseLock.enter(() => exec(docker, container, command)),
     run: (command, how) => runUserCommand(docker, container, command, how),
     reach: (port = options.port()) => {
       if (port === undefined) throw new RangeError(`${machine}/${found.name} has no port`);
       return reach({ address: address(), port }, { withinMs: REACH_WITHIN_MS });
     },
     watchDeath: async () => watchProcess(await watched(), clock),
-    watchPulse: async () => {
-      const pulse = watchFreezer(await watched(), clock);
-      if (pulse === undefined) throw unseen(found.containerName, 'freezer');
-      return pulse;
-    },
   };
 }
 

@@ -1,6 +1,7 @@
 import {
   type LinkQuality,
   longestDelayOf,
+  type MachineInterfaces,
   type MachineNetwork,
   type NetworkRule,
 } from '../../../core/cluster/network.ts';
@@ -32,7 +33,7 @@ export interface MachineNetworkOptions {
 }
 
 /** Controls a machine's network through its agent. Each rule has its own nftables table. */
-export function machineNetwork(options: MachineNetworkOptions): MachineNetwork {
+export function machineNetwork(options: MachineNetworkOptions): MachineNetwork & MachineInterfaces {
   const {
     agent,
     machine,

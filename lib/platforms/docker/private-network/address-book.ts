@@ -1,10 +1,10 @@
-import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
 import type { Replacement } from '../../../core/cluster/machine.ts';
+import type { NetworkPlan, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import type { NameRecord } from '../network/name-servers.ts';
 import { parseSubnet, sizeOf, toAddress } from '../../compose/project/addresses.ts';
+import type { NameRecord } from '../network/name-servers.ts';
 
-/** The current names and addresses of a project's namespaces. A replaced machine changes them. */
+/** The current names and addresses of a deployment's namespaces. A replaced machine changes them. */
 export interface AddressBook {
   current(id: string): PlannedNamespace;
   /** The names that a namespace can resolve: each from the first of its own networks that has it. */
@@ -14,11 +14,7 @@ export interface AddressBook {
   oldAddressOf(address: string): string;
 }
 
-export function addressBook({
-  namespaces,
-  networks,
-  reachable,
-}: Pick<ComposePlan, 'namespaces' | 'networks' | 'reachable'>): AddressBook {
+export function addressBook({ namespaces, networks, reachable }: NetworkPlan): AddressBook {
   const all = new Map(namespaces.map((planned) => [planned.id, planned]));
   const interfaces = () =>
     [...all.values()].flatMap(({ machine, interfaces }) =>
@@ -77,7 +73,7 @@ export function addressBook({
         interfaces: was.interfaces.map((one) => ({
           ...one,
           address: moved.get(one.address) ?? one.address,
-          // The name of the service stays, because the Compose file has it.
+          // The planned names stay, because the user's files have them.
           names: [...new Set([...one.names, ...(hostname === undefined ? [] : [hostname])])],
         })),
       });

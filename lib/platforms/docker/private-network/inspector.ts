@@ -10,7 +10,7 @@ import type {
 } from '../../../core/cluster/inspector.ts';
 import { demultiplex } from '../api/demultiplex.ts';
 import type { Agent } from '../machines/agent.ts';
-import type { HardwareOptions } from '../../compose/cluster/hardware.ts';
+import type { SwitchOptions } from './switch.ts';
 
 /** A container, with the agent in its network namespace. */
 export interface Inspected {
@@ -21,9 +21,9 @@ export interface Inspected {
   readonly declaredPorts: readonly number[];
 }
 
-type HelperOptions = Pick<HardwareOptions, 'docker' | 'image' | 'labels'>;
+type HelperOptions = Pick<SwitchOptions, 'docker' | 'image' | 'labels'>;
 
-/** Asks the kernel about the sockets and the traffic of a project's containers. */
+/** Asks the kernel about the sockets and the traffic of a deployment's containers. */
 export const inspectContainers = (
   all: readonly Inspected[],
   options: HelperOptions,

@@ -1,17 +1,18 @@
 import type Docker from 'dockerode';
-import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
 import type { Identity, Replacement } from '../../../core/cluster/machine.ts';
+import type { NetworkPlan, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { type Agent, currentAgent, startAgent } from '../machines/agent.ts';
 import { identityOf } from '../machines/identity.ts';
 import type { NameServers } from '../network/name-servers.ts';
 import { PROBE_PORT } from '../network/observer.ts';
 import type { AddressBook } from './address-book.ts';
+import type { Listener } from './observers.ts';
 import { helperSettings, ip, type Switch } from './switch.ts';
 
 export interface NamespaceOptions {
   readonly docker: Docker;
-  readonly plan: ComposePlan;
+  readonly plan: NetworkPlan;
   readonly planned: PlannedNamespace;
   readonly name: string;
   readonly image: string;
@@ -23,12 +24,11 @@ export interface NamespaceOptions {
 }
 
 /** A network namespace that outlives the restarts of the containers in it. */
-export interface Namespace extends Disposable {
+export interface Namespace extends Listener, Disposable {
   /** Its current names and addresses. */
   readonly planned: PlannedNamespace;
   /** The name of the container that owns it. */
   readonly name: string;
-  readonly agent: Agent;
   identity(): Promise<Identity>;
   /** Replaces it by a new one. Its containers must be created anew to join that. */
   replace(replacement: Replacement): Promise<void>;
@@ -45,6 +45,9 @@ export async function startNamespace(options: NamespaceOptions): Promise<Namespa
     name,
     get planned() {
       return book.current(first.id);
+    },
+    get interfaces() {
+      return book.current(first.id).interfaces;
     },
     agent: currentAgent(() => agent),
     identity: () => identityOf(container, agent),

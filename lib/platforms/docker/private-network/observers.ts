@@ -15,7 +15,7 @@ export interface Listener {
  *
  * @param all the listeners of every machine and of the clients, by name
  */
-export function projectObserver(
+export function privateObserver(
   name: string,
   all: ReadonlyMap<string, readonly Listener[]>,
 ): NetworkObserver {

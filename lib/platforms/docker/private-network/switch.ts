@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
-import type { ComposePlan, PlannedNamespace } from '../../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
+import type { NetworkPlan, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
+import { harnessAddress } from '../../compose/project/addresses.ts';
 import { type Agent, runOrThrow, startAgent } from '../machines/agent.ts';
 import { cgroupParent } from '../machines/cgroup-parent.ts';
 import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
@@ -9,11 +10,10 @@ import type { Network } from '../network/create.ts';
 import type { LinkDegrader } from '../network/machine-network.ts';
 import { PROBE_PORT } from '../network/observer.ts';
 import { machineAddress } from '../network/subnet.ts';
-import { harnessAddress } from '../../compose/project/addresses.ts';
 
 export interface SwitchOptions {
   readonly docker: Docker;
-  readonly plan: ComposePlan;
+  readonly plan: NetworkPlan;
   readonly name: string;
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -25,7 +25,7 @@ export interface SwitchOptions {
 }
 
 /**
- * The container that holds a project's networks, as bridges in its own network namespace. The host
+ * The container that holds a deployment's networks, as bridges in its own network namespace. The host
  * has no interface in them, and so no route to them.
  *
  * Each machine has a bridge for each of its networks, and an uplink from there to the network's
@@ -141,7 +141,7 @@ const sysctls = (): Record<string, string> => ({
 });
 
 /** Each pair of a machine and one of its networks. */
-function linksOf({ namespaces }: ComposePlan): readonly { machine: string; network: string }[] {
+function linksOf({ namespaces }: NetworkPlan): readonly { machine: string; network: string }[] {
   const all = namespaces
     .filter(({ machine }) => machine !== CLIENTS)
     .flatMap(({ machine, interfaces }: PlannedNamespace) =>
@@ -150,8 +150,8 @@ function linksOf({ namespaces }: ComposePlan): readonly { machine: string; netwo
   return [...new Map(all.map((link) => [JSON.stringify(link), link])).values()];
 }
 
-/** Forwards the harness's connections into the project, as if from the gateway, and nothing else. */
-function forwarding({ reachable }: ComposePlan, address: string, subnet: string): string {
+/** Forwards the harness's connections into the networks, as if from the gateway, and nothing else. */
+function forwarding({ reachable }: NetworkPlan, address: string, subnet: string): string {
   const chain = (name: string, type: string, priority: number) =>
     `add chain inet forwarding ${name} { type ${type} hook ${name} priority ${priority}; }`;
   const rule = (name: string, what: string) => `add rule inet forwarding ${name} ${what}`;

@@ -9,9 +9,7 @@ import type { ServicePlan } from '../../../core/model/topology.ts';
 import { serviceStateOf } from '../api/container-state.ts';
 import { demultiplex } from '../api/demultiplex.ts';
 import { exec } from '../api/exec.ts';
-import { noDisk } from '../disks/no-disk.ts';
 import { startAgent } from '../machines/agent.ts';
-import { machineNetwork } from '../network/machine-network.ts';
 import { agentObserver, PROBE_PORT } from '../network/observer.ts';
 import { reach } from '../network/tcp.ts';
 
@@ -42,24 +40,7 @@ export async function readOnlyMachine(
   return {
     ...self,
     services: services.map((service) => readOnlyService(docker, self, service)),
-    network: machineNetwork({
-      agent,
-      machine: self.name,
-      addresses: new Map(),
-      degrader: 'none',
-    }),
-    disk: noDisk(self.name),
     vantage: agentObserver(self.name, self.address, agent),
-    powerOff: refuse,
-    shutDown: refuse,
-    powerOn: refuse,
-    sync: refuse,
-    giveWay: refuse,
-    skew: refuse,
-    replace: refuse,
-    identity: refuse,
-    hasPower: () => true,
-    data: { volumes: [], exists: refuse, erase: refuse, moveTo: refuse },
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }
@@ -88,13 +69,6 @@ function readOnlyService(
     stop: refuse,
     kill: refuse,
     run: refuse,
-    pause: refuse,
-    resume: refuse,
-    limit: refuse,
-    memoryLimitMiB: refuse,
-    cpuShare: refuse,
-    watchDeath: refuse,
-    watchPulse: refuse,
   };
   return service;
 }

@@ -6,6 +6,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { afterPrevious, type Injection } from '../../../core/model/schedule.ts';
 import { entryName, isStep } from '../../../core/model/step.ts';
 import type { Topology } from '../../../core/model/topology.ts';
+import { checkParts } from './check-parts.ts';
 import { checkAgainstTopology, checkTarget } from './check-target.ts';
 
 /** A scheduled fault whose kind is known and whose settings are valid. */
@@ -58,6 +59,7 @@ function check(
   }
   const bound = bind(fault, injection.fault, name);
   checkAgainstTopology(injection, topology, name);
+  checkParts(bound, name, topology, faults);
   return { blow: injection, fault: bound };
 }
 

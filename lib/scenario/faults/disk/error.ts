@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { workingDisk } from '../../../core/cluster/disk.ts';
-import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
@@ -33,11 +33,11 @@ export const diskErrorFault = fault({
   kind: 'disk-error',
   builder: diskError,
   affects: 'machines',
-  needs: ['disks', 'faulty-disks'],
+  needs: ['disks', 'faulty-disks', 'power'],
   needsData: true,
   settings: settingsSchema,
   inject: async ({ clock, machines }, { error }) => {
-    const tryDisk = async ({ disk }: Machine) => ({
+    const tryDisk = async ({ disk }: MachineWith<'disk'>) => ({
       write: await disk.tryWrite(),
       read: await disk.tryRead(),
     });

@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { startStoppedServices } from '../proofs.ts';
-import { proofOfTrial, proofOfWriting } from './proofs.ts';
+import { changeDisks } from './proofs.ts';
 
 /** Fills the disk of every machine of the target for `lasts` ms. */
 export const diskFull = recipe({
@@ -25,25 +24,13 @@ export const diskFullFault = fault({
   needs: ['disks'],
   needsData: true,
   settings: z.strictObject({}),
-  inject: async ({ clock, machines }) => {
-    const before = await allAfterSettled(
-      machines.map(({ disk }) => disk.tryWrite({ kib: TRIAL_KIB })),
-    );
-    const from = clock.now();
-    await allAfterSettled(machines.map(({ disk }) => disk.fill()));
-    return {
-      ...between(from, clock.now()),
-      prove: () =>
-        allAfterSettled(
-          machines.map(async (machine, index) => {
-            const now = await machine.disk.tryWrite({ kib: TRIAL_KIB });
-            const was = before[index] ?? { outcome: 'not tried', tookMs: 0 };
-            return proofOfTrial(machine, 'write', was, now, ['ENOSPC']);
-          }),
-        ),
-      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
-    };
-  },
+  inject: (context) =>
+    changeDisks(context, {
+      change: (disk) => disk.fill(),
+      probe: (disk) => disk.tryWrite({ kib: TRIAL_KIB }),
+      what: 'write',
+      wanted: ['ENOSPC'],
+    }),
   heal: async ({ machines, services }) => {
     await allAfterSettled(machines.map(({ disk }) => disk.drain()));
     await startStoppedServices(services);

@@ -1,8 +1,43 @@
-import type { DiskProbeResult } from '../../../core/cluster/disk.ts';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { DiskProbeResult, MachineDisk } from '../../../core/cluster/disk.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
+import { between } from '../../../core/history/instant.ts';
+import type { ActiveFault, FaultContext } from '../../../core/model/fault.ts';
 
 const OBSERVER = 'a process that uses the disk';
+
+export interface DiskChange {
+  readonly change: (disk: MachineDisk) => Promise<void>;
+  /** The test read or write, before and after the change. */
+  readonly probe: (disk: MachineDisk) => Promise<DiskProbeResult>;
+  readonly what: 'write' | 'read';
+  /** The outcomes of the probe that prove the change. */
+  readonly wanted: readonly string[];
+}
+
+/** Changes the disks of all targets at once. */
+export async function changeDisks(
+  { clock, machines }: FaultContext<'disk'>,
+  { change, probe, what, wanted }: DiskChange,
+): Promise<ActiveFault> {
+  const before = await allAfterSettled(
+    machines.map(async (machine) => ({ machine, was: await probe(machine.disk) })),
+  );
+  const from = clock.now();
+  await allAfterSettled(machines.map(({ disk }) => change(disk)));
+  return {
+    ...between(from, clock.now()),
+    prove: () =>
+      allAfterSettled(
+        before.map(async ({ machine, was }) =>
+          proofOfTrial(machine, what, was, await probe(machine.disk), wanted),
+        ),
+      ),
+    proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
+  };
+}
 
 /**
  * Verifies that a test read or write succeeded before the fault and now has the expected outcome.
@@ -23,7 +58,7 @@ export function proofOfTrial(
 }
 
 /** Verifies that the disk accepts writes again. */
-export async function proofOfWriting({ name, disk }: Machine): Promise<Proof> {
+export async function proofOfWriting({ name, disk }: MachineWith<'disk'>): Promise<Proof> {
   const { outcome } = await disk.tryWrite();
   return {
     claim: `the disk of ${name} accepts writes again`,
@@ -34,7 +69,7 @@ export async function proofOfWriting({ name, disk }: Machine): Promise<Proof> {
 }
 
 /** Reboots the machine to mount its failed file system again, as an operator would. */
-export async function remount(machine: Machine): Promise<void> {
-  await machine.shutDown();
-  await machine.powerOn();
+export async function remount(machine: MachineWith<'power'>): Promise<void> {
+  await machine.power.shutDown();
+  await machine.power.restore();
 }

@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { startStoppedServices } from '../proofs.ts';
-import { proofOfTrial, proofOfWriting, remount } from './proofs.ts';
+import { changeDisks, remount } from './proofs.ts';
 
 /**
  * Makes the file system of every machine of the target read-only, and reboots it after `lasts` ms.
@@ -24,26 +23,16 @@ export const diskReadOnlyFault = fault({
   kind: 'disk-read-only',
   builder: diskReadOnly,
   affects: 'machines',
-  needs: ['disks'],
+  needs: ['disks', 'power'],
   needsData: true,
   settings: z.strictObject({}),
-  inject: async ({ clock, machines }) => {
-    const before = await allAfterSettled(machines.map(({ disk }) => disk.tryWrite()));
-    const from = clock.now();
-    await allAfterSettled(machines.map(({ disk }) => disk.failFileSystem()));
-    return {
-      ...between(from, clock.now()),
-      prove: () =>
-        allAfterSettled(
-          machines.map(async (machine, index) => {
-            const now = await machine.disk.tryWrite();
-            const was = before[index] ?? { outcome: 'not tried', tookMs: 0 };
-            return proofOfTrial(machine, 'write', was, now, ['EROFS', 'EIO']);
-          }),
-        ),
-      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
-    };
-  },
+  inject: (context) =>
+    changeDisks(context, {
+      change: (disk) => disk.failFileSystem(),
+      probe: (disk) => disk.tryWrite(),
+      what: 'write',
+      wanted: ['EROFS', 'EIO'],
+    }),
   heal: async ({ machines, services }) => {
     await allAfterSettled(machines.map(remount));
     // A boot also starts the services that exited because of the errors.

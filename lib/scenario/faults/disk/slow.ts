@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { type DiskProbeResult, workingDisk } from '../../../core/cluster/disk.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
@@ -108,7 +109,7 @@ interface WriteTimes {
 const kibOf = ({ kibPerSecond }: Settings): number =>
   BLOCK_KIB * Math.max(1, Math.round(((kibPerSecond ?? 0) * SIZED_MS) / 1_000 / BLOCK_KIB));
 
-async function timeWrites({ disk }: Machine, settings: Settings): Promise<WriteTimes> {
+async function timeWrites({ disk }: MachineWith<'disk'>, settings: Settings): Promise<WriteTimes> {
   const trials: DiskProbeResult[] = [];
   const writes = writesFor(settings);
   for (let trial = 0; trial < TRIALS; trial += 1) {

@@ -1,12 +1,11 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { NO_ANSWER, workingDisk } from '../../../core/cluster/disk.ts';
-import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault, UNTIL_HEALED_MS } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { startStoppedServices } from '../proofs.ts';
-import { proofOfTrial, proofOfWriting } from './proofs.ts';
+import { changeDisks } from './proofs.ts';
 
 /** Makes the disk of every machine of the target stop responding for `lasts` ms. */
 export const diskStall = recipe({
@@ -29,27 +28,13 @@ export const diskStallFault = fault({
   needs: ['disks', 'faulty-disks'],
   needsData: true,
   settings: z.strictObject({}),
-  inject: async ({ clock, machines }) => {
-    const readAll = () =>
-      allAfterSettled(machines.map(({ disk }) => disk.tryRead({ withinMs: RESPONDS_WITHIN_MS })));
-    const before = await readAll();
-    const from = clock.now();
-    const stalled = { ...workingDisk, delayMs: UNTIL_HEALED_MS };
-    await allAfterSettled(machines.map(({ disk }) => disk.turn(stalled)));
-    return {
-      ...between(from, clock.now()),
-      prove: async () => {
-        const now = await readAll();
-        const unknown = { outcome: 'not tried', tookMs: 0 };
-        return machines.map((machine, index) =>
-          proofOfTrial(machine, 'read', before[index] ?? unknown, now[index] ?? unknown, [
-            NO_ANSWER,
-          ]),
-        );
-      },
-      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
-    };
-  },
+  inject: (context) =>
+    changeDisks(context, {
+      change: (disk) => disk.turn({ ...workingDisk, delayMs: UNTIL_HEALED_MS }),
+      probe: (disk) => disk.tryRead({ withinMs: RESPONDS_WITHIN_MS }),
+      what: 'read',
+      wanted: [NO_ANSWER],
+    }),
   heal: async ({ machines, services }) => {
     await allAfterSettled(machines.map(({ disk }) => disk.turn(workingDisk)));
     await startStoppedServices(services);

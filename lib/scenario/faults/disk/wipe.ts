@@ -1,13 +1,12 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { servicesOption, servicesSetting, settingsOfBoot } from '../power/boot.ts';
-import { powerOffWithProofs } from '../power/power-off.ts';
-import { simultaneously } from '../simultaneously.ts';
+import { whilePowerIsCut } from '../power/power-off.ts';
 
 /** Cuts the power of every machine of the target, and starts it with an empty disk after `offFor` ms. */
 export const diskWipe = recipe({
@@ -28,27 +27,17 @@ export const diskWipeFault = fault({
   kind: 'disk-wipe',
   builder: diskWipe,
   affects: 'machines',
-  needs: ['network-rules', 'socket-destroy', 'disks'],
+  needs: ['network-rules', 'socket-destroy', 'disks', 'power'],
   needsData: true,
   settings: z.strictObject({ services: servicesSetting }),
-  inject: async (context, { services }) => {
-    const active = await powerOffWithProofs(
-      context,
-      (machines) => simultaneously(machines, context.clock, (one, when) => one.powerOff(when)),
-      services,
-    );
-    // The proofs of the power cut need the old containers.
-    const proofs = await active.prove();
-    const wiped = await allAfterSettled(context.machines.map(wipe));
-    return { ...active, prove: async () => [...proofs, ...wiped] };
-  },
+  inject: (context, { services }) => whilePowerIsCut(context, services, wipe),
   heal: async ({ machines }, { services }) => {
-    await allAfterSettled(machines.map((machine) => machine.powerOn({ services })));
+    await allAfterSettled(machines.map((machine) => machine.power.restore({ services })));
   },
 });
 
 /** Erases the data of a machine without power, and verifies that it was there and is gone. */
-export async function wipe({ name, data }: Machine): Promise<Proof> {
+export async function wipe({ name, disk: { data } }: MachineWith<'disk'>): Promise<Proof> {
   const existed = await data.exists();
   await data.erase();
   const exists = await data.exists();

@@ -3,6 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import { CLIENTS, type LinkQuality, type NetworkObserver } from '../../../core/cluster/network.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
@@ -11,6 +12,7 @@ import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { proofOfProperty, proofsOfQuality } from './link-proofs.ts';
 import { type MeasuredLink, measureLink, measureRate } from './measure-link.ts';
+import { liftRule } from './unplug.ts';
 
 const part = z.number().min(0).max(1);
 
@@ -130,9 +132,7 @@ export const degradeFault = fault({
       },
     };
   },
-  heal: async ({ id, machines }) => {
-    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
-  },
+  heal: liftRule,
 });
 
 const qualityOf = ({ toward: _, kbitPerSecond, ...rest }: Settings): LinkQuality => ({
@@ -174,14 +174,14 @@ function witnessOf(
 }
 
 interface LinkSample {
-  readonly from: Machine;
+  readonly from: MachineWith<'network'>;
   readonly to: NetworkObserver;
   readonly link: MeasuredLink;
   readonly kbitPerSecond: number | undefined;
 }
 
 async function sampleLink(
-  from: Machine,
+  from: MachineWith<'network'>,
   to: NetworkObserver,
   quality: LinkQuality,
   clock: Clock,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { Machine } from '../../../core/cluster/machine.ts';
 import type { DnsFailure } from '../../../core/cluster/network.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
@@ -28,15 +28,13 @@ export const dnsFault = fault({
   kind: 'dns',
   builder: dns,
   affects: 'machines',
-  needs: ['name-server'],
+  needs: ['name-server', 'identity'],
   settings: settingsSchema,
   inject: async ({ id, machines }, { answer }) => {
     const before = await allAfterSettled(
-      machines.map(async (machine) => ({ machine, was: (await machine.names?.lookUp())?.answer })),
+      machines.map(async (machine) => ({ machine, was: (await machine.names.lookUp())?.answer })),
     );
-    const instants = await allAfterSettled(
-      machines.flatMap(({ names }) => names?.fail(id, answer) ?? []),
-    );
+    const instants = await allAfterSettled(machines.map(({ names }) => names.fail(id, answer)));
     return {
       ...firstInstant(instants),
       prove: () =>
@@ -45,7 +43,7 @@ export const dnsFault = fault({
     };
   },
   heal: async ({ id, machines }) => {
-    await allAfterSettled(machines.flatMap(({ names }) => names?.restore(id) ?? []));
+    await allAfterSettled(machines.map(({ names }) => names.restore(id)));
   },
 });
 
@@ -53,11 +51,11 @@ const VANTAGE = 'a DNS client on another machine';
 const isAddress = (answer = ''): boolean => /^[\d.]+$/.test(answer);
 
 async function proofOfFailure(
-  machine: Machine,
+  machine: MachineWith<'names' | 'identity'>,
   was: string | undefined,
   failure: DnsFailure,
 ): Promise<Proof> {
-  const now = await machine.names?.lookUp();
+  const now = await machine.names.lookUp();
   const isWrong =
     failure === 'old-address'
       ? isAddress(now?.answer) && now?.answer !== was
@@ -71,8 +69,8 @@ async function proofOfFailure(
   };
 }
 
-async function proofOfAnswer(machine: Machine): Promise<Proof> {
-  const [now, { address }] = await Promise.all([machine.names?.lookUp(), machine.identity()]);
+async function proofOfAnswer(machine: MachineWith<'names' | 'identity'>): Promise<Proof> {
+  const [now, { address }] = await Promise.all([machine.names.lookUp(), machine.identity()]);
   return {
     claim: `a lookup of ${now?.name ?? machine.name} gives its address`,
     vantage: VANTAGE,

@@ -1,18 +1,11 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { simultaneously } from '../simultaneously.ts';
-import {
-  directionsOf,
-  observersOf,
-  probeConnectivity,
-  proofOfConnectivity,
-  proofsOfCut,
-} from './connectivity.ts';
+import { disconnect, liftRule } from './unplug.ts';
 
 /** Takes the network interfaces of every machine of the target down for `lasts` ms. */
 export const linkDown = recipe({
@@ -26,34 +19,26 @@ export const linkDownFault = fault({
   kind: 'link-down',
   builder: linkDown,
   affects: 'machines',
-  needs: ['own-network'],
+  needs: ['own-network', 'network'],
   settings: z.strictObject({}),
-  inject: async ({ id, clock, machines, others, clients }) => {
-    const observers = observersOf([...machines, ...others], clients);
-    const before = await probeConnectivity(observers, clock);
-    const instant = await simultaneously(machines, clock, ({ network }, when) =>
-      network.impose(id, { kind: 'link-down' }, when),
-    );
-    const cut = directionsOf(machines, observers);
+  inject: async (context) => {
+    const active = await disconnect(context, 'link-down');
+    const proofsOfLinks = (wanted: 'up' | 'down') =>
+      allAfterSettled(context.machines.map((machine) => proofOfLink(machine, wanted)));
     return {
-      ...instant,
-      prove: async () => [
-        ...(await allAfterSettled(machines.map((machine) => proofOfLink(machine, 'down')))),
-        ...proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
-      ],
-      proveHealed: async () => [
-        await proofOfConnectivity(before, observers, clock),
-        ...(await allAfterSettled(machines.map((machine) => proofOfLink(machine, 'up')))),
-      ],
+      ...active,
+      prove: async () => [...(await proofsOfLinks('down')), ...(await active.prove())],
+      proveHealed: async () => [...(await active.proveHealed()), ...(await proofsOfLinks('up'))],
     };
   },
-  heal: async ({ id, machines }) => {
-    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
-  },
+  heal: liftRule,
 });
 
-async function proofOfLink({ name, network }: Machine, wanted: 'up' | 'down'): Promise<Proof> {
-  const observed = (await network.isLinkUp()) ? 'up' : 'down';
+async function proofOfLink(
+  { name, interfaces }: MachineWith<'interfaces'>,
+  wanted: 'up' | 'down',
+): Promise<Proof> {
+  const observed = (await interfaces.isLinkUp()) ? 'up' : 'down';
   const claim = `the network interfaces of ${name} are ${wanted}`;
   return { claim, vantage: 'its kernel', observed, holds: observed === wanted };
 }

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { NetworkObserver } from '../../../core/cluster/network.ts';
+import { partOf } from '../../../core/cluster/parts.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { resolveReference } from '../../../core/model/target-reference.ts';
@@ -91,14 +92,15 @@ export const partitionFault = fault({
     const affected = allMachines.filter(({ name }) =>
       cut.some(({ from, to }) => [from, to].includes(name)),
     );
-    const instant = await simultaneously(affected, clock, ({ name, network }, when) => {
+    const instant = await simultaneously(affected, clock, (machine, when) => {
+      const { name } = machine;
       const from = cut.filter(({ to }) => to === name).map((direction) => direction.from);
       const to = cut
         .filter((direction) => direction.from === name)
         .map((direction) => direction.to);
       const { arp } = settings;
       const rule = { kind: 'drop', from, to, ...(arp === undefined ? {} : { arp }) } as const;
-      return network.impose(id, rule, when);
+      return partOf(machine, 'network').impose(id, rule, when);
     });
     return {
       ...instant,
@@ -107,7 +109,7 @@ export const partitionFault = fault({
     };
   },
   heal: async ({ id, machines, others }) => {
-    await allAfterSettled([...machines, ...others].map(({ network }) => network.lift(id)));
+    await allAfterSettled([...machines, ...others].map(async ({ network }) => network?.lift(id)));
   },
 });
 

@@ -1,6 +1,8 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
+import { partOf } from '../../../core/cluster/parts.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
@@ -8,6 +10,7 @@ import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { awaitProof } from '../proofs.ts';
 import { simultaneously } from '../simultaneously.ts';
+import { liftRule } from './unplug.ts';
 
 /** Resets every TCP connection between the targets and other machines, and refuses new ones for `lasts` ms. */
 export const resetPeers = recipe({
@@ -36,7 +39,9 @@ export const resetPeersFault = fault({
     const listAtPeers = async (machine: Machine): Promise<readonly string[]> =>
       (
         await allAfterSettled(
-          peersOf(machine).map(({ network }) => network.connectionsWith([machine.name])),
+          peersOf(machine).map((peer) =>
+            partOf(peer, 'interfaces').connectionsWith([machine.name]),
+          ),
         )
       ).flat();
     const before = await allAfterSettled(
@@ -69,12 +74,13 @@ export const resetPeersFault = fault({
       proveHealed: () => allAfterSettled(machines.map((machine) => proofOfRemoval(machine, id))),
     };
   },
-  heal: async ({ id, machines }) => {
-    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
-  },
+  heal: liftRule,
 });
 
-async function proofOfRemoval({ name, network }: Machine, rule: string): Promise<Proof> {
+async function proofOfRemoval(
+  { name, network }: MachineWith<'network'>,
+  rule: string,
+): Promise<Proof> {
   const isListed = await network.hasRule(rule);
   return {
     claim: `no rule resets the connections of ${name}`,

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Service } from '../../../core/cluster/service.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
@@ -84,7 +84,7 @@ function assertPorts(services: readonly Service[]): void {
  * closed.
  */
 async function proofOfRemoval(
-  { name, network }: Machine,
+  { name, network }: MachineWith<'network'>,
   port: number,
   rule: string,
 ): Promise<Proof> {

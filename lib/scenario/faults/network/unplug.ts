@@ -1,6 +1,12 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import { type FaultSpec, fault } from '../../../core/model/fault.ts';
+import {
+  type ActiveFault,
+  type FaultContext,
+  type FaultSpec,
+  fault,
+  type HealContext,
+} from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { simultaneously } from '../simultaneously.ts';
@@ -26,20 +32,29 @@ export const unplugFault = fault({
   affects: 'machines',
   needs: ['network-rules'],
   settings: z.strictObject({}),
-  inject: async ({ id, clock, machines, others, clients }) => {
-    const observers = observersOf([...machines, ...others], clients);
-    const before = await probeConnectivity(observers, clock);
-    const instant = await simultaneously(machines, clock, ({ network }, when) =>
-      network.impose(id, { kind: 'silence' }, when),
-    );
-    const cut = directionsOf(machines, observers);
-    return {
-      ...instant,
-      prove: async () => proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
-      proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
-    };
-  },
-  heal: async ({ id, machines }) => {
-    await allAfterSettled(machines.map(({ network }) => network.lift(id)));
-  },
+  inject: (context) => disconnect(context, 'silence'),
+  heal: liftRule,
 });
+
+/** Cuts the targets off from all peers and from the clients. */
+export async function disconnect(
+  { id, clock, machines, others, clients }: FaultContext<'network'>,
+  kind: 'silence' | 'link-down',
+): Promise<ActiveFault> {
+  const observers = observersOf([...machines, ...others], clients);
+  const before = await probeConnectivity(observers, clock);
+  const instant = await simultaneously(machines, clock, ({ network }, when) =>
+    network.impose(id, { kind }, when),
+  );
+  const cut = directionsOf(machines, observers);
+  return {
+    ...instant,
+    prove: async () => proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
+    proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
+  };
+}
+
+/** Heals a fault that has imposed one rule on each target. */
+export async function liftRule({ id, machines }: HealContext<'network'>): Promise<void> {
+  await allAfterSettled(machines.map(({ network }) => network.lift(id)));
+}

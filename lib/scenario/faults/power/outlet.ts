@@ -2,6 +2,7 @@ import type { Clock } from '../../../core/async/clock.ts';
 import { serialQueue } from '../../../core/async/serial-queue.ts';
 import { nothingCached } from '../../../core/cluster/disk.ts';
 import type { Machine, PowerCut, PowerOnOptions } from '../../../core/cluster/machine.ts';
+import { partOf } from '../../../core/cluster/parts.ts';
 import type { Instant } from '../../../core/history/instant.ts';
 
 /** A machine behind a power switch. It has power only if both the switch and the mains are on. */
@@ -17,6 +18,7 @@ type Breaker = 'mains' | 'switch';
 
 /** A reboot by the switch does not end a power cut, and the end of a power cut does not undo a fence. */
 export function outletOf(machine: Machine, clock: Clock): Outlet {
+  const power = partOf(machine, 'power');
   const open = new Set<Breaker>();
   const inTurn = serialQueue();
   const cut = (breaker: Breaker, off: () => Promise<PowerCut>): Promise<PowerCut> =>
@@ -28,11 +30,11 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
   const close = (breaker: Breaker, how?: PowerOnOptions): Promise<boolean> =>
     inTurn(async () => {
       open.delete(breaker);
-      if (open.size === 0) await machine.powerOn(how);
+      if (open.size === 0) await power.restore(how);
       return open.size === 0;
     });
   return {
-    switchOff: () => cut('switch', () => machine.powerOff()),
+    switchOff: () => cut('switch', () => power.cut()),
     switchOn: () => close('switch'),
     machine: {
       ...machine,
@@ -42,10 +44,13 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
       get hostname() {
         return machine.hostname;
       },
-      powerOff: (how) => cut('mains', () => machine.powerOff(how)),
-      shutDown: () => cut('mains', () => machine.shutDown()),
-      powerOn: async (how) => {
-        await close('mains', how);
+      power: {
+        isOn: power.isOn,
+        cut: (how) => cut('mains', () => power.cut(how)),
+        shutDown: () => cut('mains', () => power.shutDown()),
+        restore: async (how) => {
+          await close('mains', how);
+        },
       },
     },
   };

@@ -73,7 +73,7 @@ export const powerCycleFault = fault({
   kind: 'power-cycle',
   builder: powerCycle,
   affects: 'machines',
-  needs: ['network-rules', 'socket-destroy', 'disks'],
+  needs: ['network-rules', 'socket-destroy', 'disks', 'power'],
   alsoNeeds: (settings) => (settings.driveCache === 'battery' ? [] : ['faulty-disks']),
   settings: settingsSchema,
   inject: (context, settings) => cutPower(context, settings.driveCache, settings.services),
@@ -82,24 +82,24 @@ export const powerCycleFault = fault({
     await allAfterSettled(
       inOrder.map(async (machine, place) => {
         await clock.sleep(place * backEveryMs);
-        await machine.powerOn({ services });
+        await machine.power.restore({ services });
       }),
     );
   },
 });
 
 async function cutPower(
-  context: FaultContext,
+  context: FaultContext<'power'>,
   kind: DriveCache,
   atBoot: AtBoot,
 ): Promise<ActiveFault> {
   const ofDrives: Proof[] = [];
   const active = await powerOffWithProofs(
     context,
-    (machines) =>
-      simultaneously(machines, context.clock, async (machine, when) => {
+    () =>
+      simultaneously(context.machines, context.clock, async (machine, when) => {
         const cache = fateOf(kind, context.random);
-        const { cacheLoss, ...instant } = await machine.powerOff({ ...when, cache });
+        const { cacheLoss, ...instant } = await machine.power.cut({ ...when, cache });
         if (cache !== undefined) ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
         return instant;
       }),

@@ -1,5 +1,5 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { Machine } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import type { Instant } from '../../../core/history/instant.ts';
 import { type Direction, directionKey } from '../../../core/history/links.ts';
@@ -14,6 +14,7 @@ import {
 } from '../network/connectivity.ts';
 import { proofOfEnd } from '../process/exits.ts';
 import { proofsOfHavingRun, statesOf } from '../proofs.ts';
+import { simultaneously } from '../simultaneously.ts';
 import { type AtBoot, proofsOfBoot } from './boot.ts';
 
 /**
@@ -22,7 +23,7 @@ import { type AtBoot, proofsOfBoot } from './boot.ts';
  */
 export async function powerOffWithProofs(
   { clock, machines, others, clients, expectedServices }: FaultContext,
-  off: (machines: readonly Machine[]) => Promise<Instant>,
+  off: () => Promise<Instant>,
   atBoot: AtBoot = 'started',
 ): Promise<ActiveFault> {
   const services = machines.flatMap((machine) => machine.services);
@@ -34,7 +35,7 @@ export async function powerOffWithProofs(
   );
   if (atBoot === 'stopped') for (const service of services) expectedServices.delete(service);
   const before = await probeConnectivity(observers, clock);
-  const instant = await off(machines);
+  const instant = await off();
   const proveEnds = (): Promise<readonly Proof[]> =>
     allAfterSettled(
       [...states.keys()].map((service) =>
@@ -58,6 +59,21 @@ export async function powerOffWithProofs(
       ...(await proofsOfBoot(states, atBoot)),
     ],
   };
+}
+
+/** Cuts the power of the targets, and then changes their disks. `change` returns its proofs. */
+export async function whilePowerIsCut(
+  context: FaultContext<'power' | 'disk'>,
+  atBoot: AtBoot,
+  change: (machine: MachineWith<'disk'>) => Promise<Proof | readonly Proof[]>,
+): Promise<ActiveFault> {
+  const { clock, machines } = context;
+  const cut = () => simultaneously(machines, clock, ({ power }, when) => power.cut(when));
+  const active = await powerOffWithProofs(context, cut, atBoot);
+  // The proofs of the power cut need the old containers.
+  const proofs = await active.prove();
+  const changed = await allAfterSettled(machines.map(change));
+  return { ...active, prove: async () => [...proofs, ...changed.flat()] };
 }
 
 /**

@@ -18,13 +18,13 @@ export const rebootFault = fault({
   kind: 'reboot',
   builder: reboot,
   affects: 'machines',
-  needs: ['network-rules', 'socket-destroy', 'disks'],
+  needs: ['network-rules', 'socket-destroy', 'disks', 'power'],
   settings: z.strictObject({}),
   inject: (context) =>
-    powerOffWithProofs(context, async (machines) =>
-      firstInstant(await allAfterSettled(machines.map((machine) => machine.shutDown()))),
+    powerOffWithProofs(context, async () =>
+      firstInstant(await allAfterSettled(context.machines.map(({ power }) => power.shutDown()))),
     ),
   heal: async ({ machines }) => {
-    await allAfterSettled(machines.map((machine) => machine.powerOn()));
+    await allAfterSettled(machines.map((machine) => machine.power.restore()));
   },
 });

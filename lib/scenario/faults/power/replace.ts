@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { Identity, Machine, Replacement } from '../../../core/cluster/machine.ts';
+import type { Identity, Replacement } from '../../../core/cluster/machine.ts';
+import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { wipe } from '../disk/wipe.ts';
-import { simultaneously } from '../simultaneously.ts';
 import { servicesOption, servicesSetting, settingsOfBoot } from './boot.ts';
-import { powerOffWithProofs } from './power-off.ts';
+import { whilePowerIsCut } from './power-off.ts';
 
 const hostname = z
   .string()
@@ -44,7 +44,15 @@ export const replaceFault = fault({
   kind: 'replace',
   builder: replace,
   affects: 'machines',
-  needs: ['network-rules', 'socket-destroy', 'disks', 'name-server'],
+  needs: [
+    'network-rules',
+    'socket-destroy',
+    'disks',
+    'name-server',
+    'power',
+    'identity',
+    'replace',
+  ],
   settings: z.strictObject({
     hostname: hostname.optional(),
     address,
@@ -52,23 +60,14 @@ export const replaceFault = fault({
     services: servicesSetting,
   }),
   inject: async (context, { hostname, address, disk, services }) => {
-    const { clock, machines } = context;
     const before = await allAfterSettled(
-      machines.map(async (machine) => ({ machine, was: await machine.identity() })),
+      context.machines.map(async (machine) => ({ machine, was: await machine.identity() })),
     );
-    const active = await powerOffWithProofs(
-      context,
-      () => simultaneously(machines, clock, (one, when) => one.powerOff(when)),
-      services,
-    );
-    // The proofs of the power cut need the old containers.
-    const proofs = await active.prove();
-    const wiped = await allAfterSettled(
-      machines.map(async (one) => (disk === 'empty' && (await one.data.exists()) ? wipe(one) : [])),
+    const active = await whilePowerIsCut(context, services, async (one) =>
+      disk === 'empty' && (await one.disk.data.exists()) ? wipe(one) : [],
     );
     return {
       ...active,
-      prove: async () => [...proofs, ...wiped.flat()],
       proveHealed: async () => [
         ...(await allAfterSettled(
           before.map(({ machine, was }) => proofOfReplacement(machine, was, { hostname, address })),
@@ -78,14 +77,16 @@ export const replaceFault = fault({
     };
   },
   heal: async ({ machines }, { hostname, address, services }) => {
+    // A machine with power has been replaced by an earlier heal, or was never cut.
+    const off = machines.filter(({ power }) => !power.isOn());
     // All names must have their new addresses before any service starts.
-    await allAfterSettled(machines.map((machine) => machine.replace({ hostname, address })));
-    await allAfterSettled(machines.map((machine) => machine.powerOn({ services })));
+    await allAfterSettled(off.map((machine) => machine.replace({ hostname, address })));
+    await allAfterSettled(machines.map((machine) => machine.power.restore({ services })));
   },
 });
 
 async function proofOfReplacement(
-  machine: Machine,
+  machine: MachineWith<'identity'>,
   was: Identity,
   { hostname, address }: Replacement,
 ): Promise<Proof> {

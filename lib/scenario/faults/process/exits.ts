@@ -20,13 +20,13 @@ export async function watchingDeaths(
 ): Promise<Instant> {
   await using watches = new AsyncDisposableStack();
   const deaths = await allAfterSettled(
-    services.map(async (service) => watches.use(await service.watchDeath())),
+    services.map(async (service) => watches.use(await service.watchDeath?.())),
   );
   const calledAt = clock.now();
   await end();
   const doneAt = clock.now();
   const seen = await allAfterSettled(
-    deaths.map((death) => death.seen({ withinMs: SEEN_WITHIN_MS })),
+    deaths.map(async (death) => death?.seen({ withinMs: SEEN_WITHIN_MS })),
   );
   const times = seen.map((time) => time ?? doneAt);
   // If an exit was not observed, only the time of the command is known.

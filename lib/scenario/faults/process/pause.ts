@@ -29,14 +29,14 @@ export const pauseFault = fault({
   kind: 'pause',
   builder: pause,
   affects: 'services',
-  needs: [],
+  needs: ['freezer'],
   settings: z.strictObject({}),
   inject: async ({ clock, services }) => {
     const before = await statesOf(services);
     const pulses = await allAfterSettled(
-      services.map(async (service) => ({ service, pulse: await service.watchPulse() })),
+      services.map(async (service) => ({ service, pulse: await service.freezer.watchPulse() })),
     );
-    await allAfterSettled(services.map((service) => service.pause()));
+    await allAfterSettled(services.map((service) => service.freezer.pause()));
     const pausedAt = clock.now();
     await clock.sleep(SILENT_MS);
     const lasts = pulses.map(({ pulse }) => pulse.last());
@@ -64,7 +64,7 @@ export const pauseFault = fault({
     };
   },
   heal: async ({ services }) => {
-    await allAfterSettled(services.map((service) => service.resume()));
+    await allAfterSettled(services.map((service) => service.freezer.resume()));
   },
 });
 

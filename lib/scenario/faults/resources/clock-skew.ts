@@ -61,7 +61,7 @@ export const clockSkewFault = fault({
     const before = new Map<Service, Offset>();
     for (const service of services) before.set(service, await offsetOf(service, clock));
     const instant = firstInstant(
-      await allAfterSettled(machines.map((machine) => machine.skew({ jumpMs, drift }))),
+      await allAfterSettled(machines.map((machine) => machine.clock.skew({ jumpMs, drift }))),
     );
     const expected = (at: number) => jumpMs + drift * (at - instant.at);
     /** Samples the offset. `without` gives the offset to expect if the fault had no effect. */
@@ -127,7 +127,7 @@ export const clockSkewFault = fault({
     };
   },
   heal: async ({ machines }) => {
-    await allAfterSettled(machines.map((machine) => machine.skew(undefined)));
+    await allAfterSettled(machines.map((machine) => machine.clock.skew(undefined)));
   },
 });
 

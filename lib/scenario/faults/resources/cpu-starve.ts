@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { Service } from '../../../core/cluster/service.ts';
+import type { ServiceWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
@@ -41,12 +41,12 @@ export const cpuStarveFault = fault({
   kind: 'cpu-starve',
   builder: cpuStarve,
   affects: 'services',
-  needs: [],
+  needs: ['limits'],
   settings: settingsSchema,
   inject: async ({ clock, services }, { cpus }) => {
     const before = await sharesOf(services);
     const from = clock.now();
-    await allAfterSettled(services.map((service) => service.limit({ cpus })));
+    await allAfterSettled(services.map((service) => service.limits.set({ cpus })));
     return {
       ...between(from, clock.now()),
       prove: async () => {
@@ -74,12 +74,12 @@ export const cpuStarveFault = fault({
     };
   },
   heal: async ({ services }) => {
-    await allAfterSettled(services.map((service) => service.limit({})));
+    await allAfterSettled(services.map((service) => service.limits.set({})));
   },
 });
 
-async function proofOfShare(service: Service, cpus: number): Promise<Proof> {
-  const share = await service.cpuShare({ forMs: MEASURED_MS });
+async function proofOfShare(service: ServiceWith<'limits'>, cpus: number): Promise<Proof> {
+  const share = await service.limits.cpuShare({ forMs: MEASURED_MS });
   return {
     claim: `${nameOf(service)} gets more than ${cpus} CPUs again`,
     vantage: 'a busy loop in its container',
@@ -90,10 +90,10 @@ async function proofOfShare(service: Service, cpus: number): Promise<Proof> {
 
 /** Measures one service at a time, because parallel busy loops would compete for the CPUs. */
 async function sharesOf(
-  services: readonly Service[],
+  services: readonly ServiceWith<'limits'>[],
   forMs = MEASURED_MS,
 ): Promise<readonly number[]> {
   const shares: number[] = [];
-  for (const service of services) shares.push(await service.cpuShare({ forMs }));
+  for (const service of services) shares.push(await service.limits.cpuShare({ forMs }));
   return shares;
 }

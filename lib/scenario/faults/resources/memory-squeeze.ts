@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import { MEMORY_IN_USE, type Service } from '../../../core/cluster/service.ts';
+import type { ServiceWith } from '../../../core/cluster/parts.ts';
+import { MEMORY_IN_USE } from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
@@ -33,10 +34,10 @@ export const memorySqueezeFault = fault({
   kind: 'memory-squeeze',
   builder: memorySqueeze,
   affects: 'services',
-  needs: [],
+  needs: ['limits'],
   settings: settingsSchema,
   inject: async ({ clock, services }, { memoryMiB }) => {
-    const before = await allAfterSettled(services.map((service) => service.memoryLimitMiB()));
+    const before = await allAfterSettled(services.map((service) => service.limits.memoryMiB()));
     const from = clock.now();
     const ways = await allAfterSettled(services.map((service) => squeeze(service, memoryMiB)));
     return {
@@ -57,7 +58,7 @@ export const memorySqueezeFault = fault({
         allAfterSettled(
           services.map((service, index) =>
             unlessExited(service, async () => {
-              const now = await service.memoryLimitMiB();
+              const now = await service.limits.memoryMiB();
               return {
                 claim: `${nameOf(service)} has the memory that it had before`,
                 vantage: 'its own control group',
@@ -70,7 +71,7 @@ export const memorySqueezeFault = fault({
     };
   },
   heal: async ({ services }) => {
-    await allAfterSettled(services.map((service) => service.limit({})));
+    await allAfterSettled(services.map((service) => service.limits.set({})));
     await startStoppedServices(services);
   },
 });
@@ -81,9 +82,12 @@ const SIGKILLED = 137;
  * If a service does not fit even without its caches, cgroup v2 kills it. cgroup v1 refuses the
  * limit, so we kill it.
  */
-async function squeeze(service: Service, memoryMiB: number): Promise<'limited' | 'killed'> {
+async function squeeze(
+  service: ServiceWith<'limits'>,
+  memoryMiB: number,
+): Promise<'limited' | 'killed'> {
   try {
-    await service.limit({ memoryMiB });
+    await service.limits.set({ memoryMiB });
     return 'limited';
   } catch (error) {
     if (!(error instanceof HarnessError && error.code === MEMORY_IN_USE)) throw error;
@@ -93,7 +97,7 @@ async function squeeze(service: Service, memoryMiB: number): Promise<'limited' |
 }
 
 async function proofOfLimit(
-  service: Service,
+  service: ServiceWith<'limits'>,
   memoryMiB: number,
   before: number | undefined,
 ): Promise<Proof> {
@@ -103,7 +107,7 @@ async function proofOfLimit(
     const observed = outOfMemory ? 'the kernel killed it, out of memory' : 'it is not running';
     return { claim, vantage: 'Docker', observed, holds: outOfMemory };
   }
-  const now = await service.memoryLimitMiB();
+  const now = await service.limits.memoryMiB();
   return {
     claim,
     vantage: 'its own control group',

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hasPower } from '../../../core/cluster/machine.ts';
 import type { Service } from '../../../core/cluster/service.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
@@ -72,7 +73,7 @@ async function runIn(
   const { offline = false, withinMs, user, exitCode: expected = 0 } = settings;
   const command = commandOf(settings);
   if (command === undefined) throw new RangeError('exec has no command');
-  if (!machines.some((one) => one.name === service.machine && one.hasPower()))
+  if (!machines.some((one) => one.name === service.machine && hasPower(one)))
     return failed('the machine has no power');
   const { running } = await service.state();
   if (running && offline) return failed('the service is running, and the command is offline');

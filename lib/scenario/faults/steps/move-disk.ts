@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
+import { partOf } from '../../../core/cluster/parts.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { nameOf, statesOf } from '../proofs.ts';
@@ -36,14 +37,15 @@ export const moveDiskStep = fault({
 });
 
 async function move(source: Machine, target: Machine): Promise<Outcome> {
+  const [from, to] = [partOf(source, 'disk').data, partOf(target, 'disk').data];
   const states = await statesOf([...source.services, ...target.services]);
   const running = [...states].flatMap(([service, state]) => (state.running ? nameOf(service) : []));
   if (running.length > 0) return failed(`a disk is in use by ${running.join(', ')}`);
-  if (source.data.volumes.length !== target.data.volumes.length)
+  if (from.volumes.length !== to.volumes.length)
     return { ...failed(`${source.name} has other data folders`), notTried: true };
-  if (!(await source.data.exists())) return failed(`the disk of ${source.name} has no data`);
-  await source.data.moveTo(target.data);
-  const isMoved = (await target.data.exists()) && !(await source.data.exists());
+  if (!(await from.exists())) return failed(`the disk of ${source.name} has no data`);
+  await from.moveTo(to);
+  const isMoved = (await to.exists()) && !(await from.exists());
   return isMoved
     ? { observed: `the data is on ${target.name}, and no longer on ${source.name}` }
     : { ...failed('the data has not moved'), notTried: true };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hasPower } from '../../../core/cluster/machine.ts';
 import type { Service, StartChanges } from '../../../core/cluster/service.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
@@ -46,7 +47,7 @@ export const startServiceStep = fault({
   affects: 'services',
   needs: [],
   // The changes need a new container, and the data must outlive the old one.
-  alsoNeeds: (settings) => (hasChanges(settings) ? ['disks'] : []),
+  alsoNeeds: (settings) => (hasChanges(settings) ? ['disks', 'startWith'] : []),
   settings: settingsSchema,
   optionsOf: changesOf,
   inject: async (context, settings) =>
@@ -66,7 +67,7 @@ async function start(
   { machines, expectedServices }: FaultContext,
   settings: Settings,
 ): Promise<Outcome> {
-  if (!machines.some((one) => one.name === service.machine && one.hasPower()))
+  if (!machines.some((one) => one.name === service.machine && hasPower(one)))
     return failed('the machine has no power');
   const before = await service.state();
   if (before.running) {

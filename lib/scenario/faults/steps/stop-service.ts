@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { hasPower } from '../../../core/cluster/machine.ts';
 import { KILLED_AT_STOP, type Service } from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
@@ -41,7 +42,7 @@ async function stop(
   { clock, machines, expectedServices }: FaultContext,
   withinMs: number,
 ): Promise<Outcome> {
-  if (!machines.some((one) => one.name === service.machine && one.hasPower()))
+  if (!machines.some((one) => one.name === service.machine && hasPower(one)))
     return failed('the machine has no power');
   expectedServices.delete(service);
   const before = await service.state();

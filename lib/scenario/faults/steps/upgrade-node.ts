@@ -1,3 +1,4 @@
+import { hasPower } from '../../../core/cluster/machine.ts';
 import { KILLED_AT_STOP, type Service } from '../../../core/cluster/service.ts';
 import { describeExit } from '../../../core/cluster/service-startup.ts';
 import type { ServiceUpgrade } from '../../../core/cluster/upgrade.ts';
@@ -35,7 +36,7 @@ export async function upgradeNode(
   const services = node.map(({ service }) => service);
   const machine = services[0]?.machine ?? '';
   const place = { machine, ...(services.length === 1 && { service: services[0]?.name ?? '' }) };
-  if (!machines.some((one) => one.name === machine && one.hasPower()))
+  if (!machines.some((one) => one.name === machine && hasPower(one)))
     return { ...place, ...failed('the machine has no power') };
   const endsAt = clock.now() + withinMs;
   const leftMs = (): number => Math.max(1_000, endsAt - clock.now());

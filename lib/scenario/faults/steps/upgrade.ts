@@ -66,7 +66,7 @@ export const upgradeStep = fault({
   builder: upgrade,
   affects: 'services',
   // The data must outlive the old container.
-  needs: ['disks'],
+  needs: ['disks', 'upgrade'],
   settings: settingsSchema,
   inject: async (context, settings) => activeStep(context, () => upgradeAll(context, settings)),
   heal: nothingToHeal,

@@ -1,5 +1,5 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import { type Machine, serviceOf } from '../../../core/cluster/machine.ts';
+import { hasPower, type Machine, serviceOf } from '../../../core/cluster/machine.ts';
 import { startUnlessRunning, stopIfRunning, whileRunning } from '../../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy, Watcher } from '../../../core/model/system.ts';
 import type { ServicePlan, Topology } from '../../../core/model/topology.ts';
@@ -109,7 +109,7 @@ function watch(machine: Machine, all: readonly Machine[]): Watcher {
         return { reachable, role: 'none', members: [], state: {} };
       }
       const seen = await node.observe();
-      return { ...seen, state: { ...seen.state, power: machine.hasPower() } };
+      return { ...seen, state: { ...seen.state, power: hasPower(machine) } };
     },
     [Symbol.asyncDispose]: async () => node?.[Symbol.asyncDispose](),
   };

@@ -1,0 +1,104 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import { CLIENTS, type NetworkObserver } from '../../../core/cluster/network.ts';
+import type { PlannedNamespace } from '../../../core/cluster/network-plan.ts';
+import { machineContainerName } from '../api/container-names.ts';
+import { labels as labelNames } from '../api/labels.ts';
+import { FAKE_CLOCK_FOLDER } from '../machines/clock-skew.ts';
+import { createNetwork } from '../network/create.ts';
+import { nameServers } from '../network/name-servers.ts';
+import { addressBook } from './address-book.ts';
+import { type Connection, connection } from './connection.ts';
+import { type Namespace, RESOLVER, startNamespace } from './namespace.ts';
+import { type Listener, privateObserver } from './observers.ts';
+import { type Switch, type SwitchOptions, startSwitch } from './switch.ts';
+
+export interface PrivateNetworksOptions extends Omit<SwitchOptions, 'name' | 'network'> {
+  readonly run: string;
+  readonly subnet: string | undefined;
+  readonly machines: readonly string[];
+  /** By machine: the volume of its skewable clock, which Docker fills from the machine image. */
+  readonly clocks: ReadonlyMap<string, string>;
+}
+
+/** Networks with a deployment's own addresses, which exist only between the machines of a run. */
+export interface PrivateNetworks {
+  readonly networkSwitch: Switch;
+  readonly namespaces: readonly Namespace[];
+  readonly clients: NetworkObserver;
+  /** Call it once for each machine. */
+  connect(machine: string): Connection & Pick<Machine, 'names' | 'vantage'>;
+}
+
+const DOCKER_TTL_SECONDS = 600;
+
+export async function startPrivateNetworks(
+  options: PrivateNetworksOptions,
+  cleanUp: AsyncDisposableStack,
+): Promise<PrivateNetworks> {
+  const { docker, run, plan, labels, machines, clocks, degrader } = options;
+  const book = addressBook(plan);
+  const servers = nameServers({
+    docker,
+    address: RESOLVER,
+    ttlSeconds: DOCKER_TTL_SECONDS,
+    oldAddressOf: ({ address }) => book.oldAddressOf(address),
+  });
+  const network = await createNetwork(options);
+  const networkSwitch = cleanUp.use(
+    await startSwitch({ ...options, name: `blackstart-${run}.switch`, network }),
+  );
+  const start = async (planned: PlannedNamespace): Promise<Namespace> => {
+    const { machine } = planned;
+    // The first namespace of a machine has its name, and its clock.
+    const position = plan.namespaces.filter((one) => one.machine === machine).indexOf(planned);
+    const clock = position === 0 ? clocks.get(machine) : undefined;
+    return cleanUp.use(
+      await startNamespace({
+        ...options,
+        planned,
+        book,
+        nameServers: servers,
+        networkSwitch,
+        name: `${machineContainerName(run, machine)}${position === 0 ? '' : `.${position + 1}`}`,
+        labels: { ...labels, [labelNames.machine]: machine },
+        binds: clock === undefined ? [] : [`${clock}:${FAKE_CLOCK_FOLDER}`],
+      }),
+    );
+  };
+  const namespaces = await allAfterSettled(plan.namespaces.map(start));
+  const namespacesOf = (machine: string) =>
+    namespaces.filter(({ planned }) => planned.machine === machine);
+  const gateways = plan.networks.map(({ name, gateway }) => ({ network: name, address: gateway }));
+  const listeners = new Map<string, readonly Listener[]>([
+    ...machines.map((machine) => [machine, namespacesOf(machine)] as const),
+    [CLIENTS, [{ agent: networkSwitch.agent, interfaces: gateways }, ...namespacesOf(CLIENTS)]],
+  ]);
+  const addresses = new Map<string, readonly string[]>(
+    [...listeners].map(([name, own]) => [
+      name,
+      own.flatMap(({ interfaces }) => interfaces.map(({ address }) => address)),
+    ]),
+  );
+  const shared = {
+    networkSwitch,
+    addresses,
+    degrader,
+    gateways: gateways.map((one) => one.address),
+  };
+  return {
+    networkSwitch,
+    namespaces,
+    clients: privateObserver(CLIENTS, listeners),
+    connect: (name) => ({
+      ...connection({
+        ...shared,
+        name,
+        number: machines.indexOf(name),
+        namespaces: namespacesOf(name),
+      }),
+      names: servers.namesOf(name),
+      vantage: privateObserver(name, listeners),
+    }),
+  };
+}
