@@ -66,7 +66,7 @@ function composeTopology(options: ComposeOptions): Topology {
     redundancy: allUp,
     traffic: virtualTraffic(planned.systems.flatMap(({ members }) => members.entries)),
     roles: [],
-    vocabularies: {},
+    dataModels: {},
   };
   const machines = [...Map.groupBy(onMachines, ({ machine }) => machine)].map(([name, own]) => ({
     name,

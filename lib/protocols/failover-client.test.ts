@@ -18,40 +18,40 @@ function clientOf(answers: Readonly<Record<string, () => Promise<Outcome>>>) {
     return { broken: false, destroy: () => undefined, execute: answer };
   };
   const client = openFailoverClient({ clock, machines, timeoutMs: 1_000, backOffMs: 100, connect });
-  return { clock, lane: client, connections };
+  return { clock, clientIndex: client, connections };
 }
 
 const ok = async (): Promise<Outcome> => ({ type: 'ok', machine: 'b' });
 const never = () => new Promise<Outcome>(() => undefined);
 
 test('the client tries the next host if one refuses the connection', async () => {
-  const { clock, lane, connections } = clientOf({ b: ok });
-  expect(await clock.run(() => lane.invoke(add))).toMatchObject({ type: 'ok' });
+  const { clock, clientIndex, connections } = clientOf({ b: ok });
+  expect(await clock.run(() => clientIndex.invoke(add))).toMatchObject({ type: 'ok' });
   expect(connections).toEqual(['a at 0', 'b at 100']);
 });
 
 test('an operation that was sent and got no response may have happened', async () => {
-  const { clock, lane } = clientOf({ a: never });
-  expect(await clock.run(() => lane.invoke(add))).toMatchObject({
+  const { clock, clientIndex } = clientOf({ a: never });
+  expect(await clock.run(() => clientIndex.invoke(add))).toMatchObject({
     type: 'info',
     error: { code: 'NO_ANSWER' },
   });
 });
 
 test('an operation that never had a connection certainly did not happen', async () => {
-  const { clock, lane } = clientOf({});
-  expect(await clock.run(() => lane.invoke(add))).toMatchObject({
+  const { clock, clientIndex } = clientOf({});
+  expect(await clock.run(() => clientIndex.invoke(add))).toMatchObject({
     type: 'fail',
     error: { code: 'NOT_SENT' },
   });
 });
 
 test('an operation that is stuck on one host makes the client move to the next host only once', async () => {
-  const { clock, lane, connections } = clientOf({ a: never, b: ok });
+  const { clock, clientIndex, connections } = clientOf({ a: never, b: ok });
   const outcomes = await clock.run(() =>
-    Promise.all([add, add, add].map((one) => lane.invoke(one))),
+    Promise.all([add, add, add].map((one) => clientIndex.invoke(one))),
   );
   expect(outcomes.map(({ type }) => type)).toEqual(['info', 'fail', 'fail']);
-  expect(await clock.run(() => lane.invoke(add))).toMatchObject({ type: 'ok' });
+  expect(await clock.run(() => clientIndex.invoke(add))).toMatchObject({ type: 'ok' });
   expect(connections).toEqual(['a at 0', 'b at 1000']);
 });

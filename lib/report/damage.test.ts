@@ -26,7 +26,12 @@ const ALL = Array.from({ length: 50 }, (_, id) => id);
 function run(events: readonly HistoryEvent[], measure = 'rto.all'): Report {
   const history = literalHistory([...probeEvents(goodProbes(0, 5_000)), faultAt(1_000), ...events]);
   const { measurements } = reportOf(history, measures);
-  const verdict = judge({ history, measures, doubts: [], expect: [{ measure, atMost: 0 }] });
+  const verdict = judge({
+    history,
+    measures,
+    inconclusiveReasons: [],
+    expect: [{ measure, atMost: 0 }],
+  });
   return { history, measurements, verdict: withDamage(verdict, history, measurements) };
 }
 
@@ -72,7 +77,7 @@ test('the console says only once what redundancy lacked', () => {
 
 test('an inconclusive run names its damage, and its reason only once', () => {
   const report = reportOf(run(redundancy(false, false)).history, measures);
-  const [reason = ''] = report.verdict.doubts;
+  const [reason = ''] = report.verdict.inconclusiveReasons;
   expect(report.verdict.because).toBe(`${reason}; also: ${DEGRADED}`);
   expect(consoleReport(report, { colour: 'no' }).split(reason)).toHaveLength(2);
 });

@@ -28,10 +28,10 @@ export function jsonReport(report: Report): Results {
     durationMs: events.endMs,
     topology: { name: header.topology.name, machines: [...header.topology.machines] },
     workloads: header.workloads.map(
-      ({ name, system, vocabulary, lanes: clients, intervalMs, deadlineMs }) => ({
+      ({ name, system, vocabulary: dataModel, lanes: clients, intervalMs, deadlineMs }) => ({
         name,
         system,
-        vocabulary,
+        vocabulary: dataModel,
         clients,
         intervalMs,
         deadlineMs,
@@ -41,13 +41,13 @@ export function jsonReport(report: Report): Results {
     because: verdict.because,
     ...(verdict.hint === undefined ? {} : { hint: verdict.hint }),
     exitCode: exitCodes[verdict.kind],
-    doubts: [...verdict.doubts],
+    inconclusiveReasons: [...verdict.inconclusiveReasons],
     ...(verdict.damage === undefined ? {} : { damage: [...verdict.damage] }),
     ...(down.length === 0 ? {} : { down }),
     summary: summaryOf(report),
-    expectations: verdict.judgements.map((judgement) => ({
+    assertions: verdict.judgements.map((judgement) => ({
       measure: judgement.measure.name,
-      atMost: judgement.expectation.atMost,
+      atMost: judgement.assertion.atMost,
       unit: judgement.measure.unit,
       verdict: judgement.verdict,
       because: judgement.because,
@@ -55,10 +55,10 @@ export function jsonReport(report: Report): Results {
       finding: findingValue(judgement.finding),
     })),
     ...(verdict.notApplicable && {
-      notApplicable: verdict.notApplicable.map(({ measure, expectation, subject, because }) => ({
+      notApplicable: verdict.notApplicable.map(({ measure, assertion, subject, because }) => ({
         measure: measure.name,
         unit: measure.unit,
-        atMost: expectation.atMost,
+        atMost: assertion.atMost,
         subject,
         because,
       })),
@@ -70,7 +70,7 @@ export function jsonReport(report: Report): Results {
         ...findingValue(finding),
       })),
     ),
-    blows: faultsOf(history).map(faultValue),
+    faults: faultsOf(history).map(faultValue),
     ...(outages.length === 0 ? {} : { outages }),
     ...(settings.length === 0 ? {} : { settings: [...settings] }),
     replay: header.replay,
@@ -82,7 +82,7 @@ export function jsonReport(report: Report): Results {
  * Copies only the fields that the schema has, whatever else a measure added. The evidence stays in
  * the history; only its size is given here.
  */
-function findingValue(finding: Finding): Results['expectations'][number]['finding'] {
+function findingValue(finding: Finding): Results['assertions'][number]['finding'] {
   const { status, subject, note, evidence, notApplicable } = finding;
   const base = {
     subject,
@@ -100,13 +100,13 @@ function findingValue(finding: Finding): Results['expectations'][number]['findin
   }
 }
 
-function faultValue({ index, step, from, to, ...facts }: FaultFacts): Results['blows'][number] {
+function faultValue({ index, step, from, to, ...facts }: FaultFacts): Results['faults'][number] {
   const { fault, target, machines, note, injectedProofs, healedProofs } = facts;
   const areProven = [injectedProofs, healedProofs].every(
     (proofs) => proofs.length > 0 && proofs.every(({ holds }) => holds),
   );
   return {
-    blow: index,
+    faultIndex: index,
     ...(step === undefined ? {} : { step }),
     fault,
     target,
@@ -123,7 +123,7 @@ function outageValue(
   outage: SplitOutage,
   history: History,
 ): NonNullable<Results['outages']>[number] {
-  const { subject, outageMs, way, foretold } = outage;
+  const { subject, outageMs, way, predicted } = outage;
   const late = overrun(outage);
   const phases = outage.phases.map((one) => {
     if (one.status === 'not seen') return one;
@@ -135,7 +135,7 @@ function outageValue(
     outageMs,
     phases,
     ...(way === undefined ? {} : { way }),
-    ...(foretold === undefined ? {} : { foretold }),
+    ...(predicted === undefined ? {} : { predicted }),
     ...(late === undefined ? {} : { overrun: late }),
   };
 }

@@ -59,7 +59,7 @@ test('the case of the whole run has every recovery time and the lost writes', as
 });
 
 test('an unknown result is an error, so that no tool shows it as green', async () => {
-  const xml = await junitOf({ harms: 'ignored' });
+  const xml = await junitOf({ faults: 'ignored' });
   expect(xml).toContain('failures="0" errors="8"');
   expect(xml).toContain('injection not proven');
 });

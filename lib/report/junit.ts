@@ -108,14 +108,14 @@ const nameOf = ({ name }: Measure, { subject }: Finding): string =>
   [name, formatSubject(subject)].filter((word) => word !== '').join(' ');
 
 function judgedCase(report: Report, judgement: Judgement): TestCase {
-  const { measure, expectation, finding, verdict, because } = judgement;
+  const { measure, assertion, finding, verdict, because } = judgement;
   const problem: Readonly<Record<Judgement['verdict'], Problem | undefined>> = {
     pass: undefined,
     fail: { element: 'failure', type: 'expectation', message: because },
     unknown: { element: 'error', type: 'unknown', message: because },
   };
   return {
-    name: caseName(measure, expectation, finding.subject),
+    name: caseName(measure, assertion, finding.subject),
     seconds: 0,
     properties: [...runProperties(report), ...numbersOf(judgement)],
     output: [
@@ -128,10 +128,10 @@ function judgedCase(report: Report, judgement: Judgement): TestCase {
 
 function notApplicableCase(
   report: Report,
-  { measure, expectation, subject, because }: NotApplicable,
+  { measure, assertion, subject, because }: NotApplicable,
 ): TestCase {
   return {
-    name: caseName(measure, expectation, subject),
+    name: caseName(measure, assertion, subject),
     seconds: 0,
     properties: runProperties(report),
     output: '',
@@ -143,11 +143,11 @@ const caseName = ({ name, unit }: Measure, { atMost }: Assertion, subject: Subje
   `${name} at most ${atMost} ${unit} (${formatSubject(subject) || 'the run'})`;
 
 /** The finding as plain numbers, for plots. There is a `value` only if it is known. */
-function numbersOf({ measure, expectation, finding }: Judgement): Properties {
+function numbersOf({ measure, assertion, finding }: Judgement): Properties {
   const base: Properties = [
     ['measure', measure.name],
     ['unit', measure.unit],
-    ['bound', `${expectation.atMost}`],
+    ['bound', `${assertion.atMost}`],
     ['status', finding.status],
   ];
   switch (finding.status) {
@@ -176,10 +176,16 @@ function wholeCase(report: Report): TestCase {
   };
 }
 
-function wholeProblem({ kind, because, doubts, judgements }: Verdict): Problem | undefined {
+function wholeProblem({
+  kind,
+  because,
+  inconclusiveReasons,
+  judgements,
+}: Verdict): Problem | undefined {
   if (kind === 'error' || kind === 'skipped')
     return { element: kind, type: kind, message: because };
-  if (doubts.length > 0) return { element: 'error', type: 'unknown', message: doubts.join('\n') };
+  if (inconclusiveReasons.length > 0)
+    return { element: 'error', type: 'unknown', message: inconclusiveReasons.join('\n') };
   // Without a case that could have failed, the suite must not be green.
   return judgements.length === 0
     ? { element: 'error', type: 'unknown', message: because }

@@ -29,8 +29,8 @@ test('a run has its verdict, a summary, a row for each service, and the replay c
   const report = literalReport({
     events: oneKill,
     findings: {
-      'rto.all': [known(5_430), { ...known(6_000), subject: { blow: 1, workload: 'set' } }],
-      'rto.redundancy': [{ ...known(13_100), subject: { blow: 0, system: 'toy' } }],
+      'rto.all': [known(5_430), { ...known(6_000), subject: { faultIndex: 1, workload: 'set' } }],
+      'rto.redundancy': [{ ...known(13_100), subject: { faultIndex: 0, system: 'toy' } }],
       'lost-writes': [{ ...known(0), subject: { workload: 'set' } }],
     },
     limits: { 'rto.all': 7_500, 'lost-writes': 0 },
@@ -68,7 +68,7 @@ test('a service that never recovered is shown as longer than the recording, neve
 });
 
 test('an inconclusive run says why, and has no tick in any cell', async () => {
-  const markdown = markdownReport(await toyReport({ harms: 'ignored' }));
+  const markdown = markdownReport(await toyReport({ faults: 'ignored' }));
   expect(markdown).toMatch(/^### \? unknown: /);
   expect(markdown).toMatch(/\*\*Inconclusive:\*\*\n\n- fault 1 .* injection not proven/);
   expect(markdown).not.toContain('✓');
@@ -105,7 +105,7 @@ test('no text of a run becomes markup or a mention, or breaks the table', () => 
 test('a hundred reasons are shortened to ten and a count', () => {
   const findings = Array.from({ length: 100 }, (_, injection) => ({
     ...known(9_000),
-    subject: { blow: injection, workload: 'set' },
+    subject: { faultIndex: injection, workload: 'set' },
   }));
   const report = literalReport({
     findings: { 'rto.all': findings },

@@ -69,13 +69,14 @@ const mark = (kind: VerdictKind): string => `${symbols[kind]} ${kind}`;
 
 /** Why the run did not pass, unless a failed assertion says so below. */
 function because({ verdict }: Report): readonly string[] {
-  const { kind, doubts, hint } = verdict;
+  const { kind, inconclusiveReasons, hint } = verdict;
   if (kind === 'pass') return [];
   const isListedBelow = verdict.judgements.some((one) => verdict.because.startsWith(one.because));
   const isJudged = kind === 'fail' || kind === 'unknown';
-  const inconclusive = isJudged ? doubts : [];
+  const inconclusive = isJudged ? inconclusiveReasons : [];
   return [
-    ...(isJudged && (isListedBelow || doubts.some((one) => verdict.because.startsWith(one)))
+    ...(isJudged &&
+    (isListedBelow || inconclusiveReasons.some((one) => verdict.because.startsWith(one)))
       ? []
       : [`**${kind}:** ${escapeMarkdown(verdict.because)}`]),
     ...(hint === undefined ? [] : [`**What to do:** ${escapeMarkdown(hint)}`]),

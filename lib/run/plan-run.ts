@@ -33,7 +33,7 @@ import { type EarlierRuns, earlierRuns } from './store/earlier-runs.ts';
 export interface FaultPlan {
   /** The number in reports, from 1. */
   readonly number: number;
-  readonly blow: Header['schedule'][number];
+  readonly entry: Header['schedule'][number];
   /** The seeded delay that is added to its time, in ms. */
   readonly jitterMs: number;
   readonly whom: PlannedTargets;
@@ -49,7 +49,7 @@ export interface FaultPlan {
 /** What a run would do, as far as that is known in advance. */
 export interface RunPlan {
   readonly header: Header;
-  readonly blows: readonly FaultPlan[];
+  readonly faults: readonly FaultPlan[];
   /** When the nodes' data is read at the end. Undefined if the run would be rejected. */
   readonly finalReads: 'never' | 'once' | 'around-restart' | undefined;
   /** Why the run would be rejected. Undefined if it would start. */
@@ -92,7 +92,7 @@ export async function planRun(
   awaitedTimers(scenario);
   const checked = checkSchedule(scenario, faultsAndSteps);
   const needs = capabilitiesFor(scenario, faultsAndSteps);
-  const scopes = checked.map(({ fault, blow }) => scopeOf(fault, blow.target));
+  const scopes = checked.map(({ fault, entry }) => scopeOf(fault, entry.target));
   const header = headerOf(scenario, {
     run: 'plan',
     seed,
@@ -111,9 +111,9 @@ export async function planRun(
       ...header,
       topology: { ...header.topology, settings: settingsWithUsersFiles(topology) },
     },
-    blows: header.schedule.map((injection, index) => ({
+    faults: header.schedule.map((injection, index) => ({
       number: index + 1,
-      blow: injection,
+      entry: injection,
       jitterMs: planned[index]?.jitterMs ?? 0,
       whom: planned[index]?.whom ?? { by: 'name', machines: [] },
       note: scopes[index]?.note,
@@ -158,8 +158,8 @@ function predictedOf(
 const isRecovery = ({ measure }: Assertion): boolean =>
   measure.startsWith('rto.') || measure === 'longest-outage';
 
-const isAbout = ({ blow }: Assertion, index: number): boolean =>
-  blow === undefined || blow === index;
+const isAbout = ({ blow: faultIndex }: Assertion, index: number): boolean =>
+  faultIndex === undefined || faultIndex === index;
 
 /** The estimated duration of a run, and what the estimate is based on. */
 export interface Estimate {

@@ -153,7 +153,7 @@ async function prepareHost(topology: Topology, surroundings: Surroundings): Prom
     throw new HarnessError(
       'PREFLIGHT',
       `this host can't run ${topology.name}: ${lacking.map(({ name, found }) => `${name}: ${found}`).join('; ')}`,
-      { hint: lacking.map(({ cure }) => cure).join('\n    '), facts: { lacking } },
+      { hint: lacking.map(({ remedy }) => remedy).join('\n    '), facts: { lacking } },
     );
   }
   return setUpFor([], surroundings);
@@ -207,7 +207,7 @@ function reasonToSkip(
   return {
     code: 'CAPABILITY',
     message: `this Docker host lacks ${why.join('; ')}`,
-    hint: wanted.map((name) => allCapabilities[name].cure).join(' '),
+    hint: wanted.map((name) => allCapabilities[name].remedy).join(' '),
   };
 }
 

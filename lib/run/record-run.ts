@@ -105,7 +105,7 @@ export async function recordRun(
       ...versions,
       ...platform?.versions,
     },
-    foretold: predictRecoveries(scenario),
+    predicted: predictRecoveries(scenario),
     replay: replay?.(folder),
     moreFlags: versionFlags(prepared.versions),
     startedAt: now.getTime(),

@@ -316,10 +316,15 @@ async function formed(plain: Topology, configs: Configs) {
     return required(seen);
   }
 
-  async function open({ vocabulary, settings = {} }: Workload) {
-    const model = required(system.vocabularies[vocabulary]);
+  async function open({ vocabulary: dataModel, settings = {} }: Workload) {
+    const model = required(system.dataModels[dataModel]);
     await model.prepare(machines, settings);
-    return model.open(machines, { clock: monotonicClock, lane: 0, timeoutMs: WITHIN_MS, settings });
+    return model.open(machines, {
+      clock: monotonicClock,
+      clientIndex: 0,
+      timeoutMs: WITHIN_MS,
+      settings,
+    });
   }
 
   async function expectServed(workload: Workload): Promise<void> {
@@ -336,7 +341,7 @@ async function formed(plain: Topology, configs: Configs) {
     for (const value of elements) {
       expect(await client.invoke({ f: 'add', value })).toMatchObject({ type: 'ok' });
     }
-    const readAll = required(system.vocabularies['set']?.readAll);
+    const readAll = required(system.dataModels['set']?.readAll);
     for (const one of machines) expect(new Set(await readAll(one))).toEqual(new Set(elements));
   }
 

@@ -228,7 +228,7 @@ export const controlPlaneManagement = chaos('control-plane-management', {
  * After all cache hosts were dead, clients do not retry for a minute (pymemcache's dead_timeout).
  * The cache workload would only make the run longer.
  */
-const withoutCache = everything.filter(({ vocabulary }) => vocabulary !== 'cache');
+const withoutCache = everything.filter(({ vocabulary: dataModel }) => dataModel !== 'cache');
 
 /** The time of the second power cut. The database accepts writes about 25 s after the first. */
 const AGAIN_AFTER_MS = seconds(35);

@@ -34,7 +34,7 @@ export const keystoneHalfIll = chaos('keystone-half-ill', {
   ...greyFailures,
   ...plane,
   title: 'One controller has a stalled disk and a lossy link, and its Keystone is starved of CPU',
-  workloads: [projects({ ratePerSecond: 1, clients: 1 }), tokens({ ratePerSecond: 2, lanes: 2 })],
+  workloads: [projects({ ratePerSecond: 1, clients: 1 }), tokens({ ratePerSecond: 2, clients: 2 })],
   expect: [nothingLost, noPhantoms, nothingDiverged],
 });
 

@@ -4,7 +4,9 @@ import { ledgerHundredCuts, ledgerHundredCutsBattery } from './nightly.ts';
 
 test('flushed writes survive a hundred power cuts', passes(ledgerHundredCuts), ({ history }) => {
   const proofs = history.events.of('injected').flatMap((injection) => injection.proofs);
-  const fates = proofs.filter(({ vantage }) => vantage === 'drive').map(({ claim }) => claim);
+  const fates = proofs
+    .filter(({ observedFrom }) => observedFrom === 'drive')
+    .map(({ statement }) => statement);
   expect([fates.length, new Set(fates).size]).toEqual([100, 3]);
 });
 

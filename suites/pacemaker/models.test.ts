@@ -23,7 +23,7 @@ const expectSecondCosts = ({ verdict }: Report, workload: string) =>
     verdict.judgements
       .filter((one) => one.verdict === 'fail')
       .map(({ finding }) => finding.subject),
-  ).toEqual([{ blow: 1, workload }]);
+  ).toEqual([{ faultIndex: 1, workload }]);
 
 test(
   'active/passive survives one loss',

@@ -37,7 +37,7 @@ test(
  */
 function startsSlowlyHere(report: Report): Outcome | undefined {
   const isLate = report.verdict.judgements.some(
-    ({ verdict, finding }) => verdict === 'fail' && finding.subject.blow === BLACKOUT,
+    ({ verdict, finding }) => verdict === 'fail' && finding.subject.faultIndex === BLACKOUT,
   );
   if (!isLate) return undefined;
   const { offMs, restartMs } = returnOf(report);
@@ -62,7 +62,7 @@ function returnOf({ history: { events }, measurements }: Report) {
   const wholeAt = since.slice(reducedAt).find(({ full }) => full)?.t ?? Number.NaN;
   const downtime = measurements
     .find(({ measure }) => measure.name === 'rto.all')
-    ?.findings.find(({ subject }) => subject.blow === BLACKOUT);
+    ?.findings.find(({ subject }) => subject.faultIndex === BLACKOUT);
   const downtimeMs = downtime?.status === 'known' ? downtime.value : Number.NaN;
   const reads = events.of('final-read');
   const live = reads.findLast(({ pass }) => pass === 'live')?.t ?? Number.NaN;

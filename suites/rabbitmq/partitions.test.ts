@@ -24,7 +24,7 @@ const wasInjected = ({ history }: Report, fault: number): boolean =>
 function allServed({ measurements }: Report, injection: number): number | undefined {
   const found = measurements
     .find(({ measure }) => measure.name === 'rto.all')
-    ?.findings.find(({ subject }) => subject.blow === injection - 1);
+    ?.findings.find(({ subject }) => subject.faultIndex === injection - 1);
   return found?.status === 'known' ? found.value : undefined;
 }
 

@@ -7,14 +7,23 @@ const judged = (verdict: string, name: string, finding: object = {}) =>
     verdict,
     because: name,
     measure: { name },
-    finding: { status: 'known', value: 2, subject: { workload: 'servers', blow: 0 }, ...finding },
+    finding: {
+      status: 'known',
+      value: 2,
+      subject: { workload: 'servers', faultIndex: 0 },
+      ...finding,
+    },
   }) as Judgement;
 
-const verdictOf = (kind: Verdict['kind'], judgements: Judgement[], doubts: string[] = []) => ({
+const verdictOf = (
+  kind: Verdict['kind'],
+  judgements: Judgement[],
+  inconclusiveReasons: string[] = [],
+) => ({
   kind,
   because: 'why',
   judgements,
-  doubts,
+  inconclusiveReasons,
 });
 
 const lost = judged('fail', 'lost-writes');
@@ -35,8 +44,8 @@ test.for([
   ['within its limit', {}, true],
   ['above its limit', { value: 3 }, false],
   ['only a lower bound', { status: 'censored' }, false],
-  ['of another workload', { subject: { workload: 'ports', blow: 0 } }, false],
-  ['of another fault', { subject: { workload: 'servers', blow: 1 } }, false],
+  ['of another workload', { subject: { workload: 'ports', faultIndex: 0 } }, false],
+  ['of another fault', { subject: { workload: 'servers', faultIndex: 1 } }, false],
 ] as const)('a failure that may occur, and is %s', ([, finding, isAccepted]) => {
   const mayFail = [{ measure: 'lost-writes', workload: 'servers', fault: 1, atMost: 2 }];
   const verdict = verdictOf('fail', [judged('fail', 'lost-writes', finding)]);
@@ -48,7 +57,7 @@ test('an unknown assertion and an inconclusive run each need a reason that the o
   const failsBy = ['lost-writes'];
   expect(differences(unknown, { failsBy })).toEqual(['unknown: phantoms']);
   expect(differences(unknown, { failsBy, mayBeUnknown: /phantoms/ })).toEqual([]);
-  const inconclusive = { ...unknown, doubts: ['not proven'] };
+  const inconclusive = { ...unknown, inconclusiveReasons: ['not proven'] };
   expect(differences(inconclusive, { failsBy, mayBeUnknown: /./ })).toEqual([
     'inconclusive: not proven',
   ]);

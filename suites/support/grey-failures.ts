@@ -51,6 +51,6 @@ export const limitedByDuration = (injections: readonly (readonly [Fault, Target]
 export function foundAfter({ measurements }: Report, name: string, injection: number): number {
   const found = measurements
     .find(({ measure }) => measure.name === name)
-    ?.findings.find(({ subject }) => subject.blow === injection - 1);
+    ?.findings.find(({ subject }) => subject.faultIndex === injection - 1);
   return found?.status === 'known' ? found.value : Number.NaN;
 }

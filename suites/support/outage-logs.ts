@@ -10,7 +10,7 @@ export function outageLogs({ history: { events }, verdict }: Report): string {
   const finding = verdict.judgements.find(
     (one) => one.verdict === 'fail' && one.measure.kind === 'timing',
   )?.finding;
-  const from = events.of('injected').find(({ index }) => index === finding?.subject.blow)?.t;
+  const from = events.of('injected').find(({ index }) => index === finding?.subject.faultIndex)?.t;
   if (finding?.status !== 'known' || from === undefined) return '';
   const isMeant = ({ t }: { readonly t: number }) => t >= from && t <= from + finding.value;
   const pressures = events

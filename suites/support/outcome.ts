@@ -33,15 +33,17 @@ export type Variation = (report: Report) => Outcome | undefined;
 
 /** Everything in which a verdict differs from an outcome, as sentences. */
 export function differences(verdict: Verdict, outcome: Omit<Outcome, 'name'>): readonly string[] {
-  const { kind, because, doubts, judgements } = verdict;
+  const { kind, because, inconclusiveReasons, judgements } = verdict;
   const { failsBy, mayFail = [], mayBeUnknown, mayBeInconclusive } = outcome;
   const failed = judgements.filter((one) => one.verdict === 'fail');
   const unknown = judgements.filter((one) => one.verdict === 'unknown');
-  const isOpen = doubts.length > 0 || unknown.length > 0;
+  const isOpen = inconclusiveReasons.length > 0 || unknown.length > 0;
   if (kind !== (failed.length > 0 ? 'fail' : isOpen ? 'unknown' : 'pass'))
     return [`the verdict is ${kind}: ${because}`];
   return [
-    ...doubts.filter((why) => !mayBeInconclusive?.test(why)).map((why) => `inconclusive: ${why}`),
+    ...inconclusiveReasons
+      .filter((why) => !mayBeInconclusive?.test(why))
+      .map((why) => `inconclusive: ${why}`),
     ...failsBy
       .filter((name) => !failed.some(({ measure }) => measure.name === name))
       .map((name) => `${name} did not fail`),
@@ -50,7 +52,7 @@ export function differences(verdict: Verdict, outcome: Omit<Outcome, 'name'>): r
       .filter((one) => !mayFail.some((limit) => isWithin(one, limit)))
       .map((one) => `failed: ${one.because}`),
     // In an inconclusive run, every assertion that does not fail is unknown.
-    ...(doubts.length > 0 ? [] : unknown)
+    ...(inconclusiveReasons.length > 0 ? [] : unknown)
       .filter((one) => !mayBeUnknown?.test(one.because))
       .map((one) => `unknown: ${one.because}`),
   ];
@@ -59,6 +61,6 @@ export function differences(verdict: Verdict, outcome: Omit<Outcome, 'name'>): r
 const isWithin = ({ measure, finding }: Judgement, limit: Limit): boolean =>
   measure.name === limit.measure &&
   (limit.workload === undefined || finding.subject.workload === limit.workload) &&
-  (limit.fault === undefined || finding.subject.blow === limit.fault - 1) &&
+  (limit.fault === undefined || finding.subject.faultIndex === limit.fault - 1) &&
   finding.status === 'known' &&
   finding.value <= limit.atMost;

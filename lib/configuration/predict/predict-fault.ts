@@ -32,21 +32,21 @@ export interface Unpredicted {
  */
 export function predictFault(
   {
-    blow,
+    injection,
     workload: { system, settings },
     scenario: { topology },
   }: {
-    readonly blow: Injection;
+    readonly injection: Injection;
     readonly workload: Workload;
     readonly scenario: Scenario;
   },
   layersOf: LayersOf,
 ): OwnedPrediction | Unpredicted | undefined {
   // The steps of a rolling fault are not predicted separately.
-  if (blow.target.order.order !== 'together') return undefined;
+  if (injection.target.order.order !== 'together') return undefined;
   const costs = productNamed(system)?.costs;
   if (costs?.exempts?.(settings ?? {}) === true) return undefined;
-  const found = predictionsOf(blow, topology, layersOf, system);
+  const found = predictionsOf(injection, topology, layersOf, system);
   const of = (name: string): SystemPrediction | undefined => {
     const one = found.find(({ system, about }) => system === name && about === 'service');
     if (one === undefined) return undefined;
@@ -54,7 +54,9 @@ export function predictFault(
     return {
       time: { ...uncut, minMs: sure ? uncut.minMs : 0, system: name },
       isOverFirst:
-        !outlasts && uncut.ends !== 'by hand' && blow.fault.lastsMs < earliestDetectionMs(uncut),
+        !outlasts &&
+        uncut.ends !== 'by hand' &&
+        injection.fault.lastsMs < earliestDetectionMs(uncut),
       outlasts,
     };
   };

@@ -12,11 +12,11 @@ import { singleLossOf } from './single-loss.ts';
  * read.
  */
 export const predictOutage: typeof predictFault = (of, layersOf) => {
-  const { blow, workload, scenario } = of;
+  const { injection, workload, scenario } = of;
   if (whyNotPredicted(scenario.topology, workload.system) !== undefined) return undefined;
   return (
     unlessUnreadable(() => predictFault(of, layersOf)) ??
-    byClients(blow, workload, scenario.topology)
+    byClients(injection, workload, scenario.topology)
   );
 };
 

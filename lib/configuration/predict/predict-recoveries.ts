@@ -18,13 +18,19 @@ export function predictRecoveries(scenario: Scenario): Predicted[] {
   const layersOf = (system: string) => ownLayers(topology, system);
   return schedule.flatMap((injection, index) =>
     workloads.flatMap((workload): Predicted[] => {
-      const found = predictOutage({ blow: injection, workload, scenario }, layersOf);
+      const found = predictOutage({ injection, workload, scenario }, layersOf);
       if (found === undefined || 'why' in found) return [];
       const timers = timersIn(found.system, configTexts(layersOf(found.system)));
       const parts = found.parts.map((part) => partOf(part, found.system, timers));
       const way = wayOf(found);
       return [
-        { blow: index, workload: workload.name, ...(way && { way }), ...extentOf(found), parts },
+        {
+          faultIndex: index,
+          workload: workload.name,
+          ...(way && { way }),
+          ...extentOf(found),
+          parts,
+        },
       ];
     }),
   );

@@ -11,7 +11,7 @@ export interface MachineDifference {
   readonly file: LayerFile;
   readonly setting: ParsedSetting;
   /** The consequence of the difference, if known. */
-  readonly harm: string | undefined;
+  readonly consequence: string | undefined;
 }
 
 /** One machine's copy of a file, and the warnings for that copy alone. */
@@ -41,7 +41,7 @@ export function differencesIn(machines: readonly OnMachine[]): readonly MachineD
       .filter((one) => slips.size === 0 || isSetByAll(one))
       // If a majority agrees, report only the minority.
       .filter((one) => !isSetByAll(one) || countOf(one) <= machines.length / 2)
-      .map((setting) => ({ file, setting, harm: file.kind.whenNodesDiffer?.(setting) })),
+      .map((setting) => ({ file, setting, consequence: file.kind.whenNodesDiffer?.(setting) })),
   );
 }
 
@@ -79,7 +79,7 @@ function sharedSettingsIn({ kind, name, text }: LayerFile): readonly ParsedSetti
 export const mismatchErrors = (
   differences: readonly MachineDifference[],
 ): readonly { readonly message: string; readonly hint: string }[] =>
-  [...Map.groupBy(differences, ({ harm }) => harm)]
+  [...Map.groupBy(differences, ({ consequence }) => consequence)]
     .toSorted(([one], [other]) => Number(one === undefined) - Number(other === undefined))
     .map(([regression, same]) => ({
       message: `${regression ?? MISMATCH_MESSAGE}:\n  ${[...new Set(same.map(lineOf))].join('\n  ')}`,

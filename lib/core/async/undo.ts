@@ -10,7 +10,7 @@ interface UndoAction {
  * has run. `unwind` runs the remaining ones in reverse order.
  */
 export class UndoStack {
-  readonly #cures: UndoAction[] = [];
+  readonly #actions: UndoAction[] = [];
 
   /**
    * Registers an undo action and returns a function that runs it early. Later calls of that
@@ -18,23 +18,23 @@ export class UndoStack {
    */
   defer(label: string, run: () => Promise<unknown>): () => Promise<void> {
     const action = { label, run };
-    this.#cures.push(action);
+    this.#actions.push(action);
     return async () => {
-      const index = this.#cures.indexOf(action);
+      const index = this.#actions.indexOf(action);
       if (index === -1) return;
       await run();
-      this.#cures.splice(this.#cures.indexOf(action), 1);
+      this.#actions.splice(this.#actions.indexOf(action), 1);
     };
   }
 
   get labels(): readonly string[] {
-    return this.#cures.map((action) => action.label);
+    return this.#actions.map((action) => action.label);
   }
 
   /** Runs all remaining actions. A failure does not stop the others. */
   async unwind(): Promise<void> {
     const failures: Error[] = [];
-    for (let action = this.#cures.pop(); action !== undefined; action = this.#cures.pop()) {
+    for (let action = this.#actions.pop(); action !== undefined; action = this.#actions.pop()) {
       const { label, run } = action;
       await run().catch((cause: unknown) => {
         failures.push(new Error(`undo ${label}: ${messageOf(cause)}`, { cause }));

@@ -11,37 +11,38 @@ export type Capability =
   | 'ipvs';
 
 export const capabilities: Readonly<
-  Record<Capability, { readonly needs: string; readonly cure: string }>
+  Record<Capability, { readonly needs: string; readonly remedy: string }>
 > = {
   'network-rules': {
     needs: 'nftables with netdev hooks, forwarding and reject',
-    cure: 'Use kernel 5.16 or later with CONFIG_NF_TABLES_NETDEV, CONFIG_NETFILTER_EGRESS, CONFIG_NFT_FWD_NETDEV and CONFIG_NFT_REJECT.',
+    remedy:
+      'Use kernel 5.16 or later with CONFIG_NF_TABLES_NETDEV, CONFIG_NETFILTER_EGRESS, CONFIG_NFT_FWD_NETDEV and CONFIG_NFT_REJECT.',
   },
   'socket-destroy': {
     needs: 'a kernel that can close the connections of a machine (ss --kill)',
-    cure: 'Use a kernel with CONFIG_INET_DIAG_DESTROY.',
+    remedy: 'Use a kernel with CONFIG_INET_DIAG_DESTROY.',
   },
-  'link-quality': { needs: 'TUN devices', cure: 'modprobe tun.' },
+  'link-quality': { needs: 'TUN devices', remedy: 'modprobe tun.' },
   disks: {
     needs:
       'loop devices, XFS with reflink and ext4 in containers, with a Docker daemon that runs as root',
-    cure: 'modprobe -a loop xfs ext4, and use a Docker daemon that is not rootless.',
+    remedy: 'modprobe -a loop xfs ext4, and use a Docker daemon that is not rootless.',
   },
-  'faulty-disks': { needs: 'disks, and FUSE', cure: 'modprobe fuse.' },
+  'faulty-disks': { needs: 'disks, and FUSE', remedy: 'modprobe fuse.' },
   'skewable-clock': {
     needs: 'wrong-clock.so in the image of the machine',
-    cure: 'Rebuild the images: blackstart prepare.',
+    remedy: 'Rebuild the images: blackstart prepare.',
   },
   'own-network': {
     needs: 'network namespaces that Blackstart has created',
-    cure: 'Start the cluster with blackstart up.',
+    remedy: 'Start the cluster with blackstart up.',
   },
   'name-server': {
     needs: 'dnsmasq in the image of the machine',
-    cure: 'Rebuild the images: blackstart prepare.',
+    remedy: 'Rebuild the images: blackstart prepare.',
   },
   ipvs: {
     needs: 'IPVS, the load balancer of LVS',
-    cure: 'modprobe ip_vs, or use a kernel with CONFIG_IP_VS.',
+    remedy: 'modprobe ip_vs, or use a kernel with CONFIG_IP_VS.',
   },
 };

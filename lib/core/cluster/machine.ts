@@ -118,7 +118,7 @@ export interface Machine extends Optional<MachineParts> {
   readonly outOfBand?: true;
   readonly services: readonly Service[];
   /** Sends and receives test datagrams at the machine's address, independently of its services. */
-  readonly vantage: NetworkObserver;
+  readonly observer: NetworkObserver;
   /**
    * Evidence that its services do not store their data on its disk. A power cut or disk fault would
    * then do less damage than in production. Absent if their data paths are known.

@@ -12,7 +12,7 @@ const invoke = (id: number, changes: Partial<EventOf<'invoke'>> = {}): EventOf<'
   type: 'invoke',
   workload: 'set',
   id,
-  lane: id % 3,
+  clientIndex: id % 3,
   due: id - 0.5,
   f: 'add',
   value: id,
@@ -95,7 +95,7 @@ test('an operation combines its invocation and its completion', () => {
   expect([...events.operations('set')]).toEqual([
     {
       id: 1,
-      lane: 1,
+      clientIndex: 1,
       due: 0.5,
       invokedAt: 1,
       f: 'add',

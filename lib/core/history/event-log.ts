@@ -152,5 +152,14 @@ function eventAt(position: number, workload: string, operation: OperationRecord)
 /** As in the stored format, `lane` is the client, `due` the scheduled time and `f` the operation's name. */
 const invocationOf = (
   workload: string,
-  { id, lane, due, invokedAt, f, value }: OperationRecord,
-): EventOf<'invoke'> => ({ t: invokedAt, type: 'invoke', workload, id, lane, due, f, value });
+  { id, clientIndex, due, invokedAt, f, value }: OperationRecord,
+): EventOf<'invoke'> => ({
+  t: invokedAt,
+  type: 'invoke',
+  workload,
+  id,
+  clientIndex,
+  due,
+  f,
+  value,
+});

@@ -39,7 +39,7 @@ export interface History {
 /** One operation, put together from its two events. */
 export interface OperationRecord {
   readonly id: number;
-  readonly lane: number;
+  readonly clientIndex: number;
   readonly due: number;
   readonly invokedAt: number;
   readonly f: string;

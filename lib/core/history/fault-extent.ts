@@ -15,7 +15,7 @@ export interface FaultExtent {
 }
 
 /** An entry of a schedule, with its machines once they are chosen. */
-interface Entry extends Pick<EventOf<'blow'>, 'fault' | 'settings' | 'target'> {
+interface Entry extends Pick<EventOf<'injection'>, 'fault' | 'settings' | 'target'> {
   readonly machines?: readonly string[];
   readonly services?: readonly string[] | undefined;
 }

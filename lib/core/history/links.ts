@@ -14,8 +14,8 @@ export const cutStatement = (key: string): string => `${key} is cut`;
 
 /** The directions that a fault has cut. It records one proof for each. */
 export const cutIn = (proofs: readonly Proof[]): readonly Direction[] =>
-  proofs.flatMap(({ claim }) => {
-    const [, from, to] = /^(\S+) → (\S+) is cut$/.exec(claim) ?? [];
+  proofs.flatMap(({ statement }) => {
+    const [, from, to] = /^(\S+) → (\S+) is cut$/.exec(statement) ?? [];
     return from === undefined || to === undefined ? [] : { from, to };
   });
 

@@ -6,7 +6,7 @@ import type { Header } from './format/header.ts';
  * and new workloads. A reader of the history can then treat both alike.
  */
 export function withLiveChanges(header: Header, events: Events): Header {
-  const injections = events.of('ordered').map(({ blow }) => blow);
+  const injections = events.of('ordered').map(({ entry }) => entry);
   const begun = events.of('load').flatMap(({ facts }) => (facts === undefined ? [] : [facts]));
   if (injections.length + begun.length === 0) return header;
   const workloads = new Map([...header.workloads, ...begun].map((one) => [one.name, one]));

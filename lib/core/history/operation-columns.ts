@@ -65,7 +65,7 @@ class StringTable {
  */
 export class OperationColumns {
   readonly #ids = wide();
-  readonly #lanes = narrow();
+  readonly #clientIndexes = narrow();
   readonly #due = wide();
   readonly #invokedAt = wide();
   readonly #settledAt = wide();
@@ -86,11 +86,11 @@ export class OperationColumns {
   #length = 0;
 
   /** Returns false if an operation with this id is still in flight. */
-  begin({ id, lane, due, t, f, value }: EventOf<'invoke'>, position: number): boolean {
+  begin({ id, clientIndex, due, t, f, value }: EventOf<'invoke'>, position: number): boolean {
     if (this.#open.has(id)) return false;
     const row = this.#length++;
     this.#ids.set(row, id);
-    this.#lanes.set(row, lane);
+    this.#clientIndexes.set(row, clientIndex);
     this.#due.set(row, due);
     this.#invokedAt.set(row, t);
     this.#settledAt.set(row, Number.POSITIVE_INFINITY);
@@ -124,7 +124,7 @@ export class OperationColumns {
     const machine = this.#machines.get(row);
     return {
       id: this.#ids.get(row),
-      lane: this.#lanes.get(row),
+      clientIndex: this.#clientIndexes.get(row),
       due: this.#due.get(row),
       invokedAt: this.#invokedAt.get(row),
       f: this.#words.at(this.#verbs.get(row)),

@@ -56,7 +56,7 @@ export interface Vitals {
   readonly waitedMs: number | null;
   /** The longest wait for a flush of the host's disk, if machines store their data on it. */
   readonly diskWaitMaxMs?: number | null;
-  readonly processors: CpuUse | null;
+  readonly cpuUse: CpuUse | null;
 }
 
 /** Provides machines: Docker, or an in-memory simulation. */

@@ -66,7 +66,7 @@ export interface Client extends AsyncDisposable {
 
 export interface WorkloadClientOptions {
   readonly clock: Clock;
-  readonly lane: number;
+  readonly clientIndex: number;
   /** The timeout for queueing, and again for the response. */
   readonly timeoutMs: number;
   readonly settings: WorkloadSettings;
@@ -195,5 +195,5 @@ export interface System {
   readonly parts?: { readonly nodes: readonly string[]; readonly proxies: readonly string[] };
   /** For a system whose clients do not know which node answers. */
   readonly traffic?: Traffic | undefined;
-  readonly vocabularies: Readonly<Record<string, DataModel>>;
+  readonly dataModels: Readonly<Record<string, DataModel>>;
 }

@@ -4,12 +4,12 @@ import type { Injection } from './schedule.ts';
 /** A scheduled fault with its original position in the scenario, from 0. */
 export interface KeptFault {
   readonly was: number;
-  readonly blow: Injection;
+  readonly injection: Injection;
 }
 
 /** All faults of a scenario, with their positions. */
 export const faultsOf = ({ schedule }: Pick<Scenario, 'schedule'>): readonly KeptFault[] =>
-  schedule.map((injection, was) => ({ was, blow: injection }));
+  schedule.map((injection, was) => ({ was, injection }));
 
 /**
  * A copy of the scenario with only these faults. Assertions about a removed fault are removed too.
@@ -18,7 +18,7 @@ export function withSchedule(scenario: Scenario, kept: readonly KeptFault[]): Sc
   const positions = new Map(kept.map(({ was }, position) => [was, position]));
   return {
     ...scenario,
-    schedule: kept.map(({ blow }) => blow),
+    schedule: kept.map(({ injection }) => injection),
     expect: scenario.expect.flatMap((assertion) => {
       if (assertion.blow === undefined) return [assertion];
       const injection = positions.get(assertion.blow);

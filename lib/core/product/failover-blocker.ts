@@ -19,7 +19,7 @@ export interface Blocker {
    */
   readonly holdsUp?: (loss: Loss) => boolean;
   /** Returns the fix, or undefined if the configuration does not have this blocker. */
-  readonly cure: (texts: ConfigTexts, topology: Topology) => BlockerFix | undefined;
+  readonly fix: (texts: ConfigTexts, topology: Topology) => BlockerFix | undefined;
 }
 
 /** A fix for a failover blocker: changed files, or changed topology options. */

@@ -12,12 +12,12 @@ export interface Recipe<Made extends object> {
 }
 
 /** A function for suites that scenario files can refer to as well. */
-export type Builder<Told, Made extends object> = BuilderFunction<Told, Made> & {
+export type Builder<Given, Made extends object> = BuilderFunction<Given, Made> & {
   readonly recipe: Recipe<Made>;
 };
 
-type BuilderFunction<Told, Made> =
-  Record<never, never> extends Told ? (given?: Told) => Made : (given: Told) => Made;
+type BuilderFunction<Given, Made> =
+  Record<never, never> extends Given ? (given?: Given) => Made : (given: Given) => Made;
 
 export interface RecipeDefinition<Written, Further, Made extends object> {
   readonly word: string;

@@ -42,12 +42,12 @@ function allOffPeriods(
   { nodes }: WorkloadFacts,
 ): readonly { readonly from: number; readonly until: number }[] {
   if (nodes === undefined) return [];
-  const off = heldFaults(history).filter(({ blow }) => SWITCHES_OFF.includes(blow.fault));
-  const steps = history.events.of('blow').filter(({ fault }) => isStep(fault));
+  const off = heldFaults(history).filter(({ injection }) => SWITCHES_OFF.includes(injection.fault));
+  const steps = history.events.of('injection').filter(({ fault }) => isStep(fault));
   return off.flatMap(({ from }) => {
     const active = off.filter((one) => one.from <= from && from < one.until);
     if (!nodes.every((node) => active.some((one) => affects(one, node)))) return [];
-    const since = Math.min(...active.map(({ blow }) => blow.t));
+    const since = Math.min(...active.map(({ injection }) => injection.t));
     const ends = [
       ...active.map(({ until }) => until),
       ...steps.flatMap(({ t }) => (t > since ? t : [])),

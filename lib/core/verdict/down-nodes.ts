@@ -44,8 +44,8 @@ export function wasIdle(node: DownNode, history: History): boolean {
   if (node.state === 'exited') return true;
   const from = dueFrom(node, history);
   const samples = history.events.of('harness').filter(({ t }) => t > from && t <= node.untilMs);
-  const used = samples.flatMap(({ processors }) =>
-    processors ? (processors.servicesPercent[nameOf(node)] ?? 0) : [],
+  const used = samples.flatMap(({ cpuUse }) =>
+    cpuUse ? (cpuUse.servicesPercent[nameOf(node)] ?? 0) : [],
   );
   if (used.length * 2 <= samples.length) return false;
   return used.reduce((sum, percent) => sum + percent, 0) / used.length < IDLE_PERCENT;

@@ -6,7 +6,7 @@ import type { Subject } from './measure.ts';
 
 /** A fault, and the time in which it was certainly in effect. */
 export interface HeldFault {
-  readonly blow: EventOf<'blow'>;
+  readonly injection: EventOf<'injection'>;
   /** When its proofs had been collected. */
   readonly from: number;
   /** When its healing began. */
@@ -18,21 +18,21 @@ const MOMENTARY: readonly string[] = ['none', 'crash', 'restart', 'reset-peers']
 
 /** The proven faults that lasted until they were healed. */
 export function heldFaults({ events }: History): readonly HeldFault[] {
-  return events.of('blow').flatMap((blow) => {
-    const own = ({ index, step }: Pick<typeof blow, 'index' | 'step'>) =>
-      index === blow.index && step === blow.step;
+  return events.of('injection').flatMap((injection) => {
+    const own = ({ index, step }: Pick<typeof injection, 'index' | 'step'>) =>
+      index === injection.index && step === injection.step;
     const { provenAt: from, proofs = [] } = events.of('injected').find(own) ?? {};
     const until = events.of('healed').find(own)?.orderedAt;
-    const isHeld = !isStep(blow.fault) && !MOMENTARY.includes(blow.fault);
+    const isHeld = !isStep(injection.fault) && !MOMENTARY.includes(injection.fault);
     if (from === undefined || until === undefined || !isHeld) return [];
-    return proofs.every(({ holds }) => holds) ? { blow, from, until } : [];
+    return proofs.every(({ holds }) => holds) ? { injection, from, until } : [];
   });
 }
 
 const machineIn = (path: string): string => path.slice(0, path.indexOf('/'));
 
 /** Whether a fault affects the service `machine/service`. */
-export const affects = ({ blow: { machines, services } }: HeldFault, path: string): boolean =>
+export const affects = ({ injection: { machines, services } }: HeldFault, path: string): boolean =>
   services?.includes(path) ?? machines.includes(machineIn(path));
 
 /**
@@ -42,11 +42,13 @@ export const affects = ({ blow: { machines, services } }: HeldFault, path: strin
 export function failoverFault(
   history: History,
   { nodes, proxies = [] }: WorkloadFacts,
-  subject: Pick<Subject, 'blow' | 'step'>,
+  subject: Pick<Subject, 'faultIndex' | 'step'>,
 ): HeldFault | undefined {
   if (nodes === undefined) return undefined;
   const all = heldFaults(history);
-  const own = all.find(({ blow }) => blow.index === subject.blow && blow.step === subject.step);
+  const own = all.find(
+    ({ injection }) => injection.index === subject.faultIndex && injection.step === subject.step,
+  );
   if (own === undefined) return undefined;
   const active = all.filter((one) => one === own || (one.from < own.until && own.from < one.until));
   const left = (paths: readonly string[]): number =>
@@ -69,11 +71,16 @@ export function aimsIn(history: History): readonly Aim[] {
   const bySystem = new Map(history.header.workloads.map((one) => [one.system, one]));
   return heldFaults(history).flatMap((fault) =>
     [...bySystem].flatMap(([system, workload]) => {
-      const { index, step, serving } = fault.blow;
+      const { index, step, serving } = fault.injection;
       const machines = (workload.nodes ?? []).filter((one) => affects(fault, one)).map(machineIn);
       const busy = serving?.[system];
       if (busy === undefined || machines.length === 0) return [];
-      if (!failoverFault(history, workload, { blow: index, ...(step !== undefined && { step }) }))
+      if (
+        !failoverFault(history, workload, {
+          faultIndex: index,
+          ...(step !== undefined && { step }),
+        })
+      )
         return [];
       return { fault, system, machines, carriedLoad: machines.some((one) => busy.includes(one)) };
     }),
@@ -85,6 +92,6 @@ export const idleTargetsIn = (history: History): readonly string[] =>
   aimsIn(history)
     .filter(({ carriedLoad }) => !carriedLoad)
     .map(
-      ({ fault: { blow }, system, machines }) =>
-        `fault ${blow.index + 1} shows no failover of ${system}: ${machines.join(', ')} carried no load`,
+      ({ fault: { injection }, system, machines }) =>
+        `fault ${injection.index + 1} shows no failover of ${system}: ${machines.join(', ')} carried no load`,
     );

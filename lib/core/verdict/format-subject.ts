@@ -7,8 +7,9 @@ import type { Subject } from './measure.ts';
  * Stored names, such as those of JUnit cases, are formatted without a history, so that they never change.
  */
 export function formatSubject(subject: Subject, history?: History): string {
-  const { workload, system, machine, blow, step } = subject;
-  const entry = blow === undefined ? undefined : entryName(kindOf(subject, history), blow, step);
+  const { workload, system, machine, faultIndex, step } = subject;
+  const entry =
+    faultIndex === undefined ? undefined : entryName(kindOf(subject, history), faultIndex, step);
   return [workload, system, machine, entry].filter((word) => word !== undefined).join(', ');
 }
 
@@ -31,5 +32,5 @@ export function afterEntry(subject: Subject, history: History): string {
   return isStep(kind) ? 'after the step began' : 'after the fault';
 }
 
-const kindOf = ({ blow }: Subject, history: History | undefined): string =>
-  (blow === undefined ? undefined : history?.header.schedule[blow]?.fault) ?? '';
+const kindOf = ({ faultIndex }: Subject, history: History | undefined): string =>
+  (faultIndex === undefined ? undefined : history?.header.schedule[faultIndex]?.fault) ?? '';

@@ -14,7 +14,7 @@ const poll = (t: number, seen: Partial<EventOf<'harness'>>): HistoryEvent => ({
 });
 
 const use = (busyPercent: number, servicesPercent: Record<string, number>) => ({
-  processors: { count: 2, busyPercent, harnessPercent: 12, servicesPercent },
+  cpuUse: { count: 2, busyPercent, harnessPercent: 12, servicesPercent },
 });
 
 const services = {

@@ -50,7 +50,7 @@ const HARNESS = 'Blackstart itself';
 const OTHERS = 'other programs';
 
 function cpuConsumersOf(samples: readonly EventOf<'harness'>[]): CpuConsumers | undefined {
-  const uses = samples.flatMap(({ processors }) => processors ?? []);
+  const uses = samples.flatMap(({ cpuUse }) => cpuUse ?? []);
   const [first] = uses;
   if (first === undefined) return undefined;
   const mean = (of: (use: CpuUse) => number) =>

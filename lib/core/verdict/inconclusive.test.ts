@@ -4,7 +4,12 @@ import type { Proof } from '../history/format/fault-events.ts';
 import type { HistoryEvent } from '../history/history.ts';
 import { inconclusiveReasonsOf } from './inconclusive.ts';
 
-const proof: Proof = { claim: 'a is dead', vantage: 'b', observed: 'it lives', holds: true };
+const proof: Proof = {
+  statement: 'a is dead',
+  observedFrom: 'b',
+  observed: 'it lives',
+  holds: true,
+};
 const steady: HistoryEvent = { t: 0, type: 'steadiness', steady: true, detail: '' };
 const injected = faultAt(1_000);
 const healed: HistoryEvent = { t: 2_000, type: 'healed', index: 0, proofs: [proof] };
@@ -12,7 +17,7 @@ const end: HistoryEvent = { t: 3_000, type: 'end', outcome: 'complete' };
 const refused = (code: string): HistoryEvent[] => {
   const asked = { t: 500, workload: 'set', id: 0 };
   return [
-    { ...asked, type: 'invoke', lane: 0, due: 500, f: 'add', value: 0 },
+    { ...asked, type: 'invoke', clientIndex: 0, due: 500, f: 'add', value: 0 },
     { ...asked, type: 'info', error: { code, message: 'toy: its execute answered nothing' } },
   ];
 };

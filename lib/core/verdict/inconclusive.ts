@@ -18,7 +18,7 @@ export interface InconclusiveReason {
    * The fault that was not injected, or not everywhere, because an earlier one had left the cluster down. That rules out
    * a pass, and excuses no other fault's failure.
    */
-  readonly notInjected?: Pick<Subject, 'blow' | 'step'>;
+  readonly notInjected?: Pick<Subject, 'faultIndex' | 'step'>;
 }
 
 /**
@@ -76,7 +76,10 @@ function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveR
   const { index, detail, stoppedBy } = check;
   if (index !== undefined && stoppedBy !== undefined) {
     const name = entryName(history.header.schedule[index]?.fault ?? '', index);
-    return { ...runReason(`${name} was skipped, because ${detail}`), notInjected: { blow: index } };
+    return {
+      ...runReason(`${name} was skipped, because ${detail}`),
+      notInjected: { faultIndex: index },
+    };
   }
   const because =
     index === undefined
@@ -84,7 +87,7 @@ function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveR
       : `fault ${index + 1} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
   const wait = { from: waitedFrom(history, check), until: check.t };
   const busy = busyHostIn(history, wait);
-  const withheld = index === undefined ? {} : { notInjected: { blow: index } };
+  const withheld = index === undefined ? {} : { notInjected: { faultIndex: index } };
   if (busy === undefined) return { ...runReason(because), ...withheld };
   if (allWorkedIn(history, wait)) return hostReason(busy, because);
   return { ...hostReason(busy, because), about: 'run', ...withheld };
@@ -131,7 +134,7 @@ function wasAnswered(
 
 function unprovenFaults(history: History): InconclusiveReason[] {
   const { header, events } = history;
-  const injections = events.of('blow');
+  const injections = events.of('injection');
   const injected = events.of('injected');
   const healed = events.of('healed');
   const withheld = events.of('steadiness').filter(({ steady }) => !steady);
@@ -160,7 +163,7 @@ function unprovenFaults(history: History): InconclusiveReason[] {
       const ofHealing = proofFailures(`${injection}: ${end} not proven`, healed.find(own));
       const down = targetsDown(injections.find(own), injected.find(own), injected);
       if (down === undefined) return [...ofFault, ...ofHealing];
-      const notInjected = step === undefined ? { blow: index } : { blow: index, step };
+      const notInjected = step === undefined ? { faultIndex: index } : { faultIndex: index, step };
       const mark = (reason: InconclusiveReason): InconclusiveReason => ({ ...reason, notInjected });
       // If nothing at all was done, there was nothing to heal.
       return [
@@ -173,7 +176,7 @@ function unprovenFaults(history: History): InconclusiveReason[] {
 
 /** Whether `all` or `some` targets of a fault were down when it was due, after an earlier fault that is proven. */
 function targetsDown(
-  fault: EventOf<'blow'> | undefined,
+  fault: EventOf<'injection'> | undefined,
   injection: EventOf<'injected'> | undefined,
   injections: readonly EventOf<'injected'>[],
 ): 'all' | 'some' | undefined {
@@ -209,8 +212,8 @@ function proofFailures(
   if (event.proofs.length === 0) return [runReason(`${complaint}: no check was recorded`)];
   return event.proofs
     .filter(({ holds }) => !holds)
-    .map(({ claim, observed, tooSlow }) => {
-      const because = `${complaint}: expected that ${claim}, observed: ${observed}`;
+    .map(({ statement, observed, tooSlow }) => {
+      const because = `${complaint}: expected that ${statement}, observed: ${observed}`;
       const host = tooSlow === true ? busy() : undefined;
       return host === undefined ? runReason(because) : hostReason(host, because);
     });

@@ -29,11 +29,16 @@ const complete: HistoryEvent = { t: 1, type: 'end', outcome: 'complete' };
 /** Judges the findings of one measure against a limit of 10. */
 function verdictOf(
   findings: readonly Finding[],
-  { kind = 'timing' as Measure['kind'], doubts = [] as string[], end = complete } = {},
+  { kind = 'timing' as Measure['kind'], inconclusiveReasons = [] as string[], end = complete } = {},
 ) {
   const history = literalHistory([end]);
   const assertion = { measure: 'm', atMost: 10 };
-  return judge({ history, doubts, expect: [assertion], measures: [measure(kind, findings)] }).kind;
+  return judge({
+    history,
+    inconclusiveReasons,
+    expect: [assertion],
+    measures: [measure(kind, findings)],
+  }).kind;
 }
 
 describe('an assertion', () => {
@@ -55,27 +60,27 @@ describe('an inconclusive run', () => {
   const reasons = ['the fault was not proven'];
 
   test('cannot pass', () => {
-    expect(verdictOf([known(0)], { doubts: reasons })).toBe('unknown');
+    expect(verdictOf([known(0)], { inconclusiveReasons: reasons })).toBe('unknown');
   });
 
   test('does not fail for a time above its limit, because the harness may have caused it', () => {
-    expect(verdictOf([known(11)], { doubts: reasons })).toBe('unknown');
+    expect(verdictOf([known(11)], { inconclusiveReasons: reasons })).toBe('unknown');
   });
 
   test('still fails for data loss, which is evidence by itself', () => {
-    expect(verdictOf([known(11)], { doubts: reasons, kind: 'safety' })).toBe('fail');
+    expect(verdictOf([known(11)], { inconclusiveReasons: reasons, kind: 'safety' })).toBe('fail');
   });
 });
 
 test('an assertion about one fault is checked only against the findings for that fault', () => {
   const findings = [10, 99].map((value, injection) => ({
     ...known(value),
-    subject: { blow: injection },
+    subject: { faultIndex: injection },
   }));
   const verdict = (number: number) =>
     judge({
       history: literalHistory([complete]),
-      doubts: [],
+      inconclusiveReasons: [],
       expect: [ofFault(number, { measure: 'm', atMost: 10 })],
       measures: [measure('timing', findings)],
     }).kind;
@@ -94,7 +99,12 @@ test('an assertion about one workload or system is checked only against that one
   const judgedOn = (assertion: Assertion) => {
     const measures = [measure('timing', findings)];
     const history = literalHistory([complete]);
-    const { kind, judgements } = judge({ history, doubts: [], expect: [assertion], measures });
+    const { kind, judgements } = judge({
+      history,
+      inconclusiveReasons: [],
+      expect: [assertion],
+      measures,
+    });
     return [kind, ...judgements.map(({ finding }) => finding.subject)];
   };
   const limit = { measure: 'm', atMost: 10 };
@@ -113,5 +123,5 @@ test('a harness failure is an error, whatever was measured', () => {
 
 test('a scenario without assertions does not pass', () => {
   const history = literalHistory([complete]);
-  expect(judge({ history, doubts: [], measures: [] }).kind).toBe('unknown');
+  expect(judge({ history, inconclusiveReasons: [], measures: [] }).kind).toBe('unknown');
 });

@@ -18,7 +18,7 @@ import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 export interface JudgeOptions {
   readonly history: History;
   readonly measures: readonly Measure[];
-  readonly doubts: readonly string[];
+  readonly inconclusiveReasons: readonly string[];
   /** Replaces the assertions in the header. */
   readonly expect?: readonly Assertion[] | undefined;
 }
@@ -27,20 +27,22 @@ export interface JudgeOptions {
  * Checks every assertion against every finding of its measure, and combines the results into one
  * verdict.
  */
-export function judge({ history, measures, doubts, expect }: JudgeOptions): Verdict {
+export function judge({ history, measures, inconclusiveReasons, expect }: JudgeOptions): Verdict {
   const asserted = expect ?? history.header.expect;
   const all = [...asserted, ...impliedBy(asserted, history, measures)].flatMap((assertion) =>
-    judgeAssertion(assertion, history, measures, doubts).map(asOneTrial),
+    judgeAssertion(assertion, history, measures, inconclusiveReasons).map(asOneTrial),
   );
   const judgements = all.filter((one) => whyNotApplicable(one) === undefined);
   const notApplicable = all.flatMap((one): readonly NotApplicable[] => {
-    const { expectation, measure, finding } = one;
+    const { assertion, measure, finding } = one;
     const because = whyNotApplicable(one);
-    return because === undefined
-      ? []
-      : [{ expectation, measure, subject: finding.subject, because }];
+    return because === undefined ? [] : [{ assertion, measure, subject: finding.subject, because }];
   });
-  const lists = { judgements, doubts, ...(notApplicable.length > 0 && { notApplicable }) };
+  const lists = {
+    judgements,
+    inconclusiveReasons,
+    ...(notApplicable.length > 0 && { notApplicable }),
+  };
   const end = history.events.of('end').at(-1);
   if (end !== undefined && end.outcome !== 'complete') {
     const kind = end.outcome === 'skipped' ? 'skipped' : 'error';
@@ -50,7 +52,7 @@ export function judge({ history, measures, doubts, expect }: JudgeOptions): Verd
 }
 
 function whyNotApplicable({
-  expectation: { atMost },
+  assertion: { atMost },
   measure,
   finding,
 }: Judgement): string | undefined {
@@ -72,10 +74,10 @@ function impliedBy(
 }
 
 function asOneTrial(judgement: Judgement): Judgement {
-  const { expectation, measure, finding, verdict, because } = judgement;
-  if (expectation.rate === undefined) return judgement;
-  const words = `${because}; many trials are needed to decide whether at most ${expectation.rate.percent} % of them violate this`;
-  return { expectation, measure, finding, verdict: 'unknown', asTrial: verdict, because: words };
+  const { assertion, measure, finding, verdict, because } = judgement;
+  if (assertion.rate === undefined) return judgement;
+  const words = `${because}; many trials are needed to decide whether at most ${assertion.rate.percent} % of them violate this`;
+  return { assertion, measure, finding, verdict: 'unknown', asTrial: verdict, because: words };
 }
 
 function judgeAssertion(
@@ -100,7 +102,7 @@ function judgeAssertion(
     const withoutNodes = bypassed.get(found.subject.workload ?? '');
     if (withoutNodes !== undefined)
       return {
-        expectation: assertion,
+        assertion,
         measure,
         finding: found,
         verdict: 'unknown',
@@ -119,7 +121,7 @@ function judgeAssertion(
         : measure.kind === 'timing'
           ? (reason ?? whyMaybeInTime({ measure, found, caution }, assertion.atMost, history))
           : undefined;
-    const judgement = { expectation: assertion, measure, finding };
+    const judgement = { assertion, measure, finding };
     // A system that never recovered during the recording is more than slow. The host alone cannot
     // explain that.
     const isHeldUp = found.status === 'known' && !(slow === undefined && isInconclusive);
@@ -141,7 +143,8 @@ function isExcused({ subject }: Finding, reasons: readonly string[], history: Hi
   const consequences = inconclusiveReasonsWithCause(history)
     .filter(
       ({ notInjected: fault }) =>
-        fault !== undefined && !(fault.blow === subject.blow && fault.step === subject.step),
+        fault !== undefined &&
+        !(fault.faultIndex === subject.faultIndex && fault.step === subject.step),
     )
     .map(({ because }) => because);
   return reasons.some((reason) => !consequences.includes(reason));
@@ -180,21 +183,21 @@ const noted = ({ because }: { readonly because: string }, finding: Finding): Fin
   note: [finding.note, because].filter((words) => words !== '').join('; '),
 });
 
-const appliesTo = ({ blow, workload, system }: Assertion, subject: Subject): boolean =>
-  (blow === undefined || blow === subject.blow) &&
+const appliesTo = ({ blow: faultIndex, workload, system }: Assertion, subject: Subject): boolean =>
+  (faultIndex === undefined || faultIndex === subject.faultIndex) &&
   (workload === undefined || workload === subject.workload) &&
   (system === undefined || system === subject.system);
 
 function nothingFound(
   measure: Measure,
-  { blow, workload, system }: Assertion,
+  { blow: faultIndex, workload, system }: Assertion,
   wasInjected: boolean,
 ): Finding {
   const reason = wasInjected
     ? `the history has no data for ${measure.name}`
     : `no fault was injected, so ${measure.name} could not be measured`;
   const subject = {
-    ...(blow === undefined ? {} : { blow }),
+    ...(faultIndex === undefined ? {} : { faultIndex }),
     ...(workload === undefined ? {} : { workload }),
     ...(system === undefined ? {} : { system }),
   };
@@ -240,9 +243,9 @@ function compare(
 function fold(
   {
     judgements,
-    doubts,
+    inconclusiveReasons,
     notApplicable = [],
-  }: Pick<Verdict, 'judgements' | 'doubts' | 'notApplicable'>,
+  }: Pick<Verdict, 'judgements' | 'inconclusiveReasons' | 'notApplicable'>,
   history: History,
 ): Pick<Verdict, 'kind' | 'because' | 'hint'> {
   const failures = judgements.filter(({ verdict }) => verdict === 'fail');
@@ -258,9 +261,9 @@ function fold(
       because: `${withSubject(failed.because, failed.finding.subject, history)}${nodes}`,
     };
   }
-  const [reason] = doubts;
+  const [reason] = inconclusiveReasons;
   if (reason !== undefined)
-    return { kind: 'unknown', because: reason, ...slowHost(doubts, history) };
+    return { kind: 'unknown', because: reason, ...slowHost(inconclusiveReasons, history) };
   const unknown = judgements.find(({ verdict }) => verdict === 'unknown');
   if (unknown !== undefined) return { kind: 'unknown', ...whyUnknown(unknown, history) };
   const [first] = notApplicable;
@@ -318,12 +321,12 @@ function slowHost(
 }
 
 function whyUnknown(
-  { because, heldUpBy, finding, expectation, measure }: Judgement,
+  { because, heldUpBy, finding, assertion, measure }: Judgement,
   history: History,
 ): Pick<Verdict, 'because' | 'hint'> {
   const busy = heldUpBy === 'host' ? busyHostIn(history) : undefined;
   if (busy === undefined) return { because: withSubject(because, finding.subject, history) };
-  const found = compare(finding, expectation.atMost, measure, { kind: 'none' });
+  const found = compare(finding, assertion.atMost, measure, { kind: 'none' });
   return {
     because: `${busy.because}. So this is not known for certain: ${found.because}`,
     hint: busy.hint,
@@ -335,12 +338,12 @@ function whyUnknown(
  * than planned. Only the wait beyond the planned end can be due to that.
  */
 function lateHealOf(finding: Finding, atMost: number, history: History): string | undefined {
-  const { blow, step } = finding.subject;
-  if (finding.status !== 'known' || blow === undefined) return undefined;
+  const { faultIndex, step } = finding.subject;
+  if (finding.status !== 'known' || faultIndex === undefined) return undefined;
   const { header, events } = history;
-  const planned = withLiveChanges(header, events).schedule[blow];
+  const planned = withLiveChanges(header, events).schedule[faultIndex];
   const timeOf = (type: 'injected' | 'healed') =>
-    events.of(type).find((event) => event.index === blow && event.step === step)?.t;
+    events.of(type).find((event) => event.index === faultIndex && event.step === step)?.t;
   const [from, until] = [timeOf('injected'), timeOf('healed')];
   // A fault without a duration cannot be healed late.
   if (planned === undefined || planned.lastsMs === 0) return undefined;

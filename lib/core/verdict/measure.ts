@@ -2,7 +2,7 @@ import type { History } from '../history/events.ts';
 
 /** What a finding is about: one fault, workload or system. Empty for the whole run. */
 export interface Subject {
-  readonly blow?: number;
+  readonly faultIndex?: number;
   /** For a fault that targets machines one after another. */
   readonly step?: number;
   readonly workload?: string;

@@ -23,6 +23,6 @@ export function reportOf(
 ): Report {
   const reasons = inconclusiveReasonsOf(history);
   const measurements = measures.map((measure) => ({ measure, findings: measure.of(history) }));
-  const verdict = judge({ history, measures, doubts: reasons, expect });
+  const verdict = judge({ history, measures, inconclusiveReasons: reasons, expect });
   return { history, measurements, verdict: withDamage(verdict, history, measurements) };
 }

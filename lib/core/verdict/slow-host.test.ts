@@ -40,10 +40,10 @@ const steadiness = (steady: boolean): HistoryEvent => ({
   detail: 'as it was',
 });
 const full: HistoryEvent = { t: 1_500, type: 'redundancy', system: 'toy', full: true, detail: '' };
-const proof = { claim: 'a lives', vantage: 'b', observed: 'it does', holds: true };
+const proof = { statement: 'a lives', observedFrom: 'b', observed: 'it does', holds: true };
 const begun: HistoryEvent = {
   t: INJECTION,
-  type: 'blow',
+  type: 'injection',
   index: 0,
   fault: 'kill',
   settings: {},
@@ -66,14 +66,14 @@ const downFor = (ms: number): readonly LiteralProbe[] => [
 
 interface Run {
   readonly host: readonly HistoryEvent[];
-  readonly awayMs: number;
+  readonly downMs: number;
   readonly expected?: Assertion;
   readonly lost?: number;
-  readonly blow?: HistoryEvent;
+  readonly injected?: HistoryEvent;
 }
 
-function afterFault({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow }: Run) {
-  const probes = downFor(awayMs);
+function afterFault({ host, downMs, expected = rto.all.atMost(2_000), lost, injected }: Run) {
+  const probes = downFor(downMs);
   const written = probes.flatMap(({ type = 'ok' }, id) =>
     type === 'ok' && id !== lost ? [id] : [],
   );
@@ -81,7 +81,7 @@ function afterFault({ host, awayMs, expected = rto.all.atMost(2_000), lost, blow
     ...read,
     t: END,
   }));
-  const regression = [begun, blow ?? faultAt(INJECTION), healed];
+  const regression = [begun, injected ?? faultAt(INJECTION), healed];
   const events = [steadiness(true), full, ...regression, ...probeEvents(probes)];
   const history = literalHistory([...events, ...host, ...reads, end]);
   return reportOf(history, measures, [expected, nothingLost]);
@@ -102,11 +102,11 @@ const answered = probeEvents(goodProbes(0, 1_000));
 
 describe('a slow host is the only reason for an unknown result', () => {
   test.each([
-    ['if it was too slow for a recovery in time', afterFault({ host: slowHost, awayMs: 3_000 })],
-    ['if the harness was late', afterFault({ host: lateHarness, awayMs: 3_000 })],
+    ['if it was too slow for a recovery in time', afterFault({ host: slowHost, downMs: 3_000 })],
+    ['if the harness was late', afterFault({ host: lateHarness, downMs: 3_000 })],
     [
       'if a fault was observed, but was too slow',
-      afterFault({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
+      afterFault({ host: slowHost, downMs: 1_000, injected: measuredTooSlow }),
     ],
     ['if the cluster was not steady on it', neverSteady(slowHost, [full, ...answered])],
   ])('%s', (_, report) => {
@@ -117,46 +117,46 @@ describe('a slow host is the only reason for an unknown result', () => {
 
 describe('a slow host hides no failure', () => {
   test.each([
-    ['lost data', afterFault({ host: slowHost, awayMs: 1_000, lost: 7 }), 'fail'],
+    ['lost data', afterFault({ host: slowHost, downMs: 1_000, lost: 7 }), 'fail'],
     [
       'lost data, with a late harness',
-      afterFault({ host: lateHarness, awayMs: 1_000, lost: 7 }),
+      afterFault({ host: lateHarness, downMs: 1_000, lost: 7 }),
       'fail',
     ],
-    ['a recovery that never came', afterFault({ host: slowHost, awayMs: END }), 'unknown'],
+    ['a recovery that never came', afterFault({ host: slowHost, downMs: END }), 'unknown'],
     [
       'a fault that was not proven',
-      afterFault({ host: slowHost, awayMs: 1_000, blow: ignored }),
+      afterFault({ host: slowHost, downMs: 1_000, injected: ignored }),
       'unknown',
     ],
     [
       'a fault that was too slow on an idle host',
-      afterFault({ host: calmHost, awayMs: 1_000, blow: measuredTooSlow }),
+      afterFault({ host: calmHost, downMs: 1_000, injected: measuredTooSlow }),
       'unknown',
     ],
     [
       'a fault that was too slow, on a host that was slow at other times',
       afterFault({
         host: slowHost.filter(({ t }) => t > 20_000),
-        awayMs: 0,
-        blow: measuredTooSlow,
+        downMs: 0,
+        injected: measuredTooSlow,
       }),
       'unknown',
     ],
     [
       'lost data after a fault that was too slow',
-      afterFault({ host: slowHost, awayMs: 1_000, lost: 7, blow: measuredTooSlow }),
+      afterFault({ host: slowHost, downMs: 1_000, lost: 7, injected: measuredTooSlow }),
       'fail',
     ],
     ['a system that was never fully redundant', neverSteady(slowHost, answered), 'unknown'],
     ['a workload that was never answered', neverSteady(slowHost, [full]), 'unknown'],
     ['an unsteady cluster on an idle host', neverSteady(calmHost, [full, ...answered]), 'unknown'],
-    ['a late recovery on an idle host', afterFault({ host: calmHost, awayMs: 3_000 }), 'fail'],
+    ['a late recovery on an idle host', afterFault({ host: calmHost, downMs: 3_000 }), 'fail'],
     [
       'a measure that finds nothing',
       afterFault({
         host: slowHost,
-        awayMs: 1_000,
+        downMs: 1_000,
         expected: { measure: 'two-primaries', atMost: 0 },
       }),
       'unknown',
@@ -182,37 +182,37 @@ test('a cluster that did not form in time on a slow host is an error that names 
 });
 
 test('if two measures must fail, a slow host may hide one of the failures, but nothing else', () => {
-  const both = { awayMs: 3_000, lost: 7 };
+  const both = { downMs: 3_000, lost: 7 };
   const late = afterFault({ host: slowHost, ...both });
   expect(late.verdict.kind).toBe('fail');
   expect(heldUpByHost(late, ['lost-writes', 'rto.all'])).toContain('this host was slow');
   expect(heldUpByHost(late, ['lost-writes', 'phantoms'])).toBeUndefined();
   expect(heldUpByHost(late, ['lost-writes'])).toBeUndefined();
   expect(heldUpByHost(late, ['rto.all'])).toBeUndefined();
-  const soon = afterFault({ host: slowHost, ...both, awayMs: 1_000 });
+  const soon = afterFault({ host: slowHost, ...both, downMs: 1_000 });
   expect(heldUpByHost(soon, ['lost-writes', 'rto.all'])).toBeUndefined();
   const calm = afterFault({ host: calmHost, ...both });
   expect(heldUpByHost(calm, ['lost-writes', 'rto.all'])).toBeUndefined();
 });
 
 test('an expected failure does not count if the slow host kept its fault from being proven', () => {
-  const lost = { host: slowHost, awayMs: 1_000, lost: 7 };
-  expect(heldUpByHost(afterFault({ ...lost, blow: measuredTooSlow }), ['lost-writes'])).toMatch(
+  const lost = { host: slowHost, downMs: 1_000, lost: 7 };
+  expect(heldUpByHost(afterFault({ ...lost, injected: measuredTooSlow }), ['lost-writes'])).toMatch(
     /^this host was slow.* So fault 1 .* injection not proven/,
   );
-  expect(heldUpByHost(afterFault({ ...lost, blow: ignored }), ['lost-writes'])).toBeUndefined();
+  expect(heldUpByHost(afterFault({ ...lost, injected: ignored }), ['lost-writes'])).toBeUndefined();
 });
 
 test('a run that passes on a slow host passes', () => {
-  const report = afterFault({ host: slowHost, awayMs: 1_000 });
+  const report = afterFault({ host: slowHost, downMs: 1_000 });
   expect(report.verdict.kind).toBe('pass');
   expect(heldUpByHost(report)).toBeUndefined();
 });
 
 test('the verdict first says how slow the host was, and what to do', () => {
   for (const { verdict } of [
-    afterFault({ host: slowHost, awayMs: 3_000 }),
-    afterFault({ host: slowHost, awayMs: 1_000, blow: measuredTooSlow }),
+    afterFault({ host: slowHost, downMs: 3_000 }),
+    afterFault({ host: slowHost, downMs: 1_000, injected: measuredTooSlow }),
     neverSteady(slowHost, [full, ...answered]),
     neverSteady(slowHost, []),
   ]) {

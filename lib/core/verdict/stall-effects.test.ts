@@ -46,11 +46,11 @@ function judged(
   const end: HistoryEvent = { t: 30_000, type: 'end', outcome: 'complete' };
   const history = literalHistory([...FAULTS, ...stalls, end], header);
   const expect = [{ measure: 'm', atMost: LIMIT }];
-  return judge({ history, doubts: [], measures: [measure], expect });
+  return judge({ history, inconclusiveReasons: [], measures: [measure], expect });
 }
 
 const duration = (value: number, ...stalls: readonly HistoryEvent[]) =>
-  judged(value, { workload: 'set', blow: 0 }, stalls, { kind: 'timing', stalls: 'blur' });
+  judged(value, { workload: 'set', faultIndex: 0 }, stalls, { kind: 'timing', stalls: 'blur' });
 const data = (value: number, ...stalls: readonly HistoryEvent[]) =>
   judged(value, { workload: 'set' }, stalls, { kind: 'safety' });
 
@@ -74,7 +74,7 @@ test.each([
 
 test('a stall after a recovery does not affect it, unless no recovery was seen', () => {
   const recovery = (value: number, t: number) =>
-    judged(value, { workload: 'set', blow: 0 }, [late(t, 200)], {
+    judged(value, { workload: 'set', faultIndex: 0 }, [late(t, 200)], {
       kind: 'timing',
       stalls: 'blur-until-recovered',
     }).judgements[0]?.finding;
@@ -207,7 +207,7 @@ test('the delays of an overloaded second, a harness stall and a late heal add up
 
 test('an overload after a stable recovery does not explain a slow recovery', () => {
   const recovery = (t: number) =>
-    judged(LIMIT + 1, { workload: 'set', blow: 0 }, [watched(t, { cpuStealPercent: 50 })], {
+    judged(LIMIT + 1, { workload: 'set', faultIndex: 0 }, [watched(t, { cpuStealPercent: 50 })], {
       kind: 'timing',
       stalls: 'blur-until-recovered',
     }).kind;
@@ -241,7 +241,7 @@ test('a late heal does not affect a recovery that ended before the heal was due'
   const schedule = [
     { atMs: 0, jitterMs: 0, fault: 'kill', settings: {}, lastsMs: 10_000, target: 'machine 1' },
   ];
-  const subject = { workload: 'set', blow: 0 };
+  const subject = { workload: 'set', faultIndex: 0 };
   const failed = judged(LIMIT + 1, subject, [healed], { kind: 'timing' }, { schedule });
   expect(failed.kind).toBe('fail');
 });
@@ -249,7 +249,7 @@ test('a late heal does not affect a recovery that ended before the heal was due'
 test('a comparison with the time before the fault is inconclusive if the host was overloaded then', () => {
   const terms = { kind: 'timing', against: 'before' } as const;
   const slow = (t: number) => watched(t, { cpuPressurePercent: 95 });
-  const subject = { workload: 'set', blow: 0 };
+  const subject = { workload: 'set', faultIndex: 0 };
   expect(judged(0, subject, [slow(2_000)], terms).kind).toBe('unknown');
   expect(judged(0, subject, [slow(15_000)], terms).kind).toBe('pass');
 });

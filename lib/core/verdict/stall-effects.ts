@@ -31,9 +31,9 @@ interface Span {
 export function stallEffectOf(measure: Measure, finding: Finding, history: History): StallEffect {
   if (measure.stalls === 'none') return { kind: 'none' };
   const stalls = stallsOf(history);
-  const { blow, workload } = finding.subject;
+  const { faultIndex, workload } = finding.subject;
   const span = spanOf(measure, finding, history);
-  if (blow !== undefined && span !== undefined) {
+  if (faultIndex !== undefined && span !== undefined) {
     return blurred(stalls.filter(overlaps(span)), longestDeadline(history));
   }
   if (measure.stalls === 'pause' && stalls.length > 0) {
@@ -80,9 +80,10 @@ export function hostDelayOf(
     const because = measure.excuse(history);
     return because === undefined ? undefined : { because, upToMs: Number.POSITIVE_INFINITY };
   }
-  const { blow } = finding.subject;
+  const { faultIndex } = finding.subject;
   const measured = spanOf(measure, finding, history);
-  const span = measured ?? (blow === undefined ? undefined : spanOfFault(history, blow));
+  const span =
+    measured ?? (faultIndex === undefined ? undefined : spanOfFault(history, faultIndex));
   const isStillDown = finding.status === 'censored' && finding.isHealedFirst !== true;
   const idleFrom = isStillDown ? idleSince(history) : Number.POSITIVE_INFINITY;
   const shortages = hostOverloadsOf(history).filter(({ from }) => from < idleFrom);
@@ -145,14 +146,14 @@ const overlaps =
 
 /** The time range in which a stall affects a duration that was measured after a fault. */
 function spanOf({ stalls }: Measure, finding: Finding, history: History): Span | undefined {
-  const { blow, step } = finding.subject;
-  if (blow === undefined || (stalls !== 'blur' && stalls !== 'blur-until-recovered')) return;
-  const whole = spanOfFault(history, blow);
+  const { faultIndex, step } = finding.subject;
+  if (faultIndex === undefined || (stalls !== 'blur' && stalls !== 'blur-until-recovered')) return;
+  const whole = spanOfFault(history, faultIndex);
   // If no downtime was seen, a stall at any time may have hidden some.
   if (stalls === 'blur' || finding.status !== 'known' || finding.value === 0) return whole;
   const injectedAt = history.events
     .of('injected')
-    .find((event) => event.index === blow && event.step === step)?.t;
+    .find((event) => event.index === faultIndex && event.step === step)?.t;
   const recovered = (injectedAt ?? whole.until) + finding.value + history.header.stabilityMs;
   return { ...whole, until: Math.min(whole.until, recovered) };
 }

@@ -6,7 +6,7 @@ export type VerdictKind = 'pass' | 'fail' | 'unknown' | 'skipped' | 'error';
 
 /** The result of checking an assertion against one finding. */
 export interface Judgement {
-  readonly expectation: Assertion;
+  readonly assertion: Assertion;
   readonly measure: Measure;
   readonly finding: Finding;
   readonly verdict: 'pass' | 'fail' | 'unknown';
@@ -25,7 +25,7 @@ export interface Judgement {
  * fail.
  */
 export interface NotApplicable {
-  readonly expectation: Assertion;
+  readonly assertion: Assertion;
   readonly measure: Measure;
   readonly subject: Subject;
   /** Why it can't fail. */
@@ -44,7 +44,7 @@ export interface Verdict {
   /** These are not among the judgements. Absent if there are none. */
   readonly notApplicable?: readonly NotApplicable[];
   /** The reasons why the run is inconclusive. Any of them rules out a pass. */
-  readonly doubts: readonly string[];
+  readonly inconclusiveReasons: readonly string[];
 }
 
 /** The exit code for each verdict. A usage error is 64. */

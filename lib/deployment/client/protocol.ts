@@ -114,7 +114,7 @@ function clientSystem(
     if (data !== undefined) return data;
     throw new Error(`expected a list of numbers as the value of read-all from ${client}`);
   };
-  const vocabularies = { set: { ...model, readAll }, register: model };
+  const dataModels = { set: { ...model, readAll }, register: model };
   if (!roles) {
     const notes = () => [
       `the roles and the redundancy of ${name} are unknown; let ${client} answer status requests, and set \`roles: true\``,
@@ -125,7 +125,7 @@ function clientSystem(
       redundancy: allUp,
       notes,
       roles: [],
-      vocabularies,
+      dataModels,
     };
   }
   return {
@@ -152,7 +152,7 @@ function clientSystem(
     },
     minPollIntervalMs: STATUS_EVERY_MS,
     redundancy: allHaveRoles,
-    vocabularies,
+    dataModels,
   };
 }
 

@@ -23,7 +23,11 @@ function named(name: string): Scenario {
 /** The advice for an outage of this many seconds, of every workload, after the first fault. */
 function adviceFor(scenario: Scenario, seconds: number) {
   const { workloads } = scenario;
-  const outages = workloads.map(({ name }) => ({ blow: 0, workload: name, ms: seconds * 1_000 }));
+  const outages = workloads.map(({ name }) => ({
+    faultIndex: 0,
+    workload: name,
+    ms: seconds * 1_000,
+  }));
   return advise({ scenario, configured: (one) => one, outages });
 }
 

@@ -7,7 +7,7 @@ import { productNamed } from '../../systems/index.ts';
 import { withValue } from './edit-setting.ts';
 
 /** A new value for one setting of a system. */
-export interface Change extends BlockerFix, Omit<Blocker, 'cure' | 'what'> {
+export interface Change extends BlockerFix, Omit<Blocker, 'fix' | 'what'> {
   /** The number of more conservative values for this setting; 0 for the most conservative one. */
   readonly step: number;
 }
@@ -21,8 +21,8 @@ export const changesOf = (
   texts: ConfigTexts,
   topology: Topology,
 ): readonly Change[] => [
-  ...(productNamed(system)?.recovery?.blockers ?? []).flatMap(({ cure, ...blocker }) => {
-    const fixed = cure(texts, topology);
+  ...(productNamed(system)?.recovery?.blockers ?? []).flatMap(({ fix, ...blocker }) => {
+    const fixed = fix(texts, topology);
     return fixed === undefined ? [] : [{ ...blocker, ...fixed, step: 0 }];
   }),
   ...timerChanges(system, texts),

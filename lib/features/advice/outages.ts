@@ -4,7 +4,7 @@ import type { Report } from '../../core/verdict/report.ts';
  * The downtime of one workload after one fault. It is a lower bound if the outage had not ended.
  */
 export interface MeasuredOutage {
-  readonly blow: number;
+  readonly faultIndex: number;
   readonly workload: string;
   readonly ms: number;
 }
@@ -16,12 +16,12 @@ export interface MeasuredOutage {
 export const measuredOutages = ({ measurements }: Report): readonly MeasuredOutage[] =>
   (measurements.find(({ measure }) => measure.name === 'rto.all')?.findings ?? []).flatMap(
     (finding) => {
-      const { blow, step, workload } = finding.subject;
+      const { faultIndex, step, workload } = finding.subject;
       if (finding.status === 'unknown' || step !== undefined) return [];
       const ms = finding.status === 'known' ? finding.value : finding.atLeast;
-      return blow === undefined || workload === undefined || ms === 0
+      return faultIndex === undefined || workload === undefined || ms === 0
         ? []
-        : [{ blow, workload, ms }];
+        : [{ faultIndex, workload, ms }];
     },
   );
 
@@ -30,5 +30,6 @@ export const measuredOutages = ({ measurements }: Report): readonly MeasuredOuta
  * can have such a reason.
  */
 export const inconclusiveReasonOf = ({
-  verdict: { kind, because, doubts },
-}: Report): string | undefined => (kind === 'pass' || kind === 'fail' ? doubts[0] : because);
+  verdict: { kind, because, inconclusiveReasons },
+}: Report): string | undefined =>
+  kind === 'pass' || kind === 'fail' ? inconclusiveReasons[0] : because;

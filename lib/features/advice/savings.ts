@@ -13,7 +13,7 @@ import { writeFiles } from './write-files.ts';
 
 /** The predicted effect of a change on one outage. */
 export interface Saving extends MeasuredOutage {
-  readonly foretold: DurationRange;
+  readonly predicted: DurationRange;
   readonly savesMs: number;
 }
 
@@ -59,7 +59,7 @@ export function savingsOf(
   return all
     .map(({ before, after: { minMs, maxMs }, ...outage }) => ({
       ...outage,
-      foretold: { minMs, maxMs },
+      predicted: { minMs, maxMs },
       savesMs: outage.ms - likelyMs(outage, { before, after: { minMs, maxMs }, scenario }),
     }))
     .filter(({ ms, savesMs }) => savesMs >= Math.max(MIN_SAVING.ms, MIN_SAVING.share * ms))
@@ -72,7 +72,7 @@ export function savingsOf(
  * or higher.
  */
 function likelyMs(
-  { blow, ms: foundMs }: MeasuredOutage,
+  { faultIndex, ms: foundMs }: MeasuredOutage,
   {
     before,
     after,
@@ -83,7 +83,7 @@ function likelyMs(
   const place = (foundMs - before.minMs) / (before.maxMs - before.minMs);
   // Time beyond the predicted range has another cause, so the change does not remove it.
   if (foundMs > before.maxMs) return after.maxMs + foundMs - before.maxMs;
-  const ofFault = foundMs / (scenario.schedule[blow]?.fault.lastsMs ?? 0);
+  const ofFault = foundMs / (scenario.schedule[faultIndex]?.fault.lastsMs ?? 0);
   const isCutShort =
     !(place > 0) || (ofFault >= WHOLE_FAULT_SHARE.from && ofFault <= WHOLE_FAULT_SHARE.to);
   return (
@@ -96,10 +96,9 @@ function timeOf(
   scenario: Scenario,
   layersOf: LayersOf,
 ): DurationRange | undefined {
-  const injection = scenario.schedule[outage.blow];
+  const injection = scenario.schedule[outage.faultIndex];
   const workload = scenario.workloads.find(({ name }) => name === outage.workload);
-  const found =
-    injection && workload && predictOutage({ blow: injection, workload, scenario }, layersOf);
+  const found = injection && workload && predictOutage({ injection, workload, scenario }, layersOf);
   return found !== undefined && 'why' in found ? found.else : found;
 }
 
@@ -112,7 +111,7 @@ export function wasFailoverBlocked(
   { system, changes }: Pick<ChangedSystem, 'system' | 'changes'>,
   { schedule, workloads, topology }: Scenario,
 ): boolean {
-  const injection = schedule[outage.blow];
+  const injection = schedule[outage.faultIndex];
   const isOwn = workloads.some((one) => one.name === outage.workload && one.system === system);
   if (
     injection === undefined ||

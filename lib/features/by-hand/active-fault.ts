@@ -27,7 +27,7 @@ export interface ActiveFault extends TargetedFault {
   /** The results of a step, complete when it is over. */
   readonly results: readonly StepResult[];
   /** Heals the fault early. */
-  cure(): void;
+  heal(): void;
 }
 
 /** Finds an active fault of the same kind on at least one of the same targets. */

@@ -217,7 +217,7 @@ async function rulesAt(service: string): Promise<string> {
 }
 
 async function daemonPid(): Promise<number> {
-  const [, , pid = ''] = (clusters(env())[0]?.keeper?.owner ?? '').split('/');
+  const [, , pid = ''] = (clusters(env())[0]?.daemon?.owner ?? '').split('/');
   expect(pid).not.toBe('');
   return Number(pid);
 }
@@ -238,7 +238,7 @@ const findingsOf = ({ measurements }: Report, measure: string): readonly Finding
 
 const recoveryOf = (report: Report, workload: string, injection: number) =>
   findingsOf(report, 'rto.all').find(
-    ({ subject }) => subject.workload === workload && subject.blow === injection - 1,
+    ({ subject }) => subject.workload === workload && subject.faultIndex === injection - 1,
   );
 
 /** Matches a known downtime, as seen by clients, of more than `ms`. */
@@ -325,7 +325,7 @@ test('faults in a project are verified, measured and healed, and the project is 
   expect(await leftBehind(docker)).toEqual([]);
 
   const report = await lastReport();
-  expect(report.verdict).toMatchObject({ kind: 'unknown', doubts: [] });
+  expect(report.verdict).toMatchObject({ kind: 'unknown', inconclusiveReasons: [] });
   expect(report.history.events.of('end')).toMatchObject([{ outcome: 'complete' }]);
   for (const injection of [1, 2])
     expect(recoveryOf(report, 'tcp', injection)).toMatchObject(downLongerThan(1_900));

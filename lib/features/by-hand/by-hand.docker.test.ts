@@ -52,7 +52,7 @@ test('a manual session ends with a report and leaves nothing behind', async () =
   const { history, verdict } = await historyOf('whole');
   expect(history.header.schedule.map(({ fault }) => fault)).toEqual(['kill']);
   expect(history.events.of('end')).toMatchObject([{ outcome: 'complete' }]);
-  expect(verdict.doubts).toEqual([]);
+  expect(verdict.inconclusiveReasons).toEqual([]);
   expect(await leftBehind(connectDocker(resolveEndpoint(process.env)))).toEqual([]);
 });
 
@@ -82,7 +82,7 @@ test('after the daemon is killed, down writes a report and removes everything el
   expect(await up('killed')).toMatchObject({ code: 0 });
   const disk = await blackstart('fault', 'disk-full', 'ledger-1', '--name', 'killed');
   expect(disk.code, disk.output).toBe(0);
-  const [, , pid = ''] = (clusters(env())[0]?.keeper?.owner ?? '').split('/');
+  const [, , pid = ''] = (clusters(env())[0]?.daemon?.owner ?? '').split('/');
   process.kill(Number(pid), 'SIGKILL');
   const status = await blackstart('status');
   expect(status.output).toContain('the daemon of killed is gone');

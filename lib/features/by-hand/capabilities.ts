@@ -31,7 +31,8 @@ export function missingCapabilities(
   if (!offer.has(SKEWABLE)) {
     all.set(SKEWABLE, {
       because: 'the cluster was started without skewable clocks',
-      cure: 'Start it with blackstart up ... --skewable-clock. Some products, such as Redis, do not start with this option.',
+      remedy:
+        'Start it with blackstart up ... --skewable-clock. Some products, such as Redis, do not start with this option.',
     });
   }
   return new Map([...all, ...missingInKernel(lacking)]);
@@ -43,7 +44,7 @@ export const missingInKernel = (
 ): ReadonlyMap<Capability, MissingCapability> =>
   new Map(
     [...lacking].map(([name, why]) => {
-      const { needs, cure } = capabilities[name];
-      return [name, { because: `the Docker host lacks ${needs} (${why})`, cure }] as const;
+      const { needs, remedy } = capabilities[name];
+      return [name, { because: `the Docker host lacks ${needs} (${why})`, remedy }] as const;
     }),
   );

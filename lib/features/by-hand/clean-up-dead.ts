@@ -18,7 +18,7 @@ export interface DeadCluster {
 /** The result of cleaning up after dead processes. */
 export interface CleanedUp {
   /** Attached projects in which their faults were healed. */
-  readonly cured: readonly HealedProject[];
+  readonly healed: readonly HealedProject[];
   readonly removed: readonly Leftovers[];
   readonly reported: readonly DeadCluster[];
 }
@@ -39,7 +39,7 @@ export async function cleanUpDead(
     reported.push({ cluster, result: await reportOfDead(cluster, { env, progress }) });
     removeClusterState(cluster.place);
   }
-  return { cured: healed, removed, reported };
+  return { healed, removed, reported };
 }
 
 export interface CleanUpOptions {
@@ -50,10 +50,10 @@ export interface CleanUpOptions {
 }
 
 async function reportOfDead(
-  { keeper }: Cluster,
+  { daemon }: Cluster,
   surroundings: Pick<CleanUpOptions, 'env' | 'progress'>,
 ): Promise<RunResult | undefined> {
-  const folder = keeper?.folder;
+  const folder = daemon?.folder;
   if (folder === undefined || !existsSync(join(folder, 'history.jsonl'))) return undefined;
   // Imported lazily: it is rarely needed, and is half of the code that `clean` would load.
   const { reportRun } = await import('../../run/report-run.ts');

@@ -47,8 +47,8 @@ export interface Cluster {
   readonly name: string;
   /** The cluster's state folder. */
   readonly place: string;
-  readonly claim: ClusterSpec;
-  readonly keeper: Daemon | undefined;
+  readonly spec: ClusterSpec;
+  readonly daemon: Daemon | undefined;
   readonly ended: Ended | undefined;
   /** `dead`: the daemon is gone and stored no reason. */
   readonly state: 'alive' | 'dead' | 'ended';
@@ -81,7 +81,7 @@ export function readCluster(place: string): Cluster | undefined {
   const ended = readJson(join(place, ENDED), endedSchema);
   const isAlive = ownerState((daemon ?? spec).owner) === 'alive';
   const state = ended !== undefined ? 'ended' : isAlive ? 'alive' : 'dead';
-  return { name: spec.name, place, claim: spec, keeper: daemon, ended, state };
+  return { name: spec.name, place, spec, daemon, ended, state };
 }
 
 /**
@@ -169,7 +169,7 @@ export function findCluster(name: string | undefined, env: Environment): Cluster
 export function runningCluster(name: string | undefined, env: Environment): Cluster {
   const cluster = findCluster(name, env);
   if (cluster.state !== 'alive') throw clusterGoneError(cluster);
-  if (cluster.claim.protocol === PROTOCOL) return cluster;
+  if (cluster.spec.protocol === PROTOCOL) return cluster;
   throw new HarnessError(
     'RELEASE',
     `${cluster.name} was started by another release of Blackstart`,
@@ -178,14 +178,14 @@ export function runningCluster(name: string | undefined, env: Environment): Clus
 }
 
 /** The error for a cluster whose daemon no longer runs. */
-export function clusterGoneError({ name, ended, keeper }: Cluster): HarnessError {
+export function clusterGoneError({ name, ended, daemon }: Cluster): HarnessError {
   const report = `blackstart down --name ${name}`;
   if (ended !== undefined) {
     return new HarnessError('ENDED', `${name} is not up any more: ${ended.message}`, {
       hint: `${ended.hint}\n        ${report} removes it.`,
     });
   }
-  const where = keeper?.folder === undefined ? '' : `; its recorded data is in ${keeper.folder}`;
+  const where = daemon?.folder === undefined ? '' : `; its recorded data is in ${daemon.folder}`;
   return new HarnessError(
     'KEEPER_GONE',
     `the daemon of ${name} is gone: it was killed or it crashed${where}`,

@@ -9,8 +9,8 @@ test('a single system gets the default rate of its workload', () => {
 
 test('a product that supports only registers gets the register workload', () => {
   const systems = galera().systems.map((system) => {
-    const [register] = Object.values(system.vocabularies);
-    return { ...system, name: 'own', vocabularies: register === undefined ? {} : { register } };
+    const [register] = Object.values(system.dataModels);
+    return { ...system, name: 'own', dataModels: register === undefined ? {} : { register } };
   });
   expect(defaultLoad({ ...galera(), systems })).toEqual([{ register: { on: 'own' } }]);
 });

@@ -50,15 +50,15 @@ export function defaultLoad({ name, systems }: Topology): readonly [Named, ...Na
 const shareOf = (ratePerSecond: number, loads: number): number =>
   Math.min(ratePerSecond, Math.ceil(ratePerSecond / loads));
 
-function loadFor({ name, vocabularies }: System) {
+function loadFor({ name, dataModels }: System) {
   const usual = DEFAULT_WORKLOADS.flatMap((word) =>
     workloads.filter((recipe) => recipe.word === word),
   ).map((recipe) => ({ word: recipe.word, made: recipe.make({}) }));
   const own = usual.find(({ made }) => made.system === name);
-  const other = usual.find(({ made }) => vocabularies[made.vocabulary] !== undefined);
+  const other = usual.find(({ made }) => dataModels[made.vocabulary] !== undefined);
   const found = own ?? other;
   if (found === undefined) return undefined;
-  const usualLoad = vocabularies[found.made.vocabulary]?.usualLoad;
+  const usualLoad = dataModels[found.made.vocabulary]?.usualLoad;
   const options = { ...(own === undefined && { on: name }), ...usualLoad };
   return { ...found, made: { ...found.made, ...usualLoad }, system: name, options };
 }

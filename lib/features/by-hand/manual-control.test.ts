@@ -120,14 +120,14 @@ async function byHand(
 const noticing = (topology: Topology, notice: (system: string) => void): Topology => ({
   ...topology,
   systems: topology.systems.map((system) => {
-    const noticed = Object.entries(system.vocabularies).map(([name, dataModel]) => {
+    const noticed = Object.entries(system.dataModels).map(([name, dataModel]) => {
       const prepare: typeof dataModel.prepare = (machines, settings) => {
         notice(system.name);
         return dataModel.prepare(machines, settings);
       };
       return [name, { ...dataModel, prepare }] as const;
     });
-    return { ...system, vocabularies: Object.fromEntries(noticed) };
+    return { ...system, dataModels: Object.fromEntries(noticed) };
   }),
 });
 
@@ -146,7 +146,7 @@ const unknownTo = (topology: Topology): Topology => ({
 });
 
 const inject = ({ control }: Hands, fault: ReturnType<typeof kill>, target = role('primary')) =>
-  control.blows().inject({ fault, target, words: wordsOf(fault, target) });
+  control.faults().inject({ fault, target, words: wordsOf(fault, target) });
 
 /** In scenario file syntax. */
 function wordsOf(fault: FaultSpec, target: Target): Json {
@@ -224,7 +224,7 @@ test('a manual session produces a history that is measured like any other', asyn
   expect(inconclusiveReasonsOf(history)).toEqual([]);
   expect(history.events.of('end')).toMatchObject([{ outcome: 'complete' }]);
   const [recovery] = rtoAll.of(history);
-  expect(recovery).toMatchObject({ status: 'known', subject: { blow: 0, workload: 'set' } });
+  expect(recovery).toMatchObject({ status: 'known', subject: { faultIndex: 0, workload: 'set' } });
   expect(recovery?.status === 'known' && recovery.value).toBeGreaterThan(900);
   expect(lostWrites.of(history)).toMatchObject([{ status: 'known', value: 0 }]);
 });
@@ -234,7 +234,7 @@ test('a fault is reported once it is injected and verified, and stays active', a
     const injected = await inject(hands, pause({ lasts: seconds(40) }), named('toy-2'));
     expect(injected).toMatchObject({ number: 1, fault: 'pause', whom: 'toy-2', lastsMs: 40_000 });
     expect(injected.proofs.map(({ holds }) => holds)).toEqual([true]);
-    expect(hands.control.blows()).toBeDefined();
+    expect(hands.control.faults()).toBeDefined();
   });
   expect(history.events.of('healed')).toHaveLength(1);
 });
@@ -245,10 +245,10 @@ test('faults are healed early by number, kind or machine, or all at once', async
     for (const what of ['1', 'pause', 'toy-2', undefined]) {
       await inject(hands, pause({ lasts: seconds(40) }), named('toy-2'));
       await sleep(seconds(1));
-      const healed = await control.blows().heal(what);
+      const healed = await control.faults().heal(what);
       expect(healed.map(({ whom }) => whom)).toEqual(['toy-2']);
       expect(healed.flatMap(({ proofs }) => proofs).every(({ holds }) => holds)).toBe(true);
-      if (what === '1') await expect(control.blows().heal('1')).rejects.toThrow('no active fault');
+      if (what === '1') await expect(control.faults().heal('1')).rejects.toThrow('no active fault');
     }
   });
   const lasted = history.events.of('healed').map(({ t }, place) => {
@@ -262,10 +262,10 @@ test('a healed rolling fault does not continue to further machines', async () =>
   const history = await byHand(async (hands) => {
     const rolled = rolling(all());
     await inject(hands, kill({ downFor: seconds(40) }), rolled);
-    await hands.control.blows().heal(undefined);
+    await hands.control.faults().heal(undefined);
     await hands.sleep(seconds(60));
   });
-  expect(history.events.of('blow').map(({ machines }) => machines)).toEqual([['toy-1']]);
+  expect(history.events.of('injection').map(({ machines }) => machines)).toEqual([['toy-1']]);
   expect(inconclusiveReasonsOf(history)).toEqual([]);
 });
 
@@ -314,7 +314,7 @@ test.each([
     { withheld },
   );
   expect(history.events.of('ordered')).toHaveLength(1);
-  expect(history.events.of('blow')).toHaveLength(1);
+  expect(history.events.of('injection')).toHaveLength(1);
 });
 
 test('a role that no machine has is refused with a list of the current roles', async () => {
@@ -344,8 +344,8 @@ test('a fault that cannot be injected is undone and reported, and the session co
   ]);
   // What `status` shows.
   const live = trackFaults([]);
-  for (const event of history.events.of('ordered')) live.order(event.blow);
-  for (const type of ['blow', 'injected', 'healed'] as const) {
+  for (const event of history.events.of('ordered')) live.order(event.entry);
+  for (const type of ['injection', 'injected', 'healed'] as const) {
     for (const event of history.events.of(type)) live.record(event);
   }
   expect(live.at(history.events.endMs).map(({ stage }) => stage.is)).toEqual([
@@ -449,8 +449,8 @@ test('recovery is not reported while no load is running', async () => {
   const reason = 'the workload was not running';
   for (const measure of [rtoAll, longestOutage]) {
     expect(measure.of(history)).toMatchObject([
-      { status: 'unknown', subject: { blow: 0 }, reason: expect.stringContaining(reason) },
-      { status: 'censored', subject: { blow: 1 } },
+      { status: 'unknown', subject: { faultIndex: 0 }, reason: expect.stringContaining(reason) },
+      { status: 'censored', subject: { faultIndex: 1 } },
     ]);
   }
 });
@@ -480,7 +480,7 @@ describe('a manual session saved as a scenario', () => {
       await hands.sleep(seconds(30));
       await inject(hands, pause({ lasts: seconds(40) }), named('toy-2'));
       await hands.sleep(seconds(3));
-      await hands.control.blows().heal(undefined);
+      await hands.control.faults().heal(undefined);
       await hands.sleep(seconds(7));
       await inject(hands, kill({ downFor: seconds(2) }));
       await hands.sleep(seconds(8));
@@ -488,7 +488,7 @@ describe('a manual session saved as a scenario', () => {
       await hands.sleep(seconds(4));
     });
     const { schedule, expect: expected } = recorded(history, toy());
-    const chosen = history.events.of('blow').at(-1)?.machines ?? [];
+    const chosen = history.events.of('injection').at(-1)?.machines ?? [];
     expect(schedule.map(({ fault, target }) => [fault.kind, target.selection])).toEqual([
       ['pause', { select: 'named', names: ['toy-2'] }],
       ['kill', { select: 'role', role: 'primary' }],

@@ -31,7 +31,7 @@ export interface ManualControl {
   /** Resolves when the cluster is ready. Rejects if it never will be. */
   running(): Promise<Health>;
   /** Available only while the cluster is running. */
-  blows(): ManualFaults;
+  faults(): ManualFaults;
   /** Available only while the cluster is running. */
   loads(): ManualLoads;
   end(): void;
@@ -42,7 +42,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
   const { topology } = options;
   const running = Promise.withResolvers<Health>();
   const ending = Promise.withResolvers<void>();
-  let hands: { readonly blows: ManualFaults; readonly loads: ManualLoads } | undefined;
+  let hands: { readonly faults: ManualFaults; readonly loads: ManualLoads } | undefined;
 
   const now = () => {
     if (hands !== undefined) return hands;
@@ -53,7 +53,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
   return {
     act: async (stage) => {
       const injections = manualFaults(stage, options);
-      hands = { blows: injections, loads: manualLoads(stage, topology) };
+      hands = { faults: injections, loads: manualLoads(stage, topology) };
       running.resolve(stage.steady);
       try {
         await endedOr(ending.promise, stage);
@@ -64,7 +64,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
       return injections.calmForMs();
     },
     running: () => running.promise,
-    blows: () => now().blows,
+    faults: () => now().faults,
     loads: () => now().loads,
     end: () => ending.resolve(),
   };

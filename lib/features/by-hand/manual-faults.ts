@@ -65,7 +65,7 @@ export interface ManualFaults {
 /** Why the machines lack a capability, and how to get it. */
 export interface MissingCapability {
   readonly because: string;
-  readonly cure: string;
+  readonly remedy: string;
 }
 
 /** Returns why a fault cannot be injected into its targets, or undefined if it can. */
@@ -106,16 +106,16 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
     }
     const index = count;
     count += 1;
-    const injection = plannedFault(checked.blow);
-    recorder.record({ t: timeline.now(), type: 'ordered', index, blow: injection, words });
+    const injection = plannedFault(checked.injection);
+    recorder.record({ t: timeline.now(), type: 'ordered', index, entry: injection, words });
     const healing = new AbortController();
     const active: ActiveFault = {
       ...meant,
       number: index + 1,
       lastsMs: fault.lastsMs,
       since: clock.now(),
-      ...injectAndTrack(checked, index, steps, { ...striking, cure: healing.signal }),
-      cure: () => healing.abort(),
+      ...injectAndTrack(checked, index, steps, { ...striking, healSignal: healing.signal }),
+      heal: () => healing.abort(),
     };
     activeFaults.add(active);
     const forget = () => {
@@ -136,11 +136,11 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
         (active) => what === undefined || matchesFault(active, what),
       );
       if (chosen.length === 0) throw nothingToHeal(what, [...activeFaults], clock.now());
-      for (const active of chosen) active.cure();
+      for (const active of chosen) active.heal();
       return Promise.all(chosen.map(async (active) => statusOf(active, await active.over)));
     },
     end: async () => {
-      for (const active of activeFaults) active.cure();
+      for (const active of activeFaults) active.heal();
       await Promise.allSettled([...activeFaults].map(({ over }) => over));
     },
     calmForMs: () => (activeFaults.size === 0 ? clock.now() - lastOverAt : 0),
@@ -186,7 +186,7 @@ const statusOf = (active: ActiveFault, proofs: readonly Proof[]): FaultStatus =>
 
 /** Validates a single fault. Errors omit its position, because there is no schedule here. */
 function checkSingleFault(
-  injection: CheckedFault['blow'],
+  injection: CheckedFault['injection'],
   { topology, faults, withheld }: ManualFaultsOptions,
 ): CheckedFault {
   try {
@@ -209,7 +209,7 @@ function assertOffered(
   if (missing.length === 0) return;
   const why = new Set(missing.map(({ because }) => because));
   throw new UsageError(`${fault.kind}: ${[...why].join('; ')}`, {
-    hint: [...new Set(missing.map(({ cure }) => cure))].join(' '),
+    hint: [...new Set(missing.map(({ remedy }) => remedy))].join(' '),
   });
 }
 

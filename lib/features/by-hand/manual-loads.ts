@@ -90,18 +90,18 @@ const resumeOnlyError = (name: string): UsageError =>
  * to either of them.
  */
 function assertNoSharedData(
-  { name, system, vocabulary }: Workload,
+  { name, system, vocabulary: dataModel }: Workload,
   loads: readonly Load[],
   { systems }: Topology,
 ): void {
-  const keeps = systems.find((one) => one.name === system)?.vocabularies[vocabulary]?.readAll;
+  const keeps = systems.find((one) => one.name === system)?.dataModels[dataModel]?.readAll;
   const other = loads.find(
     ({ workload }) =>
-      workload.name !== name && workload.system === system && workload.vocabulary === vocabulary,
+      workload.name !== name && workload.system === system && workload.vocabulary === dataModel,
   );
   if (keeps === undefined || other === undefined) return;
   throw new UsageError(
-    `${name}: expected only one ${vocabulary} workload on ${system}, found '${other.workload.name}' as well: they would share the same data`,
+    `${name}: expected only one ${dataModel} workload on ${system}, found '${other.workload.name}' as well: they would share the same data`,
     { hint: 'Choose another workload, or start without load: blackstart up ... --no-load.' },
   );
 }

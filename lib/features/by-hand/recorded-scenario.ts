@@ -61,19 +61,19 @@ function workloadsOf(
 
 function faultsOf(history: History, topology: Topology): readonly Injection[] {
   const { events } = history;
-  const kept = events.of('ordered').flatMap(({ index, words, blow }) => {
+  const kept = events.of('ordered').flatMap(({ index, words, entry }) => {
     const isOwn = (event: { readonly index: number }): boolean => event.index === index;
     const from = events.of('injected').find(isOwn)?.t;
     const ends = events.of('healed').filter(isOwn);
     const isTypo =
-      isStep(blow.fault) && ends.some(({ proofs }) => proofs.some((one) => !one.holds));
+      isStep(entry.fault) && ends.some(({ proofs }) => proofs.some((one) => !one.holds));
     if (from === undefined || isTypo || !isFaultAndTarget(words)) return [];
     const { fault, target } = parseFaultAndTarget(words, topology);
     return {
       from,
       until: ends.at(-1)?.t ?? events.endMs,
-      fault: { ...fault, lastsMs: lastedMs(history, index) ?? blow.lastsMs },
-      target: pinRandomTarget(target, events.of('blow').filter(isOwn)),
+      fault: { ...fault, lastsMs: lastedMs(history, index) ?? entry.lastsMs },
+      target: pinRandomTarget(target, events.of('injection').filter(isOwn)),
     };
   });
   const first = Math.min(...kept.map(({ from }) => from));
@@ -112,7 +112,7 @@ function lastedMs({ events, header }: History, index: number): number | undefine
 const randomSelections = ['some', 'minority', 'majority'];
 
 /** Keeps a target as it is, but replaces a random selection with the machines that were chosen. */
-function pinRandomTarget(target: Target, injections: readonly EventOf<'blow'>[]): Target {
+function pinRandomTarget(target: Target, injections: readonly EventOf<'injection'>[]): Target {
   const { selection } = target;
   const isChance =
     randomSelections.includes(selection.select) ||

@@ -26,7 +26,7 @@ export interface SaveOptions {
 
 export interface SavedScenario {
   readonly file: string;
-  readonly blows: number;
+  readonly faultCount: number;
   /** The options of `run` needed for settings that a scenario file cannot hold. May be empty. */
   readonly options: readonly string[];
 }
@@ -67,7 +67,7 @@ export async function saveScenario({
   const file = `${name}.yaml`;
   writeNew(file, yamlOf(encodeDocument(document, dirname(resolve(file)))));
   const options = extraRunOptions(history, asked);
-  return { file, blows: scenario.schedule.length, options };
+  return { file, faultCount: scenario.schedule.length, options };
 }
 
 /** The `--profile` and `--config` options, with paths as typed in the working directory. */
@@ -100,7 +100,7 @@ async function assertNotAttached(folder: string): Promise<void> {
 }
 
 function lastFolder(env: Environment): string {
-  const all = clusters(env).flatMap(({ keeper }) => keeper?.folder ?? []);
+  const all = clusters(env).flatMap(({ daemon }) => daemon?.folder ?? []);
   const [only] = all;
   if (only !== undefined && all.length === 1) return only;
   if (all.length === 0) return join('reports', 'latest');

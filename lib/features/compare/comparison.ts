@@ -155,7 +155,7 @@ function candidateOf(name: string, document: Document, problems: Problem[]): rea
   );
   const load = make(document.workload, workloads, ['workload'], (...all) => problems.push(...all));
   if (topology === undefined || built === undefined || load === undefined) return [];
-  const on = entry.on ?? built.systems.find((one) => load.vocabulary in one.vocabularies)?.name;
+  const on = entry.on ?? built.systems.find((one) => load.vocabulary in one.dataModels)?.name;
   if (on === undefined) {
     const message = `expected a topology that supports the workload ${load.vocabulary}, found ${built.name}`;
     problems.push({ path: at, message });

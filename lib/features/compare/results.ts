@@ -74,15 +74,15 @@ export const atLeast = (value: Value): number =>
 
 export function faultResultOf(report: Report): FaultResult | NoResult {
   const { history, measurements, verdict } = report;
-  const [doubt] = verdict.doubts;
+  const [reason] = verdict.inconclusiveReasons;
   const worst = (name: string): Value => {
     const found = measurements.find(({ measure }) => measure.name === name)?.findings ?? [];
     const [value = toValue(undefined)] = found
       .map(toValue)
       .toSorted((one, other) => atLeast(other) - atLeast(one));
     // An inconclusive run still proves a loss, but neither a time nor the absence of a loss.
-    const holds = doubt === undefined || (name !== 'rto.all' && atLeast(value) > 0);
-    return holds ? value : { status: 'unknown', reason: doubt };
+    const holds = reason === undefined || (name !== 'rto.all' && atLeast(value) > 0);
+    return holds ? value : { status: 'unknown', reason };
   };
   const rtoMs = worst('rto.all');
   const from = history.events.of('injected')[0]?.t ?? 0;

@@ -32,7 +32,7 @@ export interface InjectedAt {
 }
 
 export interface ComparedFault {
-  readonly blow: number;
+  readonly faultIndex: number;
   readonly step: number | undefined;
   readonly fault: string;
   readonly was: InjectedAt | undefined;
@@ -42,7 +42,7 @@ export interface ComparedFault {
 export interface Comparison {
   readonly verdict: { readonly was: VerdictKind; readonly is: VerdictKind };
   readonly because: { readonly was: string; readonly is: string };
-  readonly blows: readonly ComparedFault[];
+  readonly faults: readonly ComparedFault[];
   readonly findings: readonly ComparedFinding[];
 }
 
@@ -51,7 +51,7 @@ export function compareRuns(was: Report, is: Report): Comparison {
   return {
     verdict: { was: was.verdict.kind, is: is.verdict.kind },
     because: { was: was.verdict.because, is: is.verdict.because },
-    blows: faultsIn(was.history, is.history),
+    faults: faultsIn(was.history, is.history),
     findings: was.measurements.flatMap(({ measure }) => findingsOf(measure, was, is)),
   };
 }
@@ -78,9 +78,9 @@ const isOf = ({ subject, atMost }: Row, key: Pick<Row, 'subject' | 'atMost'>): b
 function sidesOf({ name }: Measure, { verdict, measurements }: Report): readonly Row[] {
   const judged = verdict.judgements
     .filter(({ measure }) => measure.name === name)
-    .map(({ finding, expectation, verdict: own }) => ({
+    .map(({ finding, assertion, verdict: own }) => ({
       subject: finding.subject,
-      atMost: expectation.atMost,
+      atMost: assertion.atMost,
       side: { finding, verdict: own },
     }));
   const found = measurements.find(({ measure }) => measure.name === name)?.findings ?? [];
@@ -95,20 +95,24 @@ function sidesOf({ name }: Measure, { verdict, measurements }: Report): readonly
 }
 
 function faultsIn(was: History, is: History): readonly ComparedFault[] {
-  const all = [was, is].flatMap(({ events }) => events.of('blow'));
-  return distinct(all.map(({ index, step, fault }) => ({ blow: index, step, fault })))
-    .toSorted((one, other) => one.blow - other.blow || (one.step ?? 0) - (other.step ?? 0))
+  const all = [was, is].flatMap(({ events }) => events.of('injection'));
+  return distinct(all.map(({ index, step, fault }) => ({ faultIndex: index, step, fault })))
+    .toSorted(
+      (one, other) => one.faultIndex - other.faultIndex || (one.step ?? 0) - (other.step ?? 0),
+    )
     .map((key) => ({ ...key, was: injectionIn(was, key), is: injectionIn(is, key) }));
 }
 
 function injectionIn(
   { events }: History,
-  { blow, step }: Pick<ComparedFault, 'blow' | 'step'>,
+  { faultIndex, step }: Pick<ComparedFault, 'faultIndex' | 'step'>,
 ): InjectedAt | undefined {
   const chaos = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;
-  const injected = events.of('blow').find((one) => one.index === blow && one.step === step);
+  const injected = events
+    .of('injection')
+    .find((one) => one.index === faultIndex && one.step === step);
   if (injected === undefined) return undefined;
-  const proven = events.of('injected').find((one) => one.index === blow && one.step === step);
+  const proven = events.of('injected').find((one) => one.index === faultIndex && one.step === step);
   const { links, names } = extentOf(injected, proven?.proofs);
   return { atMs: injected.t - chaos, machines: injected.machines, hit: links ?? names.join(', ') };
 }

@@ -11,16 +11,16 @@ import { type PlannedTargets, planFaults } from '../../run/phases/chaos/plan-fau
 export function inexactIn(history: History, scenario: Scenario): readonly string[] {
   const { events, header } = history;
   const planned = planFaults(scenario, header.seed);
-  const ofFaults = planned.flatMap(({ blow, whom }, index) => {
-    const injected = events.of('blow').filter((one) => one.index === index);
+  const ofFaults = planned.flatMap(({ injection, whom }, index) => {
+    const injected = events.of('injection').filter((one) => one.index === index);
     if (injected.length === 0) return [`fault ${index + 1} was not injected in the original run`];
     return [
-      ...('recoveredWithinMs' in blow.when ? [inexactTime(index, injected, history)] : []),
+      ...('recoveredWithinMs' in injection.when ? [inexactTime(index, injected, history)] : []),
       ...inexactTargets(index, whom, injected),
     ];
   });
   const end = events.of('end').at(-1);
-  const clients = header.workloads.reduce((sum, { lanes }) => sum + lanes, 0);
+  const clients = header.workloads.reduce((sum, { lanes: clientCount }) => sum + clientCount, 0);
   return [
     ...ofFaults,
     ...(end?.outcome === 'complete' ? [] : [`the original run did not complete: ${endWords(end)}`]),
@@ -28,7 +28,7 @@ export function inexactIn(history: History, scenario: Scenario): readonly string
   ];
 }
 
-type Injections = readonly EventOf<'blow'>[];
+type Injections = readonly EventOf<'injection'>[];
 
 function inexactTime(index: number, [first]: Injections, { events }: History): string {
   const chaos = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;

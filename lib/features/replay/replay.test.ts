@@ -38,10 +38,10 @@ const scenarioOf = (injections: readonly Injection[]): Scenario => ({
 
 describe('a comparison of two runs', () => {
   test('has equal rows if the seed and the clock are the same', async () => {
-    const { verdict, blows, findings } = compareRuns(await run(), await run());
+    const { verdict, faults, findings } = compareRuns(await run(), await run());
     expect(verdict).toEqual({ was: 'pass', is: 'pass' });
-    expect(blows.map(({ was }) => was?.machines)).toEqual([['toy-1'], ['toy-2']]);
-    expect(blows.map(({ is }) => is)).toEqual(blows.map(({ was }) => was));
+    expect(faults.map(({ was }) => was?.machines)).toEqual([['toy-1'], ['toy-2']]);
+    expect(faults.map(({ is }) => is)).toEqual(faults.map(({ was }) => was));
     expect(findings.length).toBeGreaterThan(8);
     expect(findings.map(({ is }) => is)).toEqual(findings.map(({ was }) => was));
   });
@@ -64,8 +64,8 @@ describe('a comparison of two runs', () => {
   test('has a row for a fault that was injected in only one run', async () => {
     const [first] = schedule;
     if (first === undefined) throw new Error('no fault');
-    const { blows, findings } = compareRuns(await run(), await run({}, [first]));
-    expect(blows[1]).toMatchObject({ blow: 1, was: { machines: ['toy-2'] }, is: undefined });
+    const { faults, findings } = compareRuns(await run(), await run({}, [first]));
+    expect(faults[1]).toMatchObject({ faultIndex: 1, was: { machines: ['toy-2'] }, is: undefined });
     expect(findings.filter(({ is }) => is === undefined)).not.toEqual([]);
   });
 });

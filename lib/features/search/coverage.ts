@@ -22,7 +22,7 @@ export interface Tried {
 
 /** The faults of a run that were injected and verified, in the order of its schedule. */
 export function triedIn({ events }: History, moves: readonly Move[]): readonly Tried[] {
-  return events.recorded('blow').flatMap(({ event: injection, position }): Tried[] => {
+  return events.recorded('injection').flatMap(({ event: injection, position }): Tried[] => {
     const move = moves[injection.index];
     const injected = events.of('injected').find((one) => isSame(one, injection));
     if (move === undefined || injected === undefined) return [];
@@ -38,7 +38,7 @@ export function triedIn({ events }: History, moves: readonly Move[]): readonly T
   });
 }
 
-type Place = Pick<EventOf<'blow'>, 'index' | 'step'>;
+type Place = Pick<EventOf<'injection'>, 'index' | 'step'>;
 
 const isSame = (one: Place, other: Place): boolean =>
   one.index === other.index && one.step === other.step;
@@ -55,10 +55,10 @@ const until = <Type extends NonOperationType>(
 ): readonly EventOf<Type>[] =>
   events.recorded(type).flatMap((one) => (one.position < position ? [one.event] : []));
 
-function stateAt(injection: EventOf<'blow'>, before: Before): State {
+function stateAt(injection: EventOf<'injection'>, before: Before): State {
   // A heal is recorded only after it is verified, so compare by time, not by position.
   const healed = before.events.of('healed').filter(({ t }) => t <= injection.t);
-  const inForce = until('blow', before).some(
+  const inForce = until('injection', before).some(
     (earlier) => !isSame(earlier, injection) && !healed.some((one) => isSame(one, earlier)),
   );
   if (inForce) return 'another harm';
@@ -67,7 +67,7 @@ function stateAt(injection: EventOf<'blow'>, before: Before): State {
 }
 
 /** The targeted machine's role, if exactly one system reports one. */
-function roleOf({ machines }: EventOf<'blow'>, before: Before): string | undefined {
+function roleOf({ machines }: EventOf<'injection'>, before: Before): string | undefined {
   const [machine, ...others] = machines;
   if (machine === undefined || others.length > 0) return undefined;
   const own = until('observation', before).filter((seen) => seen.machine === machine);

@@ -104,7 +104,7 @@ export async function explore(options: ExploreOptions): Promise<Exploration> {
     const attempt = { made, scenario };
     const { explored, report } = await runOf(attempt, run, runs.length);
     runs.push(explored);
-    const moves = made.blows.map(({ move }) => move);
+    const moves = made.faults.map(({ move }) => move);
     const own = report === undefined ? [] : triedIn(report.history, moves);
     tried.push(...own);
     onRun(explored, own);
@@ -135,10 +135,10 @@ export function scenarioOfSchedule(promise: SurvivalPromise, made: GeneratedSche
   const timing = { recoverWithinMs: RECOVER_WITHIN_MS, ...promise.timing };
   const comesBack = rto.all.atMost(timing.recoverWithinMs - SHORT_OF_END_MS);
   return chaos(`explore-${topology.name}-${made.seed}`, {
-    title: `Random: ${made.blows.map(({ move }) => describeMove(move)).join('; ')}`,
+    title: `Random: ${made.faults.map(({ move }) => describeMove(move)).join('; ')}`,
     topology,
     workloads,
-    schedule: made.blows.map(({ blow }) => blow),
+    schedule: made.faults.map(({ injection }) => injection),
     expect: [...expect, comesBack],
     timing,
   });

@@ -46,7 +46,7 @@ test('the same seed gives the same schedules, and another seed gives others', ()
   fc.assert(
     fc.property(seeds, (seed) => {
       const promise = toys(3);
-      const given = (own: number) => first(12, promise, own).map(({ blows }) => blows);
+      const given = (own: number) => first(12, promise, own).map(({ faults }) => faults);
       expect(given(seed)).toEqual(given(seed));
       expect(given(seed)).not.toEqual(given(seed + 1));
     }),
@@ -58,8 +58,8 @@ test('no more machines are targeted between recoveries than the topology guarant
   fc.assert(
     fc.property(seeds, fc.constantFrom(3, 5, 7), (seed, machines) => {
       const promise = toys(machines);
-      for (const { blows } of first(16, promise, seed)) {
-        for (const group of groupsOf(blows.map(({ blow }) => blow))) {
+      for (const { faults } of first(16, promise, seed)) {
+        for (const group of groupsOf(faults.map(({ injection }) => injection))) {
           const targeted = new Set(group.flatMap(namesIn));
           expect(targeted.size).toBeLessThanOrEqual(promise.atOnce);
           // A fault whose target is chosen at injection time is alone in its group.
@@ -73,9 +73,9 @@ test('no more machines are targeted between recoveries than the topology guarant
 
 test('more machines are targeted with the limit beyond', () => {
   const promise = withUnpromisedMoves(toys(3));
-  const most = first(60, promise, 1, 'beyond').map(({ blows }) =>
+  const most = first(60, promise, 1, 'beyond').map(({ faults }) =>
     Math.max(
-      ...groupsOf(blows.map(({ blow }) => blow)).map(
+      ...groupsOf(faults.map(({ injection }) => injection)).map(
         (group) => new Set(group.flatMap(namesIn)).size,
       ),
     ),
@@ -88,7 +88,7 @@ test('every move starts a schedule before any move is reused', () => {
     fc.property(seeds, (seed) => {
       const promise = toys(3);
       const { length } = promise.moves;
-      const openings = first(2 * length, promise, seed).map(({ blows }) => blows[0]?.move);
+      const openings = first(2 * length, promise, seed).map(({ faults }) => faults[0]?.move);
       expect(new Set(openings.slice(0, length)).size).toBe(length);
       expect(new Set(openings.slice(length)).size).toBe(length);
     }),
@@ -105,7 +105,7 @@ describe.each(searchable())('%s', (name) => {
         const scenario = scenarioOfSchedule(promise, made);
         expect(() => checkSchedule(scenario, faults)).not.toThrow();
         expect(documentOf(scenario)).not.toHaveProperty('because');
-        expect(made.blows.length).toBeLessThanOrEqual(4);
+        expect(made.faults.length).toBeLessThanOrEqual(4);
       }
     }
   });

@@ -7,7 +7,7 @@ import { mayOverlap } from './may-overlap.ts';
 
 /** A scheduled fault and the move that it was generated from. */
 export interface GeneratedFault {
-  readonly blow: Injection;
+  readonly injection: Injection;
   readonly move: Move;
 }
 
@@ -17,7 +17,7 @@ export interface GeneratedSchedule {
   readonly index: number;
   /** The seed of this schedule and of its run's random choices. */
   readonly seed: number;
-  readonly blows: readonly GeneratedFault[];
+  readonly faults: readonly GeneratedFault[];
 }
 
 /**
@@ -46,7 +46,7 @@ export function* schedulesFrom(
     if (opening === undefined) throw new RangeError('the guarantee has no moves');
     const own = 1 + Math.floor(seeds.next() * (SEEDS - 1));
     const random = seededRandom(own, 'blows');
-    yield { index, seed: own, blows: faultsFrom(opening, promise, { random, limit }) };
+    yield { index, seed: own, faults: faultsFrom(opening, promise, { random, limit }) };
   }
 }
 
@@ -76,7 +76,7 @@ function faultsFrom(
       targetOf(move.aim, random.pick(promise.machines)),
       { jitterMs: random.pick(QUIET_MS) },
     );
-    return { blow: injection, move };
+    return { injection, move };
   });
   return extendLastFault([...openingGroup(opening, promise, options), ...further], promise);
 }
@@ -92,10 +92,10 @@ function extendLastFault(
   { timing }: SurvivalPromise,
 ): readonly GeneratedFault[] {
   const seenMs = { ...defaultTiming, ...timing }.stabilityMs + MARGIN_MS;
-  return injections.map(({ blow, move }, index) => {
-    const isShort = move.lastsMs[1] > 0 && blow.fault.lastsMs < seenMs;
-    if (index + 1 < injections.length || !isShort) return { blow, move };
-    return { move, blow: { ...blow, fault: move.fault(seenMs) } };
+  return injections.map(({ injection, move }, index) => {
+    const isShort = move.lastsMs[1] > 0 && injection.fault.lastsMs < seenMs;
+    if (index + 1 < injections.length || !isShort) return { injection, move };
+    return { move, injection: { ...injection, fault: move.fault(seenMs) } };
   });
 }
 
@@ -116,7 +116,7 @@ function openingGroup(
   const [victim = ''] = victims;
   const first: GeneratedFault = {
     move: opening,
-    blow: at(startsMs, opening.fault(lastsMs), targetOf(opening.aim, victim), { jitterMs: 0 }),
+    injection: at(startsMs, opening.fault(lastsMs), targetOf(opening.aim, victim), { jitterMs: 0 }),
   };
   const isOpen = opening.aim.at === 'machine' || limit === 'beyond';
   if (!isOpen || random.next() < 1 / 3) return [first];
@@ -132,7 +132,7 @@ function openingGroup(
     : lastsMs + between([RESTART_MS, 10_000], random);
   const second: GeneratedFault = {
     move,
-    blow: at(
+    injection: at(
       startsMs + delayMs,
       move.fault(randomDuration(move, random)),
       targetOf(move.aim, other),

@@ -157,7 +157,7 @@ test('a failure of another measure does not count as the same violation', async 
 });
 
 test('a fault that was not verified does not count as tried', async () => {
-  const { runs, coverage, violation } = await searchIn({ harms: 'ignored' }, 3, 8);
+  const { runs, coverage, violation } = await searchIn({ faults: 'ignored' }, 3, 8);
   expect(violation).toBeUndefined();
   expect(runs.map(({ verdict }) => verdict)).toEqual(runs.map(() => 'unknown'));
   expect(coverage.triedCells).toBe(0);
@@ -173,8 +173,11 @@ test('the choices of the seed stay the same when another fault is dropped', () =
       const [first, , last] = faultsOf(whole);
       if (first === undefined || last === undefined) throw new Error('no faults');
       const less = withSchedule(whole, [first, last]);
-      expect(pinned(less, seed + 1).schedule).toEqual([first.blow, last.blow]);
-      expect(last.blow).toMatchObject({ jitterMs: 0, target: { selection: { select: 'named' } } });
+      expect(pinned(less, seed + 1).schedule).toEqual([first.injection, last.injection]);
+      expect(last.injection).toMatchObject({
+        jitterMs: 0,
+        target: { selection: { select: 'named' } },
+      });
       // The assertions on a fault are dropped with it.
       expect(less.expect).toEqual([ofFault(2, rto.all.atMost(1))]);
       expect(withSchedule(whole, [first]).expect).toEqual([]);

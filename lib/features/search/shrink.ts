@@ -89,16 +89,16 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
  * selected by role. Otherwise, dropping one fault would change the choices for the others.
  */
 export function pinned(scenario: Scenario, seed: number): Scenario {
-  const schedule = planFaults(scenario, seed).map(({ blow, jitterMs, whom }) => {
-    const { when, target } = blow;
+  const schedule = planFaults(scenario, seed).map(({ injection, jitterMs, whom }) => {
+    const { when, target } = injection;
     const names = whom.by === 'seed' ? whom.machines : undefined;
     const selection = names === undefined ? target.selection : named(...names).selection;
     // The jitter after recovery stays random, because a file cannot express a fixed delay there.
     const time =
       'atMs' in when
         ? { when: { atMs: Math.round(when.atMs + jitterMs) }, jitterMs: 0 }
-        : { when, jitterMs: blow.jitterMs };
-    return { ...blow, ...time, target: { ...target, selection } };
+        : { when, jitterMs: injection.jitterMs };
+    return { ...injection, ...time, target: { ...target, selection } };
   });
   return { ...scenario, schedule };
 }
@@ -112,9 +112,9 @@ async function shortened(
   for (const position of injections.keys()) {
     const lasting = (lastsMs: number) =>
       all.map((one, index) => (index === position ? lastingFor(one, lastsMs) : one));
-    const { was, blow } = all[position] ?? {};
-    if (blow === undefined || was === undefined) continue;
-    const lastsMs = await shortest(blow.fault.lastsMs, (tried) =>
+    const { was, injection } = all[position] ?? {};
+    if (injection === undefined || was === undefined) continue;
+    const lastsMs = await shortest(injection.fault.lastsMs, (tried) =>
       shows(lasting(tried), `with fault ${was + 1} lasting ${tried / 1_000} s`),
     );
     all = lasting(lastsMs);
@@ -122,9 +122,9 @@ async function shortened(
   return all;
 }
 
-const lastingFor = ({ was, blow }: KeptFault, lastsMs: number): KeptFault => ({
+const lastingFor = ({ was, injection }: KeptFault, lastsMs: number): KeptFault => ({
   was,
-  blow: { ...blow, fault: { ...blow.fault, lastsMs } },
+  injection: { ...injection, fault: { ...injection.fault, lastsMs } },
 });
 
 const faultsInWords = (injections: readonly KeptFault[]): string =>

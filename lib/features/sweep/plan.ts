@@ -42,7 +42,7 @@ export interface PlannedRun {
 
 export interface SweepPlan extends Pick<SweepOptions, 'moments' | 'trials' | 'seed'> {
   readonly scenario: string;
-  readonly blow: string;
+  readonly sweptFault: string;
   readonly timer: SweptTimer;
   /** Other timers that affect the fault. */
   readonly otherTimers: readonly string[];
@@ -69,25 +69,25 @@ export function planSweep(
       { hint: 'The number of runs is --moments times --trials, and each run uses a new cluster.' },
     );
   }
-  const { was, blow } = chosenFault(scenario, options.fault);
-  const timer = chosenTimer(blow, topology, options);
+  const { was, injection } = chosenFault(scenario, options.fault);
+  const timer = chosenTimer(injection, topology, options);
   const all = Array.from({ length: moments }, (_, index) => {
     const afterMs = Math.round((index * timer.periodMs) / moments);
     return {
       moment: index + 1,
       afterMs,
-      scenario: withSchedule(scenario, [{ was, blow: atOffset(blow, timer, afterMs) }]),
+      scenario: withSchedule(scenario, [{ was, injection: atOffset(injection, timer, afterMs) }]),
     };
   });
   const random = seededRandom(seed, 'sweep');
   return {
     scenario: scenario.name,
-    blow: describeSweptFault(blow),
+    sweptFault: describeSweptFault(sweptFault),
     timer,
     moments,
     trials,
     seed,
-    otherTimers: periodicTimersFor(blow, topology).flatMap(({ name }) =>
+    otherTimers: periodicTimersFor(injection, topology).flatMap(({ name }) =>
       name === timer.name ? [] : name,
     ),
     runs: Array.from({ length: trials }, () => shuffled(all, random))
@@ -102,7 +102,7 @@ function chosenFault(scenario: Scenario, number: number | undefined): KeptFault 
     number === undefined && injections.length > 1 ? undefined : injections[(number ?? 1) - 1];
   if (chosen === undefined) {
     const listed = injections.map(
-      ({ was, blow }) => `--fault ${was + 1}: ${describeSweptFault(blow)}`,
+      ({ was, injection }) => `--fault ${was + 1}: ${describeSweptFault(injection)}`,
     );
     throw new UsageError(
       number === undefined
@@ -111,9 +111,9 @@ function chosenFault(scenario: Scenario, number: number | undefined): KeptFault 
       { hint: ['A sweep injects one fault and leaves out the others.', ...listed].join('\n    ') },
     );
   }
-  if (chosen.blow.target.order.order === 'together') return chosen;
+  if (chosen.injection.target.order.order === 'together') return chosen;
   throw new UsageError(
-    `${scenario.name}: expected a fault that is injected in one step, found ${describeSweptFault(chosen.blow)}`,
+    `${scenario.name}: expected a fault that is injected in one step, found ${describeSweptFault(chosen.injection)}`,
     { hint: 'Target one machine, or several machines together.' },
   );
 }

@@ -21,7 +21,7 @@ const DRAWN = ['rto.all', 'lost-writes', 'rpo'];
 /** @param afterMs the targeted offset, which is used if no tick can be observed */
 export function sweptRun(report: Report, afterMs: number, folder: string): SweptRun {
   const { history, verdict, measurements } = report;
-  const [injection] = history.events.of('blow');
+  const [injection] = history.events.of('injection');
   const [injected] = history.events.of('injected');
   const asAimed = injection &&
     injected && {

@@ -192,10 +192,10 @@ describe('any bank', () => {
   test('gets the same result in any input order and on a second run', () => {
     fc.assert(
       fc.property(correct, fc.nat(200), (history, total) => {
-        const claimed = { ...history, total };
-        const result = checkBank(claimed);
-        expect(checkBank({ ...claimed, reads: history.reads.toReversed() })).toEqual(result);
-        expect(checkBank(claimed)).toEqual(result);
+        const withTotal = { ...history, total };
+        const result = checkBank(withTotal);
+        expect(checkBank({ ...withTotal, reads: history.reads.toReversed() })).toEqual(result);
+        expect(checkBank(withTotal)).toEqual(result);
       }),
     );
   });

@@ -4,7 +4,7 @@ import { checkRequests, type Request } from './requests.ts';
 
 const request = (id: number, changes: Partial<Request> = {}): Request => ({
   id,
-  lane: 0,
+  clientIndex: 0,
   due: 100 * id,
   settledAt: 100 * id + 5,
   outcome: 'ok',
@@ -22,14 +22,14 @@ test('every request is counted by its recorded outcome, backend and status', () 
   expect(checkRequests({ requests })).toEqual({
     attempted: 5,
     succeeded: 3,
-    failed: { count: 1, examples: [{ id: 2, lane: 0, due: 200, status: 503 }] },
-    indeterminate: { count: 1, examples: [{ id: 3, lane: 0, due: 300 }] },
+    failed: { count: 1, examples: [{ id: 2, clientIndex: 0, due: 200, status: 503 }] },
+    indeterminate: { count: 1, examples: [{ id: 3, clientIndex: 0, due: 300 }] },
     misrouted: {
       count: 1,
       examples: [
         {
           id: 1,
-          lane: 0,
+          clientIndex: 0,
           due: 100,
           status: 200,
           backend: 'web-3',

@@ -4,7 +4,7 @@ import { type Counted, counted } from './examples.ts';
 /** One request through a proxy or to a virtual IP. Times are ms on one monotonic clock. */
 export interface Request {
   readonly id: number;
-  readonly lane: number;
+  readonly clientIndex: number;
   readonly due: number;
   /** Infinity while open. */
   readonly settledAt: number;
@@ -18,7 +18,7 @@ export interface Request {
   readonly status?: number;
 }
 
-export interface FailedRequest extends Pick<Request, 'id' | 'lane' | 'due' | 'status'> {}
+export interface FailedRequest extends Pick<Request, 'id' | 'clientIndex' | 'due' | 'status'> {}
 
 export interface MisroutedRequest extends FailedRequest {
   readonly backend: string;
@@ -71,8 +71,8 @@ export function checkRequests({
   };
 }
 
-function reference({ id, lane, due, status }: Request): FailedRequest {
-  return { id, lane, due, ...(status === undefined ? {} : { status }) };
+function reference({ id, clientIndex, due, status }: Request): FailedRequest {
+  return { id, clientIndex, due, ...(status === undefined ? {} : { status }) };
 }
 
 function misrouted(request: Request): readonly MisroutedRequest[] {

@@ -101,7 +101,7 @@ test.each<[string, Assertion, History]>([
       `no assertion can fail: ${assertion.measure} is not applicable (${because})`,
     ),
     judgements: [],
-    notApplicable: [{ expectation: assertion, because }],
+    notApplicable: [{ assertion, because }],
   });
 });
 

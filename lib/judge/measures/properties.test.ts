@@ -22,14 +22,16 @@ const anyProbes = fc
     fc.record({
       type: fc.constantFrom('ok' as const, 'ok' as const, 'fail' as const, 'info' as const),
       after: fc.option(fc.integer({ min: 0, max: 900 }), { nil: undefined, freq: 10 }),
-      lane: fc.integer({ min: 0, max: 1 }),
+      clientIndex: fc.integer({ min: 0, max: 1 }),
     }),
     { minLength: 5, maxLength: 60 },
   )
   .map((all) =>
     all.map(
-      ({ type, after, lane }, index): LiteralProbe =>
-        after === undefined ? { due: index * 100, lane } : { due: index * 100, lane, after, type },
+      ({ type, after, clientIndex }, index): LiteralProbe =>
+        after === undefined
+          ? { due: index * 100, clientIndex }
+          : { due: index * 100, clientIndex, after, type },
     ),
   );
 

@@ -76,7 +76,7 @@ test.each(histories)('$file is judged as published', ({ file, finds }) => {
   const report = reportOf(file);
   expect(findsOf(report, finds)).toEqual(finds);
   expect(report.history.damage).toBeUndefined();
-  expect(report.verdict).toMatchObject({ kind: verdictOf(finds), doubts: [] });
+  expect(report.verdict).toMatchObject({ kind: verdictOf(finds), inconclusiveReasons: [] });
 });
 
 test('every history file is listed once, and every listed file exists', () => {

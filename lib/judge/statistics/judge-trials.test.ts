@@ -31,7 +31,7 @@ const half = lostWrites.inAtMost('50 %');
 /** A run for each count of lost writes. */
 const runs = (
   lost: number[],
-  { expected = [half] as Assertion[], doubts = [] as string[], scenario = 'a' } = {},
+  { expected = [half] as Assertion[], inconclusiveReasons = [] as string[], scenario = 'a' } = {},
 ) =>
   lost.map((value, index) => {
     const history = literalHistory([], { run: `${scenario}-${index}`, scenario, expect: expected });
@@ -45,7 +45,11 @@ const runs = (
     } as const;
     return {
       history,
-      verdict: judge({ history, doubts, measures: [{ ...measure, of: () => [found] }] }),
+      verdict: judge({
+        history,
+        inconclusiveReasons,
+        measures: [{ ...measure, of: () => [found] }],
+      }),
     };
   });
 
@@ -62,7 +66,7 @@ test('a rate does not hide the failure of another assertion', () => {
 });
 
 test.each([
-  ['inconclusive', runs([0, 0, 0, 0, 0, 0], { doubts: ['not proven'] })],
+  ['inconclusive', runs([0, 0, 0, 0, 0, 0], { inconclusiveReasons: ['not proven'] })],
   ['given twice', [...runs([0, 0, 0]), ...runs([0, 0, 0])]],
   ['from two scenarios', [...runs([0, 0, 0]), ...runs([0, 0, 0], { scenario: 'b' })]],
 ])('runs that are %s do not pass', (_, all) => {

@@ -38,7 +38,7 @@ export function apartFromRates({ verdict: kind, judgements }: TrialResult): Verd
 }
 
 function ratesIn(runs: readonly TrialResult[]): readonly RateVerdict[] {
-  const all = runs.flatMap(({ judgements }) => judgements.map(({ expectation }) => expectation));
+  const all = runs.flatMap(({ judgements }) => judgements.map(({ assertion }) => assertion));
   return [...new Map(all.map((one) => [JSON.stringify(one), one]))].flatMap(([key, assertion]) =>
     assertion.rate === undefined
       ? []
@@ -49,12 +49,12 @@ function ratesIn(runs: readonly TrialResult[]): readonly RateVerdict[] {
 function judgeRateAssertion(
   runs: readonly TrialResult[],
   key: string,
-  { measure, rate, blow, workload, system }: Assertion & { rate: Rate },
+  { measure, rate, blow: faultIndex, workload, system }: Assertion & { rate: Rate },
 ): RateVerdict {
   const trials = runs.map(({ judgements }) =>
     worst(
       judgements.flatMap((one) =>
-        JSON.stringify(one.expectation) === key ? (one.asTrial ?? []) : [],
+        JSON.stringify(one.assertion) === key ? (one.asTrial ?? []) : [],
       ),
     ),
   );
@@ -69,7 +69,7 @@ function judgeRateAssertion(
     measure,
     workload,
     system,
-    blow === undefined ? undefined : formatSubject({ blow }),
+    faultIndex === undefined ? undefined : formatSubject({ faultIndex }),
   ];
   return { ...found, because: `${about.filter(Boolean).join(', ')}: ${found.because}` };
 }

@@ -30,8 +30,13 @@ export function trialFindings(
   { history, verdict }: Report,
 ): readonly TrialFinding[] {
   const anything = [{ measure: measure.name, atMost: Number.POSITIVE_INFINITY }];
-  const { doubts } = verdict;
-  const { judgements } = judge({ history, measures: [measure], doubts, expect: anything });
+  const { inconclusiveReasons } = verdict;
+  const { judgements } = judge({
+    history,
+    measures: [measure],
+    inconclusiveReasons,
+    expect: anything,
+  });
   return judgements.map(({ finding }) => {
     const inconclusive = whyInconclusive(measure, finding, { history, verdict });
     const excuse = hostDelayOf(measure, finding, history);
@@ -53,7 +58,7 @@ function whyInconclusive(
   if (finding.status === 'unknown') return finding.reason;
   // An observed safety violation counts even if the run is otherwise inconclusive.
   if (measure.kind === 'safety' && isSeen(finding)) return undefined;
-  const [reason] = verdict.doubts;
+  const [reason] = verdict.inconclusiveReasons;
   if (reason !== undefined) return reason;
   const caution = stallEffectOf(measure, finding, history);
   return caution.kind === 'doubtful' ? caution.because : undefined;

@@ -14,7 +14,7 @@ export interface TrialResult {
   readonly judgements: readonly TrialJudgement[];
 }
 
-export interface TrialJudgement extends Pick<Judgement, 'expectation' | 'verdict' | 'asTrial'> {
+export interface TrialJudgement extends Pick<Judgement, 'assertion' | 'verdict' | 'asTrial'> {
   readonly unit: Measure['unit'];
   /** Its evidence is left out. */
   readonly finding: Finding;
@@ -33,8 +33,8 @@ export function trialResultOf({
     ...(verdict.damage !== undefined && { damage: verdict.damage }),
     setUp: createHash('sha256').update(setUp).digest('hex').slice(0, 16),
     judgements: verdict.judgements.map(
-      ({ expectation, measure, finding, verdict: kind, asTrial }) => ({
-        expectation,
+      ({ assertion, measure, finding, verdict: kind, asTrial }) => ({
+        assertion,
         unit: measure.unit,
         verdict: kind,
         finding: { ...finding, evidence: [] },

@@ -90,7 +90,7 @@ export function attachedMachine(options: AttachedMachineOptions): BorrowedMachin
     },
     services,
     network,
-    vantage: network?.vantage ?? nowhere(name),
+    observer: network?.observer ?? nowhere(name),
     join: async () => {
       for (const service of services) await service.state();
       listening = (await network?.listening()) ?? [];

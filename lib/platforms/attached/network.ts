@@ -26,7 +26,7 @@ export interface AttachedNetworkOptions {
 
 /** Controls the network of an attached container, through an agent in a helper container. */
 export interface AttachedNetwork extends MachineNetwork {
-  readonly vantage: NetworkObserver;
+  readonly observer: NetworkObserver;
   /** Removes all rules. */
   leave(): Promise<void>;
   /**
@@ -130,7 +130,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
       }),
     hasRule: (name) => inTurn(async () => (await joinIfItRuns())?.network.hasRule(name) ?? false),
     longestDelayMs: () => joined?.network.longestDelayMs() ?? 0,
-    vantage: attachedObserver(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
+    observer: attachedObserver(machine, book, async () => (await inTurn(joinIfItRuns))?.agent),
     lives: (now) => {
       if (now === life) return;
       life = now;

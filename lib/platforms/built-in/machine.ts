@@ -104,7 +104,7 @@ export async function dockerMachine(
       }),
     },
     names: options.nameServers?.namesOf(self.name),
-    vantage: {
+    observer: {
       ...agentObserver(self.name, self.address, agent),
       // A replaced machine may have a new address.
       send: (to, datagrams) => agentObserver(self.name, self.address, agent).send(to, datagrams),

@@ -99,12 +99,12 @@ test('a machine reaches its peers, and nothing beyond its own network', async ()
 test('CPU time is reported under the name of the service that used it', async () => {
   vitals();
   await node.exec(['timeout', '2', 'sh', '-c', 'while :; do :; done']);
-  const { processors } = vitals();
+  const { cpuUse } = vitals();
   const [busy = 0, idle = 0] = ['galera-3', 'galera-2'].map(
-    (machine) => processors?.servicesPercent[`${machine}/mariadb`],
+    (machine) => cpuUse?.servicesPercent[`${machine}/mariadb`],
   );
   expect(busy).toBeGreaterThan(idle + 5);
-  expect(processors?.busyPercent).toBeGreaterThan(busy);
+  expect(cpuUse?.busyPercent).toBeGreaterThan(busy);
 });
 
 test('the output of a service is captured line by line, with the name of the service', () => {

@@ -21,11 +21,13 @@ const killed = kill({ downFor: 5_000 });
 const { header } = (await runInMemory()).history;
 
 test.for(faultsAndSteps)('the console says why $kind is not proven, and what to do', ({ kind }) => {
-  const proofs = [{ claim: 'it works', vantage: 'Docker', observed: 'no change', holds: false }];
+  const proofs = [
+    { statement: 'it works', observedFrom: 'Docker', observed: 'no change', holds: false },
+  ];
   const history = historyOf(header, [
     {
       t: 1,
-      type: 'blow',
+      type: 'injection',
       index: 0,
       fault: kind,
       settings: {},
@@ -57,8 +59,8 @@ async function overrunIn(...schedule: readonly Injection[]): Promise<string> {
   const { history } = await runInMemory({ schedule });
   const range = { minMs: 0, maxMs: 10 };
   const parts = [{ ...range, phase: 'noticed' as const, knob: 'timeout', settings: [] }];
-  const foretold = [{ ...range, blow: schedule.length - 1, workload: 'set', parts }];
-  return consoleOf({ ...history, header: { ...history.header, foretold } });
+  const predicted = [{ ...range, faultIndex: schedule.length - 1, workload: 'set', parts }];
+  return consoleOf({ ...history, header: { ...history.header, predicted } });
 }
 
 test('an outage during another fault is not compared with its prediction', async () => {

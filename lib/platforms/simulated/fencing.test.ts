@@ -68,7 +68,9 @@ test('fencing is proven before it is confirmed, is counted, and is not an inject
 });
 
 test('a switch that fails to cut the power reports that, and the verdict is unknown', async () => {
-  const { verdict, answers } = await fencedDuring(none({ lasts }), { dials: { harms: 'ignored' } });
+  const { verdict, answers } = await fencedDuring(none({ lasts }), {
+    dials: { faults: 'ignored' },
+  });
   expect(answers).toEqual([false]);
   expect(verdict.kind).toBe('unknown');
   expect(verdict.because).toContain('switching toy-1 off not proven');
@@ -97,5 +99,5 @@ test.each([
   powerCycle({ offFor: lasts }),
 ])('$kind is proven healed even if its machine is still fenced by then', async (fault) => {
   const { verdict, answers } = await fencedDuring(fault, { rebootMs: seconds(30) });
-  expect([answers, verdict.doubts]).toEqual([[true], []]);
+  expect([answers, verdict.inconclusiveReasons]).toEqual([[true], []]);
 });

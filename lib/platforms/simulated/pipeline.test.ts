@@ -49,7 +49,7 @@ const failedMeasures = ({ judgements }: Awaited<ReturnType<typeof runInMemory>>[
 
 test('a healthy cluster that loses its primary passes', async () => {
   const { verdict } = await runInMemory();
-  expect(verdict).toMatchObject({ kind: 'pass', doubts: [] });
+  expect(verdict).toMatchObject({ kind: 'pass', inconclusiveReasons: [] });
 });
 
 test.each([
@@ -90,7 +90,7 @@ test('a healthy cluster is read while it is written, and no read is stale or los
   expect(
     [...history.events.operations('set')].filter(({ f }) => f === 'read').length,
   ).toBeGreaterThan(2);
-  expect(verdict).toMatchObject({ kind: 'pass', doubts: [] });
+  expect(verdict).toMatchObject({ kind: 'pass', inconclusiveReasons: [] });
 });
 
 test.each<[ToySettings['reads'], string[]]>([
@@ -127,7 +127,8 @@ test.each([
       schedule: [at(seconds(1), fault, role('primary'))],
     });
     expect(verdict.kind).toBe(kind);
-    if (kind === 'unknown') expect(verdict.doubts.join()).toMatch('toyd keeps its data there');
+    if (kind === 'unknown')
+      expect(verdict.inconclusiveReasons.join()).toMatch('toyd keeps its data there');
   },
 );
 
@@ -138,7 +139,7 @@ test('a fault scheduled after recovery is injected once the previous one has no 
       afterRecovery(kill({ downFor: seconds(5) }), role('primary')),
     ],
   });
-  expect(verdict).toMatchObject({ kind: 'pass', doubts: [] });
+  expect(verdict).toMatchObject({ kind: 'pass', inconclusiveReasons: [] });
   const [healed] = history.events.of('healed');
   const second = history.events.of('injected')[1];
   const full = history.events
@@ -160,11 +161,11 @@ test('faults after a recovery that never happens are not injected, and each is r
     ],
     dials: { recovery: 'never' },
   });
-  expect(history.events.of('blow')).toHaveLength(1);
+  expect(history.events.of('injection')).toHaveLength(1);
   expect(verdict.kind).not.toBe('pass');
-  const withheld = verdict.doubts.filter((reason) => reason.includes('not injected'));
+  const withheld = verdict.inconclusiveReasons.filter((reason) => reason.includes('not injected'));
   expect(withheld.map((reason) => reason.slice(0, 7))).toEqual(['fault 2', 'fault 3']);
-  expect(verdict.doubts).toHaveLength(2);
+  expect(verdict.inconclusiveReasons).toHaveLength(2);
 });
 
 test('a cluster that never becomes steady is given up without a restart or a final read', async () => {
@@ -174,7 +175,7 @@ test('a cluster that never becomes steady is given up without a restart or a fin
   expect(history.events.of('phase').map(({ phase }) => phase)).toEqual(['form', 'steady']);
   expect(history.events.of('final-read')).toEqual([]);
   expect(verdict.kind).toBe('unknown');
-  expect(verdict.doubts).toEqual([
+  expect(verdict.inconclusiveReasons).toEqual([
     expect.stringMatching(
       /^the cluster was not steady before the fault: not healthy for 3.00 s within 30 s; last/,
     ),
@@ -189,7 +190,7 @@ test('a cluster that keeps improving gets more time, and then a verdict', async 
   const { verdict, history } = await runInMemory({ dials: { start: 'warms-up' } });
   const at = (name: string) => history.events.of('phase').find(({ phase }) => phase === name)?.t;
   expect((at('chaos') ?? 0) - (at('steady') ?? 0)).toBeGreaterThan(seconds(30));
-  expect(verdict).toMatchObject({ kind: 'pass', doubts: [] });
+  expect(verdict).toMatchObject({ kind: 'pass', inconclusiveReasons: [] });
 });
 
 test('the control, fault none, causes no downtime', async () => {
@@ -313,7 +314,7 @@ test('every kind of fault is tested here', () => {
 
 const reasonsAbout = async (injection: Injection, dials: Partial<ToySettings> = {}) => {
   const { verdict } = await runInMemory({ schedule: [injection], expect: [], dials });
-  return verdict.doubts;
+  return verdict.inconclusiveReasons;
 };
 
 test('the crash of a program that is not running there is not proven', async () => {
@@ -334,7 +335,7 @@ test.each(everyFault)(
   '%s is not proven if it has no effect, and the verdict is unknown',
   async (_, fault, target) => {
     const injection = at(seconds(1), fault, target);
-    const { verdict } = await runInMemory({ schedule: [injection], dials: { harms: 'ignored' } });
+    const { verdict } = await runInMemory({ schedule: [injection], dials: { faults: 'ignored' } });
     expect(verdict.kind).toBe('unknown');
     expect(verdict.because).toContain('injection not proven');
   },
@@ -368,7 +369,7 @@ test('a rolling fault hits every machine in turn, and each is healed before the 
     schedule: [at(seconds(1), kill({ downFor: seconds(4) }), rolling(all()))],
     expect: [],
   });
-  expect(verdict.doubts).toEqual([]);
+  expect(verdict.inconclusiveReasons).toEqual([]);
   const steps = [...history.events].flatMap((event) =>
     event.type === 'injected' || event.type === 'healed' ? [[event.type, event.step]] : [],
   );
@@ -405,7 +406,7 @@ test('a fault whose target role no machine has is not injected', async () => {
       at(seconds(3), kill({ downFor: seconds(1) }), role('primary'), { jitterMs: 0 }),
     ],
   });
-  expect(verdict.doubts.join()).toContain('it did not happen');
+  expect(verdict.inconclusiveReasons.join()).toContain('it did not happen');
 });
 
 test('every fault is journalled before it is injected, and removed when it is healed', async () => {

@@ -11,7 +11,7 @@ import { runInMemory } from './run-in-memory.ts';
 
 /** A system whose final restart rebuilds the replicas. They hold these rows until then. */
 function rebuilding(toy: System, rows: readonly number[]): System {
-  const { set } = toy.vocabularies;
+  const { set } = toy.dataModels;
   return {
     ...toy,
     form: async (machines, options) => {
@@ -19,7 +19,7 @@ function rebuilding(toy: System, rows: readonly number[]): System {
       for (const machine of machines.slice(1))
         await options.beforeRebuild?.(machine, 'from a copy');
     },
-    vocabularies: set ? { set: { ...set, readAsItIs: async () => rows } } : {},
+    dataModels: set ? { set: { ...set, readAsItIs: async () => rows } } : {},
   };
 }
 

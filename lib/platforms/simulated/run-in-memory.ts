@@ -128,5 +128,8 @@ export async function runInMemory({
     }),
   );
   const history = historyOf(header, events);
-  return { history, verdict: judge({ history, measures, doubts: inconclusiveReasonsOf(history) }) };
+  return {
+    history,
+    verdict: judge({ history, measures, inconclusiveReasons: inconclusiveReasonsOf(history) }),
+  };
 }

@@ -47,7 +47,7 @@ test.each(restarting)('a cluster that exits after $kind fails by its RTO', async
     schedule: [at(0, fault, all())],
     expect: [inTime, nothingLost],
   });
-  expect(verdict).toMatchObject({ kind: 'fail', doubts: [] });
+  expect(verdict).toMatchObject({ kind: 'fail', inconclusiveReasons: [] });
   expect(verdictsOf(verdict)).toEqual(['rto.all fail', 'lost-writes unknown', 'nodes-down fail']);
   expect(verdict.because).toMatch(/^rto.all .*; down: toy-1\/toyd since .*toy-2.*toy-3/);
 });
@@ -59,7 +59,7 @@ test('nodes that hang at their start are named, with the time of the fault and t
     schedule: [killAll],
     expect: [inTime],
   });
-  expect(verdict).toMatchObject({ kind: 'fail', doubts: [] });
+  expect(verdict).toMatchObject({ kind: 'fail', inconclusiveReasons: [] });
   const killedAt = history.events.of('injected')[0]?.t ?? Number.NaN;
   expect(downNodesIn(history)).toMatchObject(
     ['toy-1', 'toy-2', 'toy-3'].map((name) => ({
@@ -118,7 +118,7 @@ test.each<[string, Injection]>([
     schedule: [killAll, later],
     expect: [ofFault(1, inTime)],
   });
-  expect(verdict.doubts).not.toEqual([]);
+  expect(verdict.inconclusiveReasons).not.toEqual([]);
   expect(verdictsOf(verdict)).toEqual(['rto.all fail', 'nodes-down fail']);
 });
 
@@ -135,7 +135,7 @@ test.each([
     expect: [],
     schedule: [at(0, fault, machine(3)), at(seconds(3), restart(), machine(3))],
   });
-  expect(verdict).toMatchObject({ kind: 'fail', doubts: [] });
+  expect(verdict).toMatchObject({ kind: 'fail', inconclusiveReasons: [] });
 });
 
 test.each(restarting.filter(({ kind }) => kind !== 'disk-read-only'))(
@@ -148,7 +148,7 @@ test.each(restarting.filter(({ kind }) => kind !== 'disk-read-only'))(
       expect: [inTime],
     });
     expect(verdict.kind).toBe('unknown');
-    expect(verdict.doubts.join()).toContain('healing not proven');
+    expect(verdict.inconclusiveReasons.join()).toContain('healing not proven');
   },
 );
 

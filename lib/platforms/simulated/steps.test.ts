@@ -30,7 +30,7 @@ test('each step of a runbook begins when the previous one has ended, and its out
     ],
     expect: [nothingLost],
   });
-  expect(run.verdict).toMatchObject({ kind: 'pass', doubts: [] });
+  expect(run.verdict).toMatchObject({ kind: 'pass', inconclusiveReasons: [] });
   const [stop = 0, command = 0, start = 0] = run.history.events.of('injected').map(({ t }) => t);
   expect([command - stop, start - command].map(Math.round)).toEqual([0, 5_000]);
   expect(resultsOf(run)[1]).toEqual({
@@ -67,7 +67,7 @@ test.each([
   });
   expect([run.verdict.kind, failedMeasures(run)]).toEqual(['fail', ['failed-steps']]);
   expect(resultsOf(run).map(({ failure }) => failure)).toEqual([expect.stringContaining(words)]);
-  expect(run.verdict.doubts).toEqual([
+  expect(run.verdict.inconclusiveReasons).toEqual([
     'step 2 was skipped, because step 1 did not succeed',
     'fault 3 was skipped, because step 1 did not succeed',
   ]);
@@ -109,7 +109,7 @@ test('an outage is attributed to the step that caused it, and never to a wait', 
     expect: [rto.all.atMost(0)],
   });
   const found = run.verdict.judgements.map(({ finding, verdict }) => [
-    finding.subject.blow,
+    finding.subject.faultIndex,
     verdict,
   ]);
   expect(found).toEqual([
@@ -136,7 +136,7 @@ test('a service that is left stopped on purpose is not down, but its data is unk
     expect: [noPhantoms],
   });
   expect(run.history.events.of('phase').at(-1)?.down).toEqual([]);
-  expect(run.verdict).toMatchObject({ kind: 'unknown', doubts: [] });
+  expect(run.verdict).toMatchObject({ kind: 'unknown', inconclusiveReasons: [] });
 });
 
 test('setup steps run before the load, and are no faults', async () => {
@@ -160,7 +160,7 @@ test('a password in a command is in no event', async () => {
   const { history } = await runInMemory({ schedule: [at(0, exec({ command }), machine(1))] });
   const recorded = JSON.stringify([
     history.header,
-    history.events.of('blow'),
+    history.events.of('injection'),
     history.events.of('healed'),
   ]);
   expect(recorded).toContain('mariadb -p***');
@@ -172,5 +172,5 @@ test('a short last step is observed for long enough to show that it caused no ou
     schedule: [at(seconds(1), exit(0), machine(3))],
     expect: [rto.all.atMost(0)],
   });
-  expect(run.verdict).toMatchObject({ kind: 'pass', doubts: [] });
+  expect(run.verdict).toMatchObject({ kind: 'pass', inconclusiveReasons: [] });
 });

@@ -27,25 +27,25 @@ async function aimed(afterMs: number, ...sources: TickSource[]) {
       },
     ],
   });
-  return { verdict, harm: history.events.of('injected')[0] };
+  return { verdict, injected: history.events.of('injected')[0] };
 }
 
 test.each([100, 850])(
   'a fault is injected %i ms after a tick, and the history records that',
   async (afterMs) => {
-    const { verdict, harm } = await aimed(afterMs, every(1_000));
-    const truthMs = (Number(harm?.t) - 137) % 1_000;
+    const { verdict, injected } = await aimed(afterMs, every(1_000));
+    const truthMs = (Number(injected?.t) - 137) % 1_000;
     expect(verdict.kind).toBe('pass');
     expect(Math.abs(truthMs - afterMs)).toBeLessThan(20);
-    expect(Math.abs(Number(harm?.sinceTick?.ms) - truthMs)).toBeLessThanOrEqual(
-      Number(harm?.sinceTick?.resolutionMs),
+    expect(Math.abs(Number(injected?.sinceTick?.ms) - truthMs)).toBeLessThanOrEqual(
+      Number(injected?.sinceTick?.resolutionMs),
     );
   },
 );
 
 test('with several machines, the latest tick counts', async () => {
-  const { harm } = await aimed(700, every(1_000), every(1_000, 637));
-  expect(Math.abs(Number(harm?.sinceTick?.ms) - 200)).toBeLessThan(20);
+  const { injected } = await aimed(700, every(1_000), every(1_000, 637));
+  expect(Math.abs(Number(injected?.sinceTick?.ms) - 200)).toBeLessThan(20);
 });
 
 test.each([
@@ -53,7 +53,7 @@ test.each([
   ['all the time', every(10)],
   ['at another rate', every(400)],
 ])('if the timer ticks %s, no time is reported and the run does not pass', async (_, source) => {
-  const { verdict, harm } = await aimed(100, source);
-  expect([verdict.kind, harm?.sinceTick]).toEqual(['unknown', undefined]);
+  const { verdict, injected } = await aimed(100, source);
+  expect([verdict.kind, injected?.sinceTick]).toEqual(['unknown', undefined]);
   expect(verdict.because).toContain('a flush was not seen every 1.00 s');
 });

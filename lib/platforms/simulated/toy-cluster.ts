@@ -34,7 +34,7 @@ export interface ToySettings {
   /** `elsewhere` stores data outside the machine's disk, so disk faults do not affect it. */
   readonly data: 'on-disk' | 'elsewhere';
   /** `ignored` makes every fault a no-op. */
-  readonly harms: 'done' | 'ignored';
+  readonly faults: 'done' | 'ignored';
 }
 
 export const healthySettings: ToySettings = {
@@ -50,7 +50,7 @@ export const healthySettings: ToySettings = {
   stops: 'when-asked',
   restarts: 'sound',
   data: 'on-disk',
-  harms: 'done',
+  faults: 'done',
 };
 
 export interface ToyNode {

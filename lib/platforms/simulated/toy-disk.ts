@@ -13,7 +13,7 @@ export interface ToyDisk extends MachineDisk {
   remount(): void;
 }
 
-export function toyDisk(harms: 'done' | 'ignored'): ToyDisk {
+export function toyDisk(faults: 'done' | 'ignored'): ToyDisk {
   let dials: DiskBehaviour = workingDisk;
   let hasData = true;
   let full = false;
@@ -33,22 +33,22 @@ export function toyDisk(harms: 'done' | 'ignored'): ToyDisk {
       volumes: ['data'],
       exists: async () => hasData,
       erase: async () => {
-        if (harms === 'done') hasData = false;
+        if (faults === 'done') hasData = false;
       },
       moveTo: async () => undefined,
     },
     sync: async () => undefined,
     turn: async (wanted) => {
-      if (harms === 'done') dials = wanted;
+      if (faults === 'done') dials = wanted;
     },
     fill: async () => {
-      full = harms === 'done';
+      full = faults === 'done';
     },
     drain: async () => {
       full = false;
     },
     failFileSystem: async () => {
-      readOnly = harms === 'done';
+      readOnly = faults === 'done';
     },
     tryWrite: ({ kib = 4 } = {}) => tryWrites({ kib, writes: 1 }),
     tryWrites,

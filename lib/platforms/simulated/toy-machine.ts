@@ -17,26 +17,26 @@ export interface ToyMachineOptions {
   readonly clock: Clock;
   readonly air: ToyNetwork;
   /** `ignored` makes every fault a no-op. */
-  readonly harms: 'done' | 'ignored';
+  readonly faults: 'done' | 'ignored';
 }
 
 /** A simulated machine around a toy node. It supports every fault. */
-export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptions): Machine {
-  const network = air.networkOf(node.name, harms);
-  const disk = toyDisk(harms);
+export function toyMachine({ node, cluster, clock, air, faults }: ToyMachineOptions): Machine {
+  const network = air.networkOf(node.name, faults);
+  const disk = toyDisk(faults);
   const clockOf = toyClock(clock);
   let powered = true;
   let runsWithPower = false;
   let identity: Identity = { id: node.name, hostname: node.name, address: '10.0.0.1' };
   const off = (end: (node: ToyNode) => void) => async () => {
-    if (harms === 'done') {
+    if (faults === 'done') {
       powered = false;
       runsWithPower ||= node.running || node.hangs;
       if (node.running || node.hangs) end(node);
     }
     return network.impose(POWER, { kind: 'silence' });
   };
-  const service = toyService({ node, cluster, clock, air, harms }, clockOf);
+  const service = toyService({ node, cluster, clock, air, faults }, clockOf);
   const start = async () => {
     if (powered) await service.start();
     else runsWithPower = true;
@@ -48,7 +48,7 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
     network,
     interfaces: network,
     disk,
-    vantage: air.vantageOf(node.name),
+    observer: air.observerOf(node.name),
     power: {
       cut: async () => ({
         ...(await off((one) => cluster.kill(one))()),
@@ -64,7 +64,7 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
         runsWithPower = false;
       },
     },
-    names: toyNames(() => identity.address, harms, clock),
+    names: toyNames(() => identity.address, faults, clock),
     identity: async () => identity,
     replace: async ({ hostname = identity.hostname, address }) => {
       const same = address === 'same';
@@ -77,10 +77,17 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
     missingData: async () =>
       cluster.dials.data === 'on-disk'
         ? []
-        : [{ claim: 'toyd keeps its data there', vantage: 'disk', observed: 'none', holds: false }],
+        : [
+            {
+              statement: 'toyd keeps its data there',
+              observedFrom: 'disk',
+              observed: 'none',
+              holds: false,
+            },
+          ],
     clock: {
       skew: async (skew) => {
-        if (harms === 'done') clockOf.set(skew);
+        if (faults === 'done') clockOf.set(skew);
         return { at: clock.now(), uncertaintyMs: 0 };
       },
     },
@@ -89,13 +96,13 @@ export function toyMachine({ node, cluster, clock, air, harms }: ToyMachineOptio
 
 function toyNames(
   address: () => string,
-  harms: ToyMachineOptions['harms'],
+  faults: ToyMachineOptions['faults'],
   clock: Clock,
 ): MachineNames {
   let failure: DnsFailure | undefined;
   return {
     fail: async (_, how) => {
-      if (harms === 'done') failure = how;
+      if (faults === 'done') failure = how;
       return { at: clock.now(), uncertaintyMs: 0 };
     },
     restore: async () => {
@@ -127,14 +134,14 @@ function toyClock(clock: Clock): ToyClock {
 }
 
 function toyService(
-  { node, cluster, clock, air, harms }: ToyMachineOptions,
+  { node, cluster, clock, air, faults }: ToyMachineOptions,
   { wallTime }: ToyClock,
 ): Service {
   let limits: Limits = {};
   let pausedAt: number | undefined;
   const port = 1;
   const ifDone = (inject: () => void) => async () => {
-    if (harms === 'done') inject();
+    if (faults === 'done') inject();
   };
   const inProcess = <Answer>(answer: Answer): Answer => {
     if (node.running || node.hangs) return answer;
@@ -162,7 +169,7 @@ function toyService(
     },
     limits: {
       set: async (wanted) => {
-        if (harms === 'done') limits = wanted;
+        if (faults === 'done') limits = wanted;
       },
       memoryMiB: async () => inProcess(limits.memoryMiB),
       cpuShare: async () => inProcess(Math.min(1, limits.cpus ?? CPUS)),
@@ -177,7 +184,7 @@ function toyService(
     lastLines: async () => node.lines,
     // The scripts of `crash` pass their name. Every other command is a query for the time.
     exec: async ([, , , script, program]) => {
-      if (script === 'kill' && harms === 'done') cluster.kill(node);
+      if (script === 'kill' && faults === 'done') cluster.kill(node);
       if (script === 'find')
         return { exitCode: 0, output: program === 'toyd' ? `${node.pid}\n` : '' };
       const time = { exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` };

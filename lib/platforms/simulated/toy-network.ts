@@ -34,13 +34,13 @@ export class ToyNetwork {
   }
 
   /** The network of one machine. With `ignored`, rules have no effect. */
-  networkOf(machine: string, harms: 'done' | 'ignored'): MachineNetwork & MachineInterfaces {
+  networkOf(machine: string, faults: 'done' | 'ignored'): MachineNetwork & MachineInterfaces {
     const rules = new Map<string, NetworkRule>();
     this.#rules.set(machine, rules);
     const now = async () => ({ at: this.#clock.now(), uncertaintyMs: 0 });
     return {
       impose: (name, rule) => {
-        if (harms === 'done') rules.set(name, rule);
+        if (faults === 'done') rules.set(name, rule);
         return now();
       },
       lift: (name) => {
@@ -56,7 +56,7 @@ export class ToyNetwork {
   }
 
   /** The network observer of this name. Its address is the name. */
-  vantageOf(name: string): NetworkObserver {
+  observerOf(name: string): NetworkObserver {
     return {
       name,
       address: name,

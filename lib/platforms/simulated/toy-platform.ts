@@ -15,8 +15,8 @@ export interface ToyPlatformOptions {
 /** A platform without Docker: simulated machines around a toy cluster. */
 export function toyPlatform({ cluster, clock, journal = noJournal }: ToyPlatformOptions): Platform {
   const air = new ToyNetwork(clock);
-  const { harms } = cluster.dials;
-  const machines = cluster.nodes.map((node) => toyMachine({ node, cluster, clock, air, harms }));
+  const { faults } = cluster.dials;
+  const machines = cluster.nodes.map((node) => toyMachine({ node, cluster, clock, air, faults }));
   return {
     clock,
     versions: { platform: 'memory' },
@@ -26,14 +26,14 @@ export function toyPlatform({ cluster, clock, journal = noJournal }: ToyPlatform
       cpuPressurePercent: null,
       computedMs: null,
       waitedMs: null,
-      processors: null,
+      cpuUse: null,
     }),
     diagnose: async () => undefined,
     provision: async (_, { onLog }) => {
       cluster.onLog = ({ name }, line) => onLog({ machine: name, service: 'toyd', line });
       return {
         machines,
-        clients: air.vantageOf(CLIENTS),
+        clients: air.observerOf(CLIENTS),
         journal,
         [Symbol.asyncDispose]: async () => undefined,
       };

@@ -35,7 +35,7 @@ export function toySystem(cluster: ToyCluster): System {
         detail: `${reachable} of ${seen.length} running, ${hasPrimary ? 'with a primary' : 'no primary'}`,
       };
     },
-    vocabularies: {
+    dataModels: {
       set: {
         prepare: async () => undefined,
         open: () => ({

@@ -16,7 +16,7 @@ async function watch(answer: (time: number) => Promise<ClusterStatus>, inconclus
   const view = viewCluster(ask, { clock: { now: () => time }, nodes: 3 });
   const seen = new Map();
   for (; time < 3_000; time += 100) {
-    if (time === inconclusiveAt) view.doubt();
+    if (time === inconclusiveAt) view.inconclusiveReason();
     seen.set(time, view.take());
     await nextTurn();
   }

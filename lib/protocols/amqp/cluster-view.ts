@@ -20,7 +20,7 @@ export interface ClusterView {
    */
   take(): ClusterStatus | undefined;
   /** Signals that something has changed. For one second, every `take` starts a refresh. */
-  doubt(): void;
+  inconclusiveReason(): void;
 }
 
 export function viewCluster(
@@ -47,7 +47,7 @@ export function viewCluster(
       if (!asking && !isCalm()) void next();
       return held && clock.now() - held.askedAt <= VALID_FOR_MS ? held.value : undefined;
     },
-    doubt: () => {
+    inconclusiveReason: () => {
       changedAt = clock.now();
     },
   };

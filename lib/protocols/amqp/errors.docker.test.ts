@@ -77,7 +77,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     client = kept.use(
       dataModel.open([second()], {
         clock: monotonicClock,
-        lane: 0,
+        clientIndex: 0,
         timeoutMs: TIMEOUT_MS,
         settings: {},
       }),

@@ -86,7 +86,7 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
     },
     redundancyWithoutLoad: (observations) =>
       'missing' in api ? allUp(observations) : clustered(observations),
-    vocabularies: { queue: queueOn(members, loginAt, options) },
+    dataModels: { queue: queueOn(members, loginAt, options) },
   };
 }
 
@@ -209,12 +209,12 @@ function queueOn(
         );
       }
     },
-    open: (machines, { clock, lane, timeoutMs, settings }) =>
+    open: (machines, { clock, clientIndex, timeoutMs, settings }) =>
       openFailoverClient({
         clock,
         timeoutMs,
         backOffMs: BACK_OFF_MS,
-        machines: rotated(servers, lane).map((server) => loginAt(server, firstOf(machines))),
+        machines: rotated(servers, clientIndex).map((server) => loginAt(server, firstOf(machines))),
         connect: ([endpoint, login], withinMs) =>
           openSession(endpoint, withinMs, Number(settings['kib'] ?? 0), login),
       }),

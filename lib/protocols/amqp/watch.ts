@@ -47,13 +47,13 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
         () => 'late' as const,
       );
       if (answer === 'late') {
-        cluster.doubt();
+        cluster.inconclusiveReason();
         return unreachable;
       }
       const { value: queue } = answer;
       const hasChanged = !isDeepStrictEqual(queue, before);
       before = queue;
-      if (hasChanged) cluster.doubt();
+      if (hasChanged) cluster.inconclusiveReason();
       const seen = cluster.take();
       const found = observationOf(machine, queue, seen);
       // A cluster status from before the queue changed does not show whether the node is isolated

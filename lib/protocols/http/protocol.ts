@@ -85,15 +85,15 @@ function httpSystem(members: Members, { user, password, vhost }: HttpOptions): P
     minPollIntervalMs: CONTAINER_POLL_MS,
     redundancy: allUp,
     roles: [],
-    vocabularies: {
+    dataModels: {
       requests: {
         prepare: async () => undefined,
-        open: (machines, { clock, lane, timeoutMs }) =>
+        open: (machines, { clock, clientIndex, timeoutMs }) =>
           openFailoverClient({
             clock,
             timeoutMs,
             backOffMs: BACK_OFF_MS,
-            machines: rotated(entries.length > 0 ? entries : nodes, lane),
+            machines: rotated(entries.length > 0 ? entries : nodes, clientIndex),
             connect: async (server, withinMs) => {
               const endpoint = endpointOf(server, firstOf(machines));
               return sessionOn(

@@ -46,7 +46,7 @@ afterAll(() => kept.disposeAsync());
 
 const dataModel = memcachedCache(memcachePool);
 const clientOf = (settings: WorkloadSettings = entries): Client =>
-  dataModel.open(servers, { clock: monotonicClock, lane: 0, timeoutMs: 1_000, settings });
+  dataModel.open(servers, { clock: monotonicClock, clientIndex: 0, timeoutMs: 1_000, settings });
 
 function server(number: 1 | 2): Machine {
   const found = servers[number - 1];

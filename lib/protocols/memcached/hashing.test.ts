@@ -33,11 +33,11 @@ test('without hosts, a key has no host', () => {
 
 /** The prediction in suites/memcached/basic.ts depends on this. */
 test('no client of the workload skips one of three hosts more than seven times in a row', () => {
-  const { lanes, operation } = cache();
+  const { lanes: clientCount, operation } = cache();
   const missed = (host: string, client: number): number => {
     let longest = 0;
     let run = 0;
-    for (let id = client; id < 1_000; id += lanes) {
+    for (let id = client; id < 1_000; id += clientCount) {
       const { value } = operation(id);
       const key = Array.isArray(value) ? value[0] : 'none';
       run = hostOf(`token/${key}`, hosts) === host ? 0 : run + 1;
@@ -45,7 +45,7 @@ test('no client of the workload skips one of three hosts more than seven times i
     }
     return longest;
   };
-  const clients = Array.from({ length: lanes }, (_, client) => client);
+  const clients = Array.from({ length: clientCount }, (_, client) => client);
   const runs = hosts.flatMap((host) => clients.map((client) => missed(host, client)));
   expect(Math.max(...runs)).toBe(7);
 });

@@ -64,7 +64,7 @@ function memcachedSystem({ nodes, entries, endpointOf }: Members): ProtocolSyste
     watch: (machine) => watchMemcached(endpointOf(serverOn(nodes, machine), machine)),
     redundancy: memcachedRedundancy,
     roles: [],
-    vocabularies: {
+    dataModels: {
       cache: memcachedCache(hashClient, (machines) =>
         (entries.length > 0 ? entries : nodes).map((server) =>
           endpointOf(server, firstOf(machines)),

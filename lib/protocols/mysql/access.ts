@@ -62,10 +62,10 @@ export interface SqlClientOptions extends ClientOptions {
 /** Opens a client. Each client prefers a different host, so that all of them receive writes. */
 export function openSqlClient(
   hosts: readonly Host[],
-  { clock, lane, timeoutMs }: WorkloadClientOptions,
+  { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
   options: SqlClientOptions,
 ): Client {
-  const first = lane % hosts.length;
+  const first = clientIndex % hosts.length;
   return openFailoverClient<Host>({
     clock,
     timeoutMs,

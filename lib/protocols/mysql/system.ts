@@ -58,7 +58,7 @@ export function mysqlSystem(members: Members, options: MysqlOptions): ProtocolSy
         async (sql) => view.observe(machine.name, await fetchSqlStatus(sql)),
       ),
     redundancy: view.redundancy,
-    vocabularies: sqlDataModels(access),
+    dataModels: sqlDataModels(access),
   };
 }
 
@@ -141,12 +141,12 @@ function sqlAccess({ name, nodes, entries }: Members, account: Account): SqlAcce
     return serverOn(nodes, inRun);
   };
   return {
-    open: (machines, { clock, lane, timeoutMs }, client) =>
+    open: (machines, { clock, clientIndex, timeoutMs }, client) =>
       openFailoverClient({
         clock,
         timeoutMs,
         backOffMs: BACK_OFF_MS,
-        machines: rotated(entries.length > 0 ? entries : nodes, lane),
+        machines: rotated(entries.length > 0 ? entries : nodes, clientIndex),
         connect: async (server, withinMs) => {
           const sql = await account.connect(server, firstOf(machines), withinMs);
           const session = async () => {

@@ -127,7 +127,7 @@ async function configured<T>(
   return await attempt();
 }
 
-const client = { clock: monotonicClock, lane: 0, timeoutMs: 2_000, settings: {} };
+const client = { clock: monotonicClock, clientIndex: 0, timeoutMs: 2_000, settings: {} };
 const setOf = (machine: Machine): Client => redisSet(redisAccess('direct')).open([machine], client);
 const registerOf = (machine: Machine): Client =>
   redisRegister(redisAccess('direct')).open([machine], client);

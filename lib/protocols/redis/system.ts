@@ -97,7 +97,7 @@ export function redisSystem(members: Members, options: RedisOptions): ProtocolSy
     },
     redundancy: (observations) =>
       isInfoHidden ? allUp(observations) : redisRedundancy(observations),
-    vocabularies: { set: explained(redisSet(access)), register: explained(redisRegister(access)) },
+    dataModels: { set: explained(redisSet(access)), register: explained(redisRegister(access)) },
   };
 }
 
@@ -165,12 +165,12 @@ function redisAccess(
   };
   const servers = [entries, sentinels].find(({ length }) => length > 0) ?? nodes;
   return {
-    open: (machines, { clock, lane, timeoutMs }, execute) =>
+    open: (machines, { clock, clientIndex, timeoutMs }, execute) =>
       openFailoverClient({
         clock,
         timeoutMs,
         backOffMs: BACK_OFF_MS,
-        machines: rotated(servers, lane),
+        machines: rotated(servers, clientIndex),
         connect: async (asked, withinMs) => {
           const inRun = firstOf(machines);
           const server = servers === sentinels ? await primaryBy(asked, inRun) : asked;

@@ -18,8 +18,8 @@ export function assertionsTable(report: Report, mark: (kind: VerdictKind) => str
     wordWrap: true,
     colWidths: [11, 17, subjectWidth, 52 - subjectWidth, 18],
   });
-  for (const { measure, finding, expectation, verdict } of judgements) {
-    const { atMost } = expectation;
+  for (const { measure, finding, assertion, verdict } of judgements) {
+    const { atMost } = assertion;
     const limit = atMost === 0 ? 'none allowed' : formatValue(measure, atMost);
     table.push([mark(verdict), ...findingCells(measure, finding, report.history), limit]);
   }

@@ -22,7 +22,7 @@ function run(fault: string): Report {
   const history = literalHistory(
     [
       ...probeEvents(probes),
-      { ...entry, t: 999, type: 'blow', index: 0, machines: ['toy-2'] },
+      { ...entry, t: 999, type: 'injection', index: 0, machines: ['toy-2'] },
       faultAt(1_000),
     ],
     {
@@ -30,7 +30,10 @@ function run(fault: string): Report {
       expect: [{ measure: 'rto.all', atMost: 500 }],
     },
   );
-  return { ...reportOf(history, measures), verdict: judge({ history, measures, doubts: [] }) };
+  return {
+    ...reportOf(history, measures),
+    verdict: judge({ history, measures, inconclusiveReasons: [] }),
+  };
 }
 
 test('a step is not called a fault', () => {

@@ -34,6 +34,6 @@ test('a recovery that never came is worse than any number', async () => {
 });
 
 test('the values of an inconclusive run are marked', async () => {
-  const matrix = matrixReport([await resultsOf({ harms: 'ignored' })]);
+  const matrix = matrixReport([await resultsOf({ faults: 'ignored' })]);
   expect(matrix).toMatch(/\? 1 unknown +│ toy-kill .*\(inconclusive\)/);
 });

@@ -56,6 +56,6 @@ function worstCell(runs: readonly Results[], name: string): string {
   const worst = worstOf(found.filter(({ notApplicable }) => notApplicable === undefined));
   if (worst === undefined) return '';
   if (worst.status === 'unknown') return 'unknown';
-  const isInconclusive = runs.some(({ doubts }) => doubts.length > 0);
+  const isInconclusive = runs.some(({ inconclusiveReasons }) => inconclusiveReasons.length > 0);
   return `${formatFinding(worst, worst)}${isInconclusive ? ' (inconclusive)' : ''}`;
 }

@@ -62,7 +62,7 @@ test('a failure is followed by its evidence', async () => {
 });
 
 test('an inconclusive run lists its reasons, and no service passes', async () => {
-  const text = await consoleOf({ harms: 'ignored' });
+  const text = await consoleOf({ faults: 'ignored' });
   expect(text).toMatch(/^\? unknown: fault 1/);
   expect(text).toContain('inconclusive: ');
   expect(text).not.toContain('✓');

@@ -44,7 +44,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
   // If no fault was injected, every row would repeat that and hide the reason.
   const hasResults = wasJudged && (verdict.kind !== 'unknown' || !endedUnsteady(report));
   const inconclusive = wasJudged
-    ? verdict.doubts.filter((one) => !verdict.because.startsWith(one))
+    ? verdict.inconclusiveReasons.filter((one) => !verdict.because.startsWith(one))
     : [];
   return [
     `${mark(verdict.kind)}: ${verdict.because}`,

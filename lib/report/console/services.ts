@@ -48,7 +48,7 @@ const NONE = '–';
 /** Covers every assertion of the service, so that a row never passes beside a failure. */
 function verdictOf(report: Report, row: ServiceRow): VerdictKind | undefined {
   const verdicts = judgementsOf(report, row).map(({ verdict }) => verdict);
-  if (report.verdict.doubts.length > 0) verdicts.push('unknown');
+  if (report.verdict.inconclusiveReasons.length > 0) verdicts.push('unknown');
   return (['fail', 'unknown', 'pass'] as const).find((kind) => verdicts.includes(kind));
 }
 

@@ -22,14 +22,14 @@ function trial(downMs: number, endsAt = 20_000) {
   const steady = { t: 0, type: 'steadiness', steady: true, detail: '' } as const;
   const injection = {
     t: 900,
-    type: 'blow' as const,
+    type: 'injection' as const,
     index: 0,
     fault: 'kill',
     settings: {},
     target: 'machine 1',
     machines: ['a'],
   } satisfies HistoryEvent;
-  const proofs = [{ claim: 'a lives', vantage: 'b', observed: 'it does', holds: true }];
+  const proofs = [{ statement: 'a lives', observedFrom: 'b', observed: 'it does', holds: true }];
   const healed: HistoryEvent = { t: 2_000, type: 'healed', index: 0, proofs };
   const end = { t: 30_000, type: 'end', outcome: 'complete' } as const;
   const events: readonly HistoryEvent[] = [

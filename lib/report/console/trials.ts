@@ -65,7 +65,7 @@ export function trialsTable(results: readonly TrialResult[]): string {
 export function trialsRows(results: readonly TrialResult[]): readonly string[][] {
   const rows = Map.groupBy(
     results.flatMap(({ judgements }) => judgements),
-    ({ expectation: { measure, atMost, rate }, finding }) =>
+    ({ assertion: { measure, atMost, rate }, finding }) =>
       [measure, atMost, JSON.stringify(rate), formatSubject(finding.subject)].join('\n'),
   );
   return [...rows.values()].flatMap((all) => {
@@ -83,7 +83,7 @@ function rowOf(one: TrialJudgement, all: readonly TrialJudgement[]): string[] {
   const rate =
     decided.length === 0 ? 'unknown' : formatRateInterval(clopperPearson(violated, decided.length));
   const subject = formatSubject(one.finding.subject);
-  return [one.expectation.measure, subject, formatTrialSummary(summary, one), rate];
+  return [one.assertion.measure, subject, formatTrialSummary(summary, one), rate];
 }
 
 /**

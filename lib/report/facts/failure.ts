@@ -35,8 +35,8 @@ export function failureOf({ history, verdict }: Report): Failure | undefined {
 }
 
 /** Also if a slow host makes the verdict unknown. */
-const isExceeded = ({ verdict, asTrial = verdict, finding, expectation }: Judgement): boolean =>
-  asTrial === 'fail' || (asTrial === 'unknown' && amountOf(finding) > expectation.atMost);
+const isExceeded = ({ verdict, asTrial = verdict, finding, assertion }: Judgement): boolean =>
+  asTrial === 'fail' || (asTrial === 'unknown' && amountOf(finding) > assertion.atMost);
 
 const wasUnsteady = (history: History): boolean =>
   didNotForm(history) || history.events.of('steadiness').some(({ steady }) => !steady);

@@ -41,7 +41,7 @@ export interface FaultFacts {
  * Every scheduled fault in order, injected or not. A rolling fault has one entry for each machine.
  */
 export function faultsOf({ header, events }: History): readonly FaultFacts[] {
-  const all = [...events.of('blow'), ...events.of('injected'), ...events.of('healed')];
+  const all = [...events.of('injection'), ...events.of('injected'), ...events.of('healed')];
   return header.schedule.flatMap((planned, index) => {
     const own = all.filter((event) => event.index === index);
     const steps = own.length === 0 ? [undefined] : [...new Set(own.map(({ step }) => step))];
@@ -67,15 +67,15 @@ export const clusterNotes = (history: History): readonly string[] => [
 /** The notes on a run's cluster and on its faults, each once. */
 export const runNotes = (history: History): readonly string[] => [
   ...clusterNotes(history),
-  ...new Set(history.events.of('blow').flatMap(({ note }) => note ?? [])),
+  ...new Set(history.events.of('injection').flatMap(({ note }) => note ?? [])),
 ];
 
 function factsOf(
   { fault, target, settings, lastsMs }: History['header']['schedule'][number],
   { index, step }: Pick<FaultFacts, 'index' | 'step'>,
-  own: readonly (EventOf<'blow'> | EventOf<'injected'> | EventOf<'healed'>)[],
+  own: readonly (EventOf<'injection'> | EventOf<'injected'> | EventOf<'healed'>)[],
 ): FaultFacts {
-  const injection = own.find((event) => event.type === 'blow');
+  const injection = own.find((event) => event.type === 'injection');
   const injected = own.find((event) => event.type === 'injected');
   const healed = own.find((event) => event.type === 'healed');
   const machines = injection?.machines ?? [];

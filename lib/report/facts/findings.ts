@@ -16,9 +16,7 @@ export function limitOf(
   const own = verdict.judgements.filter(
     ({ measure, finding }) => measure.name === name && isDeepStrictEqual(finding.subject, subject),
   );
-  return own.length === 0
-    ? undefined
-    : Math.min(...own.map(({ expectation }) => expectation.atMost));
+  return own.length === 0 ? undefined : Math.min(...own.map(({ assertion }) => assertion.atMost));
 }
 
 /**

@@ -9,16 +9,16 @@ import type { Subject } from '../../core/verdict/measure.ts';
  */
 export function interferenceIn(
   { header, events }: History,
-  { blow, step }: Subject,
+  { faultIndex, step }: Subject,
   withinMs: number,
 ): string | undefined {
-  const own = events.of('injected').find((one) => one.index === blow && one.step === step);
+  const own = events.of('injected').find((one) => one.index === faultIndex && one.step === step);
   if (own === undefined) return undefined;
   const others = events
-    .of('blow')
+    .of('injection')
     .filter(
       ({ index, t, fault, machines }) =>
-        index !== blow &&
+        index !== faultIndex &&
         t < own.t + withinMs &&
         machines.length > 0 &&
         fault !== 'none' &&
@@ -48,5 +48,5 @@ export function interferenceIn(
     : undefined;
 }
 
-const nameOf = ({ fault, index }: EventOf<'blow'>): string =>
+const nameOf = ({ fault, index }: EventOf<'injection'>): string =>
   `${entryName(fault, index)} (${fault})`;

@@ -34,7 +34,7 @@ export function periodsOf(history: History, findings: readonly Finding[]): Perio
     events.of('phase').find(({ phase }) => phase === name)?.t;
   const chaos = startOf('chaos');
   if (chaos === undefined) return startUntil(events.endMs);
-  const faults = events.of('blow');
+  const faults = events.of('injection');
   const failedRestart = downNodesIn(history).some(({ after }) => after === 'restart');
   const searched = {
     from: faults[0]?.t ?? chaos,

@@ -17,7 +17,7 @@ import { phaseMetrics } from '../metrics/openmetrics.ts';
 import { resultsSchema } from '../results-schema.ts';
 
 const predicted: Predicted = {
-  blow: 0,
+  faultIndex: 0,
   workload: 'set',
   minMs: 2_000,
   maxMs: 3_000,
@@ -50,7 +50,7 @@ function report(noticedMs: number) {
     signs: [{ ends: 'noticed' as const, way: 'the election', holdsUp: ['toy'] }],
   };
   const events = [...probeEvents(probes), faultAt(1_000), log];
-  return reportOf(literalHistory(events, { foretold: [predicted] }), [rtoAll]);
+  return reportOf(literalHistory(events, { predicted: [predicted] }), [rtoAll]);
 }
 
 test('the terminal names the longest phase, and the configuration line that determines it', () => {
@@ -77,7 +77,7 @@ test('results.json has the same phases, and no time for one that was not observe
 });
 
 test('an inconclusive recovery time has no phases among the metrics', () => {
-  expect(report(2_000).verdict.doubts).not.toEqual([]);
+  expect(report(2_000).verdict.inconclusiveReasons).not.toEqual([]);
   expect(phaseMetrics(report(2_000)).samples).toEqual([]);
 });
 

@@ -44,10 +44,10 @@ export interface ReportedOutage extends SplitOutage {
 /** Every outage. One that exceeds its prediction is not compared with it if another fault or step interfered. */
 export const reportedOutages = (report: Report): readonly ReportedOutage[] =>
   outagePhases(report).map((outage) => {
-    const maxMs = outage.foretold?.maxMs ?? Number.POSITIVE_INFINITY;
+    const maxMs = outage.predicted?.maxMs ?? Number.POSITIVE_INFINITY;
     const interference =
       outage.outageMs > maxMs ? interferenceIn(report.history, outage.subject, maxMs) : undefined;
-    return interference === undefined ? outage : { ...outage, foretold: undefined, interference };
+    return interference === undefined ? outage : { ...outage, predicted: undefined, interference };
   });
 
 /**
@@ -55,7 +55,7 @@ export const reportedOutages = (report: Report): readonly ReportedOutage[] =>
  */
 export const explainedOutages = (report: Report): readonly ReportedOutage[] =>
   reportedOutages(report).filter(
-    ({ way, foretold, interference }) => (way ?? foretold ?? interference) !== undefined,
+    ({ way, predicted, interference }) => (way ?? predicted ?? interference) !== undefined,
   );
 
 export const seenPhases = ({ phases }: SplitOutage): readonly SeenPhase[] =>
@@ -84,15 +84,15 @@ export function partsOf(
   const seen = seenPhases(outage);
   const firstSeen = (part: RecordedPredictionPart) =>
     seen.find((one) => RANK[PART_OF[one.phase]] >= RANK[part.phase])?.phase;
-  return outage.foretold?.parts.filter((part) => firstSeen(part) === phase) ?? [];
+  return outage.predicted?.parts.filter((part) => firstSeen(part) === phase) ?? [];
 }
 
 /**
  * Whether the prediction describes another recovery path than the observed one. Its parts do not
  * apply then.
  */
-export const predictsOtherPath = ({ way, foretold }: SplitOutage): boolean =>
-  way !== undefined && foretold?.way !== undefined && way !== foretold.way;
+export const predictsOtherPath = ({ way, predicted }: SplitOutage): boolean =>
+  way !== undefined && predicted?.way !== undefined && way !== predicted.way;
 
 const RANK = { noticed: 0, decided: 1, 'clients back': 2 } as const;
 
@@ -142,17 +142,17 @@ export function mainCause(outage: ReportedOutage): string {
  * If an outage was longer than predicted: by how much, and which phase was the first to end late.
  */
 export function overrun(outage: SplitOutage): string | undefined {
-  const { foretold, outageMs, subject } = outage;
+  const { predicted, outageMs, subject } = outage;
   const seen = seenPhases(outage);
   const isLate = ({ phase, endsAtMs, resolutionMs }: SeenPhase) => {
-    const upTo = foretold?.parts.filter((part) => RANK[part.phase] <= RANK[PART_OF[phase]]) ?? [];
+    const upTo = predicted?.parts.filter((part) => RANK[part.phase] <= RANK[PART_OF[phase]]) ?? [];
     return endsAtMs - resolutionMs > sumOf(upTo, 'maxMs');
   };
   const [first, last] = [seen.find(isLate), seen.at(-1)];
-  if (foretold === undefined || first === undefined || last === undefined || !isLate(last)) {
+  if (predicted === undefined || first === undefined || last === undefined || !isLate(last)) {
     return undefined;
   }
-  return `${formatSubject(subject)} took ${formatMs(outageMs)}, but its configuration predicts ${rangeWords([foretold])}. The first late phase was ${PHASE_NAMES[first.phase]}, which ended ${formatMs(first.endsAtMs)} after the fault`;
+  return `${formatSubject(subject)} took ${formatMs(outageMs)}, but its configuration predicts ${rangeWords([predicted])}. The first late phase was ${PHASE_NAMES[first.phase]}, which ended ${formatMs(first.endsAtMs)} after the fault`;
 }
 
 /** `detection 5.02 s, election not seen, …`. */

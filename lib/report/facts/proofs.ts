@@ -47,7 +47,7 @@ function targets(history: History): readonly Line[] {
   return [
     ...[...Map.groupBy(busy, ({ system }) => system)].map(([system, aims]) => {
       const hits = aims.map(
-        ({ fault, machines }) => `${fault.blow.index + 1} (${machines.join(', ')})`,
+        ({ fault, machines }) => `${fault.injection.index + 1} (${machines.join(', ')})`,
       );
       return {
         shown: `${aims.length === 1 ? 'fault' : 'faults'} ${listed(hits)} hit a node that carried the load of ${system}`,
@@ -68,7 +68,8 @@ function durability(
   );
   if (!isAsserted) return [];
   const isCut = heldFaults(history).some(
-    (fault) => fault.blow.fault === 'power-cycle' && nodes.every((node) => affects(fault, node)),
+    (fault) =>
+      fault.injection.fault === 'power-cycle' && nodes.every((node) => affects(fault, node)),
   );
   return isCut
     ? [

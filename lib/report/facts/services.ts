@@ -52,7 +52,7 @@ export function failedDurations({ verdict }: Report, shown: readonly string[]): 
       (one) =>
         one.verdict === 'fail' &&
         one.measure.unit === 'ms' &&
-        one.finding.subject.blow !== undefined,
+        one.finding.subject.faultIndex !== undefined,
     )
     .map(({ measure }) => measure.name);
   return [...new Set(names)].filter((name) => !shown.includes(name));
@@ -83,7 +83,7 @@ function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceC
     worst: asJudged(report, measure, worst),
     findings: findings.length,
     fault:
-      findings.length > 1 && worst.subject.blow !== undefined && amountOf(worst) > 0
+      findings.length > 1 && worst.subject.faultIndex !== undefined && amountOf(worst) > 0
         ? formatFault(worst.subject, report.history)
         : undefined,
     unknown: findings.filter(({ status }) => status === 'unknown').length,
@@ -91,7 +91,7 @@ function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceC
     limit: limitOf(report, name, worst),
     verdict:
       (['fail', 'unknown', 'pass'] as const).find((kind) => verdicts.includes(kind)) ??
-      (report.verdict.doubts.length > 0 && worst.notApplicable === undefined
+      (report.verdict.inconclusiveReasons.length > 0 && worst.notApplicable === undefined
         ? 'unknown'
         : undefined),
   };

@@ -7,7 +7,7 @@ import { FAULT_REMEDIES } from '../text/fault-remedies.ts';
 
 /** For each fault or step that is not proven: what is not shown, why, and what to do. */
 export function unprovenFaults(history: History): readonly string[] {
-  const lines = history.events.of('blow').flatMap((fault) => {
+  const lines = history.events.of('injection').flatMap((fault) => {
     const name = `${entryName(fault.fault, fault.index)} (${fault.fault})`;
     if (fault.machines.length === 0)
       return `that ${name} took effect; ${whyNoTarget(fault, history)}`;
@@ -19,7 +19,7 @@ export function unprovenFaults(history: History): readonly string[] {
     const ofFault = failedIn('injected');
     const proof = ofFault ?? failedIn('healed');
     if (proof === undefined) return [];
-    const why = `expected that ${proof.claim}, observed: ${shortLine(proof.observed)}`;
+    const why = `expected that ${proof.statement}, observed: ${shortLine(proof.observed)}`;
     return ofFault !== undefined || isStep(fault.fault)
       ? `that ${name} took effect; ${why}. ${remedyFor(proof, fault)}`
       : `that ${name} was healed; ${why}. Let it end before another fault begins. ${REPEAT}`;
@@ -29,7 +29,7 @@ export function unprovenFaults(history: History): readonly string[] {
 
 const REPEAT = 'Check the host with `blackstart doctor`, and repeat the run.';
 
-function whyNoTarget({ t, target }: EventOf<'blow'>, { events }: History): string {
+function whyNoTarget({ t, target }: EventOf<'injection'>, { events }: History): string {
   const polls = events.of('observation').filter((poll) => poll.t <= t);
   const latest = new Map(polls.map((poll) => [`${poll.system} ${poll.machine}`, poll]));
   const roles = [...latest.values()]
@@ -40,7 +40,7 @@ function whyNoTarget({ t, target }: EventOf<'blow'>, { events }: History): strin
 
 function remedyFor(
   { remedy, alreadyDown, tooSlow, observed }: Proof,
-  { fault }: EventOf<'blow'>,
+  { fault }: EventOf<'injection'>,
 ): string {
   if (alreadyDown)
     return 'The service was already down. Choose another target, or use `at: after recovery`.';

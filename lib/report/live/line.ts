@@ -9,7 +9,7 @@ export type Style = 'plain' | 'strong' | 'dim' | 'good' | 'attention' | 'bad';
 
 export interface Span {
   readonly text: string;
-  readonly look: Style;
+  readonly style: Style;
 }
 
 /** One line on a terminal, without the line break. */
@@ -34,9 +34,9 @@ const graphemes = new Intl.Segmenter();
  * A piece of a line. Control characters become spaces, because product output could move the
  * cursor.
  */
-export const span = (text: string, look: Style = 'plain'): Span => ({
+export const span = (text: string, style: Style = 'plain'): Span => ({
   text: narrow.test(text) ? text : text.replace(/\p{Cc}/gu, ' '),
-  look,
+  style,
 });
 
 /** The width of a text in columns, with a fast path for the usual narrow characters. */
@@ -51,13 +51,13 @@ export function truncate(line: Line, columns: number): Line {
   if (lineWidth(line) <= columns) return line;
   let left = Math.max(0, columns - 1);
   const kept: Span[] = [];
-  for (const { text, look } of line) {
+  for (const { text, style } of line) {
     const width = widthOf(text);
     if (width > left) {
-      return [...kept, { text: startOf(text, left), look }, { text: '…', look: 'dim' }];
+      return [...kept, { text: startOf(text, left), style }, { text: '…', style: 'dim' }];
     }
     left -= width;
-    kept.push({ text, look });
+    kept.push({ text, style });
   }
   return kept;
 }
@@ -86,18 +86,18 @@ export function withRight(line: Line, right: Line, columns: number): Line {
 
 /** Lays out cells in columns of the given widths. A cell that is too long is not truncated. */
 export const row = (cells: readonly Span[], widths: readonly number[]): Line =>
-  cells.map(({ text, look }, index) => {
+  cells.map(({ text, style }, index) => {
     const gap = (widths[index] ?? 0) - widthOf(text);
-    return { text: text + ' '.repeat(Math.max(0, gap) + 2), look };
+    return { text: text + ' '.repeat(Math.max(0, gap) + 2), style };
   });
 
 /** Renders a line for a terminal, without trailing spaces. */
 export const paint = (line: Line, colour: 'yes' | 'no'): string =>
   withoutTail(line)
-    .map(({ text, look }) =>
-      colour === 'no' || look === 'plain'
+    .map(({ text, style }) =>
+      colour === 'no' || style === 'plain'
         ? text
-        : styleText([...styles[look]], text, { validateStream: false }),
+        : styleText([...styles[style]], text, { validateStream: false }),
     )
     .join('');
 

@@ -17,14 +17,14 @@ const timeOf = (type: 'injected' | 'healed', { events }: History, nth = 0): numb
   events.of(type)[nth]?.t ?? Number.NaN;
 
 const stages = (history: History, t: number) =>
-  stateDuring(history, t).blows.map(({ number, stage }) => [number, stage.is]);
+  stateDuring(history, t).faults.map(({ number, stage }) => [number, stage.is]);
 
 const killOfFirst = at(seconds(1), kill({ downFor: seconds(5) }), machine(1), { jitterMs: 0 });
 
 test('while the primary is dead, the view shows the outage, the silent node, the lost redundancy and the time until healing', async () => {
   const { history } = await runInMemory({ schedule: [killOfFirst], dials: { electionMs: 3_000 } });
   const injected = timeOf('injected', history);
-  const { phases, loads, machines, redundancies, blows } = stateDuring(history, injected + 2_000);
+  const { phases, loads, machines, redundancies, faults } = stateDuring(history, injected + 2_000);
   expect(phases.map(({ phase, stage }) => `${phase} ${stage}`)).toEqual([
     'form over',
     'steady over',
@@ -34,16 +34,19 @@ test('while the primary is dead, the view shows the outage, the silent node, the
     'final to come',
   ]);
   expect(loads).toMatchObject([{ name: 'set', stage: 'under way', lately: { good: 0 } }]);
-  expect(loads[0]?.awayMs).toBeGreaterThan(1_900);
-  expect(machines.map(({ name, claims }) => [name, claims[0]?.is])).toEqual([
+  expect(loads[0]?.downMs).toBeGreaterThan(1_900);
+  expect(machines.map(({ name, reportedRoles }) => [name, reportedRoles[0]?.is])).toEqual([
     ['toy-1', 'silent'],
     ['toy-2', 'replica'],
     ['toy-3', 'replica'],
   ]);
-  expect(machines[0]).toMatchObject({ power: 'on', harms: [{ fault: 'kill', number: '1' }] });
+  expect(machines[0]).toMatchObject({
+    power: 'on',
+    activeFaults: [{ fault: 'kill', number: '1' }],
+  });
   expect(redundancies).toMatchObject([{ system: 'toy', full: false }]);
   expect(redundancies[0]?.detail).toContain('2 of 3 running');
-  expect(blows).toMatchObject([
+  expect(faults).toMatchObject([
     {
       number: '1',
       fault: 'kill',
@@ -70,7 +73,7 @@ test('a finished run shows every phase, and as many responses as its history has
     stage: 'over',
     all: { good, late: count('ok') - good, failed: count('fail'), unknown: count('info') },
   });
-  expect(state.blows).toMatchObject([{ stage: { is: 'healed' }, proven: 'yes' }]);
+  expect(state.faults).toMatchObject([{ stage: { is: 'healed' }, proven: 'yes' }]);
 });
 
 test('the harness delay covers only the time under load', async () => {
@@ -92,12 +95,12 @@ test('a fault is pending, then active, then healed; a fault scheduled after reco
     schedule: [killOfFirst, afterRecovery(kill({ downFor: seconds(5) }), machine(2))],
   });
   const chaos = history.events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? Number.NaN;
-  expect(stateDuring(history, chaos - 1).blows[0]?.stage).toEqual({
+  expect(stateDuring(history, chaos - 1).faults[0]?.stage).toEqual({
     is: 'to come',
     atMs: 1_000,
     inMs: undefined,
   });
-  const soon = stateDuring(history, chaos + 400).blows.map(({ stage }) => stage);
+  const soon = stateDuring(history, chaos + 400).faults.map(({ stage }) => stage);
   expect(soon).toMatchObject([{ is: 'to come' }, { is: 'after recovery' }]);
   expect(soon[0]?.is === 'to come' ? soon[0].inMs : undefined).toBeCloseTo(600, 6);
   expect(stages(history, timeOf('injected', history) + 100)).toEqual([
@@ -130,7 +133,7 @@ test('no fault is injected into a cluster that never becomes steady', async () =
     { ...history, events: { ...history.events, [Symbol.iterator]: unsteady } },
     2_000,
   );
-  expect(state.blows.map(({ stage }) => stage.is)).toEqual(['withheld', 'withheld']);
+  expect(state.faults.map(({ stage }) => stage.is)).toEqual(['withheld', 'withheld']);
 
   function* unsteady() {
     yield { t: 1_000, type: 'steadiness', steady: false, detail: 'never' } as const;
@@ -148,8 +151,8 @@ test('the steps of a rolling fault are numbered within that fault', async () => 
 });
 
 test('a fault that is not proven is marked', async () => {
-  const { history } = await runInMemory({ schedule: [killOfFirst], dials: { harms: 'ignored' } });
-  expect(stateDuring(history, timeOf('injected', history) + 100).blows[0]?.proven).toBe('no');
+  const { history } = await runInMemory({ schedule: [killOfFirst], dials: { faults: 'ignored' } });
+  expect(stateDuring(history, timeOf('injected', history) + 100).faults[0]?.proven).toBe('no');
 });
 
 test('a machine is shown without power only while a power cut is active', async () => {
@@ -173,7 +176,7 @@ test('a fault and a load that are added during the run are shown from then on', 
   const [facts] = workloads;
   if (facts === undefined) throw new Error('a run without a load');
   const run = liveRun({ ...header, schedule, workloads: [] });
-  expect(run.at(0)).toMatchObject({ loads: [], blows: [], harness: undefined });
+  expect(run.at(0)).toMatchObject({ loads: [], faults: [], harness: undefined });
   run.record({ t: 0, type: 'phase', phase: 'steady' });
   run.record({ t: 1, type: 'load', workload: 'set', stage: 'begins', facts });
   const injection = {
@@ -184,10 +187,10 @@ test('a fault and a load that are added during the run are shown from then on', 
     lastsMs: 5,
     target: 'toy-1',
   };
-  run.record({ t: 2, type: 'ordered', index: 0, blow: injection });
+  run.record({ t: 2, type: 'ordered', index: 0, entry: injection });
   expect(run.at(3)).toMatchObject({
     loads: [{ name: 'set', stage: 'under way' }],
-    blows: [{ number: '1', fault: 'kill' }],
+    faults: [{ number: '1', fault: 'kill' }],
     harness: { toleratedMs: facts.deadlineMs / 4 },
   });
   run.record({ t: 4, type: 'load', workload: 'set', stage: 'ends' });

@@ -44,7 +44,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
         begun.set(event.phase, event.t);
         if (event.phase === 'chaos') injections.begin(event.t);
         break;
-      case 'blow':
+      case 'injection':
       case 'injected':
       case 'healed':
       case 'steadiness':
@@ -70,7 +70,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
         end = event;
         break;
       case 'ordered':
-        injections.order(event.blow);
+        injections.order(event.entry);
         break;
       case 'load':
         if (event.facts !== undefined) {
@@ -99,7 +99,7 @@ export function liveRun({ seed, topology, workloads, schedule }: Header): LiveRu
       })),
       machines: machines.at(t, injected),
       redundancies: [...redundancies.values()].map((one) => redundancyState(one, t)),
-      blows: injected,
+      faults: injected,
       harness:
         load === 'under way' && deadlines.length > 0
           ? { ...late, toleratedMs: Math.min(...deadlines) / 4 }

@@ -14,14 +14,16 @@ export function renderFaults(injections: readonly FaultState[]): readonly Ranked
   const toCome = injections.filter(({ stage }) => timeOf(stage) === 'to come');
   const longOver = over.length - SHOWN;
   return [
-    ...(longOver > 0 ? [counted(`${longOver} earlier faults`, ranks.blowOver)] : []),
-    ...over.slice(-SHOWN).map((injection) => ({ line: lineOf(injection), rank: ranks.blowOver })),
-    ...underWay.map((injection) => ({ line: lineOf(injection), rank: ranks.blowUnderWay })),
+    ...(longOver > 0 ? [counted(`${longOver} earlier faults`, ranks.healedFault)] : []),
+    ...over
+      .slice(-SHOWN)
+      .map((injection) => ({ line: lineOf(injection), rank: ranks.healedFault })),
+    ...underWay.map((injection) => ({ line: lineOf(injection), rank: ranks.activeFault })),
     ...toCome
       .slice(0, SHOWN)
-      .map((injection) => ({ line: lineOf(injection), rank: ranks.blowToCome })),
+      .map((injection) => ({ line: lineOf(injection), rank: ranks.pendingFault })),
     ...(toCome.length > SHOWN
-      ? [counted(`${toCome.length - SHOWN} more faults to come`, ranks.blowToCome)]
+      ? [counted(`${toCome.length - SHOWN} more faults to come`, ranks.pendingFault)]
       : []),
   ];
 }
@@ -52,7 +54,7 @@ function lineOf({ number, fault, whom, links, stage, proven }: FaultState): Line
   const where = fault === 'none' ? '' : ` ${links ?? `on ${whom}`}`;
   const [sign, words] = describeStage(stage);
   const unproven = proven === 'no' ? [span('  ? not proven', 'attention')] : [];
-  return [sign, span(`  ${number}  ${fault}${where}: `), span(words, sign.look), ...unproven];
+  return [sign, span(`  ${number}  ${fault}${where}: `), span(words, sign.style), ...unproven];
 }
 
 function describeStage(stage: FaultStage): readonly [Span, string] {

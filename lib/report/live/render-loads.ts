@@ -26,25 +26,25 @@ function loadLine(load: LoadState, widths: readonly number[]): Line {
     return row([span('·', 'dim'), span(load.name), span('stopped', 'dim')], widths);
   }
   if (load.stage !== 'under way') return row([span('·', 'dim'), span(load.name)], widths);
-  const { lately, overdue, awayMs } = load;
+  const { lately, overdue, downMs } = load;
   const bad = [lately.late, lately.failed, lately.unknown, overdue];
   const cells = [
     signOf(load),
     span(load.name),
-    span(figure(lately.good), awayMs === undefined ? 'plain' : 'bad'),
+    span(figure(lately.good), downMs === undefined ? 'plain' : 'bad'),
     ...bad.map((count) => span(figure(count), count > 0 ? 'attention' : 'dim')),
   ];
   return row([...cells, ...latencyCells(load)], widths);
 }
 
 /** During an outage, shows its duration in place of the latencies. */
-const latencyCells = ({ p50Ms, p99Ms, awayMs }: LoadState): readonly Span[] =>
-  awayMs === undefined
+const latencyCells = ({ p50Ms, p99Ms, downMs }: LoadState): readonly Span[] =>
+  downMs === undefined
     ? [span(latency(p50Ms)), span(latency(p99Ms))]
-    : [span(`down for ${formatElapsed(awayMs)}`, 'bad')];
+    : [span(`down for ${formatElapsed(downMs)}`, 'bad')];
 
-function signOf({ lately, overdue, awayMs }: LoadState): Span {
-  if (awayMs !== undefined) return span('✕', 'bad');
+function signOf({ lately, overdue, downMs }: LoadState): Span {
+  if (downMs !== undefined) return span('✕', 'bad');
   const { late, failed, unknown } = lately;
   return late + failed + unknown + overdue > 0 ? span('!', 'attention') : span('●', 'good');
 }

@@ -19,7 +19,7 @@ export function renderMachines(
   columns: number,
 ): readonly Ranked[] {
   const systems = [
-    ...new Set(machines.flatMap(({ claims }) => claims.map(({ system }) => system))),
+    ...new Set(machines.flatMap(({ reportedRoles }) => reportedRoles.map(({ system }) => system))),
   ].sort();
   const inWords = tableInWords(machines, systems);
   const fits = inWords.every(({ line }) => lineWidth(line) <= columns);
@@ -30,9 +30,12 @@ function tableInWords(machines: readonly MachineState[], systems: readonly strin
   const rows = machines.map((machine) => [
     powerSign(machine),
     span(machine.name),
-    span(machine.power, powerSign(machine).look),
+    span(machine.power, powerSign(machine).style),
     ...roleCells(machine, systems, roleInWords),
-    span(machine.harms.map(({ fault, number }) => `${fault} (${number})`).join(', '), 'attention'),
+    span(
+      machine.activeFaults.map(({ fault, number }) => `${fault} (${number})`).join(', '),
+      'attention',
+    ),
   ]);
   return tableOf(['', 'machine', 'power', ...systems, 'faults'], rows);
 }
@@ -42,7 +45,7 @@ function tableInSigns(machines: readonly MachineState[], systems: readonly strin
     powerSign(machine),
     span(machine.name),
     ...roleCells(machine, systems, ({ is }) => signs[is].text),
-    span(machine.harms.map(({ number }) => number).join(' '), 'attention'),
+    span(machine.activeFaults.map(({ number }) => number).join(' '), 'attention'),
   ]);
   const legend = '   ● power  ○ none  ◆ primary  ◇ replica  · no role  ✕ silent';
   return [
@@ -55,13 +58,13 @@ const powerSign = ({ power }: MachineState): Span =>
   power === 'on' ? span('●', 'dim') : span('○', 'attention');
 
 const roleCells = (
-  { claims }: MachineState,
+  { reportedRoles }: MachineState,
   systems: readonly string[],
   say: (reported: ReportedRole) => string,
 ): readonly Span[] =>
   systems.map((system) => {
-    const reported = claims.find((one) => one.system === system);
-    return reported === undefined ? span('') : span(say(reported), signs[reported.is].look);
+    const reported = reportedRoles.find((one) => one.system === system);
+    return reported === undefined ? span('') : span(say(reported), signs[reported.is].style);
   });
 
 function tableOf(words: readonly string[], rows: readonly (readonly Span[])[]): readonly Ranked[] {

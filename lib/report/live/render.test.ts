@@ -72,7 +72,7 @@ describe('loads', () => {
     ]) {
       expect(lineOf(literalLoad(amiss))).toMatch(/^! {2}set /);
     }
-    const down = { awayMs: 7_040, p50Ms: undefined, p99Ms: undefined };
+    const down = { downMs: 7_040, p50Ms: undefined, p99Ms: undefined };
     const none = { good: 0, late: 0, failed: 50, unknown: 2 };
     expect(lineOf(literalLoad({ ...down, lately: none, overdue: 6 }))).toBe(
       '✕  set         0        0       50        2        6  down for 7.0 s',
@@ -104,8 +104,8 @@ describe('machines', () => {
     {
       name: 'controller-1',
       power: 'off' as const,
-      claims: [silent, replica],
-      harms: [{ fault: 'power-cycle', number: '2.1' }],
+      reportedRoles: [silent, replica],
+      activeFaults: [{ fault: 'power-cycle', number: '2.1' }],
     },
   ];
   const linesAt = (columns: number) =>
@@ -154,7 +154,7 @@ describe('faults', () => {
     proven: 'yes',
   });
   const linesOf = (injections: readonly FaultState[]) =>
-    render(literalState({}, { blows: injections }), wide).filter((line) =>
+    render(literalState({}, { faults: injections }), wide).filter((line) =>
       / on toy-1|…/.test(line),
     );
 

@@ -59,7 +59,7 @@ function body(run: RunState, columns: number): readonly Ranked[] {
     renderMachines(run.machines, columns),
     // Hide redundancy after the load ends, because the harness itself restarts the cluster then.
     isOver ? [] : renderRedundancy(run.redundancies),
-    renderFaults(run.blows),
+    renderFaults(run.faults),
     run.harness === undefined ? [] : [{ line: harnessLine(run.harness), rank: ranks.harness }],
   ];
   return sections.filter((section) => section.length > 0).flatMap((section) => [gap, ...section]);

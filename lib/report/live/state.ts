@@ -32,7 +32,7 @@ export interface RunState {
   readonly loads: readonly LoadState[];
   readonly machines: readonly MachineState[];
   readonly redundancies: readonly RedundancyState[];
-  readonly blows: readonly FaultState[];
+  readonly faults: readonly FaultState[];
   /** Undefined while no load is running that a harness delay could affect. */
   readonly harness: HarnessState | undefined;
   /** Undefined while the run is in progress. */
@@ -72,15 +72,15 @@ export interface LoadState {
    * The downtime since the last good response (or the first operation); undefined while the service
    * is up.
    */
-  readonly awayMs: number | undefined;
+  readonly downMs: number | undefined;
 }
 
 export interface MachineState {
   readonly name: string;
   readonly power: 'on' | 'off';
-  readonly claims: readonly ReportedRole[];
+  readonly reportedRoles: readonly ReportedRole[];
   /** Its active faults. */
-  readonly harms: readonly Pick<FaultState, 'fault' | 'number'>[];
+  readonly activeFaults: readonly Pick<FaultState, 'fault' | 'number'>[];
 }
 
 /** The role that a machine last reported in one system. */

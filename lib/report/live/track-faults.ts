@@ -10,7 +10,7 @@ export interface FaultsTrack {
   begin(t: number): void;
   /** Adds a fault that was requested during the run. */
   order(injection: Planned): void;
-  record(event: EventOf<'blow' | 'injected' | 'healed' | 'steadiness'>): void;
+  record(event: EventOf<'injection' | 'injected' | 'healed' | 'steadiness'>): void;
   at(t: number): readonly FaultState[];
 }
 
@@ -18,7 +18,7 @@ type Planned = Header['schedule'][number];
 
 /** One injection: a whole fault, or one machine's step of a rolling fault. */
 interface TrackedInjection {
-  readonly blow: EventOf<'blow'>;
+  readonly injection: EventOf<'injection'>;
   injected?: EventOf<'injected'>;
   healed?: EventOf<'healed'>;
 }
@@ -34,7 +34,7 @@ export function trackFaults(planned: readonly Planned[]): FaultsTrack {
     index,
     step,
   }: EventOf<'injected' | 'healed'>): TrackedInjection | undefined =>
-    trackedByIndex[index]?.find(({ blow }) => blow.step === step);
+    trackedByIndex[index]?.find(({ injection }) => injection.step === step);
   return {
     begin: (t) => {
       beganAt = t;
@@ -44,8 +44,8 @@ export function trackFaults(planned: readonly Planned[]): FaultsTrack {
       trackedByIndex.push([]);
     },
     record: (event) => {
-      if (event.type === 'blow') {
-        trackedByIndex[event.index]?.push({ blow: event });
+      if (event.type === 'injection') {
+        trackedByIndex[event.index]?.push({ injection: event });
         return;
       }
       if (event.type === 'steadiness') {
@@ -93,8 +93,8 @@ function stageToCome(
 }
 
 function stateOf(tracked: TrackedInjection, { lastsMs }: Planned, t: number): FaultState {
-  const { index, step, fault } = tracked.blow;
-  const { names, links, machines } = extentOf(tracked.blow, tracked.injected?.proofs);
+  const { index, step, fault } = tracked.injection;
+  const { names, links, machines } = extentOf(tracked.injection, tracked.injected?.proofs);
   return {
     number: step === undefined ? `${index + 1}` : `${index + 1}.${step + 1}`,
     fault,
@@ -110,14 +110,14 @@ function stateOf(tracked: TrackedInjection, { lastsMs }: Planned, t: number): Fa
 }
 
 function stageOf(
-  { blow, injected, healed }: TrackedInjection,
+  { injection, injected, healed }: TrackedInjection,
   lastsMs: number,
   t: number,
 ): FaultStage {
-  if (blow.machines.length === 0) return { is: 'met nobody' };
+  if (injection.machines.length === 0) return { is: 'met nobody' };
   if (injected === undefined) {
     return healed === undefined
-      ? { is: 'falling', forMs: t - blow.t }
+      ? { is: 'falling', forMs: t - injection.t }
       : { is: 'not done', agoMs: t - healed.t };
   }
   const forMs = t - injected.t;
@@ -129,8 +129,8 @@ function stageOf(
 
 function provenBy(
   proofs: readonly Proof[],
-  { blow, injected }: TrackedInjection,
+  { injection, injected }: TrackedInjection,
 ): FaultState['proven'] {
-  if (blow.machines.length === 0 || proofs.some(({ holds }) => !holds)) return 'no';
+  if (injection.machines.length === 0 || proofs.some(({ holds }) => !holds)) return 'no';
   return injected === undefined ? 'not yet' : 'yes';
 }

@@ -23,7 +23,7 @@ function loadAt(t: number, operations: readonly Literal[]) {
   const load = trackLoad(facts);
   const workload = 'set';
   for (const [id, { due }] of operations.entries()) {
-    load.begin({ t: due, type: 'invoke', workload, id, lane: 0, due, f: 'add', value: id });
+    load.begin({ t: due, type: 'invoke', workload, id, clientIndex: 0, due, f: 'add', value: id });
   }
   for (const [id, { answeredAt, type = 'ok' }] of operations.entries()) {
     if (answeredAt !== undefined) load.settle({ t: answeredAt, type, workload, id });
@@ -65,10 +65,10 @@ test('a service is down after a second without a good response, counted from the
     { due: 100, answeredAt: 700 },
     { due: 200, answeredAt: 900, type: 'fail' } as const,
   ];
-  expect(loadAt(1_010, operations).awayMs).toBeUndefined();
-  expect(loadAt(1_011, operations).awayMs).toBe(1_001);
-  expect(loadAt(5_000, [{ due: 1_000 }]).awayMs).toBe(4_000);
-  expect(loadAt(5_000, []).awayMs).toBeUndefined();
+  expect(loadAt(1_010, operations).downMs).toBeUndefined();
+  expect(loadAt(1_011, operations).downMs).toBe(1_001);
+  expect(loadAt(5_000, [{ due: 1_000 }]).downMs).toBe(4_000);
+  expect(loadAt(5_000, []).downMs).toBeUndefined();
 });
 
 test('a tracker that is never read keeps at most two seconds', () => {
@@ -79,7 +79,7 @@ test('a tracker that is never read keeps at most two seconds', () => {
       type: 'invoke',
       workload: 'set',
       id,
-      lane: 0,
+      clientIndex: 0,
       due: id,
       f: 'add',
       value: id,

@@ -68,7 +68,7 @@ export function trackLoad({ name, deadlineMs, intervalMs }: WorkloadFacts): Load
         overdue: overdueAt(t),
         p50Ms: nearestRank(latencies, 0.5),
         p99Ms: nearestRank(latencies, 0.99),
-        awayMs: downMs > Math.max(WINDOW_MS, 2 * intervalMs) ? downMs : undefined,
+        downMs: downMs > Math.max(WINDOW_MS, 2 * intervalMs) ? downMs : undefined,
       };
     },
   };

@@ -38,8 +38,11 @@ export function trackMachines(names: readonly string[]): MachinesTrack {
         return {
           name,
           power: under.some(takesPower) ? 'off' : 'on',
-          claims: [...own.values()].map(({ since, ...claim }) => ({ ...claim, forMs: t - since })),
-          harms: under.map(({ fault, number }) => ({ fault, number })),
+          reportedRoles: [...own.values()].map(({ since, ...reported }) => ({
+            ...reported,
+            forMs: t - since,
+          })),
+          activeFaults: under.map(({ fault, number }) => ({ fault, number })),
         };
       }),
   };

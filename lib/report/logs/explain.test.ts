@@ -22,7 +22,7 @@ function failed(logs: readonly HistoryEvent[], more: LiteralReport = {}, measure
   const events: HistoryEvent[] = [
     {
       t: 10_000,
-      type: 'blow',
+      type: 'injection',
       index: 0,
       fault: 'stop',
       settings: {},

@@ -81,7 +81,7 @@ describe('a missing value is never exported as 0', () => {
   });
 
   test('a fault without effect has no recovery time', async () => {
-    const report = await toyReport({ harms: 'ignored' });
+    const report = await toyReport({ faults: 'ignored' });
     expect(samplesOf(report, 'blackstart_rto_seconds')).toEqual({});
     expect(samplesOf(report, 'blackstart_acknowledged_writes_lost')).toEqual({});
     expect(samplesOf(report, 'blackstart_without_value')).toMatchObject({
@@ -97,7 +97,7 @@ describe('a missing value is never exported as 0', () => {
       [...events].filter(({ type }) => type !== 'end'),
     );
     const report = reportOf(cut, measures);
-    expect(report.verdict.doubts).not.toEqual([]);
+    expect(report.verdict.inconclusiveReasons).not.toEqual([]);
     const [lost] = Object.values(samplesOf(report, 'blackstart_acknowledged_writes_lost'));
     expect(lost).toBeGreaterThan(0);
     expect(samplesOf(report, 'blackstart_rto_seconds')).toEqual({});

@@ -34,13 +34,13 @@ export function readingsOf(report: Report, { measures }: Quantity): readonly Rea
     const applicable = findings.filter(({ notApplicable }) => notApplicable === undefined);
     return applicable.map((raw): Reading => {
       const finding = asJudged(report, measure, raw);
-      const { blow, step, workload, system } = finding.subject;
+      const { faultIndex, step, workload, system } = finding.subject;
       return {
         measure: measure.name,
         scenario,
         labels,
         finding,
-        subject: { workload, system, blow: counted(blow), step: counted(step) },
+        subject: { workload, system, faultIndex: counted(faultIndex), step: counted(step) },
         status: isInconclusive(report, measure, finding) ? 'doubtful' : finding.status,
         limit: limitOf(report, measure.name, finding),
       };
@@ -63,5 +63,5 @@ function isInconclusive(report: Report, measure: Measure, finding: Finding): boo
   const isSure =
     stallEffectOf(measure, finding, history).kind !== 'doubtful' &&
     hostDelayOf(measure, finding, history) === undefined;
-  return !isWhole || !isSure || verdict.doubts.length > 0;
+  return !isWhole || !isSure || verdict.inconclusiveReasons.length > 0;
 }

@@ -33,7 +33,7 @@ export function literalReport({
     const verdict = kind === 'error' || kind === 'skipped' ? 'unknown' : kind;
     const assertion = { measure: judged.name, atMost };
     return found.map((finding) => ({
-      expectation: assertion,
+      assertion,
       measure: judged,
       finding,
       verdict,
@@ -46,13 +46,13 @@ export function literalReport({
   return {
     history,
     measurements,
-    verdict: { kind, because: 'so it was written', ...hint, judgements, doubts: [] },
+    verdict: { kind, because: 'so it was written', ...hint, judgements, inconclusiveReasons: [] },
   };
 }
 
 /** A known finding about the first fault, for the workload `set` of the system `toy`. */
 export function known(value: number, note = ''): Finding {
-  const subject = { blow: 0, workload: 'set', system: 'toy' };
+  const subject = { faultIndex: 0, workload: 'set', system: 'toy' };
   return { status: 'known', subject, evidence: [], note, value, resolution: 0 };
 }
 
@@ -60,7 +60,7 @@ export function known(value: number, note = ''): Finding {
 export const oneKill: readonly HistoryEvent[] = [
   {
     t: 999,
-    type: 'blow',
+    type: 'injection',
     index: 0,
     fault: 'kill',
     settings: {},

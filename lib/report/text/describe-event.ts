@@ -18,14 +18,16 @@ export function describeEvent(
     case 'fail':
     case 'info':
       return completion(event, events.invocation(event.workload, event.id));
-    case 'blow':
+    case 'injection':
       return `${entryName(event.fault, event.index)}: ${event.fault} targets ${event.target} (${(event.services ?? event.machines).join(', ')})`;
     case 'ordered':
-      return `${entryName(event.blow.fault, event.index)} is requested: ${event.blow.fault} on ${event.blow.target}`;
+      return `${entryName(event.entry.fault, event.index)} is requested: ${event.entry.fault} on ${event.entry.target}`;
     case 'load':
       return `${event.workload}: the load ${event.stage}`;
     case 'injected':
-      return events.of('blow').some(({ index, fault }) => index === event.index && isStep(fault))
+      return events
+        .of('injection')
+        .some(({ index, fault }) => index === event.index && isStep(fault))
         ? `step ${event.index + 1} begins`
         : `fault ${event.index + 1} is in effect, ± ${formatMs(event.uncertaintyMs)}`;
     case 'healed':
@@ -51,8 +53,8 @@ export function describeEvent(
   }
 }
 
-const operation = ({ workload, id, lane, f, value }: EventOf<'invoke'>): string =>
-  `${workload} #${id}: client ${lane} sent ${f}(${value === null ? '' : JSON.stringify(value)})`;
+const operation = ({ workload, id, clientIndex, f, value }: EventOf<'invoke'>): string =>
+  `${workload} #${id}: client ${clientIndex} sent ${f}(${value === null ? '' : JSON.stringify(value)})`;
 
 const meanings = { ok: 'succeeded', fail: 'failed', info: 'had an unknown outcome' } as const;
 

@@ -43,8 +43,8 @@ function downtimeOf(report: Report, workload: WorkloadFacts): Downtime {
   );
   const impact = clientImpactOf(report.history, workload);
   const isOverLimit = report.verdict.judgements.some(
-    ({ measure, finding, expectation }) =>
-      measure.kind === 'timing' && isOwn(finding) && amountOf(finding) > expectation.atMost,
+    ({ measure, finding, assertion }) =>
+      measure.kind === 'timing' && isOwn(finding) && amountOf(finding) > assertion.atMost,
   );
   const isBad = worst?.status === 'censored' || isOverLimit;
   // Among several services, the errors of one that kept its limits are of little interest.

@@ -41,7 +41,7 @@ function line(history: History, position: number): readonly string[] {
 function targetWords({ events }: History, event: HistoryEvent): string {
   if (event.type !== 'injected') return '';
   const injection = events
-    .of('blow')
+    .of('injection')
     .find(({ index, step }) => index === event.index && step === event.step);
   return injection === undefined
     ? ''

@@ -14,7 +14,7 @@ import { runbookLines } from './steps.ts';
 
 const ALL = ['a', 'b', 'c', 'd', 'e'];
 
-type Entry = Pick<EventOf<'blow'>, 'fault' | 'settings' | 'machines' | 'services'> &
+type Entry = Pick<EventOf<'injection'>, 'fault' | 'settings' | 'machines' | 'services'> &
   Partial<Pick<EventOf<'injected'>, 'proofs'>>;
 
 /** The faults begin 2 s apart, and last 1 s. */
@@ -31,7 +31,7 @@ const historyWith = (...entries: readonly Entry[]): Report['history'] =>
       })),
     },
     events: entries.flatMap(({ proofs = [], ...entry }, index): HistoryEvent[] => [
-      { t: 2_000 * index, type: 'blow', index, target: 'some', ...entry },
+      { t: 2_000 * index, type: 'injection', index, target: 'some', ...entry },
       { t: 2_000 * index, type: 'injected', index, uncertaintyMs: 1, proofs },
       { t: 2_000 * index + 1_000, type: 'healed', index, proofs: [] },
     ]),
@@ -95,7 +95,7 @@ test('the evidence, the timeline and the live view name the service and the link
     undefined,
   ]);
   const track = trackFaults(history.header.schedule);
-  for (const event of [...history.events.of('blow'), ...history.events.of('injected')])
+  for (const event of [...history.events.of('injection'), ...history.events.of('injected')])
     track.record(event);
   expect(JSON.stringify(renderFaults(track.at(2_500)))).toMatch(both);
 });

@@ -4,16 +4,16 @@ import { known, literalReport, oneKill } from '../testing/literal-report.ts';
 import { summaryOf } from './summary.ts';
 
 const acknowledged = [
-  { t: 10, type: 'invoke', workload: 'set', id: 0, lane: 0, due: 10, f: 'add', value: 0 },
+  { t: 10, type: 'invoke', workload: 'set', id: 0, clientIndex: 0, due: 10, f: 'add', value: 0 },
   { t: 12, type: 'ok', workload: 'set', id: 0 },
 ] as const;
 
-const second = { blow: 1, workload: 'set', system: 'toy' };
+const second = { faultIndex: 1, workload: 'set', system: 'toy' };
 const none = { measure: 'rto.all', atMost: 0 };
 
 const censored: Finding = {
   status: 'censored',
-  subject: { blow: 0, workload: 'set', system: 'toy' },
+  subject: { faultIndex: 0, workload: 'set', system: 'toy' },
   evidence: [],
   note: '',
   atLeast: 9_000,
@@ -22,7 +22,7 @@ const censored: Finding = {
 
 const unknown: Finding = {
   status: 'unknown',
-  subject: { blow: 0, workload: 'set', system: 'toy' },
+  subject: { faultIndex: 0, workload: 'set', system: 'toy' },
   evidence: [],
   note: '',
   reason: 'no status check',
@@ -49,7 +49,7 @@ test('the limit shown is that of the fault with the longest downtime', () => {
   const report = literalReport({ events: oneKill, findings, limits: { 'rto.all': 7_500 } });
   const { verdict } = report;
   const [first] = verdict.judgements;
-  const judgements = first === undefined ? [] : [{ ...first, expectation: none }];
+  const judgements = first === undefined ? [] : [{ ...first, assertion: none }];
   const ofFirst = { ...report, verdict: { ...verdict, judgements } };
   expect(summaryOf(report)).toContain('5.43 s after fault 2 (RTO limit 7.50 s).');
   expect(summaryOf(ofFirst)).toContain('5.43 s after fault 2 (RTO).');
@@ -107,7 +107,7 @@ const services = (['database', 'messages', 'cache', 'web', 'tokens'] as const).m
 
 const of = (workload: string, finding: Finding): Finding => ({
   ...finding,
-  subject: { blow: 0, workload, system: 'toy' },
+  subject: { faultIndex: 0, workload, system: 'toy' },
 });
 
 test('the boot time of a machine does not count as time without power', () => {

@@ -58,13 +58,11 @@ function otherFailures({ verdict }: Report): readonly string[] {
     const worst = worstOf(same.map(({ finding }) => finding));
     const [first] = same;
     if (worst === undefined || first === undefined) return [];
-    const { measure, expectation } = first;
+    const { measure, assertion } = first;
     // The name alone would call a node down that responds, but has no primary.
     const which = measure.name === 'nodes-down' ? `; ${worst.note}` : '';
     const allowed =
-      expectation.atMost === 0
-        ? 'none allowed'
-        : `limit ${formatValue(measure, expectation.atMost)}`;
+      assertion.atMost === 0 ? 'none allowed' : `limit ${formatValue(measure, assertion.atMost)}`;
     return [`${measure.name} ${formatFinding(measure, worst)} (${allowed}${which})`];
   });
 }

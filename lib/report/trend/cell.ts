@@ -47,7 +47,7 @@ export function cellOf(system: string | undefined, { runs, shown, series }: Cell
     runs: kinds.filter((one) => one === kind).length,
     of: kinds.length,
     reading: system === undefined ? undefined : readingOf(shown, system),
-    isInconclusive: shown.some(({ results }) => results.doubts.length > 0),
+    isInconclusive: shown.some(({ results }) => results.inconclusiveReasons.length > 0),
     steadiness: flakinessOf(
       sameSetup(runs).flatMap(({ results }) => verdictIn(results, system) ?? []),
     ),
@@ -59,9 +59,9 @@ export function cellOf(system: string | undefined, { runs, shown, series }: Cell
 
 /** The verdict of a run, or the worst verdict of its assertions about one system. */
 function verdictIn(results: StoredResults, system: string | undefined): VerdictKind | undefined {
-  const { verdict, expectations } = results;
+  const { verdict, assertions } = results;
   if (system === undefined || verdict === 'skipped' || verdict === 'error') return verdict;
-  const own = expectations.filter(({ finding }) => systemOf(results, finding.subject) === system);
+  const own = assertions.filter(({ finding }) => systemOf(results, finding.subject) === system);
   return own.length === 0 ? undefined : worst(own.map((one) => one.verdict));
 }
 

@@ -62,7 +62,7 @@ test('violations of an assertion with a rate count for the rate, and are no new 
         results: {
           ...results,
           verdict: 'unknown',
-          expectations: results.expectations.map((one) => ({
+          assertions: results.assertions.map((one) => ({
             ...one,
             verdict: 'unknown',
             asTrial: one.verdict,

@@ -15,9 +15,9 @@ export interface RunEntry {
 }
 
 export function entryOf({ folder, results }: StoredRun): RunEntry {
-  const { scenario, verdict, startedAt, expectations } = results;
-  const own = expectations.map((one) => one.asTrial ?? one.verdict);
-  const hasRate = verdict === 'unknown' && expectations.some((one) => one.asTrial !== undefined);
+  const { scenario, verdict, startedAt, assertions } = results;
+  const own = assertions.map((one) => one.asTrial ?? one.verdict);
+  const hasRate = verdict === 'unknown' && assertions.some((one) => one.asTrial !== undefined);
   const kinds = hasRate ? own : [verdict];
   const asTrial = kinds.includes('fail')
     ? 'fail'

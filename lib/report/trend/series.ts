@@ -15,7 +15,7 @@ export interface Point {
   readonly run: StoredRun;
   readonly finding: StoredFinding;
   /** Why the value is inconclusive and not counted; undefined if it counts or there is no value. */
-  readonly doubt: string | undefined;
+  readonly inconclusiveReason: string | undefined;
   /** The strictest limit that the value was checked against, and the verdict of that check. */
   readonly limit: number | undefined;
   readonly verdict: 'pass' | 'fail' | 'unknown' | undefined;
@@ -69,17 +69,19 @@ function seriesFrom(points: readonly Found[]): readonly Series[] {
   ];
 }
 
-function trialOfPoint({ finding, doubt }: Point): Trial {
-  return doubt === undefined ? trialOf(finding) : { kind: 'unknown', reason: doubt };
+function trialOfPoint({ finding, inconclusiveReason }: Point): Trial {
+  return inconclusiveReason === undefined
+    ? trialOf(finding)
+    : { kind: 'unknown', reason: inconclusiveReason };
 }
 
 function pointsOf(run: StoredRun, isComparable: boolean): readonly Found[] {
-  const { measurements, expectations } = run.results;
+  const { measurements, assertions } = run.results;
   return measurements.flatMap((raw): Found[] => {
     const { measure, subject } = raw;
     if (!RTO_MEASURES.includes(measure)) return [];
     const key = keyOf(measure, subject);
-    const held = expectations
+    const held = assertions
       .filter((one) => one.measure === measure && keyOf(measure, one.finding.subject) === key)
       .toSorted((one, other) => one.atMost - other.atMost)
       .at(0);
@@ -87,23 +89,35 @@ function pointsOf(run: StoredRun, isComparable: boolean): readonly Found[] {
     const verdict = held?.verdict;
     const reason = inconclusiveReason(run, finding, verdict);
     const limit = held?.atMost;
-    return [{ key, measure, subject, run, finding, doubt: reason, limit, verdict, isComparable }];
+    return [
+      {
+        key,
+        measure,
+        subject,
+        run,
+        finding,
+        inconclusiveReason: reason,
+        limit,
+        verdict,
+        isComparable,
+      },
+    ];
   });
 }
 
-const keyOf = (measure: string, { blow, step, workload, system }: StoredSubject): string =>
-  [measure, blow, step, workload, system].join('\n');
+const keyOf = (measure: string, { faultIndex, step, workload, system }: StoredSubject): string =>
+  [measure, faultIndex, step, workload, system].join('\n');
 
 /** Why a value is inconclusive, if it is. Such a value is shown but not counted. */
 function inconclusiveReason(
-  { results: { verdict, doubts, because } }: StoredRun,
+  { results: { verdict, inconclusiveReasons, because } }: StoredRun,
   finding: StoredFinding,
   held: Point['verdict'],
 ): string | undefined {
   if (finding.status === 'unknown') return undefined;
   if (verdict === 'error' || verdict === 'skipped')
     return `the run's verdict was ${verdict}: ${because}`;
-  const [reason] = doubts;
+  const [reason] = inconclusiveReasons;
   if (reason !== undefined) return reason;
   const isUndecided = finding.status === 'known' && held === 'unknown';
   return isUndecided
@@ -115,7 +129,8 @@ function byInjectionAndMeasure(one: Series, other: Series): number {
   const place = ({ points, measure }: Series) => {
     const subject = points.at(-1)?.finding.subject;
     return (
-      ((subject?.blow ?? 0) * 1_000 + (subject?.step ?? 0)) * 10 + RTO_MEASURES.indexOf(measure)
+      ((subject?.faultIndex ?? 0) * 1_000 + (subject?.step ?? 0)) * 10 +
+      RTO_MEASURES.indexOf(measure)
     );
   };
   return place(one) - place(other);

@@ -11,8 +11,8 @@ const PLAN = 'plan';
  * versions, including those of the configuration and of Blackstart.
  */
 export function setupOf({ results }: StoredRun): Setup {
-  const { expectations, replay, versions } = results;
-  const limits = expectations.map(({ measure, atMost }) => `${measure} ${atMost}`);
+  const { assertions, replay, versions } = results;
+  const limits = assertions.map(({ measure, atMost }) => `${measure} ${atMost}`);
   return new Map([
     [PLAN, planOf(results)],
     ['assertions', distinct(limits)],
@@ -22,9 +22,9 @@ export function setupOf({ results }: StoredRun): Setup {
 }
 
 /** The faults that were planned for a run. Runs with different plans measure different things. */
-export function planOf({ blows, topology }: StoredResults): string {
-  if (blows === undefined) return 'unknown';
-  const planned = blows.map(({ blow, fault, target }) => `${blow} ${fault} ${target}`);
+export function planOf({ faults, topology }: StoredResults): string {
+  if (faults === undefined) return 'unknown';
+  const planned = faults.map(({ faultIndex, fault, target }) => `${faultIndex} ${fault} ${target}`);
   return `${topology?.name ?? 'unknown'}\n${distinct(planned)}`;
 }
 

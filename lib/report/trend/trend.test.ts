@@ -104,7 +104,7 @@ describe('drift', () => {
     const inconclusive = slow.map((run) => ({
       ...run,
       verdict: 'unknown' as const,
-      doubts: ['slow'],
+      inconclusiveReasons: ['slow'],
     }));
     const row = onlyRow(...steady, ...inconclusive);
     expect(row?.cells[0]?.drifting).toEqual([]);

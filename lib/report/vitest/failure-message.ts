@@ -9,7 +9,7 @@ import type { Judged } from './matcher-input.ts';
 
 export interface MatcherOutcome {
   /** After 'expected' or 'expected not': `to lose nothing`. */
-  readonly claim: string;
+  readonly statement: string;
   readonly verdict: Verdict;
   readonly isNot: boolean;
 }
@@ -20,12 +20,12 @@ export interface MatcherOutcome {
  */
 export function explain(
   { report, page }: Judged,
-  { claim, verdict, isNot }: MatcherOutcome,
+  { statement, verdict, isNot }: MatcherOutcome,
 ): string {
   const { history } = report;
   const { header } = history;
   return [
-    `${header.scenario}: expected${isNot ? ' not' : ''} ${claim}`,
+    `${header.scenario}: expected${isNot ? ' not' : ''} ${statement}`,
     `${symbols[verdict.kind]} ${verdict.kind}: ${verdict.because}`,
     ...(isConclusive(verdict) ? [] : ['  this proves neither the assertion nor its negation']),
     '',
@@ -46,8 +46,8 @@ export const isConclusive = ({ kind }: Verdict): boolean => kind === 'pass' || k
 const decidingJudgements = ({ kind, judgements }: Verdict): readonly Judgement[] =>
   judgements.filter(({ verdict }) => verdict === kind);
 
-const inconclusiveReasons = ({ kind, doubts }: Verdict): readonly string[] =>
-  kind === 'error' || kind === 'skipped' ? [] : doubts;
+const inconclusiveReasons = ({ kind, inconclusiveReasons }: Verdict): readonly string[] =>
+  kind === 'error' || kind === 'skipped' ? [] : inconclusiveReasons;
 
 function findingLines(history: History, { measure, finding, verdict }: Judgement): string[] {
   const found = [formatFinding(measure, finding), finding.note].filter((words) => words !== '');

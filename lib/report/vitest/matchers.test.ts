@@ -73,7 +73,7 @@ describe.each(assertions)('%s', (_, assertion) => {
   });
 
   test.each([
-    ['a fault that did nothing', () => toyReport({ harms: 'ignored' }), 'injection not proven'],
+    ['a fault that did nothing', () => toyReport({ faults: 'ignored' }), 'injection not proven'],
     [
       'a history that was cut off',
       () => toyReport({}, cutOff),
@@ -207,7 +207,7 @@ describe('selecting a recovery', () => {
 });
 
 test('as an asymmetric matcher, an unknown result matches neither the matcher nor its negation', async () => {
-  const nights = { last: await toyReport({ harms: 'ignored' }), before: await toyReport() };
+  const nights = { last: await toyReport({ faults: 'ignored' }), before: await toyReport() };
   expect(nights).toEqual({ last: expect.anything(), before: expect.toPass() });
   expect(nights).not.toEqual({ last: expect.toPass(), before: expect.anything() });
   expect(nights).not.toEqual({ last: expect.not.toPass(), before: expect.anything() });

@@ -110,13 +110,13 @@ function matcherResult(
 ): MatcherResult {
   return {
     pass: isConclusive(verdict) ? verdict.kind === 'pass' : isNot,
-    message: () => explain(judged, { claim: statement, verdict, isNot }),
+    message: () => explain(judged, { statement, verdict, isNot }),
   };
 }
 
 /** Judges a report against one assertion, for the selected subjects. */
 function judgeAssertion(
-  { history, measurements, verdict: { doubts } }: Report,
+  { history, measurements, verdict: { inconclusiveReasons } }: Report,
   assertion: Assertion,
   isMeant: (subject: Subject) => boolean = () => true,
 ): Verdict {
@@ -125,5 +125,5 @@ function judgeAssertion(
     ...measure,
     of: () => findings.filter(({ subject }) => isMeant(subject)),
   }));
-  return judge({ history, measures, doubts, expect: [assertion] });
+  return judge({ history, measures, inconclusiveReasons, expect: [assertion] });
 }

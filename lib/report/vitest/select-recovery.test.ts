@@ -16,10 +16,10 @@ const { header } = literalHistory([], {
   workloads: [workload('rows', 'galera'), workload('keys', 'redis')],
 });
 const subjects: readonly Subject[] = [
-  { workload: 'rows', blow: 0 },
-  { workload: 'keys', blow: 0, step: 1 },
-  { system: 'galera', blow: 0 },
-  { system: 'redis', blow: 1 },
+  { workload: 'rows', faultIndex: 0 },
+  { workload: 'keys', faultIndex: 0, step: 1 },
+  { system: 'galera', faultIndex: 0 },
+  { system: 'redis', faultIndex: 1 },
 ];
 
 test.each([

@@ -38,7 +38,7 @@ export function subjectFilter(
     });
   }
   return (subject) =>
-    (fault === undefined || subject.blow === fault - 1) &&
+    (fault === undefined || subject.faultIndex === fault - 1) &&
     (workload === undefined ||
       subject.workload === workload.name ||
       subject.system === workload.system);

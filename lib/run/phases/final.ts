@@ -47,7 +47,7 @@ export async function readEveryNode(
   for (const machine of new Set(loads.flatMap(({ machines }) => machines))) {
     for (const load of loads.filter((one) => isStoredOn(machine, one))) {
       signal?.throwIfAborted();
-      const contents = await contentsOf(machine, load.vocabulary.readAll);
+      const contents = await contentsOf(machine, load.dataModel.readAll);
       const before = earlier.find((one) => one.load === load && one.machine === machine);
       recorder.record({
         t: timeline.now(),
@@ -62,10 +62,10 @@ export async function readEveryNode(
   }
 }
 
-const isStoredOn = (machine: Machine, { vocabulary, machines }: Load): boolean =>
-  vocabulary.readAll !== undefined &&
+const isStoredOn = (machine: Machine, { dataModel, machines }: Load): boolean =>
+  dataModel.readAll !== undefined &&
   machines.includes(machine) &&
-  (vocabulary.keeps?.(machine.name) ?? true);
+  (dataModel.keeps?.(machine.name) ?? true);
 
 async function contentsOf(machine: Machine, read: DataModel['readAll']): Promise<Contents> {
   const unreadable = (message: string): Contents => ({ error: { code: 'UNREADABLE', message } });
@@ -163,7 +163,7 @@ function formOptions(placed: PlacedSystem, activity: string, options: FinalOptio
     progress: (step) => progress(activity, step),
     beforeRebuild: async (machine, how) => {
       for (const load of loads.filter((one) => isStoredOn(machine, one))) {
-        const contents = await contentsOf(machine, load.vocabulary.readAsItIs);
+        const contents = await contentsOf(machine, load.dataModel.readAsItIs);
         rebuilt.push({ load, machine, contents });
       }
       note(placed, NEEDED_OPERATOR, `${REBUILT} ${machine.name} ${how}`, options);

@@ -23,7 +23,7 @@ export interface HeaderOptions {
   /** The configuration lines of each system. */
   readonly configuration?: Header['configuration'];
   readonly ownSettings?: Header['ownSettings'];
-  readonly foretold?: Header['foretold'];
+  readonly predicted?: Header['predicted'];
   /** The folder that the scenario came from, unless it is from the bundled suites. */
   readonly suites?: string | undefined;
   /** Folders of configuration files by system, on top of those that the scenario names. */
@@ -42,7 +42,7 @@ export interface HeaderOptions {
  */
 export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
   const { run, seed, startedAt, versions, suites, config = {}, profile } = options;
-  const { configuration, ownSettings = [], foretold = [] } = options;
+  const { configuration, ownSettings = [], predicted = [] } = options;
   const { name, title, topology, workloads, setup = [], schedule, expect, timing, file } = scenario;
   const notApplicable = workloads.flatMap((workload) => notApplicableTo(workload, topology));
   return {
@@ -88,7 +88,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     versions: { ...versions },
     ...(configuration === undefined ? {} : { configuration }),
     ...(ownSettings.length === 0 ? {} : { ownSettings }),
-    ...(foretold.length === 0 ? {} : { foretold }),
+    ...(predicted.length === 0 ? {} : { predicted }),
   };
 }
 
@@ -105,10 +105,10 @@ const servicesBySystem = ({ systems, machines }: Topology): Record<string, strin
   );
 
 function notApplicableTo(
-  { name: workload, system, vocabulary }: Workload,
+  { name: workload, system, vocabulary: dataModel }: Workload,
   { systems }: Topology,
 ): NonNullable<Header['notApplicable']> {
-  const own = systems.find(({ name }) => name === system)?.vocabularies[vocabulary];
+  const own = systems.find(({ name }) => name === system)?.dataModels[dataModel];
   return Object.entries(own?.notApplicable ?? {}).map(([measure, because]) => ({
     workload,
     measure,
@@ -143,10 +143,10 @@ const partsOf = (own: UsersSystem | undefined): Pick<WorkloadFacts, 'nodes' | 'p
     : { nodes: [...own.nodes], ...(own.proxies.length > 0 && { proxies: [...own.proxies] }) };
 
 const keepsOf = (
-  { system, vocabulary }: Workload,
+  { system, vocabulary: dataModel }: Workload,
   systems: Topology['systems'],
 ): NonNullable<DataModel['keeps']> =>
-  systems.find(({ name }) => name === system)?.vocabularies[vocabulary]?.keeps ?? (() => true);
+  systems.find(({ name }) => name === system)?.dataModels[dataModel]?.keeps ?? (() => true);
 
 /** A scheduled fault in the format of a history. */
 export const plannedFault = ({

@@ -348,7 +348,7 @@ async function sixPhases(
     isHostBusy: down.length < roll.size ? platform.isBusy : undefined,
   };
   // Without final reads, a restart would show nothing.
-  const isRead = settling.loads.some(({ vocabulary }) => vocabulary.readAll !== undefined);
+  const isRead = settling.loads.some(({ dataModel }) => dataModel.readAll !== undefined);
   if (startsServices && isRead) await startDownServices(roll, settling);
   if (isRead && !settled.steady) await repairSystems(settling);
   await readEveryNode('live', settling);

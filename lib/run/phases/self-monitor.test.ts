@@ -31,7 +31,7 @@ async function watched(sleepsMs: readonly number[]) {
       cpuPressurePercent: 0,
       computedMs: 10,
       waitedMs: 0,
-      processors: null,
+      cpuUse: null,
     }),
     diagnose: async () => undefined,
     provision: () => Promise.reject(new Error('nothing is provisioned here')),

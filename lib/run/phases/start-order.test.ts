@@ -13,7 +13,7 @@ const placed = (name: string, after?: readonly string[]): PlacedSystem => ({
       throw new Error('not watched here');
     },
     redundancy: () => ({ full: true, detail: '' }),
-    vocabularies: {},
+    dataModels: {},
   } satisfies System,
   machines: [],
 });

@@ -15,7 +15,7 @@ export interface CapabilityStatus {
   readonly status: 'there' | 'lacking' | 'not-tried';
   /** Why it is missing, or was not tested. */
   readonly because?: string;
-  readonly cure?: string;
+  readonly remedy?: string;
 }
 
 /**
@@ -33,7 +33,7 @@ export async function checkCapabilities(
     const because = lacking.get(capability);
     return because === undefined
       ? { capability, status: 'there' }
-      : { capability, status: 'lacking', because, cure: capabilities[capability].cure };
+      : { capability, status: 'lacking', because, remedy: capabilities[capability].remedy };
   });
 }
 

@@ -27,7 +27,7 @@ const unread: DataModel = {
 };
 const unreadable: Topology = {
   ...topology,
-  systems: topology.systems.map((system) => ({ ...system, vocabularies: { set: unread } })),
+  systems: topology.systems.map((system) => ({ ...system, dataModels: { set: unread } })),
 };
 
 const scenario = (expected: Assertion, of = unreadable): Scenario => ({

@@ -17,13 +17,13 @@ export function checkFinalReads(scenario: Scenario): void {
   const { workloads, topology } = scenario;
   const header = headerOf(scenario, { run: 'plan', seed: 0, startedAt: 0, versions: {} });
   for (const workload of workloads) {
-    const { name, system, vocabulary } = workload;
+    const { name, system, vocabulary: dataModel } = workload;
     if (dataModelOf(workload, topology.systems).readAll !== undefined) continue;
     const facts = header.workloads.find((one) => one.name === name);
     const measure = facts && measureOfReads(facts, header);
     if (measure === undefined) continue;
     throw new UsageError(
-      `${measure.name} of ${name} cannot be measured: it needs a final read of each node, and ${system} has no vocabularies.${vocabulary}.readAll`,
+      `${measure.name} of ${name} cannot be measured: it needs a final read of each node, and ${system} has no vocabularies.${dataModel}.readAll`,
       {
         hint: `Add readAll to the definition of ${system}, or remove the assertion on ${measure.name} for ${name}.`,
       },

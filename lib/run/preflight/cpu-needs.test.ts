@@ -9,7 +9,7 @@ import { controlPlane } from '../../systems/control-plane/topology.ts';
 import { checkCpus, shortageOf } from './cpu-needs.ts';
 
 const calm: HostCapacity = {
-  processors: 2,
+  cpuCount: 2,
   takenPercent: 4,
   takers: [{ name: 'sshd', processes: 1, percent: 4 }],
   givenPercent: 180,
@@ -61,7 +61,7 @@ test('the check lists the topologies that have enough CPU, and gives a remedy if
     found: expect.stringContaining(
       'too little for ceph (58 %), ceph-openstack (108 %), control-plane (55 %), openstack (88 %), messaging (63 %), rabbitmq (56 %), so their verdicts may be unknown',
     ),
-    cure: expect.stringContaining('Stop other programs'),
+    remedy: expect.stringContaining('Stop other programs'),
   });
   expect(checkCpus(undefined)).not.toHaveProperty('cure');
 });

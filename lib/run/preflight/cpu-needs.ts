@@ -16,12 +16,12 @@ export function shortageOf(
   work: HostCapacity,
   { name }: Pick<Topology, 'name'>,
 ): string | undefined {
-  const { processors, takenPercent, givenPercent } = work;
+  const { cpuCount, takenPercent, givenPercent } = work;
   const needed = neededOn(work, name);
   if (givenPercent >= needed) return undefined;
-  if (needed > processors * 100)
-    return `this host has too few CPUs: at their speed, ${name} needs about ${(Math.ceil(needed / 10) / 10).toFixed(1)}, and the host has ${processors}`;
-  return `this host may be too slow: ${name} needs about ${needed} % of one CPU, but new programs get about ${givenPercent} % now, because others use ${takenPercent} % of the host's ${processors * 100} %${busiestPrograms(work)}`;
+  if (needed > cpuCount * 100)
+    return `this host has too few CPUs: at their speed, ${name} needs about ${(Math.ceil(needed / 10) / 10).toFixed(1)}, and the host has ${cpuCount}`;
+  return `this host may be too slow: ${name} needs about ${needed} % of one CPU, but new programs get about ${givenPercent} % now, because others use ${takenPercent} % of the host's ${cpuCount * 100} %${busiestPrograms(work)}`;
 }
 
 const neededOn = ({ pieceMs = REFERENCE_PIECE_MS }: HostCapacity, topology: string): number =>
@@ -45,8 +45,8 @@ export function checkCpus(work: HostCapacity | undefined): Check {
   const name = 'processors';
   if (work === undefined)
     return { name, status: 'ok', found: 'this kernel does not report CPU use' };
-  const { processors, takenPercent, givenPercent } = work;
-  const now = `${processors}; other programs now use ${takenPercent} % of ${processors * 100} %${busiestPrograms(work)}, and new programs would get about ${givenPercent} %`;
+  const { cpuCount, takenPercent, givenPercent } = work;
+  const now = `${cpuCount}; other programs now use ${takenPercent} % of ${cpuCount * 100} %${busiestPrograms(work)}, and new programs would get about ${givenPercent} %`;
   const all = [...cpuNeeds().keys()];
   const short = all.filter((topology) => shortageOf(work, { name: topology }) !== undefined);
   if (short.length === 0) {
@@ -61,6 +61,6 @@ export function checkCpus(work: HostCapacity | undefined): Check {
     name,
     status: 'ok',
     found: `${now}: too little for ${needs.join(', ')}, so their verdicts may be unknown`,
-    cure: CPU_SHORTAGE_REMEDY,
+    remedy: CPU_SHORTAGE_REMEDY,
   };
 }

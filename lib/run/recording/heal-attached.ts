@@ -11,7 +11,7 @@ type DockerClient = Ready['docker'];
 export interface HealedProject {
   readonly project: string;
   /** The faults that were active, and the steps taken to heal them. */
-  readonly cured: readonly string[];
+  readonly healed: readonly string[];
   /** The steps that failed. The journal is kept, so they are tried again. */
   readonly failed: readonly string[];
 }
@@ -31,7 +31,7 @@ export async function healAttached(
     const { project, steps, failed } = result;
     if (failed.length === 0) rmSync(path, { force: true });
     const active = inForce.map((entry) => `${entry.fault.kind} on ${entry.services.join(', ')}`);
-    all.push({ project, cured: [...active, ...steps], failed });
+    all.push({ project, healed: [...active, ...steps], failed });
   }
   return all;
 }

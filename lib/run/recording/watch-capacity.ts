@@ -35,8 +35,8 @@ export function watchCapacity(topology: Topology, onCapacity: () => void): Recor
   };
 }
 
-const used = ({ processors }: EventOf<'harness'>): readonly CpuUse[] =>
-  processors === undefined || processors === null ? [] : [processors];
+const used = ({ cpuUse }: EventOf<'harness'>): readonly CpuUse[] =>
+  cpuUse === undefined || cpuUse === null ? [] : [cpuUse];
 
 /**
  * Whether other programs leave enough CPU for this cluster and a second one. The second is assumed

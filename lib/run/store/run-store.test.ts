@@ -150,7 +150,7 @@ describe('the lines of a store', () => {
   });
 
   test('of early releases, which have fewer fields, are accepted', () => {
-    const { blows, workloads, topology, durationMs, ...early } = first.results;
+    const { faults, workloads, topology, durationMs, ...early } = first.results;
     expect(storeOf(JSON.stringify({ folder: 'x', results: early }))).toMatchObject({
       runs: [{ folder: 'x' }],
       damage: [],

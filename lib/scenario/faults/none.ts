@@ -24,8 +24,8 @@ export const noneFault = fault({
     const prove = async (): Promise<readonly Proof[]> => {
       const now = await statesOf(services);
       return [...now].map(([service, { pid }]) => ({
-        claim: `${nameOf(service)} is left alone (pid ${before.get(service)?.pid})`,
-        vantage: 'Docker',
+        statement: `${nameOf(service)} is left alone (pid ${before.get(service)?.pid})`,
+        observedFrom: 'Docker',
         observed: `pid ${pid}`,
         holds: pid !== 0 && pid === before.get(service)?.pid,
       }));

@@ -28,22 +28,22 @@ export function seenInTime(found: {
 }
 
 export interface AwaitedProof {
-  readonly claim: string;
-  readonly vantage: string;
+  readonly statement: string;
+  readonly observedFrom: string;
   readonly clock: Clock;
   readonly withinMs: number;
   /** One poll. `done` ends the wait, whether the proof holds or not. */
-  readonly look: () => Promise<PollResult<Finding>>;
+  readonly poll: () => Promise<PollResult<Finding>>;
 }
 
 /** Polls for a proof. If it is not observed in time, the proof fails. */
 export async function awaitProof(awaited: AwaitedProof): Promise<Proof> {
-  const { claim, vantage, clock, withinMs, look } = awaited;
-  return eventually(claim, look, { clock, withinMs, everyMs: 100 }).then(
-    (seen) => ({ claim, vantage, ...seen }),
+  const { statement, observedFrom, clock, withinMs, poll } = awaited;
+  return eventually(statement, poll, { clock, withinMs, everyMs: 100 }).then(
+    (seen) => ({ statement, observedFrom, ...seen }),
     (error: unknown) => {
       if (!(error instanceof HarnessError) || error.code !== 'TIMEOUT') throw error;
-      return { claim, vantage, observed: messageOf(error), holds: false };
+      return { statement, observedFrom, observed: messageOf(error), holds: false };
     },
   );
 }
@@ -66,15 +66,15 @@ export async function proofOfStart(service: Service, before: ServiceState): Prom
   // That is the deployment's result. The harness has done its part by restoring the power.
   if (notRestarted !== undefined) {
     return {
-      claim: `${nameOf(service)} is not started, because ${notRestarted}`,
-      vantage: 'Docker',
+      statement: `${nameOf(service)} is not started, because ${notRestarted}`,
+      observedFrom: 'Docker',
       observed: running ? `pid ${pid}` : 'it is not running',
       holds: !running,
     };
   }
   return {
-    claim: `${nameOf(service)} was started as another process than ${before.pid}`,
-    vantage: 'Docker',
+    statement: `${nameOf(service)} was started as another process than ${before.pid}`,
+    observedFrom: 'Docker',
     observed: running ? `pid ${pid}` : `it ${await describeExit(service, exitCode)}`,
     holds: (running && pid !== before.pid) || startedAt !== before.startedAt,
   };
@@ -103,8 +103,8 @@ export async function unlessExited(service: Service, prove: () => Promise<Proof>
     return outcome.value;
   }
   return {
-    claim: `the fault affects no process of ${nameOf(service)}`,
-    vantage: 'Docker',
+    statement: `the fault affects no process of ${nameOf(service)}`,
+    observedFrom: 'Docker',
     observed: `it ${await describeExit(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
     // A limit that was not lifted may have ended it.
     holds: !outOfMemory,
@@ -117,8 +117,8 @@ export async function unlessExited(service: Service, prove: () => Promise<Proof>
  */
 export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): readonly Proof[] =>
   [...before].map(([service, { running, pid }]) => ({
-    claim: `${nameOf(service)} ran before`,
-    vantage: 'Docker',
+    statement: `${nameOf(service)} ran before`,
+    observedFrom: 'Docker',
     observed: running ? `pid ${pid}` : 'it was not running',
     holds: running,
     ...(!running && { alreadyDown: true }),

@@ -85,7 +85,7 @@ export function buildParts(parts: Parts, meant: Named | undefined, report: Repor
       words && faultAt({ ...words, at: AFTER_PREVIOUS }, ['setup', index], topology, report),
   );
   const known: Known = {
-    blows: schedule.length,
+    faultCount: schedule.length,
     workloads: load.every(isThere) ? load.map(({ name }) => name) : undefined,
     systems: systems?.map(({ name }) => name),
   };

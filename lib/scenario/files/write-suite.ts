@@ -120,11 +120,11 @@ function selectionCode(selection: Selection, system: string | undefined, use: Us
 function assertionCode(words: AssertionEntry, use: UseImport): string {
   const assertion = assertionOf(words);
   if (typeof assertion === 'string') throw new RangeError(assertion);
-  const { blow, workload, system } = assertion;
+  const { blow: faultIndex, workload, system } = assertion;
   const wrappers = [
     ...(system === undefined ? [] : [[use('ofSystem'), text(system)]]),
     ...(workload === undefined ? [] : [[use('ofWorkload'), text(workload)]]),
-    ...(blow === undefined ? [] : [[use('ofFault'), String(blow + 1)]]),
+    ...(faultIndex === undefined ? [] : [[use('ofFault'), String(faultIndex + 1)]]),
   ];
   return wrappers.reduce(
     (inner, [word, given]) => `${word}(${given}, ${inner})`,

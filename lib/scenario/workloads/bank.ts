@@ -49,7 +49,7 @@ function transfers({
   return load(
     {
       on: 'galera',
-      vocabulary: 'bank',
+      dataModel: 'bank',
       settings: { accounts, total, locks, thinkMs },
       operation: (id) =>
         id % readEvery === readEvery - 1

@@ -55,7 +55,7 @@ function wholeBlocks({
     return { f: f === 'write' && !flushes ? 'write-unflushed' : f, value };
   };
   const settings = { blocks, imageMiB };
-  return load({ on: 'ceph', vocabulary: 'block', settings, operation }, options);
+  return load({ on: 'ceph', dataModel: 'block', settings, operation }, options);
 }
 
 function assertRoom(blocks: number, imageMiB: number): void {

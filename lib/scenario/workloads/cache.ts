@@ -27,7 +27,7 @@ function entries({
   return load(
     {
       on: 'memcached',
-      vocabulary: 'cache',
+      dataModel: 'cache',
       settings: { keys, keyPrefix, valueBytes },
       operation: (id) => ({ f: verbOf(id), value: [id % keys, id] }),
     },

@@ -20,7 +20,7 @@ export const guests = workloadRecipe({
     load(
       {
         on: 'hypervisor',
-        vocabulary: 'guests',
+        dataModel: 'guests',
         settings: { disk },
         operation: () => ({ f: 'visit', value: null }),
       },

@@ -14,7 +14,7 @@ export const heldTokens = workloadRecipe({
     load(
       {
         on: 'keystone',
-        vocabulary: 'held-tokens',
+        dataModel: 'held-tokens',
         settings: { heldForMs: heldFor },
         operation: () => ({ f: 'show', value: null }),
       },

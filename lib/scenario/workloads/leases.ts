@@ -7,7 +7,7 @@ export const leases = workloadRecipe({
   options: loadOptions,
   make: (options: LoadOptions): Workload =>
     load(
-      { on: 'neutron', vocabulary: 'leases', operation: () => ({ f: 'lease', value: null }) },
+      { on: 'neutron', dataModel: 'leases', operation: () => ({ f: 'lease', value: null }) },
       { ratePerSecond: 1, clients: 2, deadlineMs: 2_000, ...options },
     ),
 });

@@ -45,7 +45,7 @@ function transactions({
   return load(
     {
       on: 'galera',
-      vocabulary: 'list-append',
+      dataModel: 'list-append',
       settings: { isolation },
       operation: (id) => ({
         f: 'txn',

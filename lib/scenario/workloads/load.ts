@@ -72,7 +72,7 @@ export interface Load extends Pick<Workload, 'vocabulary' | 'settings' | 'operat
 export function load(
   { on: usually, ...asked }: Load,
   {
-    name = asked.vocabulary,
+    name = asked.dataModel,
     on = usually,
     ratePerSecond = 100,
     closedLoop = false,
@@ -81,6 +81,6 @@ export function load(
     timeoutMs = deadlineMs,
   }: LoadOptions,
 ): Workload {
-  const pace = { ratePerSecond, ...(closedLoop && { closedLoop }) };
-  return { ...asked, name, system: on, ...pace, lanes: clients, deadlineMs, timeoutMs };
+  const rate = { ratePerSecond, ...(closedLoop && { closedLoop }) };
+  return { ...asked, name, system: on, ...rate, lanes: clients, deadlineMs, timeoutMs };
 }

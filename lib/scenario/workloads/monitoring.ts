@@ -23,12 +23,12 @@ export const samples = workloadRecipe({
   make: series('samples', 2_000, { ratePerSecond: 2, deadlineMs: 3_000 }),
 });
 
-function series(vocabulary: string, usualMs: number, usual: LoadOptions) {
+function series(dataModel: string, usualMs: number, usual: LoadOptions) {
   return ({ lastsMs = usualMs, ...options }: z.output<typeof optionsSchema>): Workload =>
     load(
       {
         on: 'prometheus',
-        vocabulary,
+        dataModel,
         settings: { lastsMs },
         operation: (id) => ({ f: 'expose', value: id }),
       },

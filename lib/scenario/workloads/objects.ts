@@ -48,5 +48,5 @@ function wholeObjects({
     const deletes = deleteEvery > 0 && write % deleteEvery === deleteEvery - 1;
     return deletes ? { f: 'delete', value: [name] } : { f: 'write', value: [name, id] };
   };
-  return load({ on: 'ceph', vocabulary: 'objects', operation }, options);
+  return load({ on: 'ceph', dataModel: 'objects', operation }, options);
 }

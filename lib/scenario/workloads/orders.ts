@@ -53,7 +53,7 @@ export const backups = workloadRecipe({
 function orders(name: string, on: string): (options: LoadOptions) => Workload {
   return (options) =>
     load(
-      { on, vocabulary: 'orders', operation: (id) => ({ f: 'order', value: id }) },
+      { on, dataModel: 'orders', operation: (id) => ({ f: 'order', value: id }) },
       { name, ratePerSecond: 0.25, clients: 1, deadlineMs: 12_000, ...options },
     );
 }

@@ -30,7 +30,7 @@ function messages({ receiveEvery = 3, kib, ...options }: z.output<typeof options
   return load(
     {
       on: 'rabbitmq',
-      vocabulary: 'queue',
+      dataModel: 'queue',
       ...(kib === undefined ? {} : { settings: { kib } }),
       operation: (id) => (receives(id) ? { f: 'receive', value: null } : { f: 'send', value: id }),
     },

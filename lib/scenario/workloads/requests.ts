@@ -48,7 +48,7 @@ function gets({
   return load(
     {
       on: 'edge',
-      vocabulary: 'requests',
+      dataModel: 'requests',
       ...(to === undefined ? {} : { settings: { to } }),
       ...(address === undefined ? {} : { on: 'pacemaker', settings: { address } }),
       operation: () => ({ f: 'get', value: path }),
@@ -75,7 +75,7 @@ function getsOf(
   return load(
     {
       on: ATTACHED_SYSTEM,
-      vocabulary: 'requests',
+      dataModel: 'requests',
       settings: { url },
       operation: () => ({ f: 'get', value: url }),
     },

@@ -95,7 +95,7 @@ function routed({
   return load(
     {
       on: 'rabbitmq',
-      vocabulary: 'routing',
+      dataModel: 'routing',
       operation: (id) => ({ f: 'publish', value: { id, ...messages[id % messages.length] } }),
     },
     options,

@@ -39,5 +39,5 @@ function procedures({
     f: isLastOf(id, castEvery) ? 'cast' : isLastOf(id, fanoutEvery) ? 'fanout' : 'call',
     value: id,
   });
-  return load({ on: 'messaging', vocabulary: 'rpc', operation }, { ratePerSecond: 30, ...options });
+  return load({ on: 'messaging', dataModel: 'rpc', operation }, { ratePerSecond: 30, ...options });
 }

@@ -24,7 +24,7 @@ function adds({ readEvery = 499, ...options }: z.output<typeof setOptions>): Wor
   return load(
     {
       on: 'galera',
-      vocabulary: 'set',
+      dataModel: 'set',
       operation: (id) => (reads(id) ? { f: 'read', value: null } : { f: 'add', value: id }),
     },
     options,

@@ -19,7 +19,7 @@ function connects({ port, ...options }: z.output<typeof optionsSchema>): Workloa
   return load(
     {
       on: ATTACHED_SYSTEM,
-      vocabulary: 'tcp',
+      dataModel: 'tcp',
       settings: { port },
       operation: () => ({ f: 'connect', value: port }),
     },

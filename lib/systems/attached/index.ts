@@ -16,7 +16,7 @@ export const attachedSystem = (project: AttachedProject): System => ({
   stop: async () => undefined,
   watch: watchContainers,
   redundancy: allRunning,
-  vocabularies: { requests: httpRequests(project), tcp: tcpConnects(project) },
+  dataModels: { requests: httpRequests(project), tcp: tcpConnects(project) },
 });
 
 /** Docker's state for a container that is neither stopped nor paused. */

@@ -70,7 +70,7 @@ const command = (words: Readonly<Record<string, unknown>>): Promise<unknown> =>
 
 /** Uses a new client for each operation, so a stuck operation blocks no other. */
 async function invoke(f: string, ...value: readonly number[]): Promise<Outcome> {
-  const options = { clock: monotonicClock, lane: 0, timeoutMs: ANSWER_MS, settings: {} };
+  const options = { clock: monotonicClock, clientIndex: 0, timeoutMs: ANSWER_MS, settings: {} };
   const client: Client = cephObjects().open(machines, options);
   try {
     return await client.invoke({ f, value: [...value] });

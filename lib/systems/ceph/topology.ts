@@ -98,7 +98,7 @@ function cephCluster(options: CephOptions): Topology {
         stop: stopCeph,
         watch: watchCeph,
         redundancy: cephRedundancy,
-        vocabularies: { objects: cephObjects(), block: cephBlocks() },
+        dataModels: { objects: cephObjects(), block: cephBlocks() },
       },
     ],
   };

@@ -12,8 +12,8 @@ const BACK_OFF_MS = 50;
  */
 export const customDataModel = (asking: DataModelClient): DataModel => ({
   prepare: async (machines) => asking.prepare?.(machines),
-  open: (machines, { clock, lane, timeoutMs }) => {
-    const first = lane % machines.length;
+  open: (machines, { clock, clientIndex, timeoutMs }) => {
+    const first = clientIndex % machines.length;
     return openFailoverClient({
       clock,
       timeoutMs,

@@ -58,12 +58,12 @@ const clientWithErrorContext = (
 
 /** Wraps a function that contacts no node. Anything that it throws is a bug in the definition. */
 const wrapLocal =
-  <Told extends readonly unknown[], Answer>(
+  <Args extends readonly unknown[], Answer>(
     part: DefinitionFunction,
     expected: ZodType,
-    compute: (...args: Told) => Answer,
+    compute: (...args: Args) => Answer,
   ) =>
-  (...args: Told): Answer => {
+  (...args: Args): Answer => {
     try {
       return validated(part, expected, compute(...args));
     } catch (thrown) {
@@ -76,12 +76,12 @@ const wrapLocal =
  * invalid result counts as a bug.
  */
 const wrapRemote =
-  <Told extends readonly unknown[], Answer>(
+  <Args extends readonly unknown[], Answer>(
     part: DefinitionFunction,
     expected: ZodType,
-    ask: (...args: Told) => Promise<Answer>,
+    ask: (...args: Args) => Promise<Answer>,
   ) =>
-  async (...args: Told): Promise<Answer> => {
+  async (...args: Args): Promise<Answer> => {
     try {
       return validated(part, expected, await ask(...args));
     } catch (thrown) {
@@ -122,11 +122,11 @@ const wrapReadAll =
 
 /** Wraps `prepare`, which must succeed before any operation is sent. */
 const wrapPrepare =
-  <Told extends readonly unknown[]>(
+  <Args extends readonly unknown[]>(
     part: DefinitionFunction,
-    make: (...args: Told) => Promise<void>,
+    make: (...args: Args) => Promise<void>,
   ) =>
-  async (...args: Told): Promise<void> => {
+  async (...args: Args): Promise<void> => {
     try {
       await make(...args);
     } catch (thrown) {

@@ -53,7 +53,7 @@ export function systemOf(definition: Definition): System {
         servicesOn(machines).map((service) => stopIfRunning(service, STOP_WITHIN_MS)),
       );
     },
-    vocabularies: Object.fromEntries(
+    dataModels: Object.fromEntries(
       Object.entries(dataModels).map(([word, asking]) => [word, customDataModel(asking)]),
     ),
   };

@@ -58,9 +58,9 @@ const servicesNamed = (name: string): readonly Service[] =>
 /** Sends one request. Client 0 uses the first machine, client 1 the second. */
 async function ask(
   to: RequestsTo,
-  { lane = 0, timeoutMs = 1_000, meanwhile = async () => undefined as unknown } = {},
+  { clientIndex = 0, timeoutMs = 1_000, meanwhile = async () => undefined as unknown } = {},
 ): Promise<Outcome> {
-  const clients = { clock: monotonicClock, lane, timeoutMs, settings: { to } };
+  const clients = { clock: monotonicClock, clientIndex, timeoutMs, settings: { to } };
   await using client = edgeRequests.open(machines, clients);
   const [outcome] = await Promise.all([client.invoke({ f: 'get', value: null }), meanwhile()]);
   return outcome;
@@ -78,8 +78,11 @@ test('a response names the backend and the HAProxy that it came through', async 
     machine: 'edge-1',
     value: { status: 200, expected: allMachines, backend: expect.stringMatching(/^edge-[123]$/) },
   });
-  expect(await ask('each-machine', { lane: 1 })).toMatchObject({ type: 'ok', machine: 'edge-2' });
-  expect(await ask('each-backend', { lane: 2 })).toMatchObject({
+  expect(await ask('each-machine', { clientIndex: 1 })).toMatchObject({
+    type: 'ok',
+    machine: 'edge-2',
+  });
+  expect(await ask('each-backend', { clientIndex: 2 })).toMatchObject({
     type: 'ok',
     value: { status: 200, backend: 'edge-3', expected: ['edge-3'] },
   });
@@ -91,7 +94,7 @@ test('a connection that breaks after the request was sent: it may have been serv
   // Replace it with a listener that accepts, stays silent for half a second, and closes.
   const mute = ['timeout', '4', 'busybox', 'nc', '-ll', '-p', '8080', '-e', 'sleep', '0.5'];
   const outcome = await ask('each-backend', {
-    lane: 1,
+    clientIndex: 1,
     timeoutMs: 3_000,
     meanwhile: async () => haproxy?.exec(mute),
   });
@@ -126,7 +129,7 @@ test('HAProxy refuses the connection: the request was never sent', async () => {
   const haproxy = servicesNamed(HAPROXY)[1];
   await haproxy?.stop({ withinMs: WITHIN_MS });
   expect(await haproxy?.reach()).toBe('refuses');
-  expect(await ask('each-machine', { lane: 1 })).toMatchObject({
+  expect(await ask('each-machine', { clientIndex: 1 })).toMatchObject({
     type: 'fail',
     error: { code: 'NOT_SENT' },
   });

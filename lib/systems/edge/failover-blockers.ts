@@ -12,21 +12,21 @@ export const edgeBlockers: readonly Blocker[] = [
     what: 'on, for every server',
     risk: 'Every proxy checks every server continuously, and marks a slow server DOWN.',
     source: 'https://docs.haproxy.org/2.6/configuration.html#5.2',
-    cure: checkServers,
+    fix: checkServers,
   },
   {
     setting: 'option httpchk',
     what: 'GET /, if checks only open a connection',
     risk: 'A server that returns neither 2xx nor 3xx for GET / is marked DOWN. Use a path of your application.',
     source: 'https://docs.haproxy.org/2.6/configuration.html#4.2',
-    cure: addHttpCheck,
+    fix: addHttpCheck,
   },
   {
     setting: 'track_script',
     what: 'a vrrp_script that no instance tracks',
     risk: 'If the script fails on all machines, no machine has the virtual IP.',
     source: 'keepalived.conf(5)',
-    cure: trackScript,
+    fix: trackScript,
   },
 ];
 

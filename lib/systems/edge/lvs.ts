@@ -76,7 +76,7 @@ export function lvs({ preempt = true, config, overlays = [] }: LvsOptions): Topo
         withinMs: 60_000,
         statusOf,
         hasPrimary: true,
-        vocabularies: { requests: edgeRequests },
+        dataModels: { requests: edgeRequests },
       }),
     ],
   };

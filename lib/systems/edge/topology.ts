@@ -144,7 +144,7 @@ function edgeMachines({
         stop: stopEdge,
         watch,
         redundancy,
-        vocabularies: { requests: edgeRequests },
+        dataModels: { requests: edgeRequests },
       },
     ],
   };

@@ -36,18 +36,18 @@ export function watchVipOwnership(
 ): VipOwnership {
   watches += 1;
   const token = TOKENS + watches;
-  const virtual: NetworkObserver = { ...machine.vantage, address: virtualAddress(machine, which) };
+  const virtual: NetworkObserver = { ...machine.observer, address: virtualAddress(machine, which) };
   const others = all.filter(({ name }) => name !== machine.name);
   let polls = 0;
   return {
     holds: async () => {
-      const { vantage } = machine;
-      await vantage.send(virtual, { ...DATAGRAM, token });
+      const { observer } = machine;
+      await observer.send(virtual, { ...DATAGRAM, token });
       polls += 1;
       const swept = polls % DISCARD_EVERY === 0 ? others : [];
       const [heard] = await Promise.all([
-        vantage.heard(token),
-        ...swept.map((other) => other.vantage.heard(token)),
+        observer.heard(token),
+        ...swept.map((other) => other.observer.heard(token)),
       ]);
       return heard.length > 0;
     },

@@ -72,7 +72,7 @@ export const arbitrator: System = {
     };
   },
   roles: [],
-  vocabularies: {},
+  dataModels: {},
 };
 
 async function observe(service: Service): Promise<Observation> {

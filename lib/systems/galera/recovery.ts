@@ -27,7 +27,7 @@ export const galeraRecovery: Recovery = {
       risk: 'It needs a third machine, which receives all replication traffic. A slow link to it delays every commit.',
       source: 'https://galeracluster.com/library/documentation/arbitrator.html',
       holdsUp: ({ how }) => how !== 'leaves',
-      cure: (_, { settings: { nodes, arbitrators } }) =>
+      fix: (_, { settings: { nodes, arbitrators } }) =>
         nodes === 2 && !arbitrators
           ? { from: '0', to: '1', options: { arbitrators: 1 } }
           : undefined,

@@ -83,7 +83,7 @@ function galeraCluster({
     watch: watchGalera,
     redundancy: galeraRedundancy(nodes + voters.length),
     roles: ['primary'],
-    vocabularies: sqlDataModels(access),
+    dataModels: sqlDataModels(access),
   };
   return {
     name: GALERA,

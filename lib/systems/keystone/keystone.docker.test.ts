@@ -74,7 +74,7 @@ async function provision(
 const [system] = services.systems as [System];
 
 function dataModel(name: 'set' | 'requests') {
-  const found = system.vocabularies[name];
+  const found = system.dataModels[name];
   if (found === undefined) throw new RangeError(name);
   return found;
 }
@@ -82,7 +82,7 @@ function dataModel(name: 'set' | 'requests') {
 const open = (name: 'set' | 'requests', client: number): Client =>
   dataModel(name).open(machines, {
     clock: monotonicClock,
-    lane: client,
+    clientIndex: client,
     timeoutMs: WITHIN_MS,
     settings: {},
   });

@@ -92,7 +92,7 @@ function keystones({
         minPollIntervalMs: 1_000,
         redundancy: keystoneRedundancy,
         roles: [],
-        vocabularies: {
+        dataModels: {
           set: keystoneProjects({ endpoints, copy }),
           'held-tokens': keystoneHeldTokens(endpoints),
           requests: keystoneTokens({ endpoints }),

@@ -46,7 +46,7 @@ export function watchKeystone(machine: Machine): Watcher {
   return {
     observe: async () => {
       const status = await askApi();
-      if (status === 200) await within(monotonicClock, ANSWER_WITHIN_MS, database.look());
+      if (status === 200) await within(monotonicClock, ANSWER_WITHIN_MS, database.poll());
       return observationOf(name, status, status === 200 ? database.state : 'not known');
     },
     [Symbol.asyncDispose]: async () => agent.destroy(),
@@ -90,7 +90,7 @@ interface DatabaseRequests {
 
 /** Checks the database periodically, one request at a time. */
 function watchDatabase({ logIn, ask }: DatabaseRequests): {
-  look(): Promise<void>;
+  poll(): Promise<void>;
   readonly state: string;
 } {
   let token: string | undefined;
@@ -111,7 +111,7 @@ function watchDatabase({ logIn, ask }: DatabaseRequests): {
     get state() {
       return asking && monotonicClock.now() - askedAt > GIVE_UP_AFTER_MS ? 'no answer' : state;
     },
-    look: async () => {
+    poll: async () => {
       const everyMs = ASK_DATABASE_EVERY_MS[state === 'reached' ? 'whileReached' : 'else'];
       if (asking || monotonicClock.now() - askedAt < everyMs) return;
       asking = true;

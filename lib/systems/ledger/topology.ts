@@ -98,7 +98,7 @@ const set: DataModel = {
   },
 };
 
-const system = (name: string, dataModels: System['vocabularies']): System => ({
+const system = (name: string, dataModels: System['dataModels']): System => ({
   name,
   form: async (machines, { clock, signal }) => {
     for (const machine of machines) {
@@ -128,7 +128,7 @@ const system = (name: string, dataModels: System['vocabularies']): System => ({
     return { full: up === observations.size, detail: `${up} of ${observations.size} answer` };
   },
   roles: ['primary'],
-  vocabularies: dataModels,
+  dataModels,
 });
 
 function watch(service: Service): Watcher {

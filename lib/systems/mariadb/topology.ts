@@ -41,7 +41,7 @@ function replicated(options: MariadbOptions): Topology {
         stop: stopMariadb,
         watch: watchMariadb,
         redundancy: mariadbRedundancy(deployment),
-        vocabularies: sqlDataModels(mariadbAccess(deployment), isServer),
+        dataModels: sqlDataModels(mariadbAccess(deployment), isServer),
       },
     ],
   };

@@ -27,21 +27,25 @@ export const memcachedRecovery: Recovery = {
       risk: 'A host that was only partitioned serves stale entries when clients use it again. Flush it first.',
       source: 'https://pymemcache.readthedocs.io/en/latest/getting_started.html',
       holdsUp: () => true,
-      cure: (_, { settings: { hashing } }) =>
+      fix: (_, { settings: { hashing } }) =>
         hashing === 'keeps-dead-hosts'
           ? { from: hashing, to: REMOVES, options: { client: { hashing: REMOVES } } }
           : undefined,
     },
   ],
   timers: [],
-  ofClients: ({ how, service = MEMCACHED }, { settings }, { lanes, ratePerSecond }) => {
+  ofClients: (
+    { how, service = MEMCACHED },
+    { settings },
+    { lanes: clientCount, ratePerSecond },
+  ) => {
     const own = Object.keys(removing.shape).map((name) => [
       name,
       settings[`${MEMCACHED} ${name}`] ?? settings[name],
     ]);
     const { data: client } = removing.safeParse(Object.fromEntries(own));
     if (client === undefined || service !== MEMCACHED) return undefined;
-    const askedEveryMs = (REQUESTS_APART * lanes * 1_000) / ratePerSecond;
+    const askedEveryMs = (REQUESTS_APART * clientCount * 1_000) / ratePerSecond;
     return predictMemcachedLoss(client, { host: how === 'silent' ? how : 'refuses', askedEveryMs });
   },
 };

@@ -77,7 +77,7 @@ function servers({ nodes = 3, config, overlays = [], client }: MemcachedOptions)
         watch: watchMemcached,
         redundancy: memcachedRedundancy,
         roles: [],
-        vocabularies: { cache: { ...memcachedCache(clients), misses: missedServers } },
+        dataModels: { cache: { ...memcachedCache(clients), misses: missedServers } },
       },
     ],
   };

@@ -89,7 +89,7 @@ function serversAndCallers({ servers = 2, config, layers, synRetries }: ServersO
         watch: watchMessaging,
         redundancy: messagingRedundancy,
         roles: [],
-        vocabularies: { rpc: messagingProcedures() },
+        dataModels: { rpc: messagingProcedures() },
       },
     ],
   };

@@ -96,7 +96,7 @@ function cluster(options: MongodbOptions): Topology {
         stop: stopMongodb,
         watch: watchMongodb,
         redundancy: mongodbRedundancy,
-        vocabularies: { set: mongodbSet(w, sharded) },
+        dataModels: { set: mongodbSet(w, sharded) },
       },
     ],
   };

@@ -69,7 +69,7 @@ function group(options: MysqlOptions): Topology {
         stop: stopGroup,
         watch: watchGroup,
         redundancy: groupRedundancy,
-        vocabularies: sqlDataModels(access, isMember),
+        dataModels: sqlDataModels(access, isMember),
       },
     ],
   };

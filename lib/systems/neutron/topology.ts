@@ -94,7 +94,7 @@ function networkNodes(options: z.output<typeof optionsSchema>): Topology {
           Object.keys(AGENTS),
         ],
         configure: createNetworks,
-        vocabularies: { tcp: guestConnections, leases: guestLeases },
+        dataModels: { tcp: guestConnections, leases: guestLeases },
       }),
     ],
   };

@@ -26,7 +26,7 @@ export const openstackSystems = (
   {
     ...systemOf(HYPERVISOR, []),
     watch: (machine) => watchLiveness(machine, HYPERVISOR_PORT),
-    vocabularies: { guests: openstackGuests(ground) },
+    dataModels: { guests: openstackGuests(ground) },
   },
   ...daemons.map((daemon) => (daemon.speaks === 'http' ? apiOf : listenerOf)(daemon, ground)),
 ];
@@ -55,7 +55,7 @@ function apiOf(daemon: Daemon, ground: Infrastructure): System {
       await untilServedAt(ground.api, daemon, machines, options);
     },
     watch: (machine) => watchApi(machine, daemon),
-    vocabularies: kind === undefined ? {} : { orders: openstackOrders(kind, ground) },
+    dataModels: kind === undefined ? {} : { orders: openstackOrders(kind, ground) },
   };
 }
 
@@ -72,7 +72,7 @@ const systemOf = (name: string, after: readonly string[]): Omit<System, 'watch'>
   minPollIntervalMs: POLL_INTERVAL_MS,
   redundancy: openstackRedundancy,
   roles: [],
-  vocabularies: {},
+  dataModels: {},
 });
 
 /** Redundancy is full if every instance is reachable, and every RPC service replies to pings. */

@@ -44,7 +44,7 @@ function healed(setting: string, texts: ReadonlyMap<string, string>) {
       ),
     );
   };
-  const remedy = pacemakerBlockers.find((one) => one.setting === setting)?.cure(texts, pacemaker());
+  const remedy = pacemakerBlockers.find((one) => one.setting === setting)?.fix(texts, pacemaker());
   const [before, after] = [output(), output(remedy?.texts)];
   return [
     [...before].filter((one) => !after.has(one)),

@@ -14,7 +14,7 @@ export const pacemakerBlockers: readonly Blocker[] = [
     risk: 'The service may run on that node again. Find out who banned it, and why.',
     source: 'crm_resource(8), --ban and --clear',
     holdsUp: ({ role }) => role !== 'replica',
-    cure: clearBans,
+    fix: clearBans,
   },
   {
     setting: 'pcmk_host_list',
@@ -22,7 +22,7 @@ export const pacemakerBlockers: readonly Blocker[] = [
     risk: 'The device must really control the power of every node that it lists.',
     source: 'pacemaker-fenced(7)',
     holdsUp: ({ how }) => how !== 'leaves',
-    cure: listAllNodes,
+    fix: listAllNodes,
   },
   {
     setting: 'priority-fencing-delay',
@@ -30,21 +30,21 @@ export const pacemakerBlockers: readonly Blocker[] = [
     risk: 'If the active node really dies, the failover takes longer by this delay.',
     source: 'pacemaker-schedulerd(7)',
     holdsUp: ({ returns }) => returns === 'as it was',
-    cure: delayFence,
+    fix: delayFence,
   },
   {
     setting: 'two_node',
     what: '1, only with fencing',
     risk: 'Only fencing then prevents split brain. After both nodes were off, neither serves until it has seen the other.',
     source: 'votequorum(5)',
-    cure: enableTwoNode,
+    fix: enableTwoNode,
   },
   {
     setting: 'op monitor',
     what: 'enabled, or every 10s',
     risk: 'A service that responds too slowly to its agent is restarted.',
     source: 'Pacemaker Explained, Resource Operations',
-    cure: monitorAll,
+    fix: monitorAll,
   },
 ];
 

@@ -29,7 +29,7 @@ export function appliance(name: string): System {
     watch,
     redundancy,
     minPollIntervalMs: 250,
-    vocabularies: {},
+    dataModels: {},
     roles: [],
     form: async (machines, options) => {
       const services = servicesOf(machines, name, [name]);

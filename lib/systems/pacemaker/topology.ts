@@ -29,7 +29,7 @@ export const pacemaker = versionedRecipe(pacemakerVersions, {
   make: cluster,
 });
 
-const dataModels: Readonly<Record<Stack['service'], System['vocabularies']>> = {
+const dataModels: Readonly<Record<Stack['service'], System['dataModels']>> = {
   web: { requests: pageRequests },
   database: { set: sharedSet },
   'replicated-database': { set: replicatedSet },
@@ -66,7 +66,7 @@ function cluster(options: PacemakerOptions): Topology {
         stop: (nodes, how) => stopPacemaker(nodes, { ...how, withinMs }),
         watch: watchNode,
         redundancy: pacemakerRedundancy,
-        vocabularies: dataModels[stack.service],
+        dataModels: dataModels[stack.service],
       },
     ],
   };

@@ -71,7 +71,7 @@ function monitoring(options: z.output<typeof optionsSchema>): Topology {
         statusOf,
         minPollIntervalMs: 500,
         startOrder: [[RECEIVER], [PROMETHEUS, ALERTMANAGER]],
-        vocabularies: { alerts: prometheusAlerts(peerTimeout), samples: prometheusSamples() },
+        dataModels: { alerts: prometheusAlerts(peerTimeout), samples: prometheusSamples() },
       }),
     ],
   };

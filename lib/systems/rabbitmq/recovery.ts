@@ -24,7 +24,7 @@ export const rabbitmqRecovery: Recovery = {
       risk: 'A queue must be deleted and declared again to change its type, and each confirm waits for two disks.',
       source: 'https://www.rabbitmq.com/docs/quorum-queues',
       holdsUp: ({ role }) => role !== 'replica',
-      cure: (_, { settings: { queue } }) =>
+      fix: (_, { settings: { queue } }) =>
         queue === 'plain' ? { from: queue, to: 'quorum', options: { queue: 'quorum' } } : undefined,
     },
   ],

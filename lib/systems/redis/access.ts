@@ -42,13 +42,13 @@ function addressOf(place: string, machines: readonly Machine[]): string {
 
 const openClient = (
   machines: readonly Machine[],
-  { clock, lane, timeoutMs }: WorkloadClientOptions,
+  { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
   { mode, execute }: { readonly mode: ClientMode; readonly execute: Execute },
 ): Client =>
   openFailoverClient({
     clock,
     timeoutMs,
-    machines: mode === 'direct' ? machines : rotated(machines.filter(hasSentinel), lane),
+    machines: mode === 'direct' ? machines : rotated(machines.filter(hasSentinel), clientIndex),
     backOffMs: BACK_OFF_MS,
     connect: async (machine, withinMs) => {
       const connection =

@@ -25,7 +25,7 @@ export const redisRecovery: Recovery = {
       source: SENTINEL,
       // Whatever the quorum is, a leader needs the votes of a majority of all sentinels.
       holdsUp: ({ service }) => service === undefined,
-      cure: (_, { settings: { sentinels } }) =>
+      fix: (_, { settings: { sentinels } }) =>
         Number(sentinels) < 3
           ? { from: `${sentinels}`, to: '3', options: { sentinels: 3 } }
           : undefined,

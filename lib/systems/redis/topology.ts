@@ -126,7 +126,7 @@ function redisGroup({
         stop: stopRedis,
         watch: watchRedis,
         redundancy: redisRedundancy,
-        vocabularies: {
+        dataModels: {
           set: redisSet(access),
           register: redisRegister(access),
         },

@@ -98,7 +98,7 @@ function cluster(options: z.output<typeof optionsSchema>): Topology {
         ],
         configure: createContainers,
         roles: [],
-        vocabularies: { objects: swiftObjects(), set: swiftListing() },
+        dataModels: { objects: swiftObjects(), set: swiftListing() },
       }),
     ],
   };

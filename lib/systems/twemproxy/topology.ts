@@ -89,7 +89,7 @@ function proxied(options: z.output<typeof optionsSchema>): Topology {
         name: TWEMPROXY,
         startOrder: [[backend], [TWEMPROXY]],
         withinMs: 20_000,
-        vocabularies: { cache: proxiedCache(backend) },
+        dataModels: { cache: proxiedCache(backend) },
       }),
     ],
   };

@@ -99,7 +99,7 @@ export async function recordTrial(
     timeline,
     recorder: { record: (event) => keep(events, event) },
     workload,
-    vocabulary: beats({
+    dataModel: beats({
       backOffMs: trial.backOffMs,
       onConnected: (at) => connectedAt.push(timeline.at(at)),
     }),

@@ -66,7 +66,7 @@ function idealHistory(script: Script, phaseMs: number, rttMs: number) {
   const probes = Array.from({ length: count }, (_, id) => {
     const due = phaseMs + id * terms.intervalMs;
     const answered = Math.max(due, servesFrom(script, due - start) + start);
-    return { due, lane: id % 2, after: answered + rttMs - due };
+    return { due, clientIndex: id % 2, after: answered + rttMs - due };
   });
   const events: readonly HistoryEvent[] = [faultAt(start), ...probeEvents(probes)];
   const [header] = literalHistory([]).header.workloads;

@@ -28,7 +28,7 @@ export function captureCommand(): Command {
     .addHelpText('after', '\nExamples:\n  blackstart capture galera-1 --for 10s')
     .action(async (text: string, flags: CaptureFlags) => {
       const cluster = runningCluster(flags.name, process.env);
-      if (cluster.claim.project !== undefined) {
+      if (cluster.spec.project !== undefined) {
         throw new UsageError(
           `capture: expected a cluster that Blackstart started, found the attached project ${cluster.name}`,
           {
@@ -36,10 +36,10 @@ export function captureCommand(): Command {
           },
         );
       }
-      const topology = topologyOf(cluster.claim);
+      const topology = topologyOf(cluster.spec);
       const machine = machineNamed(text, topology);
       const peers = topology.machines.map(({ name }) => name).filter((name) => name !== machine);
-      const run = cluster.keeper?.run;
+      const run = cluster.daemon?.run;
       if (run === undefined || peers.length === 0) {
         throw new UsageError(`expected a machine that has peers, found ${machine} alone`, {
           hint: 'Start a topology with several machines, and wait until blackstart status shows it running.',

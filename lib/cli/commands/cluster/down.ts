@@ -39,7 +39,7 @@ export function downCommand(exit: (code: number) => void): Command {
     .action(async ({ name, json }: DownFlags) => {
       const cluster = findCluster(name, process.env);
       const folder = await takeDown(cluster);
-      const { project } = cluster.claim;
+      const { project } = cluster.spec;
       const left = project === undefined ? [] : await differencesFromOriginal(project);
       const isLeft = left.length > 0;
       if (folder === undefined) {
@@ -96,13 +96,13 @@ async function takeDown(cluster: Cluster): Promise<string | undefined> {
       return (await sendRequest(cluster, { order: 'down' }, activity.progress)).folder;
     case 'ended':
       removeClusterState(cluster.place);
-      return cluster.keeper?.folder;
+      return cluster.daemon?.folder;
     case 'dead': {
       activity.progress(`the daemon of ${cluster.name} is gone: removing its leftovers`);
       const { docker } = await connectOrStart();
       const surroundings = { env: process.env, progress: silent, kept: 'leave' } as const;
-      const { reported, cured } = await cleanUpDead(docker, surroundings);
-      for (const line of healedProjectLines(cured)) console.error(line);
+      const { reported, healed } = await cleanUpDead(docker, surroundings);
+      for (const line of healedProjectLines(healed)) console.error(line);
       return reported.find((one) => one.cluster.name === cluster.name)?.result?.folder;
     }
   }

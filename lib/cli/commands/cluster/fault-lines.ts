@@ -27,10 +27,10 @@ export const healedLines = ({ number, fault, whom, proofs }: Injection): readonl
   ...proofs.map(proofLine),
 ];
 
-const proofLine = ({ claim, observed, holds }: Injection['proofs'][number]): string =>
+const proofLine = ({ statement, observed, holds }: Injection['proofs'][number]): string =>
   holds
-    ? `  ✓ ${claim}: ${observed}`
-    : `  ? not verified: expected that ${claim}, observed: ${observed}`;
+    ? `  ✓ ${statement}: ${observed}`
+    : `  ? not verified: expected that ${statement}, observed: ${observed}`;
 
 /** Whether the fault has at least one check, and all of its checks hold. */
 export const isProven = ({ proofs }: Injection): boolean =>

@@ -42,7 +42,7 @@ expect: []
 }
 
 const planned = async (fault: string, target: string) =>
-  JSON.parse(await dryRun(fault, target, '--json'))[0].blows[0];
+  JSON.parse(await dryRun(fault, target, '--json'))[0].faults[0];
 
 describe('a dry run with a service in the target', () => {
   const haproxy = 'machine: 1, service: haproxy';
@@ -90,7 +90,7 @@ describe('a run with a service in the target', () => {
       htmlReport(report),
       JSON.stringify(jsonReport(report)),
     ];
-    return { outputs, recorded: history.events.of('blow')[0] };
+    return { outputs, recorded: history.events.of('injection')[0] };
   }
 
   test('records unplug at the machine, and every report says so', async () => {

@@ -44,7 +44,7 @@ export function faultCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (kind: string, words: readonly string[], flags: FaultFlags) => {
       const cluster = runningCluster(flags.name, process.env);
-      const names = (cluster.claim.project?.machines ?? []).map(({ name }) => name);
+      const names = (cluster.spec.project?.machines ?? []).map(({ name }) => name);
       const { fault, target } = parseFaultArguments([kind, ...words], flags, names);
       const injected = await withReminders(`injecting ${kind}`, (progress) =>
         sendRequest(

@@ -2,9 +2,9 @@ import type { HealedProject } from '../../../run/recording/heal-attached.ts';
 
 /** The faults that were healed in attached projects, one on each line. */
 export const healedProjectLines = (all: readonly HealedProject[]): readonly string[] =>
-  all.flatMap(({ project, cured, failed }) => [
-    `${project} was detached${cured.length === 0 ? ': no fault was active' : ', healed:'}`,
-    ...cured.map((what) => `  ${what}`),
+  all.flatMap(({ project, healed, failed }) => [
+    `${project} was detached${healed.length === 0 ? ': no fault was active' : ', healed:'}`,
+    ...healed.map((what) => `  ${what}`),
     ...failed.map((what) => `  could not be healed: ${what}; next: blackstart clean`),
   ]);
 

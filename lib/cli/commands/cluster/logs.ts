@@ -22,8 +22,8 @@ export function logsCommand(): Command {
     .addHelpText('after', '\nExamples:\n  blackstart logs galera-1 --follow')
     .action(async (text: string, { name, follow }: ClusterFlags & { readonly follow?: true }) => {
       const cluster = findCluster(name, process.env);
-      const { machine, service } = serviceNamed(text, topologyOf(cluster.claim));
-      const folder = cluster.keeper?.folder;
+      const { machine, service } = serviceNamed(text, topologyOf(cluster.spec));
+      const folder = cluster.daemon?.folder;
       if (folder === undefined) {
         throw new UsageError(`${cluster.name} has not started yet`, {
           hint: 'blackstart status shows its progress.',

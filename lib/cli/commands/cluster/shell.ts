@@ -24,7 +24,7 @@ export function shellCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (text: string, command: readonly string[], { name }: ClusterFlags) => {
       const cluster = runningCluster(name, process.env);
-      const placed = serviceNamed(text, topologyOf(cluster.claim));
+      const placed = serviceNamed(text, topologyOf(cluster.spec));
       const { docker } = await connect();
       const container = containerOf(cluster, placed, docker);
       exit(
@@ -37,7 +37,7 @@ export function shellCommand(exit: (code: number) => void): Command {
 
 /** The service's container, in an attached project or in the cluster's run. */
 function containerOf(
-  { name, claim: { project }, keeper }: Cluster,
+  { name, spec: { project }, daemon }: Cluster,
   placed: MachineService,
   docker: Docker,
 ): Docker.Container {
@@ -47,7 +47,7 @@ function containerOf(
       ({ machine, service }) => machine.name === placed.machine && service.name === placed.service,
     );
   if (found !== undefined) return docker.getContainer(found.service.container);
-  if (keeper?.run !== undefined) return serviceContainer(docker, keeper.run, placed);
+  if (daemon?.run !== undefined) return serviceContainer(docker, daemon.run, placed);
   throw new UsageError(`${name} has no machines yet`, {
     hint: 'blackstart status shows its progress.',
   });

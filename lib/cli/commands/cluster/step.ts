@@ -37,7 +37,7 @@ export function stepCommand(exit: (code: number) => void, argv: readonly string[
       const command = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
       const words = [kind, ...given].slice(0, 1 + given.length - command.length);
       const cluster = runningCluster(flags.name, process.env);
-      const names = (cluster.claim.project?.machines ?? []).map(({ name }) => name);
+      const names = (cluster.spec.project?.machines ?? []).map(({ name }) => name);
       const { fault, target } = parseStepArguments({ words, command }, flags, names);
       const request = { order: 'fault', fault: fault as Json, target: target as Json } as const;
       const ended = await withReminders(`running ${kind}`, (progress) =>

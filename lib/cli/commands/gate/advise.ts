@@ -55,7 +55,7 @@ export function adviseCommand(): Command {
         run,
         scenario: scenario.name,
         outages,
-        doubt: inconclusiveReasonOf(stored.report),
+        inconclusiveReason: inconclusiveReasonOf(stored.report),
         advice,
       };
       const page = join(stored.folder, 'advice.html');

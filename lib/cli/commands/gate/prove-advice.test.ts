@@ -6,7 +6,7 @@ import { adviceOutcome } from './prove-advice.ts';
 const compared = (atMost: number, name = 'rto.all') =>
   ({
     measure: { name },
-    subject: { workload: 'set', blow: 0 },
+    subject: { workload: 'set', faultIndex: 0 },
     interval: { atLeast: -3_000, atMost },
   }) as Comparison;
 

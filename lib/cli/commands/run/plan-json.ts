@@ -2,7 +2,7 @@ import { estimateOf, type RunPlan } from '../../../run/plan-run.ts';
 
 /** A plan as JSON; docs/scenarios.md lists its fields. An unlimited time is null. */
 export function planJson(plan: RunPlan): object {
-  const { header, blows, memoryMiB, host, spans, refused, warnings } = plan;
+  const { header, faults, memoryMiB, host, spans, refused, warnings } = plan;
   const { scenario, title, seed, topology, workloads, expect, replay } = header;
   return {
     format: 'blackstart-plan',
@@ -13,11 +13,11 @@ export function planJson(plan: RunPlan): object {
     topology,
     workloads,
     memoryMiB,
-    blows: blows.map(({ number, blow, jitterMs, whom, note, predicted }) => ({
-      blow: number - 1,
-      ...blow,
+    faults: faults.map(({ number, entry, jitterMs, whom, note, predicted }) => ({
+      faultIndex: number - 1,
+      ...entry,
       jitterMs,
-      jitterAtMostMs: blow.jitterMs,
+      jitterAtMostMs: entry.jitterMs,
       whom,
       ...(note === undefined ? {} : { note }),
       predicted: predicted.map(({ system, of, prediction: { minMs, maxMs, parts } }) => ({

@@ -12,12 +12,12 @@ import type { CapabilityStatus } from '../../../run/preflight/capabilities.ts';
 
 /** A plan as text: the phases in order, and each fault with its target, limits and prediction. */
 export function planReport(plan: RunPlan): string {
-  const { header, blows, memoryMiB, spans } = plan;
+  const { header, faults, memoryMiB, spans } = plan;
   const { topology, workloads, expect } = header;
   const { leastMs, mostMs, because } = estimateOf(plan);
   const asked = workloads.map(
-    ({ name, system, lanes, intervalMs, closedLoop }) =>
-      `${name} on ${system}: ${closedLoop ? 'a closed loop' : `${rate(intervalMs)} operations/s`} from ${lanes} ${lanes === 1 ? 'client' : 'clients'}`,
+    ({ name, system, lanes: clientCount, intervalMs, closedLoop }) =>
+      `${name} on ${system}: ${closedLoop ? 'a closed loop' : `${rate(intervalMs)} operations/s`} from ${clientCount} ${clientCount === 1 ? 'client' : 'clients'}`,
   );
   return [
     `${header.scenario}: ${shortLine(header.title)}`,
@@ -31,9 +31,9 @@ export function planReport(plan: RunPlan): string {
     ),
     ...asked.map((line, index) => `${index === 0 ? '  load    ' : '          '}${line}`),
     `  steady  until the cluster is healthy for ${formatMs(spans.steady.leastMs)}, within ${formatMs(spans.steady.mostMs)}`,
-    `  chaos   ${countsOf(blows)}`,
-    ...blows.flatMap(faultLines),
-    ...conditionLines(blows),
+    `  chaos   ${countsOf(faults)}`,
+    ...faults.flatMap(faultLines),
+    ...conditionLines(faults),
     '  heal    all faults that are still active',
     `  settle  until the cluster is healthy again, within ${formatMs(spans.settle.mostMs)}`,
     ...(plan.finalReads === undefined ? [] : [`  final   ${FINAL_PHASE[plan.finalReads]}`]),
@@ -64,7 +64,7 @@ const factLines = (settings: Readonly<Record<string, Fact>>): readonly string[] 
   );
 
 function countsOf(entries: readonly FaultPlan[]): string {
-  const steps = entries.filter(({ blow }) => isStep(blow.fault)).length;
+  const steps = entries.filter(({ entry }) => isStep(entry.fault)).length;
   const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
   return `${count(entries.length - steps, 'fault')}${steps === 0 ? '' : `, ${count(steps, 'step')}`}`;
 }
@@ -85,7 +85,7 @@ function settingsText(settings: Readonly<Record<string, Fact>>): string {
 
 function faultLines({
   number,
-  blow,
+  entry,
   jitterMs,
   whom,
   note,
@@ -93,18 +93,18 @@ function faultLines({
   predicted,
   unpredicted,
 }: FaultPlan): string[] {
-  const limit = blow.until === 'served' ? ' until clients are served, at most' : '';
-  const lasts = blow.lastsMs > 0 ? `${limit} for ${formatMs(blow.lastsMs)}` : '';
+  const limit = entry.until === 'served' ? ' until clients are served, at most' : '';
+  const lasts = entry.lastsMs > 0 ? `${limit} for ${formatMs(entry.lastsMs)}` : '';
   return [
-    `    ${number}  ${time(blow, jitterMs)}${afterTick(blow)}: ${blow.fault}${lasts}${settingsText(blow.settings)}`,
-    `       at ${blow.target}: ${describeTargets(whom)}`,
+    `    ${number}  ${time(entry, jitterMs)}${afterTick(entry)}: ${entry.fault}${lasts}${settingsText(entry.settings)}`,
+    `       at ${entry.target}: ${describeTargets(whom)}`,
     ...(note === undefined ? [] : [`       note: ${note}`]),
     ...expected.map((one) => `       expected: ${describeLimit({ ...one, blow: undefined })}`),
     ...predicted.map(
       ({ system, of, prediction: { minMs, maxMs } }) =>
         `       predicted: ${minMs === maxMs ? '' : `${formatMs(minMs)} to `}${formatMs(maxMs)} (${system}: ${of})`,
     ),
-    ...(predicted.length === 0 && !isStep(blow.fault)
+    ...(predicted.length === 0 && !isStep(entry.fault)
       ? [
           `       predicted: nothing; ${unpredicted ?? 'Blackstart has no formula for this fault on this system'}`,
         ]
@@ -123,11 +123,11 @@ function conditionLines(injections: readonly FaultPlan[]): readonly string[] {
     : [];
 }
 
-const afterTick = ({ tick }: FaultPlan['blow']): string =>
+const afterTick = ({ tick }: FaultPlan['entry']): string =>
   tick === undefined ? '' : `, and then ${formatMs(tick.afterMs)} after a tick of ${tick.of}`;
 
 function time(
-  { atMs, afterPreviousMs, recoveredWithinMs = 0 }: FaultPlan['blow'],
+  { atMs, afterPreviousMs, recoveredWithinMs = 0 }: FaultPlan['entry'],
   jitterMs: number,
 ): string {
   if (afterPreviousMs !== undefined) {
@@ -156,12 +156,12 @@ type Limit = Pick<Assertion, 'measure' | 'atMost' | 'workload' | 'system'> & {
   readonly blow?: number | undefined;
 };
 
-function describeLimit({ measure, atMost, blow, workload, system }: Limit): string {
+function describeLimit({ measure, atMost, blow: faultIndex, workload, system }: Limit): string {
   const found = measures.find(({ name }) => name === measure);
   const value = found === undefined ? String(atMost) : formatValue(found, atMost);
   const most = atMost === 0 ? 'none' : `at most ${value}`;
   const about = [
-    ...(blow === undefined ? [] : [`of fault ${blow + 1}`]),
+    ...(faultIndex === undefined ? [] : [`of fault ${faultIndex + 1}`]),
     ...(workload === undefined ? [] : [`of ${workload}`]),
     ...(system === undefined ? [] : [`of ${system}`]),
   ];
@@ -173,13 +173,13 @@ function hostLines({ host }: RunPlan): readonly string[] {
   return host.map(describeCapability);
 }
 
-function describeCapability({ capability, status, because, cure }: CapabilityStatus): string {
+function describeCapability({ capability, status, because, remedy }: CapabilityStatus): string {
   const { needs } = capabilities[capability];
   switch (status) {
     case 'there':
       return `  this host has ${capability}: ${needs}`;
     case 'lacking':
-      return `  this host lacks ${capability}: ${needs} (${because}); the run will be skipped; fix: ${cure}`;
+      return `  this host lacks ${capability}: ${needs} (${because}); the run will be skipped; fix: ${remedy}`;
     case 'not-tried':
       return `  this host must have ${capability}: ${needs}; not checked: ${because}`;
   }

@@ -52,8 +52,8 @@ function saveCommand(): Command {
         console.log(JSON.stringify(saved));
         return;
       }
-      const { file, blows, options } = saved;
-      console.log(`${file}: ${blows} ${blows === 1 ? 'fault' : 'faults'}`);
+      const { file, faultCount, options } = saved;
+      console.log(`${file}: ${faultCount} ${faultCount === 1 ? 'fault' : 'faults'}`);
       if (options.length > 0) {
         console.log(
           `  the cluster was started with ${options.join(' ')}, which the file does not store`,

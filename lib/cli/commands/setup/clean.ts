@@ -19,20 +19,20 @@ export function cleanCommand(exit: (code: number) => void): Command {
     .action(async ({ json }: { readonly json?: true }) => {
       const { docker } = await connectOrStart();
       await removeAbandonedBases();
-      const { cured, removed, reported } = await cleanUpDead(docker, {
+      const { healed, removed, reported } = await cleanUpDead(docker, {
         env: process.env,
         progress: silent,
         kept: 'remove',
       });
       const left = await findLeftovers(docker);
-      exit(allHealed(cured) ? 0 : ERROR);
+      exit(allHealed(healed) ? 0 : ERROR);
       if (json === true) {
-        console.log(JSON.stringify({ cured, removed, left }, null, 2));
+        console.log(JSON.stringify({ healed, removed, left }, null, 2));
         return;
       }
-      for (const line of healedProjectLines(cured)) console.log(line);
-      for (const { run, containers, racks, networks, loops } of removed) {
-        const count = containers.length + racks.length;
+      for (const line of healedProjectLines(healed)) console.log(line);
+      for (const { run, containers, diskStores, networks, loops } of removed) {
+        const count = containers.length + diskStores.length;
         console.log(
           `removed run ${run}: ${count} containers, ${networks.length} networks, ${loops.length} loop devices`,
         );
@@ -46,7 +46,7 @@ export function cleanCommand(exit: (code: number) => void): Command {
         const report = result === undefined ? 'nothing was recorded' : result.files.html;
         console.log(`closed ${cluster.name}, whose daemon is gone: ${report}`);
       }
-      if (cured.length + removed.length + left.length + reported.length === 0)
+      if (healed.length + removed.length + left.length + reported.length === 0)
         console.log('nothing to remove');
     });
 }

@@ -50,7 +50,7 @@ async function capabilityChecks(): Promise<readonly Check[]> {
     without: env['BLACKSTART_WITHOUT'],
   });
   const noFlusher = trials.find(({ name }) => name === 'io-flusher')?.missing;
-  return Object.entries(capabilities).map(([name, { needs, cure }]): Check => {
+  return Object.entries(capabilities).map(([name, { needs, remedy }]): Check => {
     const why = [...lacking].find(([one]) => one === name)?.[1];
     const risk =
       name === 'faulty-disks' && noFlusher
@@ -60,7 +60,7 @@ async function capabilityChecks(): Promise<readonly Check[]> {
     // No fault needs it, so a host without it still passes.
     if (name === 'ipvs') return { name, status: 'ok', found: `absent (${why}); only LVS needs it` };
     const disables = `scenario with a fault that needs ${name}: it is skipped`;
-    return { name, status: 'missing', found: why, disables, cure };
+    return { name, status: 'missing', found: why, disables, remedy };
   });
 }
 
@@ -83,11 +83,11 @@ function print(all: readonly Check[], lacking: number): void {
   const checks = all.map((check) => ({ ...check, name: LABELS[check.name] ?? check.name }));
   const width = Math.max(...checks.map(({ name }) => name.length));
   for (const check of checks) {
-    const { name, status, found, disables, cure } = check;
+    const { name, status, found, disables, remedy } = check;
     const mark = isScarce(check) ? '!' : status === 'ok' ? '✔' : '✘';
     console.log(`${mark} ${name.padEnd(width)}  ${found}`);
     if (disables !== undefined) console.log(`  ${' '.repeat(width)}  without it: no ${disables}`);
-    if (cure !== undefined) console.log(`  ${' '.repeat(width)}  fix: ${cure}`);
+    if (remedy !== undefined) console.log(`  ${' '.repeat(width)}  fix: ${remedy}`);
   }
   const scarce = checks.filter(isScarce).map(({ name }) => name);
   const there =
@@ -98,4 +98,4 @@ function print(all: readonly Check[], lacking: number): void {
   console.log(lacking === 0 ? `\n${next}` : `\n${lacking} missing; see the fixes above.`);
 }
 
-const isScarce = ({ status, cure }: Check): boolean => status === 'ok' && cure !== undefined;
+const isScarce = ({ status, remedy }: Check): boolean => status === 'ok' && remedy !== undefined;

@@ -52,7 +52,7 @@ export async function trySystem(
     const recipe = workloads.find(({ word }) => word === protocol.workload);
     if (recipe === undefined) throw new RangeError(`there is no workload ${protocol.workload}`);
     const workload = recipe.make({ on: name, ...load });
-    await serveOnce(system.vocabularies[workload.vocabulary], workload, { ...project, machines });
+    await serveOnce(system.dataModels[workload.vocabulary], workload, { ...project, machines });
     return reached;
   } catch (error) {
     project.signal?.throwIfAborted();
@@ -64,12 +64,12 @@ export async function trySystem(
 
 async function serveOnce(
   model: DataModel | undefined,
-  { vocabulary, settings = {}, timeoutMs, operation }: Workload,
+  { vocabulary: dataModel, settings = {}, timeoutMs, operation }: Workload,
   { machines, clock, signal }: RunningProject,
 ): Promise<void> {
-  if (model === undefined) throw new RangeError(`the protocol has no data model ${vocabulary}`);
+  if (model === undefined) throw new RangeError(`the protocol has no data model ${dataModel}`);
   await model.prepare(machines, settings);
-  await using client = model.open(machines, { clock, lane: 0, timeoutMs, settings });
+  await using client = model.open(machines, { clock, clientIndex: 0, timeoutMs, settings });
   let id = -1;
   const poll = async (): Promise<PollResult<true>> => {
     id += 1;

@@ -11,7 +11,7 @@ export interface AdviceReport {
   readonly scenario: string;
   readonly outages: readonly MeasuredOutage[];
   /** Why the run that measured the outages is inconclusive. */
-  readonly doubt?: string | undefined;
+  readonly inconclusiveReason?: string | undefined;
   readonly advice: readonly WrittenAdvice[];
 }
 
@@ -21,8 +21,8 @@ export const formatChange = ({ system, together, ...first }: Advice): string =>
 const formatSettingChange = ({ setting, from = 'its default', to }: SettingChange): string =>
   `${setting} from ${from} to ${to}`;
 
-export const formatSaving = ({ savesMs, ms, foretold, ...subject }: Saving): string =>
-  `about ${formatMs(savesMs)} of ${formatMs(ms)} (${formatSubject(subject)}); predicted after the change: ${formatMs(foretold.minMs)} to ${formatMs(foretold.maxMs)}`;
+export const formatSaving = ({ savesMs, ms, predicted, ...subject }: Saving): string =>
+  `about ${formatMs(savesMs)} of ${formatMs(ms)} (${formatSubject(subject)}); predicted after the change: ${formatMs(predicted.minMs)} to ${formatMs(predicted.maxMs)}`;
 
 /** The advice that the gate has confirmed, or has not tested. */
 export const keptAdvice = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
@@ -31,8 +31,10 @@ export const keptAdvice = ({ advice }: AdviceReport): readonly WrittenAdvice[] =
 export const rejectedAdvice = ({ advice }: AdviceReport): readonly WrittenAdvice[] =>
   advice.filter(({ proven }) => proven?.holds === false);
 
-export const inconclusiveLines = ({ doubt }: AdviceReport): readonly string[] =>
-  doubt === undefined ? [] : [`This advice is based on an inconclusive run: ${doubt}`];
+export const inconclusiveLines = ({ inconclusiveReason }: AdviceReport): readonly string[] =>
+  inconclusiveReason === undefined
+    ? []
+    : [`This advice is based on an inconclusive run: ${inconclusiveReason}`];
 
 /** A one-sentence summary. */
 export function adviceSummary(report: AdviceReport): string {

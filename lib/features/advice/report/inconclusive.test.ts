@@ -17,7 +17,7 @@ test('advice from an inconclusive run gives the reason in every output format', 
     run: 'a',
     scenario: 'b',
     outages: measuredOutages(cut),
-    doubt: inconclusiveReasonOf(cut),
+    inconclusiveReason: inconclusiveReasonOf(cut),
     advice: [],
   };
   for (const text of [

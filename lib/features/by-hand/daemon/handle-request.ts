@@ -19,10 +19,10 @@ export function handleRequest(
     case 'fault': {
       const { fault, target } = order;
       const injection = parseFaultAndTarget({ fault, target }, topology);
-      return control.blows().inject({ ...injection, words: { fault, target } });
+      return control.faults().inject({ ...injection, words: { fault, target } });
     }
     case 'heal':
-      return control.blows().heal(order.what);
+      return control.faults().heal(order.what);
     case 'load-start':
       return startLoad(order.workload, control, topology);
     case 'load-stop':

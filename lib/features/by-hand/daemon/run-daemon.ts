@@ -46,7 +46,7 @@ export interface DaemonOptions {
  * have to synchronise their clocks.
  */
 export async function runDaemon(place: string, options: DaemonOptions): Promise<void> {
-  const spec = readCluster(place)?.claim;
+  const spec = readCluster(place)?.spec;
   if (spec === undefined) {
     throw new UsageError(`${place}: expected the state folder of a cluster, found none`, {
       hint: 'blackstart up galera starts a cluster and its daemon.',

@@ -48,7 +48,7 @@ function between(file: File, was: string, is: string) {
   const both = [layer('candidate', is), layer('baseline', was)] as const;
   const options = { candidate: both[0], baseline: { kind: 'folder', layer: both[1] } } as const;
   return {
-    harm: newCaveats(...both).flatMap(({ stops, words }) => (stops ? [words] : [])),
+    regressions: newCaveats(...both).flatMap(({ stops, words }) => (stops ? [words] : [])),
     open: () => notJudged(differencesOf(armsOfScenarios([scenario], options), options)),
   };
 }
@@ -62,7 +62,7 @@ test.each<[File, string, string]>([
   ['redis.conf', 'tls-port 6380', 'no tls-cert-file'],
   ['memcached.conf', '-S', 'log in by SASL'],
 ])('%s: %s is a regression', (file, line, words) => {
-  expect(between(file, '', line).harm).toEqual([expect.stringContaining(words)]);
+  expect(between(file, '', line).regressions).toEqual([expect.stringContaining(words)]);
 });
 
 test.each<[File, string]>([
@@ -114,7 +114,7 @@ test.each<[File, string, string]>([
   ['memcached.conf', '-S', '-S\n-c 2048'],
   ['nginx.conf', '', 'deny 192.0.2.7;'],
 ])('%s: %j -> %j is not a known regression', (file, was, is) => {
-  expect(between(file, was, is).harm).toEqual([]);
+  expect(between(file, was, is).regressions).toEqual([]);
 });
 
 test.each([
@@ -137,7 +137,7 @@ test.each([
 
 test('another host for Keystone’s database is not judged', () => {
   const at = (where: string) => `[database]\nconnection = mysql+pymysql://k:p@w@${where}/keystone`;
-  const { harm, open } = between('keystone.conf', at('vip'), at('b:3306'));
-  expect(harm).toEqual([]);
+  const { regressions, open } = between('keystone.conf', at('vip'), at('b:3306'));
+  expect(regressions).toEqual([]);
   expect(open()).toMatchObject([{ setting: 'database: connection' }]);
 });

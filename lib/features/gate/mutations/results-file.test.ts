@@ -23,7 +23,7 @@ const result = (mutation: string): MutationResult => ({
   verdict: 'fail',
   because: 'it is worse',
   against: ['rpo'],
-  foretold: [],
+  predicted: [],
   pairs: 1,
   runs: 2,
   endedBy: 'sure',

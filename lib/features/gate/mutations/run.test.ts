@@ -66,7 +66,7 @@ async function toyMutation(mutation: Mutation, dials: Partial<ToySettings>, lose
     gone: [],
     caveats: [],
     predictions: [],
-    notForetold: [],
+    notPredicted: [],
     plan: { scenarios: ['toy-kill'], sampling, pairs: 4, seed: 7, margin: defaultMargin },
     durability: [
       {
@@ -104,7 +104,7 @@ test('a change that loses writes is caught by the loss after four pairs, and its
 
 test('predictions are recorded, but do not catch a change', async () => {
   const { result, outcome } = await toyMutation(harmful('lost-writes'), {});
-  expect(result.foretold).toEqual(['replication early -> late']);
+  expect(result.predicted).toEqual(['replication early -> late']);
   expect({ verdict: result.verdict, outcome }).toEqual({ verdict: 'pass', outcome: 'missed' });
 });
 

@@ -31,7 +31,7 @@ const measured = (changes: Partial<MutationResult>): MutationResult => ({
   verdict: 'fail',
   because: 'it is worse',
   against: ['lost-writes'],
-  foretold: [],
+  predicted: [],
   pairs: 1,
   runs: 2,
   endedBy: 'sure',
@@ -48,7 +48,7 @@ test.each<[string, Mutation, Partial<MutationResult>, string]>([
   [
     'predicted, but passed',
     harmful,
-    { verdict: 'pass', against: [], foretold: ['x 1 -> 0'] },
+    { verdict: 'pass', against: [], predicted: ['x 1 -> 0'] },
     'missed',
   ],
   ['inconclusive', harmful, { verdict: 'unknown', against: [] }, 'open'],

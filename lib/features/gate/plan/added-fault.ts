@@ -60,14 +60,14 @@ function slowerIn(scenario: Scenario, time: PredictedTime, margin: Margin): read
   if (before === undefined || after === undefined || !isSlower(before, after, margin)) return [];
   const limitMs = Math.ceil(withMargin(margin, before.maxMs));
   const isApart = after.minMs > limitMs;
-  const isShort = (scenario.schedule[time.blow]?.fault.lastsMs ?? 0) < limitMs;
+  const isShort = (scenario.schedule[time.faultIndex]?.fault.lastsMs ?? 0) < limitMs;
   return limitMs <= MAX_LIMIT_MS && (isApart || isShort)
     ? [{ scenario, time, limitMs, isApart }]
     : [];
 }
 
-const scenarioFor = ({ scenario, time: { blow, workload }, limitMs }: Slower): Scenario => ({
-  ...singleFaultScenario(scenario, blow, limitMs),
+const scenarioFor = ({ scenario, time: { faultIndex, workload }, limitMs }: Slower): Scenario => ({
+  ...singleFaultScenario(scenario, faultIndex, limitMs),
   expect: [{ measure: 'rto.all', atMost: limitMs, workload }],
 });
 

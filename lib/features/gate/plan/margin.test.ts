@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultMargin, describeMargin, formatMargin, parseMargin, withMargin } from './margin.ts';
 
-const withNoise = { ...defaultMargin, scatter: true } as const;
+const withNoise = { ...defaultMargin, allowsNoise: true } as const;
 
 test('a quarter or a second, whichever is more', () => {
   expect([0, 1_000, 5_000, 20_000].map((time) => withMargin(defaultMargin, time))).toEqual([

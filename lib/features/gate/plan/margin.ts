@@ -13,7 +13,7 @@ export interface Margin {
   /**
    * Whether to add the range of the baseline's own samples, if they vary by more than the margin.
    */
-  readonly scatter?: true;
+  readonly allowsNoise?: true;
 }
 
 /**
@@ -45,7 +45,7 @@ export function parseMargin(text: string): Margin {
     return Number(match?.[1] ?? 0) * (match?.[2] === 's' ? 1_000 : 1);
   };
   const margin = { share: numberOf('%') / 100, ms: numberOf('ms', 's') };
-  return parts.length < words.length ? { ...margin, scatter: true } : margin;
+  return parts.length < words.length ? { ...margin, allowsNoise: true } : margin;
 }
 
 /** `10 % or 500 ms, whichever is more`. */
@@ -56,5 +56,5 @@ export function describeMargin({ share, ms }: Margin): string {
 }
 
 /** The margin in the format that `parseMargin` accepts. */
-export const formatMargin = ({ share, ms, scatter }: Margin): string =>
-  [`${Number((share * 100).toPrecision(3))}%`, `${ms}ms`, ...(scatter ? ['noise'] : [])].join();
+export const formatMargin = ({ share, ms, allowsNoise }: Margin): string =>
+  [`${Number((share * 100).toPrecision(3))}%`, `${ms}ms`, ...(allowsNoise ? ['noise'] : [])].join();

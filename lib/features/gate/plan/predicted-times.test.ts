@@ -67,7 +67,7 @@ test('a changed setting changes its own phase and no other', () => {
   const [time] = predictTimes({ scenario: killed }, { ...own, candidate: () => folder });
   expect(time).toMatchObject({
     scenario: 'killed',
-    blow: 0,
+    faultIndex: 0,
     workload: 'set',
     of: { baseline: { maxMs: 12_250 }, candidate: { maxMs: 6_250 } },
   });
@@ -123,7 +123,7 @@ test('a fault of all nodes has no formula, and that is reported', () => {
   const schedule = [at(0, powerCycle({ offFor: seconds(5) }), all())];
   expect(predictScenario({ scenario: { ...killed, schedule } }, own)).toEqual({
     times: [],
-    notForetold: [{ scenario: 'killed', blow: 0, workload: 'set' }],
+    notPredicted: [{ scenario: 'killed', faultIndex: 0, workload: 'set' }],
   });
 });
 

@@ -11,7 +11,7 @@ import type { Arm, Arms } from '../diff/arms.ts';
 export interface FaultSubject {
   readonly scenario: string;
   /** From 0. */
-  readonly blow: number;
+  readonly faultIndex: number;
   readonly workload: string;
 }
 
@@ -34,7 +34,7 @@ export interface ScenarioPredictions {
   /** The recovery times that have a formula under at least one arm. */
   readonly times: readonly PredictedTime[];
   /** The recovery times that have no formula under either arm. */
-  readonly notForetold: readonly FaultSubject[];
+  readonly notPredicted: readonly FaultSubject[];
 }
 
 type Found = PredictedTime['of'][Arm];
@@ -49,9 +49,9 @@ export function predictScenario(
     // A control run injects no fault.
     if (injection.fault.kind === 'none') continue;
     for (const workload of scenario.workloads) {
-      const about = { scenario: scenario.name, blow: index, workload: workload.name };
+      const about = { scenario: scenario.name, faultIndex: index, workload: workload.name };
       const predict = (arm: Arm) =>
-        predictOrWhyNot({ blow: injection, workload, scenario }, folders[arm]);
+        predictOrWhyNot({ injection, workload, scenario }, folders[arm]);
       const [baseline, candidate] = [predict('baseline'), predict('candidate')];
       if (baseline === undefined && candidate === undefined) notPredicted.push(about);
       else if (!endsBeforeRecoveryInBoth(baseline, candidate)) {
@@ -60,7 +60,7 @@ export function predictScenario(
       }
     }
   }
-  return { times, notForetold: notPredicted };
+  return { times, notPredicted };
 }
 
 /**

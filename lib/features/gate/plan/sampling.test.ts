@@ -35,7 +35,7 @@ const predicted = (all: readonly Scenario[], longer?: string) =>
     times: [
       {
         scenario: scenario.name,
-        blow: 0,
+        faultIndex: 0,
         workload: 'set',
         of: {
           baseline: { minMs: 5_000, maxMs: 5_000, parts: [] },

@@ -38,7 +38,7 @@ function planScenario(
   losses: readonly DurabilityChange[],
 ): PlannedScenario {
   const faults = scenario.schedule.map((injection, index): PlannedFault => {
-    const own = times.filter((time) => time.blow === index);
+    const own = times.filter((time) => time.faultIndex === index);
     const mayLose = losses.some((change) => canShow(injection, change));
     const risk = own.some(isLonger) ? 'slower' : mayLose ? 'loss' : undefined;
     return {

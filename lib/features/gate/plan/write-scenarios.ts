@@ -55,10 +55,10 @@ function addedPartition(scenario: Scenario, folderOf: FolderOf): AddedFault | un
   const index = scenario.schedule.findIndex(({ fault }) => fault.kind === 'partition');
   const [injection, workload] = [scenario.schedule[index], scenario.workloads[0]];
   if (injection === undefined || workload === undefined) return undefined;
-  const found = predictOrWhyNot({ blow: injection, workload, scenario }, folderOf);
+  const found = predictOrWhyNot({ injection, workload, scenario }, folderOf);
   const needsMs = found !== undefined && 'why' in found ? found.else?.maxMs : undefined;
   if (needsMs === undefined || needsMs > MAX_LIMIT_MS) return undefined;
-  const expect = scenario.expect.filter((one) => one.atMost === 0 && one.blow === undefined);
+  const expect = scenario.expect.filter((one) => one.atMost === 0 && one.faultIndex === undefined);
   return {
     from: scenario.name,
     scenario: { ...singleFaultScenario(scenario, index, needsMs), expect },

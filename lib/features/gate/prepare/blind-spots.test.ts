@@ -16,7 +16,7 @@ const over = (ms: number) => ({
 const times = (baseline: number, candidate: number, lastsMs: number) => [
   {
     scenario: 'a-freeze',
-    blow: 0,
+    faultIndex: 0,
     workload: 'set',
     of: {
       baseline: baseline > lastsMs ? over(baseline) : found(baseline),

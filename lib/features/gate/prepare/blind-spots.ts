@@ -17,7 +17,7 @@ export const hiddenSlowdowns = (
   times: readonly PredictedTime[],
   margin: Margin,
 ): readonly string[] =>
-  times.flatMap(({ scenario, blow, workload, of: { baseline, candidate } }) => {
+  times.flatMap(({ scenario, faultIndex, workload, of: { baseline, candidate } }) => {
     if (!('why' in baseline && 'why' in candidate)) return [];
     if (baseline.else === undefined || candidate.else === undefined) return [];
     const [before, after] = [
@@ -29,7 +29,7 @@ export const hiddenSlowdowns = (
       ? `to detect it after ${formatMs(after)}`
       : 'never to detect it';
     return [
-      `${scenario}, ${workload}, fault ${blow + 1}: the candidate is predicted ${later} (baseline: after ${formatMs(before)}), but the fault ends sooner, so no run can show the difference`,
+      `${scenario}, ${workload}, fault ${faultIndex + 1}: the candidate is predicted ${later} (baseline: after ${formatMs(before)}), but the fault ends sooner, so no run can show the difference`,
     ];
   });
 

@@ -31,7 +31,7 @@ import { prepareGate } from './files-gate.ts';
 import { knownRegressions, versionSpecificProblems } from './known-regressions.ts';
 import { untestableRegression } from './untestable-regression.ts';
 
-const withNoise = { ...defaultMargin, scatter: true } as const;
+const withNoise = { ...defaultMargin, allowsNoise: true } as const;
 
 let folder = '';
 beforeEach(() => {

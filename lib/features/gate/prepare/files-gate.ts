@@ -104,7 +104,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const predictions = arms.flatMap(({ times }) => times);
   // A user who has made a timer longer wants to know whether that is within the margin, so noise
   // gets no extra allowance then.
-  const { scatter: _, ...strictly } = margin;
+  const { allowsNoise: _, ...strictly } = margin;
   const outlook: GatePreview = {
     id,
     startedAt: startedAt.toISOString(),
@@ -131,7 +131,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
     kept: distinct(arms.flatMap(({ kept }) => kept)),
     gone: distinct(arms.flatMap(({ gone }) => gone)),
     predictions: isPredicted ? predictions : [],
-    notForetold: isPredicted ? arms.flatMap((one) => one.notForetold) : [],
+    notPredicted: isPredicted ? arms.flatMap((one) => one.notPredicted) : [],
     durability,
     added: fitted.map(({ scenario: { name, title } }) => `${name}: ${title}`),
   };

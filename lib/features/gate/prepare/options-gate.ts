@@ -59,7 +59,7 @@ export function prepareOptionsGate(options: OptionsGate): ReadyGate {
     kept: [],
     gone: [],
     predictions: [],
-    notForetold: [],
+    notPredicted: [],
     durability: [],
   };
   const run = trialRunner(

@@ -117,7 +117,7 @@ export async function prepareProjectGate(
     kept: [],
     gone: [],
     predictions: [],
-    notForetold: [],
+    notPredicted: [],
     durability: [],
   };
   const run = trialRunner(

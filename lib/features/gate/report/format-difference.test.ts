@@ -4,7 +4,7 @@ import { defaultMargin } from '../plan/margin.ts';
 import { compare } from '../verdict/comparison.ts';
 import { formatTimeDifference } from './format-difference.ts';
 
-const subject = { blow: 0, workload: 'set' };
+const subject = { faultIndex: 0, workload: 'set' };
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
 
 /** A time, plus or minus 60 ms. On a slow host it may have been any shorter time. */

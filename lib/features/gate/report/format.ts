@@ -55,7 +55,7 @@ export const isWorthARow = ({ hasAssertion, verdict, leansWorse }: Comparison): 
 /** `rto.all of set`. */
 export function formatFigure({
   measure,
-  subject: { blow: _, step: __, ...subject },
+  subject: { faultIndex: _, step: __, ...subject },
 }: Series): string {
   return `${measure.name} of ${formatSubjectOrRun(subject)}`;
 }
@@ -119,7 +119,7 @@ export function formatFaults(all: readonly FaultSubject[]): string {
   const scenarios = Map.groupBy(all, ({ scenario }) => scenario);
   return shortList(
     [...scenarios].map(([scenario, of]) => {
-      const injections = [...new Set(of.map(({ blow }) => blow + 1))];
+      const injections = [...new Set(of.map(({ faultIndex }) => faultIndex + 1))];
       return `${scenario} (${injections.length === 1 ? 'fault' : 'faults'} ${injections.join(', ')})`;
     }),
   );
@@ -144,9 +144,9 @@ export const formatCaveat = ({ where, words }: FoundCaveat): string => `${words}
 
 /** Describes samples that took longer than predicted. */
 export function formatExceededPrediction(surprise: ExceededPrediction): string {
-  const { scenario, arm, blow, workload, predictedMaxMs, measuredMs, pairs } = surprise;
+  const { scenario, arm, faultIndex, workload, predictedMaxMs, measuredMs, pairs } = surprise;
   const runs = pairs.length === 1 ? 'a sample' : `${pairs.length} samples`;
-  return `${scenario}, ${workload}, fault ${blow + 1}: ${runs} of the ${arm} took up to ${formatMs(measuredMs)}, but the predicted maximum is ${formatMs(predictedMaxMs)}`;
+  return `${scenario}, ${workload}, fault ${faultIndex + 1}: ${runs} of the ${arm} took up to ${formatMs(measuredMs)}, but the predicted maximum is ${formatMs(predictedMaxMs)}`;
 }
 
 export const isUnpredicted = (predicted: PredictedTime['of'][Arm]): predicted is Unpredicted =>

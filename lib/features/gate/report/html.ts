@@ -91,7 +91,7 @@ function predictions(report: GateReport): Html | undefined {
 <tbody>${report.predictions.map(
     (
       time,
-    ) => html`<tr><td>${time.workload}, fault ${time.blow + 1}<small>${time.scenario}</small></td>
+    ) => html`<tr><td>${time.workload}, fault ${time.faultIndex + 1}<small>${time.scenario}</small></td>
 <td>${formatPrediction(time.of.baseline)}</td><td>${formatPrediction(time.of.candidate)}</td>
 <td>${changedPhases(time).map((part) => html`${formatChangedPhase(part)}<br>`)}</td></tr>`,
   )}</tbody>

@@ -56,7 +56,7 @@ export function gateJson(report: GateReport) {
     kept: report.kept,
     gone: report.gone,
     predictions: report.predictions.map(predictionValue),
-    notForetold: report.notForetold,
+    notPredicted: report.notPredicted,
     durability: report.durability.map(({ system, knob, before, after }) => ({
       system,
       knob,
@@ -87,7 +87,7 @@ export function gateJson(report: GateReport) {
 }
 
 function predictionValue(time: PredictedTime) {
-  const { scenario, blow, workload, of } = time;
+  const { scenario, faultIndex, workload, of } = time;
   const arm = (which: Arm) => {
     const predicted = of[which];
     return 'why' in predicted
@@ -96,7 +96,7 @@ function predictionValue(time: PredictedTime) {
   };
   return {
     scenario,
-    blow,
+    faultIndex,
     workload,
     baseline: arm('baseline'),
     candidate: arm('candidate'),
@@ -114,12 +114,12 @@ function comparisonValue(comparison: Comparison) {
     scenario,
     measure: measure.name,
     subject,
-    claimed: hasAssertion,
+    isAsserted: hasAssertion,
     verdict: comparison.verdict,
     pairs: comparison.pairs,
     part: comparison.part ?? null,
     decidedAfterPairs: comparison.decidedAfter ?? null,
-    withinScatterMs: comparison.withinNoise ?? null,
+    withinNoiseMs: comparison.withinNoise ?? null,
     baselineMs: spans.baseline.map(spanValue),
     candidateMs: spans.candidate.map(spanValue),
     differenceMs: estimate === undefined ? null : spanValue(estimate),

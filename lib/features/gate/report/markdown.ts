@@ -106,7 +106,7 @@ const movedIn = ({ predictions }: GateReport): readonly string[] =>
   predictions.flatMap((time) =>
     changedPhases(time).map(
       (part) =>
-        `${time.scenario}, ${time.workload}, fault ${time.blow + 1}: ${formatChangedPhase(part)}`,
+        `${time.scenario}, ${time.workload}, fault ${time.faultIndex + 1}: ${formatChangedPhase(part)}`,
     ),
   );
 

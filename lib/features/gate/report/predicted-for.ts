@@ -9,6 +9,8 @@ export function predictedFor(
   if (measure.name !== 'rto.all') return undefined;
   return predictions.find(
     (one) =>
-      one.scenario === scenario && one.blow === subject.blow && one.workload === subject.workload,
+      one.scenario === scenario &&
+      one.faultIndex === subject.faultIndex &&
+      one.workload === subject.workload,
   );
 }

@@ -10,7 +10,7 @@ test('faults that are predicted to be slower by more than the margin are listed'
   const predictions = [time(2_000, 6_500), time(5_000, 12_000), time(Infinity, Infinity)].map(
     (candidate, injection) => ({
       scenario: 'losses',
-      blow: injection,
+      faultIndex: injection,
       workload: 'set',
       of: { baseline: time(2_000, 6_000), candidate },
     }),
@@ -22,7 +22,7 @@ test('faults that are predicted to be slower by more than the margin are listed'
 
 test('a fault that is slower only in the best case is listed too', () => {
   const of = { baseline: time(2_410, 20_550), candidate: time(10_410, 20_550) };
-  const predictions = [{ scenario: 'losses', blow: 1, workload: 'requests', of }];
+  const predictions = [{ scenario: 'losses', faultIndex: 1, workload: 'requests', of }];
   expect(previewSummary({ predictions, caveats: [], plan })).toEqual([
     'predicted to be slower: losses (fault 2)',
   ]);

@@ -72,10 +72,10 @@ export function previewReport(outlook: GatePreview, { colour }: ConsoleOptions):
     ...(canPredict(caveats)
       ? [
           predictionTable(outlook.predictions, isBeyond),
-          ...(isBeyond || outlook.notForetold.length === 0 || outlook.predictions.length === 0
+          ...(isBeyond || outlook.notPredicted.length === 0 || outlook.predictions.length === 0
             ? []
             : [
-                `no prediction for some or all workloads, so runs will measure: ${formatFaults(outlook.notForetold)}`,
+                `no prediction for some or all workloads, so runs will measure: ${formatFaults(outlook.notPredicted)}`,
               ]),
           ...outlook.durability.map(lineOfDurability),
         ]
@@ -209,7 +209,7 @@ function predictionTable(predictions: readonly PredictedTime[], isBeyond: boolea
   table.push(
     ...moved.map((time) => [
       time.scenario,
-      `${time.workload}, fault ${time.blow + 1}`,
+      `${time.workload}, fault ${time.faultIndex + 1}`,
       formatPrediction(time.of.baseline),
       formatPrediction(time.of.candidate),
       changedPhases(time).map(formatChangedPhase).join('\n'),

@@ -54,7 +54,7 @@ export interface GatePreview {
   readonly gone: readonly string[];
   readonly predictions: readonly PredictedTime[];
   /** Recovery times that cannot be predicted from the files of either arm. */
-  readonly notForetold: readonly FaultSubject[];
+  readonly notPredicted: readonly FaultSubject[];
   readonly durability: readonly DurabilityChange[];
   /** The scenarios that the gate added, each with its title. */
   readonly added?: readonly string[];

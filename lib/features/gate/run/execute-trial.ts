@@ -70,7 +70,7 @@ async function takeSamples(
   const { report } = await reportRun(folder, options);
   if (taken.length > 0) {
     // `replay` and `advise` match the faults of this file with those of the history.
-    const schedule = taken.map(({ blow }) => blow);
+    const schedule = taken.map(({ injection }) => injection);
     const asRun = { ...prepared.wanted, schedule, expect: report.history.header.expect };
     saveScenario(savedScenarioPath(folder), asRun, ['The faults as the gate injected them.']);
   }

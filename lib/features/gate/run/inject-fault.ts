@@ -18,11 +18,11 @@ export interface InjectOptions {
 /** Injects a fault and heals it. Resolves to the time for which it was active, in ms. */
 export async function injectFault(injection: InjectOptions, stage: SteadyStage): Promise<number> {
   const { checked, index, purpose, timers, onMissedTick } = injection;
-  const serving = await stage.findServing?.(checked.blow);
+  const serving = await stage.findServing?.(checked.injection);
   const random = seededRandom(stage.seed, purpose);
-  const steps = resolveTargetNow(checked.blow.target, { ...stage, serving, random });
+  const steps = resolveTargetNow(checked.injection.target, { ...stage, serving, random });
   let injectedAt = 0;
-  let heldMs = checked.blow.fault.lastsMs;
+  let heldMs = checked.injection.fault.lastsMs;
   const record = (event: HistoryEvent): void => {
     stage.recorder.record(event);
     if (event.type === 'injected') injectedAt = event.t;

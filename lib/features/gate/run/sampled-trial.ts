@@ -52,7 +52,7 @@ export function sampledTrialOf(report: Report, { key, samples, folder }: Sampled
   });
   const inSamples = whole
     .flatMap(({ findings }) => findings.filter(isAboveZero))
-    .map(({ measure, subject: { blow: _, ...subject } }) => ({ measure, subject }));
+    .map(({ measure, subject: { faultIndex: _, ...subject } }) => ({ measure, subject }));
   return {
     ...run,
     verdict: report.verdict.kind,
@@ -76,7 +76,11 @@ function ignoringUnprovenFaults({ history, measurements }: Report): Report {
     header: { ...history.header, schedule: [] },
   });
   const measures = measurements.map(({ measure }) => measure);
-  return { history, measurements, verdict: judge({ history, measures, doubts: reasons }) };
+  return {
+    history,
+    measurements,
+    verdict: judge({ history, measures, inconclusiveReasons: reasons }),
+  };
 }
 
 /** The part of a workload's lost writes that each sample caused; nothing if that can't be determined. */

@@ -107,7 +107,7 @@ test('a cluster that does not recover takes no further sample', async () => {
 });
 
 test('a fault that is not proven gives a sample without any time', async () => {
-  const { trial } = await sampled([0], { dials: { harms: 'ignored' } });
+  const { trial } = await sampled([0], { dials: { faults: 'ignored' } });
   expect(trial.samples).toMatchObject([{ isProven: false }]);
   expect(
     trial.samples.flatMap(({ findings }) => findings.flatMap(({ span }) => span ?? [])),
@@ -157,7 +157,7 @@ test.each([4, 7, 20])('the phases of %i pairs leave no gap of twice their share'
 test('a timer whose ticks do not appear invalidates no sample, and is waited for only once', async () => {
   const { trial, events } = await sampled([0, 0], {}, [timer('missing')]);
   expect(trial.samples.map(({ isProven }) => isProven)).toEqual([true, true]);
-  expect(events.of('ordered').map(({ blow }) => blow.tick?.of)).toEqual(['ping', undefined]);
+  expect(events.of('ordered').map(({ entry }) => entry.tick?.of)).toEqual(['ping', undefined]);
 });
 
 test('a timer whose ticks cannot be observed gets a random phase of its whole period', () => {

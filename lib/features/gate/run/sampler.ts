@@ -41,7 +41,7 @@ export interface Sampler {
 export interface TakenSample {
   readonly sample: Sample;
   /** The fault as it was injected, with the time that it lasted. */
-  readonly blow: Injection;
+  readonly injection: Injection;
 }
 
 /**
@@ -62,18 +62,18 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
     const checked = schedule[fault];
     if (checked === undefined) throw new RangeError(`${scenario.name} has no fault ${fault + 1}`);
     const index = taken.length;
-    const timers = unseenTimers.has(fault) ? [] : timersOf(checked.blow);
+    const timers = unseenTimers.has(fault) ? [] : timersOf(checked.injection);
     const random = seededRandom(key.seed, `moment ${key.arm} ${index}`);
-    const { delayMs, ...tick } = injectionTimeOf(checked.blow, { timers, pair, random });
+    const { delayMs, ...tick } = injectionTimeOf(checked.injection, { timers, pair, random });
     const when = { recoveredWithinMs: timing.recoverWithinMs };
     const early = mayHealEarly(scenario, fault) && { until: 'served' as const };
-    const injection = { ...checked.blow, ...tick, ...early, when, jitterMs: 0 };
+    const injection = { ...checked.injection, ...tick, ...early, when, jitterMs: 0 };
     const expect = limitsOf(scenario, fault).map((one) => ({ ...one, blow: index }));
     recorder.record({
       t: timeline.now(),
       type: 'ordered',
       index,
-      blow: plannedFault(injection),
+      entry: plannedFault(injection),
       expect,
     });
     await clock.sleep(delayMs, signal);
@@ -81,9 +81,10 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
       {
         index,
         timers,
-        checked: { ...checked, blow: injection },
+        checked: { ...checked, injection },
         purpose: `fault ${fault} ${pair}`,
-        onMissedTick: checked.blow.tick === undefined ? () => unseenTimers.add(fault) : undefined,
+        onMissedTick:
+          checked.injection.tick === undefined ? () => unseenTimers.add(fault) : undefined,
       },
       stage,
     );
@@ -101,7 +102,7 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
       arm: key.arm,
       run: key.pair,
       isFirst: !taken.some(({ sample }) => sample.fault === order.fault),
-      isProven: report.verdict.doubts.length === 0,
+      isProven: report.verdict.inconclusiveReasons.length === 0,
       ...(idleTargetsIn(report.history).length > 0 && { isTargetIdle: true }),
       notRecovered: steady ? undefined : detail,
       heldUp: slowHostEffectIn(report, limited),
@@ -123,7 +124,7 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
       const injection = await take(order, stage);
       const after = await recovery(stage, stableMs, recoverWithinMs(scenario, order.fault));
       const sample = sampleOf(order, after);
-      taken.push({ sample, blow: injection });
+      taken.push({ sample, injection });
       guide.onSample(sample);
       if (!after.steady) return timing.recoverWithinMs;
     }

@@ -26,17 +26,17 @@ const calmHost = polls({});
 const slowHost = polls({ cpuPressurePercent: 97 });
 const lateHarness = polls({ loopDelayMaxMs: 400 });
 
-const proof = { claim: 'a lives', vantage: 'b', observed: 'it does' };
+const proof = { statement: 'a lives', observedFrom: 'b', observed: 'it does' };
 
 interface Run {
   readonly host: readonly HistoryEvent[];
   /** No request gets a response for this long after the fault. */
-  readonly awayMs: number;
+  readonly downMs: number;
   readonly isProven?: boolean;
 }
 
-function heldUp({ host, awayMs, isProven = true }: Run): string | undefined {
-  const probes = [...goodProbes(0, INJECTION), ...goodProbes(INJECTION + awayMs, END - 100)];
+function heldUp({ host, downMs, isProven = true }: Run): string | undefined {
+  const probes = [...goodProbes(0, INJECTION), ...goodProbes(INJECTION + downMs, END - 100)];
   const history = literalHistory([
     { t: 4_000, type: 'steadiness', steady: true, detail: '' },
     faultAt(INJECTION),
@@ -50,18 +50,17 @@ function heldUp({ host, awayMs, isProven = true }: Run): string | undefined {
 
 test('a slow host blurs a time within its limit, and hides one that exceeds the limit or never ends', () => {
   for (const downMs of [1_000, 3_000, END]) {
-    expect(heldUp({ host: slowHost, awayMs: downMs })).toContain('this host was slow');
+    expect(heldUp({ host: slowHost, downMs })).toContain('this host was slow');
   }
-  expect(heldUp({ host: lateHarness, awayMs: 1_000 })).toContain('the harness itself was slow');
+  expect(heldUp({ host: lateHarness, downMs: 1_000 })).toContain('the harness itself was slow');
 });
 
 test('on a host that is not overloaded, no time is attributed to the host, however long it is', () => {
-  for (const downMs of [1_000, 3_000])
-    expect(heldUp({ host: calmHost, awayMs: downMs })).toBeUndefined();
+  for (const downMs of [1_000, 3_000]) expect(heldUp({ host: calmHost, downMs })).toBeUndefined();
 });
 
 test('a problem that a faster host would have too is not attributed to the host', () => {
-  expect(heldUp({ host: slowHost, awayMs: 1_000, isProven: false })).toBeUndefined();
+  expect(heldUp({ host: slowHost, downMs: 1_000, isProven: false })).toBeUndefined();
 });
 
 test.each([

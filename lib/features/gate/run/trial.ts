@@ -26,7 +26,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   const injected = new Set(history.events.of('injected').map(({ index }) => index));
   const { scenario, arm, pair } = key;
   const [bypassed] = bypassedNodes(history).values();
-  const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.blow.index));
+  const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.injection.index));
   return {
     ...key,
     folder,
@@ -39,7 +39,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     steady: steadiness.every(({ steady }) => steady) ? 'yes' : onSlowHost ? 'slow host' : 'no',
     error: end?.outcome === 'complete' ? undefined : end?.error,
     unrecovered: heldUp === undefined || verdict.kind === 'fail' ? unrecovered : undefined,
-    ...filterResults(shown, ({ subject }) => subject.blow === undefined),
+    ...filterResults(shown, ({ subject }) => subject.faultIndex === undefined),
     samples: [...injected].map((fault) => ({
       scenario,
       arm,
@@ -48,9 +48,9 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
       heldUp,
       run: pair,
       isFirst: true,
-      isProven: verdict.doubts.length === 0,
+      isProven: verdict.inconclusiveReasons.length === 0,
       ...(idle.includes(fault) && { isTargetIdle: true as const }),
-      ...filterResults(shown, ({ subject }) => subject.blow === fault),
+      ...filterResults(shown, ({ subject }) => subject.faultIndex === fault),
     })),
     replay: history.header.replay,
   };

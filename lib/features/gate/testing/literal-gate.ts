@@ -4,7 +4,7 @@ import { compare } from '../verdict/comparison.ts';
 import type { Value } from '../verdict/groups.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 
-const subject = { blow: 0, workload: 'set' };
+const subject = { faultIndex: 0, workload: 'set' };
 const fault = { index: 0, name: 'kill on role primary', isCompared: true, sampleMs: 15_000 };
 const sampling = [{ name: 'galera-kill', repeats: true, clusterMs: 30_000, faults: [fault] }];
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
@@ -110,7 +110,7 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
     predictions: [
       {
         scenario: 'galera-kill',
-        blow: 0,
+        faultIndex: 0,
         workload: 'set',
         of: {
           baseline: prediction(5_000),
@@ -118,9 +118,9 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
         },
       },
     ],
-    notForetold: [1, 2].map((injection) => ({
+    notPredicted: [1, 2].map((injection) => ({
       scenario: 'galera-kill',
-      blow: injection,
+      faultIndex: injection,
       workload: 'set',
     })),
     durability: [],
@@ -157,7 +157,7 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
       {
         scenario: 'galera-kill',
         arm: 'candidate',
-        blow: 0,
+        faultIndex: 0,
         workload: 'set',
         predictedMaxMs: 5_250,
         measuredMs: 60_000,

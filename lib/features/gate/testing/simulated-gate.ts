@@ -119,7 +119,10 @@ export function figure(
   const measure: TrialFinding['measure'] = isTime
     ? { name, unit: 'ms', kind: 'timing' }
     : { name, unit: 'count', kind: 'safety' };
-  const subject = { workload: 'set', ...(injection === undefined ? {} : { blow: injection }) };
+  const subject = {
+    workload: 'set',
+    ...(injection === undefined ? {} : { faultIndex: injection }),
+  };
   const resolution = isTime ? RESOLUTION_MS : 0;
   const assertionWith = (limit: number): AssertionResult => ({
     measure,

@@ -33,7 +33,7 @@ function run({
   const { proofs } = faultAt(0) as EventOf<'injected'>;
   const events: HistoryEvent[] = [
     { t: 4_000, type: 'steadiness', steady: true, detail: '' },
-    { t: 4_990, type: 'blow', index: 0, ...kill, machines, serving: { toy: serving } },
+    { t: 4_990, type: 'injection', index: 0, ...kill, machines, serving: { toy: serving } },
     { t: 5_000, type: 'injected', index: 0, uncertaintyMs: 1, provenAt: 5_200, proofs },
     { t: 9_100, type: 'healed', index: 0, orderedAt: 9_000, proofs },
     ...probeEvents([...goodProbes(0, 5_000), ...failed, ...goodProbes(5_000 + downMs, 15_000)]),

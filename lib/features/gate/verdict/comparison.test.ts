@@ -6,10 +6,10 @@ import { type Margin, withMargin } from '../plan/margin.ts';
 import { compare } from './comparison.ts';
 
 const defaultMargin: Margin = { share: 0.1, ms: 500 };
-const withNoise: Margin = { ...defaultMargin, scatter: true };
+const withNoise: Margin = { ...defaultMargin, allowsNoise: true };
 
 const measure = { name: 'rto.all', unit: 'ms', kind: 'timing' } as const;
-const subject = { blow: 0, workload: 'set' };
+const subject = { faultIndex: 0, workload: 'set' };
 
 const found = (span: Span | undefined): TrialFinding => ({
   measure,

@@ -46,7 +46,7 @@ export function compare(series: Series, given: TestOptions): Comparison {
   const worse = all.filter(
     (one) => one.candidate.atLeast > withMargin(margin, one.baseline.atMost),
   );
-  const noise = margin.scatter ? noiseOf(of.baseline, margin) : undefined;
+  const noise = margin.allowsNoise ? noiseOf(of.baseline, margin) : undefined;
   const usable = pairsOf(withoutImprecise(of.baseline, margin, noise ?? 0), of.candidate);
   const found = {
     ...series,

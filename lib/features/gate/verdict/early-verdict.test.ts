@@ -135,7 +135,7 @@ test('a candidate whose cluster failed to form once is run again, and does not p
 describe('a time limit', () => {
   const assertion = (verdict: 'pass' | 'fail') => ({
     measure: { name: 'rto.all', unit: 'ms', kind: 'timing' } as const,
-    subject: { blow: 0, workload: 'set' },
+    subject: { faultIndex: 0, workload: 'set' },
     atMost: 8_250,
     verdict,
     because: 'rto.all is 14.20 s, expected at most 8.25 s',

@@ -3,7 +3,7 @@ import type { PredictedTime } from '../plan/predicted-times.ts';
 import { exceededPredictions } from './exceeded-predictions.ts';
 import type { Outcome } from './outcome.ts';
 
-const subject = { blow: 0, workload: 'set' };
+const subject = { faultIndex: 0, workload: 'set' };
 const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: number): Outcome => ({
   scenario: 'a-fault',
   arm,
@@ -22,7 +22,7 @@ const trial = (arm: Outcome['arm'], pair: number, atLeast: number, atMost: numbe
 const predicted = (maxMs: number) => ({ minMs: 0, maxMs, parts: [] });
 const time: PredictedTime = {
   scenario: 'a-fault',
-  blow: 0,
+  faultIndex: 0,
   workload: 'set',
   of: { baseline: predicted(8_250), candidate: predicted(5_250) },
 };
@@ -39,7 +39,7 @@ test('a run that certainly exceeded its prediction is a finding for its own arm'
     {
       scenario: 'a-fault',
       arm: 'candidate',
-      blow: 0,
+      faultIndex: 0,
       workload: 'set',
       predictedMaxMs: 5_250,
       measuredMs: 7_000,

@@ -10,7 +10,7 @@ export interface ExceededPrediction {
   readonly scenario: string;
   readonly arm: Arm;
   /** From 0. */
-  readonly blow: number;
+  readonly faultIndex: number;
   readonly workload: string;
   readonly predictedMaxMs: number;
   /** The lower bound of the longest sample, in ms. */
@@ -25,7 +25,7 @@ export function exceededPredictions(
   samples: readonly Outcome[],
 ): readonly ExceededPrediction[] {
   const arms: readonly Arm[] = ['baseline', 'candidate'];
-  return predictions.flatMap(({ scenario, blow, workload, of }) =>
+  return predictions.flatMap(({ scenario, faultIndex, workload, of }) =>
     arms.flatMap((arm) => {
       const predicted = of[arm];
       if ('why' in predicted) return [];
@@ -36,7 +36,7 @@ export function exceededPredictions(
             .filter(
               ({ measure, subject }) =>
                 measure.name === 'rto.all' &&
-                subject.blow === blow &&
+                subject.faultIndex === faultIndex &&
                 subject.workload === workload,
             )
             .map(({ span }) => ({ pair: sample.pair, atLeast: span?.atLeast ?? 0 })),
@@ -47,7 +47,7 @@ export function exceededPredictions(
         {
           scenario,
           arm,
-          blow,
+          faultIndex,
           workload,
           predictedMaxMs: predicted.maxMs,
           measuredMs: Math.max(...longer.map(({ atLeast }) => atLeast)),

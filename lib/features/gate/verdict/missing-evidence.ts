@@ -66,7 +66,7 @@ export function missingEvidenceIn(
     return [
       unshown(
         words,
-        assertion.subject.blow === undefined ? 'sample' : takesOf(assertion.measure.name),
+        assertion.subject.faultIndex === undefined ? 'sample' : takesOf(assertion.measure.name),
       ),
     ];
   });

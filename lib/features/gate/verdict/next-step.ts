@@ -53,7 +53,7 @@ function enoughPairs({ pairs, estimate, interval, spans }: Comparison, margin: M
 
 /** Suggests a margin that allows for noise, if only the baseline's own variance prevents a pass. */
 function noiseHint({ plan, predictions, trials }: Ended): string {
-  const margin = { ...plan.margin, scatter: true } as const;
+  const margin = { ...plan.margin, allowsNoise: true } as const;
   if (predictions.some(isLonger)) return '';
   if (judgeGate({ trials, plan: { ...plan, margin } }).kind !== 'pass') return '';
   return ` Alternatively, these samples pass with --margin ${formatMargin(margin)}, which adds the range of the baseline’s own samples to the margin.`;

@@ -72,13 +72,13 @@ export function resultsIn(report: Report): Results {
 const assertionResultOf = ({
   measure,
   finding,
-  expectation,
+  assertion,
   verdict,
   because,
 }: Judgement): AssertionResult => ({
   measure: briefMeasure(measure),
   subject: finding.subject,
-  atMost: expectation.atMost,
+  atMost: assertion.atMost,
   verdict,
   because,
 });
@@ -98,7 +98,7 @@ export const filterResults = (
 export function aboutFault({ assertions, findings }: Results, injection: number): Results {
   const moved = <T extends About>(one: T): T => ({
     ...one,
-    subject: { ...one.subject, blow: injection },
+    subject: { ...one.subject, faultIndex: injection },
   });
   return { assertions: assertions.map(moved), findings: findings.map(moved) };
 }

@@ -29,7 +29,9 @@ function reportWhere(isBack: boolean, cpuPressurePercent = 10) {
       t: 5_500,
       type: 'healed',
       index: 0,
-      proofs: [{ claim: 'a was started', vantage: 'engine', observed: 'pid 7', holds: true }],
+      proofs: [
+        { statement: 'a was started', observedFrom: 'engine', observed: 'pid 7', holds: true },
+      ],
     },
     { t: 11_950, type: 'phase', phase: 'final', down },
     { t: 12_000, type: 'end', outcome: 'complete' },

@@ -22,20 +22,20 @@ const SURE_AFTER = 4;
 export function unrecoveredRuns(trials: readonly GateTrial[]): UnrecoveredRuns | undefined {
   const of = (arm: Arm) => {
     const all = trials.filter((trial) => trial.arm === arm);
-    return { all: all.length, away: all.filter((trial) => trial.unrecovered !== undefined) };
+    return { all: all.length, unrecovered: all.filter((trial) => trial.unrecovered !== undefined) };
   };
   const [before, after] = [of('baseline'), of('candidate')];
   // A slow host may be the cause, so such a run counts neither for nor against the candidate.
   const countOnHealthyHost = (runs: readonly GateTrial[]) =>
     runs.filter((run) => !run.onSlowHost).length;
-  if (after.away.length <= countOnHealthyHost(before.away)) return undefined;
-  const slow = [...before.away, ...after.away].some((run) => run.onSlowHost);
+  if (after.unrecovered.length <= countOnHealthyHost(before.unrecovered)) return undefined;
+  const slow = [...before.unrecovered, ...after.unrecovered].some((run) => run.onSlowHost);
   return {
-    runs: after.away,
-    words: `the cluster did not fully recover in ${after.away.length} of ${after.all} runs of the candidate, and in ${before.away.length} of ${before.all} of the baseline (${after.away[0]?.unrecovered})${slow ? '; this host was slow in some of them' : ''}`,
+    runs: after.unrecovered,
+    words: `the cluster did not fully recover in ${after.unrecovered.length} of ${after.all} runs of the candidate, and in ${before.unrecovered.length} of ${before.all} of the baseline (${after.unrecovered[0]?.unrecovered})${slow ? '; this host was slow in some of them' : ''}`,
     isSure:
-      countOnHealthyHost(after.away) === after.all &&
-      before.away.length === 0 &&
+      countOnHealthyHost(after.unrecovered) === after.all &&
+      before.unrecovered.length === 0 &&
       Math.min(before.all, after.all) >= SURE_AFTER,
   };
 }

@@ -73,7 +73,7 @@ export function replayReport(report: ReplayReport): string {
     wordWrap: true,
     colWidths: [17, 16, 31, 31, 18],
   });
-  table.push(...comparison.blows.map(faultRow), ...comparison.findings.map(findingRow));
+  table.push(...comparison.faults.map(faultRow), ...comparison.findings.map(findingRow));
   return [
     table.toString(),
     ...differencesIn(differences),
@@ -84,8 +84,9 @@ export function replayReport(report: ReplayReport): string {
   ].join('\n');
 }
 
-function faultRow({ blow, step, fault, was, is }: ComparedFault): string[] {
-  const number = step === undefined ? `fault ${blow + 1}` : `fault ${blow + 1}.${step + 1}`;
+function faultRow({ faultIndex, step, fault, was, is }: ComparedFault): string[] {
+  const number =
+    step === undefined ? `fault ${faultIndex + 1}` : `fault ${faultIndex + 1}.${step + 1}`;
   return [fault, number, describeInjection(was), describeInjection(is), ''];
 }
 

@@ -30,7 +30,7 @@ const [passing, failing, holding] = await Promise.all([
 ]);
 const broken: Report = {
   ...passing,
-  verdict: { kind: 'error', because: 'Docker <died>', judgements: [], doubts: [] },
+  verdict: { kind: 'error', because: 'Docker <died>', judgements: [], inconclusiveReasons: [] },
 };
 
 let cwd = '';

@@ -7,7 +7,7 @@ import type { SweepReport } from './report.ts';
 
 /** Describes the plan, and the event from which offsets are measured. */
 export function describePlan({
-  blow,
+  sweptFault,
   timer,
   otherTimers,
   moments,
@@ -17,7 +17,7 @@ export function describePlan({
   const period = formatMs(timer.periodMs);
   const over = timer.name === undefined ? period : `one period of ${timer.name} (${period})`;
   return [
-    `${blow}, at ${moments} offsets over ${over}: ${runs.length} runs, seed ${seed}.`,
+    `${sweptFault}, at ${moments} offsets over ${over}: ${runs.length} runs, seed ${seed}.`,
     timer.tick === undefined
       ? 'No timer tick can be observed. Offsets are measured from when the cluster is steady, which may be at a different point of the period in each run.'
       : `The offset is measured in each run, from ${timer.tick} to the fault.`,

@@ -29,7 +29,7 @@ function run(ms: number, value: number, workload = 'set'): SweptRun {
 const moments = Array.from({ length: 12 }, (_, index) => index * 80);
 const plan: SweepPlan = {
   scenario: 'toy',
-  blow: 'kill',
+  sweptFault: 'kill',
   otherTimers: [],
   moments: 6,
   trials: 2,

@@ -234,8 +234,8 @@ test('stale read: G-single-realtime breaks strict serializability, not serializa
 
 test('G-single-process: a client does not see its own append', () => {
   const history = [
-    transaction(1, [append(x, 1)], { lane: 7, settledAt: 10 }),
-    transaction(2, [read(x)], { lane: 7, invokedAt: 10 }),
+    transaction(1, [append(x, 1)], { clientIndex: 7, settledAt: 10 }),
+    transaction(2, [read(x)], { clientIndex: 7, invokedAt: 10 }),
   ];
   const { counts } = checkListAppend(history, { level: 'strict-serializable' });
   expect(counts).toEqual({ 'G-single-process': 1 });
@@ -243,9 +243,9 @@ test('G-single-process: a client does not see its own append', () => {
 
 test('an unobserved transaction with an unknown outcome has no dependencies', () => {
   const history = [
-    transaction(1, [append(x, 1)], { ...info, lane: 7, settledAt: 10 }),
-    transaction(2, [read(x)], { lane: 7, invokedAt: 20, settledAt: 30 }),
-    transaction(3, [read(x, 1)], { lane: 7, invokedAt: 40, settledAt: 50 }),
+    transaction(1, [append(x, 1)], { ...info, clientIndex: 7, settledAt: 10 }),
+    transaction(2, [read(x)], { clientIndex: 7, invokedAt: 20, settledAt: 30 }),
+    transaction(3, [read(x, 1)], { clientIndex: 7, invokedAt: 40, settledAt: 50 }),
     transaction(4, [append(y, 1)], info),
     transaction(5, [read(y)], { invokedAt: 900 }),
   ];
@@ -278,8 +278,8 @@ test.each<[string, readonly Transaction[]]>([
   [
     'a transaction that took no time',
     [
-      transaction(1, [append(x, 1)], { invokedAt: 5, settledAt: 5, lane: 1 }),
-      transaction(2, [read(x)], { invokedAt: 5, settledAt: 5, lane: 1 }),
+      transaction(1, [append(x, 1)], { invokedAt: 5, settledAt: 5, clientIndex: 1 }),
+      transaction(2, [read(x)], { invokedAt: 5, settledAt: 5, clientIndex: 1 }),
     ],
   ],
   [

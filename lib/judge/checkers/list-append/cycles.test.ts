@@ -26,8 +26,12 @@ function cycleOf(kinds: readonly Kind[]): readonly Transaction[] {
       ops[from]?.push(read(key));
       ops[to]?.push(append(key, 1));
     } else {
-      changes[from] = { ...changes[from], settledAt: 10, lane: kind === 'process' ? 99 : from };
-      changes[to] = { ...changes[to], invokedAt: 20, lane: kind === 'process' ? 99 : to };
+      changes[from] = {
+        ...changes[from],
+        settledAt: 10,
+        clientIndex: kind === 'process' ? 99 : from,
+      };
+      changes[to] = { ...changes[to], invokedAt: 20, clientIndex: kind === 'process' ? 99 : to };
     }
   });
   return [...kinds.map((_, id) => transaction(id, ops[id] ?? [], changes[id])), ...witnesses];

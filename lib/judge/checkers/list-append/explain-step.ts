@@ -36,7 +36,7 @@ function explainOrder(operations: Operations, { from, to, kind }: Hop): string {
     Transaction,
   ];
   const [first, second] = [nameOf(operations, from), nameOf(operations, to)];
-  const where = kind === PROCESS ? `on client ${one.lane} ` : '';
+  const where = kind === PROCESS ? `on client ${one.clientIndex} ` : '';
   return `${where}${first} ended at ${one.settledAt} ms, before ${second} began at ${other.invokedAt} ms`;
 }
 

@@ -141,7 +141,7 @@ describe('one anomaly added to a serializable history is found', () => {
 
 /** Starts at the given time and takes 500 ms, on its own client. */
 function late(id: number, invokedAt: number, ops: readonly MicroOp[]): Transaction {
-  return { id, lane: id, invokedAt, settledAt: invokedAt + 500, outcome: 'ok', ops };
+  return { id, clientIndex: id, invokedAt, settledAt: invokedAt + 500, outcome: 'ok', ops };
 }
 
 function isSeen(writer: Transaction, history: readonly Transaction[]): boolean {

@@ -16,7 +16,7 @@ const wild: fc.Arbitrary<readonly Transaction[]> = fc
   .array(
     fc.record({
       ops: fc.array(fc.tuple(fc.boolean(), fc.nat(KEYS - 1), fc.nat(10)), { maxLength: 4 }),
-      lane: fc.nat(1),
+      clientIndex: fc.nat(1),
       invokedAt: fc.nat(6),
       lasts: fc.nat(4),
       outcome: fc.constantFrom<Transaction['outcome']>('ok', 'ok', 'ok', 'ok', 'info', 'fail'),
@@ -38,13 +38,18 @@ const wild: fc.Arbitrary<readonly Transaction[]> = fc
         )
         .sort((one, other) => (ranks[one % 30] ?? 0) - (ranks[other % 30] ?? 0) || one - other),
     );
-    return drafts.map(({ ops, lane, invokedAt, lasts, outcome }, id) => {
+    return drafts.map(({ ops, clientIndex, invokedAt, lasts, outcome }, id) => {
       const reported = ops.map(([isAppend, key, length], place): MicroOp => {
         if (isAppend) return append(key, id * 10 + place);
         if (outcome !== 'ok') return { f: 'r', key, value: undefined };
         return read(key, ...(total[key] ?? []).slice(0, length % ((total[key]?.length ?? 0) + 1)));
       });
-      return transaction(id, reported, { lane, invokedAt, settledAt: invokedAt + lasts, outcome });
+      return transaction(id, reported, {
+        clientIndex,
+        invokedAt,
+        settledAt: invokedAt + lasts,
+        outcome,
+      });
     });
   });
 
@@ -93,7 +98,7 @@ function edgesOf(history: readonly Transaction[], withOrders: boolean): readonly
     for (const other of happened) {
       if (one.outcome !== 'ok') continue;
       const ends = { from: one.id, to: other.id };
-      const sameClient = one.lane === other.lane;
+      const sameClient = one.clientIndex === other.clientIndex;
       const isAtOnce = one.settledAt === other.invokedAt && one.invokedAt < one.settledAt;
       if (one.settledAt < other.invokedAt) edges.push({ ...ends, kind: 'realtime' });
       if (sameClient && (one.settledAt < other.invokedAt || isAtOnce)) {

@@ -27,7 +27,7 @@ export function addOrder(
     addAxis(times, nodes, REALTIME, edges);
     return;
   }
-  const clients = Map.groupBy(nodes, (node) => transactions[node]?.lane);
+  const clients = Map.groupBy(nodes, (node) => transactions[node]?.clientIndex);
   for (const client of clients.values()) addAxis(times, client, PROCESS, edges);
 }
 

@@ -23,7 +23,7 @@ export type MicroOp = Append | Read;
  */
 export interface Transaction {
   readonly id: number;
-  readonly lane: number;
+  readonly clientIndex: number;
   readonly invokedAt: number;
   readonly settledAt: number;
   readonly outcome: 'ok' | 'fail' | 'info';

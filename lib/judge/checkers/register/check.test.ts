@@ -29,7 +29,7 @@ const history = (
   rows.map(([invokedAt, settledAt, action, outcome = 'ok'], id) => ({
     ...action,
     id,
-    lane: id,
+    clientIndex: id,
     key: 7,
     invokedAt,
     settledAt,
@@ -226,7 +226,7 @@ describe('caps', () => {
     ...Array.from({ length: 20 }, (_, id): RegisterOperation => {
       return {
         id,
-        lane: id,
+        clientIndex: id,
         key: 1,
         f: 'write',
         value: id,
@@ -235,7 +235,16 @@ describe('caps', () => {
         outcome: 'ok',
       };
     }),
-    { id: 20, lane: 0, key: 1, f: 'read', output: 99, invokedAt: 2, settledAt: 3, outcome: 'ok' },
+    {
+      id: 20,
+      clientIndex: 0,
+      key: 1,
+      f: 'read',
+      output: 99,
+      invokedAt: 2,
+      settledAt: 3,
+      outcome: 'ok',
+    },
   ];
   const ticking = () => {
     let time = 0;

@@ -52,10 +52,10 @@ function seenBy({ f, value, output }: RegisterOperation): RegisterValue | undefi
 }
 
 function described(operation: RegisterOperation): string {
-  const { id, lane, invokedAt, settledAt, outcome } = operation;
+  const { id, clientIndex, invokedAt, settledAt, outcome } = operation;
   const from = formatMs(invokedAt);
   const when = outcome === 'ok' ? `${from} to ${formatMs(settledAt)}` : `from ${from}, ${outcome}`;
-  return `operation ${id} (client ${lane}, ${action(operation)}, ${when})`;
+  return `operation ${id} (client ${clientIndex}, ${action(operation)}, ${when})`;
 }
 
 function action({ f, value, output }: RegisterOperation): string {

@@ -2,7 +2,7 @@ interface Attempt {
   /** Unique in the history. Evidence refers to an operation by this id. */
   readonly id: number;
   /** The client that sent it. */
-  readonly lane: number;
+  readonly clientIndex: number;
   /** The register. */
   readonly key: number;
   /** ms on one monotonic clock. */

@@ -195,7 +195,7 @@ function measuredHistory({ adds, finalReads }: SetHistory) {
   const base = { workload: 'set' };
   return literalHistory([
     ...adds.flatMap(({ id, value, invokedAt: t, settledAt, outcome }) => [
-      { t, type: 'invoke' as const, ...base, id, lane: 0, due: t, f: 'add', value },
+      { t, type: 'invoke' as const, ...base, id, clientIndex: 0, due: t, f: 'add', value },
       ...(outcome === 'open' ? [] : [{ t: settledAt, type: outcome, ...base, id }]),
     ]),
     ...finalReads.map(({ machine, pass, elements }) => ({

@@ -35,7 +35,9 @@ function historyOf({
   backAfterMs,
 }: Run) {
   const t = HEALED_AT + waitedMs;
-  const proofs = [{ claim: 'a was started', vantage: 'engine', observed: 'pid 7', holds: true }];
+  const proofs = [
+    { statement: 'a was started', observedFrom: 'engine', observed: 'pid 7', holds: true },
+  ];
   const vitals = { loopDelayMaxMs: 1, latenessMaxMs: 1, cpuStealPercent: 0, cpuPressurePercent };
   const cpus =
     usedPercent === undefined
@@ -53,7 +55,7 @@ function historyOf({
         t: second * 1_000,
         type: 'harness',
         ...vitals,
-        processors: cpus,
+        cpuUse: cpus,
       }),
     ),
     { t, type: 'phase', phase: 'final', down },

@@ -50,9 +50,9 @@ function operationOf({
   probe,
   operation,
 }: ParsedOperation<z.infer<typeof registerSchema>>): RegisterOperation {
-  const { id, lane, invokedAt, settledAt } = probe;
+  const { id, clientIndex, invokedAt, settledAt } = probe;
   const [of] = operation.value;
-  const attempt = { id, lane, key: of, invokedAt, settledAt, outcome: outcomeOf(probe) };
+  const attempt = { id, clientIndex, key: of, invokedAt, settledAt, outcome: outcomeOf(probe) };
   switch (operation.f) {
     case 'read': {
       const { answer } = operation;

@@ -55,11 +55,11 @@ function transactionOf({
   probe,
   operation: { value, answer = value },
 }: ParsedOperation<z.infer<typeof listAppendSchema>>): Transaction {
-  const { id, lane, invokedAt, settledAt } = probe;
+  const { id, clientIndex, invokedAt, settledAt } = probe;
   const outcome = outcomeOf(probe);
   const ops = (outcome === 'ok' ? answer : value).map(
     ([f, key, of]): MicroOp =>
       f === 'append' ? { f, key, value: of } : { f, key, value: of ?? undefined },
   );
-  return { id, lane, invokedAt, settledAt, outcome, ops };
+  return { id, clientIndex, invokedAt, settledAt, outcome, ops };
 }

@@ -8,7 +8,7 @@ import { blockSchema, type ObjectsRecords, parseObjects } from './objects-record
  * if the cache is lost.
  */
 export const block = defineChecks<ObjectsRecords>({
-  vocabulary: 'block',
+  dataModel: 'block',
   open: (history, workload) => parseObjects(history, workload, blockSchema),
   answers: objectsChecks,
 });

@@ -67,7 +67,7 @@ type Latest = readonly { readonly storedAt: number; readonly begunAt: number }[]
  * final read. It must not return an entry that was replaced or never stored.
  */
 export const cache = defineChecks<Records>({
-  vocabulary: 'cache',
+  dataModel: 'cache',
   open,
   answers: { staleReads: staleOf, phantoms: phantomsOf, missed: missedOf },
 });

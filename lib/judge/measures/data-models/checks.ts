@@ -46,12 +46,12 @@ export interface Count {
 
 /** The checks of one data model. `answer` returns undefined if a check does not apply to it. */
 export interface DataModelChecks {
-  readonly vocabulary: string;
+  readonly dataModel: string;
   answer(question: CheckName, history: History, workload: WorkloadFacts): Count | undefined;
 }
 
 export interface ChecksDefinition<Records> {
-  readonly vocabulary: string;
+  readonly dataModel: string;
   /**
    * Parses a workload's history. It is called once. A string result explains why parsing failed.
    */
@@ -62,14 +62,14 @@ export interface ChecksDefinition<Records> {
 
 /** Builds the checks of one data model, and caches their results. */
 export function defineChecks<Records extends object>({
-  vocabulary,
+  dataModel,
   open,
   answers,
 }: ChecksDefinition<Records>): DataModelChecks {
   const recordsOf = memoizePerWorkload(open);
   const countsOf = memoizePerWorkload(() => new Map<CheckName, Count>());
   return {
-    vocabulary,
+    dataModel,
     answer: (question, history, workload) => {
       const answer = answers[question];
       if (answer === undefined) return undefined;

@@ -37,7 +37,7 @@ export function runCheck(
   history: History,
 ): readonly { readonly workload: WorkloadFacts; readonly count: Count }[] {
   return history.header.workloads.flatMap((workload) => {
-    const account = dataModels.find(({ vocabulary }) => vocabulary === workload.vocabulary);
+    const account = dataModels.find(({ dataModel }) => dataModel === workload.vocabulary);
     const count = account?.answer(question, history, workload);
     return count === undefined ? [] : [{ workload, count }];
   });

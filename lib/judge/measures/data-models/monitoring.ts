@@ -48,7 +48,7 @@ export const notificationsOf = ({ reads }: Records<Notification>): Map<Json, Not
 
 /** An alert without a notification is lost. One with several has duplicates. */
 export const alerts = defineChecks<Records<Notification>>({
-  vocabulary: 'alerts',
+  dataModel: 'alerts',
   open: parseAlerts,
   answers: {
     lost: (records) => {
@@ -71,7 +71,7 @@ export const alerts = defineChecks<Records<Notification>>({
 
 /** A sample is lost if no server has it. Servers do not copy from each other, so a gap in one is divergence. */
 export const samples = defineChecks<Records<number>>({
-  vocabulary: 'samples',
+  dataModel: 'samples',
   open: opener(isNumber),
   answers: {
     lost: (records) => {

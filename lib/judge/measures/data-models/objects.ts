@@ -19,7 +19,7 @@ export const objectsChecks: ChecksDefinition<ObjectsRecords>['answers'] = {
 
 /** The checks for named objects. */
 export const objects = defineChecks<ObjectsRecords>({
-  vocabulary: 'objects',
+  dataModel: 'objects',
   open: (history, workload) => parseObjects(history, workload),
   answers: objectsChecks,
 });

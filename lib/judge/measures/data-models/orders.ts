@@ -34,7 +34,7 @@ interface Records extends FinalReads<Listed> {
 
 /** The checks for orders. Every accepted order must be completed. */
 export const orders = defineChecks<Records>({
-  vocabulary: 'orders',
+  dataModel: 'orders',
   open,
   answers: { lost: lostOf, phantoms: phantomsOf, duplicates: duplicatesOf },
 });

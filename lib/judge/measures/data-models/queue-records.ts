@@ -71,7 +71,7 @@ export function parseQueue(history: History, workload: WorkloadFacts): QueueReco
 }
 
 function deliveriesIn({ probe, operation: { answer = [] } }: Received): readonly Delivery[] {
-  const { lane: consumer, settledAt: at } = probe;
+  const { clientIndex: consumer, settledAt: at } = probe;
   const outcome = outcomeOf(probe);
   return answer.map((delivery, place) => ({ ...delivery, consumer, at, place, outcome }));
 }
@@ -95,7 +95,7 @@ export function check(
   drained: readonly number[],
 ): QueueResult {
   return checkQueue({
-    sends: sends.map((send) => ({ ...send, producer: send.lane })),
+    sends: sends.map((send) => ({ ...send, producer: send.clientIndex })),
     deliveries,
     drained,
   });

@@ -30,7 +30,7 @@ const step = fc.record({
   happens: fc.boolean(),
   answered: fc.boolean(),
   batch: fc.integer({ min: 1, max: 4 }),
-  lane: fc.nat(2),
+  clientIndex: fc.nat(2),
   before: fc.nat(99),
   after: fc.nat(99),
 });
@@ -41,9 +41,9 @@ type Step = typeof step extends fc.Arbitrary<infer Each> ? Each : never;
 function simulate(steps: readonly Step[]): Run {
   let messages: readonly { readonly value: number; readonly redelivered: boolean }[] = [];
   const operations = steps.map((one, value): LiteralOperation => {
-    const { f, type, happens, answered, batch, lane, before, after } = one;
+    const { f, type, happens, answered, batch, clientIndex, before, after } = one;
     const at = 1_000 + 100 * value - before;
-    const operation = { f, lane, type, at, after: before + after } as const;
+    const operation = { f, clientIndex, type, at, after: before + after } as const;
     const takesEffect = type === 'ok' || (type !== 'fail' && happens);
     if (f === 'send') {
       if (takesEffect) messages = [...messages, { value, redelivered: false }];
@@ -144,7 +144,7 @@ test('two messages from one producer that reach a consumer in the wrong order ar
   fc.assert(
     fc.property(anySoundRun, fc.boolean(), ({ operations, left }, together) => {
       const late = 1_000 + 100 * operations.length;
-      const next = { lane: 7, type: 'ok', after: 5 } as const;
+      const next = { clientIndex: 7, type: 'ok', after: 5 } as const;
       const deliver = (values: readonly number[], at: number): LiteralOperation => ({
         ...next,
         f: 'receive',

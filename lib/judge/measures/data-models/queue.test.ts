@@ -28,7 +28,7 @@ const receive = (
 ): LiteralOperation => {
   const { redelivered = false, ...rest } = changes;
   const answer = values.map((value) => ({ value, redelivered }));
-  return { f: 'receive', value: null, answer, lane: 1, ...rest };
+  return { f: 'receive', value: null, answer, clientIndex: 1, ...rest };
 };
 
 const left = (live: readonly number[], restarted = live): readonly HistoryEvent[] => [
@@ -199,8 +199,8 @@ describe('out of order', () => {
   });
 
   test.each<[string, LiteralOperation, LiteralOperation]>([
-    ['from another producer', { ...send(0), lane: 3 }, receive([0])],
-    ['to another consumer', send(0), receive([0], { lane: 2 })],
+    ['from another producer', { ...send(0), clientIndex: 3 }, receive([0])],
+    ['to another consumer', send(0), receive([0], { clientIndex: 2 })],
     ['redelivered', send(0), receive([0], { redelivered: true })],
     ['with an unknown outcome', send(0, 'info'), receive([0])],
   ])('not a message %s', (_, first, last) => {

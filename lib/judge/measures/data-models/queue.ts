@@ -8,7 +8,7 @@ import { check, leftIn, parseQueue, type QueueRecords } from './queue-records.ts
  * machines' reads in one pass. The last pass drains it.
  */
 export const queue = defineChecks<QueueRecords>({
-  vocabulary: 'queue',
+  dataModel: 'queue',
   open: parseQueue,
   answers: {
     lost: lostOf,

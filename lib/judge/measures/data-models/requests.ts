@@ -35,7 +35,7 @@ interface Records {
 
 /** The checks for requests. Requests store nothing, so there is no final read. */
 export const requests = defineChecks<Records>({
-  vocabulary: 'requests',
+  dataModel: 'requests',
   open,
   answers: { failed: failedOf, misrouted: misroutedOf },
 });
@@ -53,11 +53,11 @@ function open(history: History, workload: WorkloadFacts): Records | string {
 }
 
 function requestOf({ probe, operation }: ParsedOperation<z.infer<typeof requestsSchema>>): Request {
-  const { id, lane, due, settledAt, outcome } = probe;
+  const { id, clientIndex, due, settledAt, outcome } = probe;
   const { backend = null, status = null, expected } = operation.answer ?? {};
   return {
     id,
-    lane,
+    clientIndex,
     due,
     settledAt,
     outcome,

@@ -23,7 +23,7 @@ interface RoutingRecords extends FinalReads<Copy> {
 
 /** The checks for exchanges. No client consumes, so every copy is in the final reads. */
 export const routing = defineChecks<RoutingRecords>({
-  vocabulary: 'routing',
+  dataModel: 'routing',
   open: parseRouting,
   answers: { lost: lostOf, misrouted: misroutedOf },
 });

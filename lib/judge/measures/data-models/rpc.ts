@@ -37,7 +37,7 @@ interface Executed {
 
 /** The checks for remote procedure calls. Each server records the requests that it executes. */
 export const rpc = defineChecks<Records>({
-  vocabulary: 'rpc',
+  dataModel: 'rpc',
   open,
   answers: {
     lost: lostOf,

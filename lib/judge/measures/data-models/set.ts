@@ -27,7 +27,7 @@ interface Records extends SetRecords {
 
 /** The checks for a set. Each node must have all elements. */
 export const set = defineChecks<Records>({
-  vocabulary: 'set',
+  dataModel: 'set',
   open,
   answers: {
     lost: lostOf,
@@ -105,14 +105,16 @@ function phantomsOf({ adds, finals, rebuilt, missing }: Records): Count {
   const all = [...rebuilt, ...finals.map((read) => ({ read, place: placeOf(read) }))];
   const isPhantom = (element: number): boolean => !possible.has(element);
   const found = [...new Set(all.flatMap(({ read }) => read.elements.filter(isPhantom)))];
-  const holders = all.filter(({ read }) => read.elements.some(isPhantom));
+  const withPhantoms = all.filter(({ read }) => read.elements.some(isPhantom));
   const where =
-    holders.length < all.length ? ` on ${shortList(holders.map(({ place }) => place))}` : '';
+    withPhantoms.length < all.length
+      ? ` on ${shortList(withPhantoms.map(({ place }) => place))}`
+      : '';
   const present = new Set(finals.flatMap(({ elements }) => elements));
   const recovered = [...present].filter((element) => indeterminate.has(element));
   return {
     value: found.length,
-    evidence: [...new Set(holders.map(({ read }) => read.evidence))],
+    evidence: [...new Set(withPhantoms.map(({ read }) => read.evidence))],
     note:
       found.length > 0
         ? `${examplesOf(found)}${where}`

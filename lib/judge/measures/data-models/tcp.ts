@@ -23,7 +23,7 @@ interface Records {
 
 /** The checks for connections. Connections store nothing, so there is no final read. */
 export const tcp = defineChecks<Records>({
-  vocabulary: 'tcp',
+  dataModel: 'tcp',
   open,
   answers: { failed: failedOf },
 });

@@ -29,7 +29,7 @@ export interface InjectedFault {
  * and neither are waits, which cause nothing.
  */
 export function injectedFaults({ events, header }: History): readonly InjectedFault[] {
-  const kinds = new Map(events.of('blow').map(({ index, fault }) => [index, fault]));
+  const kinds = new Map(events.of('injection').map(({ index, fault }) => [index, fault]));
   const injected = events
     .recorded('injected')
     .filter(({ event }) => kinds.get(event.index) !== 'wait')
@@ -64,5 +64,5 @@ function earliest(injected: EventOf<'injected'> | undefined): number {
 }
 
 /** The subject of a finding about a fault. */
-export const subjectOf = ({ index, step }: InjectedFault): { blow: number; step?: number } =>
-  step === undefined ? { blow: index } : { blow: index, step };
+export const subjectOf = ({ index, step }: InjectedFault): { faultIndex: number; step?: number } =>
+  step === undefined ? { faultIndex: index } : { faultIndex: index, step };

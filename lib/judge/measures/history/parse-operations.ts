@@ -67,7 +67,7 @@ export function checkDataModel<Operation>(
   check: (spoken: readonly ParsedOperation<Operation>[], workload: WorkloadFacts) => CheckResult,
 ): readonly Finding[] {
   return history.header.workloads
-    .filter(({ vocabulary }) => vocabulary === name)
+    .filter(({ vocabulary: dataModel }) => dataModel === name)
     .map((workload) => {
       const spoken = parseOperations(history, workload, schema);
       const checked: CheckResult =

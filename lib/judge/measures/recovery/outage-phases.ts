@@ -23,7 +23,7 @@ export interface SplitOutage {
   readonly way: string | undefined;
   /** All five phases, in order. */
   readonly phases: readonly SplitPhase[];
-  readonly foretold: Predicted | undefined;
+  readonly predicted: Predicted | undefined;
 }
 
 /** The time of a phase that was not observed counts towards the next observed phase. */
@@ -59,7 +59,7 @@ export function outagePhases({ history, measurements }: Report): readonly SplitO
   return findings.flatMap((finding) => {
     const { subject } = finding;
     const injection = injections.find(
-      ({ index, step }) => index === subject.blow && step === subject.step,
+      ({ index, step }) => index === subject.faultIndex && step === subject.step,
     );
     const workload = history.header.workloads.find(({ name }) => name === subject.workload);
     if (finding.status !== 'known' || finding.value === 0) return [];
@@ -78,13 +78,13 @@ function split(
   const back = { phase: 'clients back', t: history.events.at(evidence)?.t ?? 0, evidence } as const;
   const begin = back.t - outageMs;
   const { way, ends } = slowestRecovery(history, {
-    blow: injection,
+    injection,
     system: workload.system,
     begin,
     end: back.t,
   });
   const served = firstSuccess(history, workload, {
-    blow: injection,
+    injection,
     after: ends.at(-1)?.t ?? begin,
     back,
   });
@@ -105,14 +105,14 @@ function split(
       resolutionMs: round(blurMs + (index < ends.length ? injection.uncertaintyMs : resolution)),
     };
   });
-  const predicted = history.header.foretold?.find(
-    (one) => one.blow === injection.index && one.workload === workload.name,
+  const predicted = history.header.predicted?.find(
+    (one) => one.faultIndex === injection.index && one.workload === workload.name,
   );
-  return { subject, outageMs, way, phases, foretold: predicted };
+  return { subject, outageMs, way, phases, predicted };
 }
 
 interface Span {
-  readonly blow: InjectedFault;
+  readonly injection: InjectedFault;
   readonly system: string;
   readonly begin: number;
   readonly end: number;
@@ -121,12 +121,12 @@ interface Span {
 /** Several recoveries can run in parallel. Clients waited for the one that finished last. */
 function slowestRecovery(
   history: History,
-  { blow, system, begin, end }: Span,
+  { injection, system, begin, end }: Span,
 ): { readonly way: string | undefined; readonly ends: readonly End[] } {
-  const targets = machinesHitBy(history, blow);
+  const targets = machinesHitBy(history, injection);
   // A line logged after the next fault may be about that fault. A response may arrive before the
   // line that announces it.
-  const until = Math.min(end + LOG_DELAY_MS, blow.nextFrom);
+  const until = Math.min(end + LOG_DELAY_MS, injection.nextFrom);
   const signs = history.events
     .recorded('log')
     .filter(({ event }) => event.t >= begin && event.t <= until && !targets.includes(event.machine))
@@ -151,7 +151,7 @@ function machinesHitBy(
   { index, step }: InjectedFault,
 ): readonly string[] {
   const { machines = [], services } =
-    events.of('blow').find((one) => one.index === index && one.step === step) ?? {};
+    events.of('injection').find((one) => one.index === index && one.step === step) ?? {};
   return services === undefined && machines.length < header.topology.machines.length
     ? machines
     : [];
@@ -175,12 +175,12 @@ function firstSuccess(
   history: History,
   workload: WorkloadFacts,
   {
-    blow,
+    injection,
     after,
     back,
-  }: { readonly blow: InjectedFault; readonly after: number; readonly back: End },
+  }: { readonly injection: InjectedFault; readonly after: number; readonly back: End },
 ): End {
-  const probes = probesAffectedAt(probesOf(history, workload), blow.from);
+  const probes = probesAffectedAt(probesOf(history, workload), injection.from);
   const since = Math.max(after, probes.find(({ good }) => !good)?.settledAt ?? after);
   const { t, evidence } = probes
     .filter(({ outcome, settledAt }) => outcome === 'ok' && settledAt >= since)

@@ -19,7 +19,7 @@ const full = (from: number, to: number) =>
 test('redundancy is restored at the first report that stays full for the stability window', () => {
   const events = [faultAt(1_000), report(500, true), report(1_100, false), ...full(4_000, 6_000)];
   expect(rtoRedundancy.of(literalHistory(events))).toMatchObject([
-    { status: 'known', value: 3_000, subject: { blow: 0, system: 'toy' } },
+    { status: 'known', value: 3_000, subject: { faultIndex: 0, system: 'toy' } },
   ]);
 });
 

@@ -159,7 +159,7 @@ test('RTO is unknown if the recording ends right after the fault', () => {
 
 test('rto.any waits for the first client, and rto.all for every client', () => {
   const client = (number: number, dues: readonly number[], type: 'ok' | 'fail') =>
-    dues.map((due) => ({ due, lane: number, after: 5, type }));
+    dues.map((due) => ({ due, clientIndex: number, after: 5, type }));
   const probes = [
     ...client(0, [1_100], 'fail'),
     ...client(0, [1_300, 1_500, 1_700, 1_900, 2_100, 2_300, 2_500, 3_500], 'ok'),

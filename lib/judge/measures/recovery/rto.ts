@@ -31,7 +31,7 @@ export const rtoAny: Measure = {
   meaning: 'recovery time (RTO): from the fault until the first client is served reliably again',
   of: (history) =>
     eachFault(history, (injection, workload, probes) => {
-      const clients = Map.groupBy(probes, ({ lane }) => lane);
+      const clients = Map.groupBy(probes, ({ clientIndex }) => clientIndex);
       const perClient = [...clients.values()].map((client) =>
         finding(
           outageAfter(injection, client, thresholdsOf(history, workload)),
@@ -57,7 +57,7 @@ export const rtoServers: Measure = {
       (injection, workload, probes) => {
         const calls = Map.groupBy(
           probes.filter(({ f }) => f === 'call'),
-          ({ lane }) => serverOf(workload, lane),
+          ({ clientIndex }) => serverOf(workload, clientIndex),
         );
         return [...calls]
           .toSorted(([one], [other]) => one.localeCompare(other))
@@ -71,7 +71,7 @@ export const rtoServers: Measure = {
             return { ...found, subject: { ...found.subject, machine } };
           });
       },
-      history.header.workloads.filter(({ vocabulary }) => vocabulary === 'rpc'),
+      history.header.workloads.filter(({ vocabulary: dataModel }) => dataModel === 'rpc'),
     ),
 };
 

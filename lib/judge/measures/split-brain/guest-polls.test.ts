@@ -17,7 +17,7 @@ const moved = [visit([on('a')]), visit([], 'a'), visit([on('b')], 'a'), visit([o
 const powerCut = (t: number, machine = 'a'): HistoryEvent[] => [
   {
     t,
-    type: 'blow',
+    type: 'injection',
     index: 0,
     fault: 'power-cycle',
     settings: {},

@@ -65,7 +65,7 @@ function hiddenCopy(visits: readonly GuestPoll[], history: History): string | un
 
 const powerCuts = ({ events }: History) =>
   events
-    .of('blow')
+    .of('injection')
     .filter(({ fault }) => ['power-cycle', 'reboot', 'disk-wipe', 'replace'].includes(fault))
     .flatMap(({ index, step, machines }) =>
       events

@@ -76,7 +76,7 @@ test('an overlap seen at a single instant counts as one poll interval', () => {
 
 /** A write that a machine acknowledged, 5 ms after it was sent. */
 const written = (t: number, machine: string, id: number): HistoryEvent[] => [
-  { t, type: 'invoke', workload: 'set', id, lane: 0, due: t, f: 'add', value: id },
+  { t, type: 'invoke', workload: 'set', id, clientIndex: 0, due: t, f: 'add', value: id },
   { t: t + 5, type: 'ok', workload: 'set', id, machine },
 ];
 

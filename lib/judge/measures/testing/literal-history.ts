@@ -10,7 +10,7 @@ import type { EventOf, HistoryEvent } from '../../../core/history/history.ts';
  */
 export interface LiteralProbe {
   readonly due: number;
-  readonly lane?: number;
+  readonly clientIndex?: number;
   readonly after?: number;
   readonly type?: 'ok' | 'fail' | 'info';
 }
@@ -49,14 +49,14 @@ export function literalHistory(
 
 /** The events of literal probes. Each probe adds its own position in the list to the set. */
 export function probeEvents(probes: readonly LiteralProbe[]): readonly HistoryEvent[] {
-  return probes.flatMap(({ due, lane = 0, after, type = 'ok' }, id): HistoryEvent[] => {
+  return probes.flatMap(({ due, clientIndex = 0, after, type = 'ok' }, id): HistoryEvent[] => {
     const workload = 'set';
     const invoke = {
       t: due,
       type: 'invoke',
       workload,
       id,
-      lane,
+      clientIndex,
       due,
       f: 'add',
       value: id,
@@ -70,7 +70,7 @@ export function goodProbes(from: number, to: number, everyMs = 100): readonly Li
   const count = Math.ceil((to - from) / everyMs);
   return Array.from({ length: count }, (_, index) => ({
     due: from + index * everyMs,
-    lane: index % 2,
+    clientIndex: index % 2,
     after: 5,
   }));
 }
@@ -81,7 +81,7 @@ export const faultAt = (t: number, index = 0, uncertaintyMs = 1): HistoryEvent =
   type: 'injected',
   index,
   uncertaintyMs,
-  proofs: [{ claim: 'a is dead', vantage: 'b', observed: 'it is', holds: true }],
+  proofs: [{ statement: 'a is dead', observedFrom: 'b', observed: 'it is', holds: true }],
 });
 
 export interface LiteralFinalReads {
@@ -117,7 +117,7 @@ export interface LiteralOperation {
   readonly value: Json;
   readonly answer?: Json;
   readonly type?: 'ok' | 'fail' | 'info' | 'open';
-  readonly lane?: number;
+  readonly clientIndex?: number;
   readonly at?: number;
   readonly after?: number;
 }
@@ -126,8 +126,16 @@ export interface LiteralOperation {
 export function operationEvents(all: readonly LiteralOperation[]): readonly HistoryEvent[] {
   const workload = 'load';
   return all.flatMap((operation, id): HistoryEvent[] => {
-    const { f, value, answer, type = 'ok', lane = 0, at: due = id * 100, after = 10 } = operation;
-    const invoke = { t: due, type: 'invoke', workload, id, lane, due, f, value } as const;
+    const {
+      f,
+      value,
+      answer,
+      type = 'ok',
+      clientIndex = 0,
+      at: due = id * 100,
+      after = 10,
+    } = operation;
+    const invoke = { t: due, type: 'invoke', workload, id, clientIndex, due, f, value } as const;
     if (type === 'open') return [invoke];
     const answered = answer === undefined ? {} : { value: answer };
     return [invoke, { t: due + after, type, workload, id, ...answered }];

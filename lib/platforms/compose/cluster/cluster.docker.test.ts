@@ -230,7 +230,7 @@ timing: { steadyMs: 500ms, stabilityMs: 200ms }`,
   expect(events.of('end')[0]?.error).toBeUndefined();
   expect(
     events
-      .of('blow')
+      .of('injection')
       .map(({ fault }) => fault)
       .toSorted(),
   ).toEqual(faults.map(({ kind }) => kind).toSorted());

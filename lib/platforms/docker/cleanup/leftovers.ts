@@ -19,7 +19,7 @@ export interface Leftovers {
    * Its helper containers, such as the one that stores the machines' disks. `clean --json` prints
    * this name.
    */
-  readonly racks: readonly string[];
+  readonly diskStores: readonly string[];
   readonly networks: readonly string[];
   readonly volumes: readonly string[];
   /** Names of the loop devices under its disks. */
@@ -39,7 +39,7 @@ export async function findLeftovers(docker: Docker, run?: string): Promise<reado
   ]);
   const found = [
     ...containers.map(({ Id, Labels }) => ({
-      kind: labels.machine in Labels ? 'containers' : 'racks',
+      kind: labels.machine in Labels ? 'containers' : 'diskStores',
       id: Id,
       itsLabels: Labels,
     })),
@@ -65,7 +65,7 @@ export async function findLeftovers(docker: Docker, run?: string): Promise<reado
           : ownerState(resources[0]?.itsLabels[labels.owner] ?? ''),
       kept: resources.some(({ itsLabels }) => itsLabels[labels.keep] === 'yes'),
       containers: ids('containers'),
-      racks: ids('racks'),
+      diskStores: ids('diskStores'),
       networks: ids('networks'),
       volumes: ids('volumes'),
       loops: own.map(({ number }) => `loop${number}`),
@@ -88,14 +88,14 @@ export const removeLeftovers = (docker: Docker, leftovers: Leftovers): Promise<v
  * concurrent clean-up would wrongly treat the loop devices as abandoned.
  */
 async function removeInOrder(docker: Docker, leftovers: Leftovers): Promise<void> {
-  const { run, containers, racks, networks, volumes } = leftovers;
+  const { run, containers, diskStores, networks, volumes } = leftovers;
   // Compose does not give our labels to the container of a `pre_start` hook, and keeps one that has failed.
   const ofCompose = await docker.listContainers({
     all: true,
     filters: { label: [`com.docker.compose.project=blackstart-${run}`] },
   });
   const hooks = ofCompose.filter(({ Labels }) => !(labels.run in Labels)).map(({ Id }) => Id);
-  for (const group of [hooks, containers, racks]) {
+  for (const group of [hooks, containers, diskStores]) {
     await Promise.all(
       group.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)),
     );

@@ -46,8 +46,8 @@ export async function writesOffDisk(
   ]);
   const found = await within(monotonicClock, CHECK_WITHIN_MS, search);
   const failed = (observed: string): Proof => ({
-    claim: `${service.name} stores its data on its machine's disk, because the fault affects nothing else; give it a volume of its own, or name the folder in \`data\``,
-    vantage: 'its file system',
+    statement: `${service.name} stores its data on its machine's disk, because the fault affects nothing else; give it a volume of its own, or name the folder in \`data\``,
+    observedFrom: 'its file system',
     observed,
     holds: false,
     remedy: 'docs/proofs.md lists the places that the fault does not reach, each with its remedy.',

@@ -5,7 +5,7 @@ import { type CpuConsumer, consumersBetween, programTimes } from './program-time
 
 /** The measured CPU capacity of this host. Percentages are relative to one CPU. */
 export interface HostCapacity {
-  readonly processors: number;
+  readonly cpuCount: number;
   /** The CPU used by programs that are already running. */
   readonly takenPercent: number;
   /** Those programs, as far as they are visible, the busiest first. */
@@ -29,7 +29,7 @@ const WORK_WITHIN_MS = 600;
 export async function measureHost(): Promise<HostCapacity | undefined> {
   const taken = await takenByOthers();
   if (taken === undefined) return undefined;
-  const each = await Promise.all(Array.from({ length: taken.processors }, work));
+  const each = await Promise.all(Array.from({ length: taken.cpuCount }, work));
   return { ...taken, ...sumOf(each) };
 }
 
@@ -48,10 +48,10 @@ async function takenByOthers(): Promise<
   ];
   if (before === undefined || after === undefined) return undefined;
   const takenMs = Math.max(0, (after.busy - before.busy) * TICK_MS - (own.user + own.system) / 1e3);
-  const { processors } = after;
+  const { cpuCount } = after;
   return {
-    processors,
-    takenPercent: Math.min(Math.round((100 * takenMs) / overMs), processors * 100),
+    cpuCount,
+    takenPercent: Math.min(Math.round((100 * takenMs) / overMs), cpuCount * 100),
     takers: consumersBetween(programs, programsAfter, overMs),
   };
 }

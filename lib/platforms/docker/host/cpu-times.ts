@@ -2,7 +2,7 @@ import { readIfThere } from './read-if-there.ts';
 
 /** The time of all CPUs of this host since boot, in ticks of 10 ms. */
 export interface CpuTimes {
-  readonly processors: number;
+  readonly cpuCount: number;
   readonly total: number;
   /** Time spent in programs or in the kernel. */
   readonly busy: number;
@@ -19,7 +19,7 @@ export function cpuTimes(): CpuTimes | undefined {
   const total = numbers.reduce((sum, value) => sum + value, 0);
   const [, , , idle = 0, iowait = 0, , , steal = 0] = numbers;
   const cpus = text.match(/^cpu\d/gm)?.length ?? 1;
-  return { processors: cpus, total, busy: total - idle - iowait - steal, steal };
+  return { cpuCount: cpus, total, busy: total - idle - iowait - steal, steal };
 }
 
 /** USER_HZ is 100 on every architecture that Docker runs on. */

@@ -34,7 +34,7 @@ function sample(containers: ReadonlyMap<string, string>): CpuSample {
   const host = cpuTimes();
   return {
     at: monotonicClock.now(),
-    count: host?.processors ?? 0,
+    count: host?.cpuCount ?? 0,
     busy: (host?.busy ?? 0) * TICK_MS,
     harness: (user + system) / 1e3,
     containers: new Map(

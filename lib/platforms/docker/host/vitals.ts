@@ -27,7 +27,7 @@ export function watchVitals(containers: ReadonlyMap<string, string> = new Map())
       cpuPressurePercent: pressure(),
       computedMs: msBetween(threadBefore?.computed, thread?.computed),
       waitedMs: msBetween(threadBefore?.waited, thread?.waited),
-      processors: cpus(),
+      cpuUse: cpus(),
     };
   };
 }

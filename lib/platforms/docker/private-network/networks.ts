@@ -27,7 +27,7 @@ export interface PrivateNetworks {
   readonly namespaces: readonly Namespace[];
   readonly clients: NetworkObserver;
   /** Call it once for each machine. */
-  connect(machine: string): Connection & Pick<Machine, 'names' | 'vantage'>;
+  connect(machine: string): Connection & Pick<Machine, 'names' | 'observer'>;
 }
 
 const DOCKER_TTL_SECONDS = 600;
@@ -98,7 +98,7 @@ export async function startPrivateNetworks(
         namespaces: namespacesOf(name),
       }),
       names: servers.namesOf(name),
-      vantage: privateObserver(name, listeners),
+      observer: privateObserver(name, listeners),
     }),
   };
 }

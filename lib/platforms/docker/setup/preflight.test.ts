@@ -33,7 +33,7 @@ test.each<[string, Partial<DockerFacts>]>([
   const found = missingIn(facts);
   expect(found.map((check) => check.name)).toEqual([name]);
   expect(found[0]?.disables).toBeTruthy();
-  expect(found[0]?.cure).toBeTruthy();
+  expect(found[0]?.remedy).toBeTruthy();
 });
 
 test('an unknown fact does not fail its check', () => {

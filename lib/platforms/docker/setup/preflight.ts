@@ -33,7 +33,7 @@ export interface Check {
   /** What does not work without it. Only set if it is missing. */
   readonly disables?: string;
   /** How to fix it. Also set for a resource that is present but scarce. */
-  readonly cure?: string;
+  readonly remedy?: string;
 }
 
 /** The oldest Docker API version that has everything the harness uses. */
@@ -161,5 +161,5 @@ const missing = (name: string, found: string, disables: string, remedy: string):
   status: 'missing',
   found,
   disables,
-  cure: remedy,
+  remedy,
 });

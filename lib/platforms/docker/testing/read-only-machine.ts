@@ -40,7 +40,7 @@ export async function readOnlyMachine(
   return {
     ...self,
     services: services.map((service) => readOnlyService(docker, self, service)),
-    vantage: agentObserver(self.name, self.address, agent),
+    observer: agentObserver(self.name, self.address, agent),
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }

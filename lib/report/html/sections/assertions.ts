@@ -29,8 +29,8 @@ function judgementTable(judgements: readonly Judgement[], history: History): Htm
 }
 
 function row(judgement: Judgement, above: Judgement | undefined, history: History): Html {
-  const { measure, finding, expectation, verdict } = judgement;
-  const { atMost } = expectation;
+  const { measure, finding, assertion, verdict } = judgement;
+  const { atMost } = assertion;
   return html`<tr class="${verdict}">
 <td>${verdictWord(verdict)}</td>
 ${measureCells(measure, finding, above?.measure, history)}
@@ -59,7 +59,7 @@ function found(measure: Measure, finding: Finding): Html {
 }
 
 /** A duration as a bar, with a line across it at the limit. */
-function bar({ measure, finding, expectation: { atMost }, verdict }: Judgement): Html | undefined {
+function bar({ measure, finding, assertion: { atMost }, verdict }: Judgement): Html | undefined {
   if (measure.unit !== 'ms' || atMost === 0 || finding.status === 'unknown') return undefined;
   const value = finding.status === 'known' ? finding.value : finding.atLeast;
   const full = Math.max(atMost * 1.25, value * 1.08);

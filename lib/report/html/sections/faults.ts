@@ -110,7 +110,7 @@ function proofRows(of: string, at: number | undefined, proofs: readonly Proof[])
     ];
   }
   return proofs.map(
-    ({ claim, vantage, observed, holds }) =>
-      html`<tr><td>${of}</td><td>${claim}</td><td data-head="observed from">${vantage}</td><td data-head="observed">${observed}</td><td>${heldWord(holds)}</td></tr>`,
+    ({ statement, observedFrom, observed, holds }) =>
+      html`<tr><td>${of}</td><td>${statement}</td><td data-head="observed from">${observedFrom}</td><td data-head="observed">${observed}</td><td>${heldWord(holds)}</td></tr>`,
   );
 }

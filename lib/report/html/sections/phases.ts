@@ -62,9 +62,9 @@ function phaseRow(outage: SplitOutage, one: SplitPhase, history: History): Html 
 }
 
 function whyNotPredicted(outage: SplitOutage): string {
-  const { foretold } = outage;
-  if (foretold === undefined) return 'no formula is known';
+  const { predicted } = outage;
+  if (predicted === undefined) return 'no formula is known';
   return predictsOtherPath(outage)
-    ? `${rangeWords([foretold])} in total, for ${foretold.way}`
+    ? `${rangeWords([predicted])} in total, for ${predicted.way}`
     : 'included in the previous phase';
 }

@@ -44,7 +44,9 @@ function incompleteness({ history: { damage, events } }: Report): Html | undefin
 
 function reasons({ verdict }: Report): Html | undefined {
   if (verdict.kind === 'pass') return html`<p class="because">${capital(verdict.because)}.</p>`;
-  const others = verdict.doubts.filter((reason) => !verdict.because.startsWith(reason));
+  const others = verdict.inconclusiveReasons.filter(
+    (reason) => !verdict.because.startsWith(reason),
+  );
   return html`<p class="because"><b>${titles[verdict.kind]}</b> ${verdict.because}</p>
 ${verdict.hint === undefined ? undefined : html`<p class="because"><b>What to do:</b> ${verdict.hint}</p>`}
 ${listed('Inconclusive:', others)}`;

@@ -5,7 +5,7 @@ import { bucketsOf, bucketWidthMs } from './buckets.ts';
 
 const probe = (due: number, outcome: Probe['outcome'], tookMs: number, client = 0): Probe => ({
   id: due,
-  lane: client,
+  clientIndex: client,
   due,
   invokedAt: due,
   f: 'add',

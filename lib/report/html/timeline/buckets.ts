@@ -24,7 +24,10 @@ const widthsMs = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
 
 /** 100 ms, or more if a long run needs it to keep its page below 3 MB. */
 export function bucketWidthMs(endMs: number, workloads: readonly WorkloadFacts[]): number {
-  const valuesPerBucket = workloads.reduce((sum, { lanes }) => sum + 6 + lanes / 2, 0);
+  const valuesPerBucket = workloads.reduce(
+    (sum, { lanes: clientCount }) => sum + 6 + clientCount / 2,
+    0,
+  );
   const fits = (ms: number) => (endMs / ms) * valuesPerBucket <= BUDGET;
   return widthsMs.find(fits) ?? Math.ceil((endMs * valuesPerBucket) / BUDGET);
 }
@@ -65,7 +68,7 @@ function badStretches(buckets: readonly (readonly Probe[])[]): [number, number, 
   const stretches: [number, number, number][] = [];
   const open = new Map<number, [number, number, number]>();
   for (const [i, probes] of buckets.entries()) {
-    for (const [client, own] of Map.groupBy(probes, (probe) => probe.lane)) {
+    for (const [client, own] of Map.groupBy(probes, (probe) => probe.clientIndex)) {
       const stretch = open.get(client);
       if (own.every(({ good }) => good)) open.delete(client);
       else if (stretch !== undefined) stretch[2] = i + 1;

@@ -69,12 +69,12 @@ export function timelineData(report: Report): TimelineData {
       from,
       to,
     })),
-    workloads: header.workloads.map(({ name, system, lanes, deadlineMs }, i) => {
+    workloads: header.workloads.map(({ name, system, lanes: clientCount, deadlineMs }, i) => {
       const own = probes[i] ?? [];
       return {
         name,
         system,
-        clients: lanes,
+        clients: clientCount,
         deadlineMs,
         downtime: recoveriesOf(report, 'rto.all', { workload: name }),
         operations: operationsOf(own, budget),

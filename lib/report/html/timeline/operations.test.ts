@@ -4,7 +4,7 @@ import { operationsOf } from './operations.ts';
 
 const probe = (id: number, more: Partial<Probe> = {}): Probe => ({
   id,
-  lane: id % 3,
+  clientIndex: id % 3,
   due: id * 10,
   invokedAt: id * 10,
   f: 'add',

@@ -61,11 +61,11 @@ export function operationsOf(probes: readonly Probe[], budget: number): Operatio
 type NumberOf = (word: string | undefined, most?: number) => number;
 
 function rowOf(probe: Probe, wordNumber: NumberOf): OperationRow {
-  const { due, id, lane, f, outcome, settledAt, machine, error, value } = probe;
+  const { due, id, clientIndex, f, outcome, settledAt, machine, error, value } = probe;
   return [
     tenths(due),
     id,
-    lane,
+    clientIndex,
     wordNumber(f),
     outcomes.indexOf(outcome),
     Number.isFinite(settledAt) ? tenths(settledAt - due) : -1,

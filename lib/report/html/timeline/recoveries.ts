@@ -24,7 +24,7 @@ export function recoveriesOf(
 ): readonly Recovery[] {
   const injections = report.history.events.of('injected');
   return findingsOf(report, name).flatMap((finding): Recovery[] => {
-    const { blow: fault, step } = finding.subject;
+    const { faultIndex: fault, step } = finding.subject;
     const injected = injections.find((event) => event.index === fault && event.step === step);
     const isOwn =
       'workload' in of

@@ -9,7 +9,7 @@ export const literalLoad = (changes: Partial<LoadState> = {}): LoadState => ({
   overdue: 0,
   p50Ms: 3.21,
   p99Ms: 24.3,
-  awayMs: undefined,
+  downMs: undefined,
   ...changes,
 });
 
@@ -25,16 +25,16 @@ const run: RunState = {
   ],
   loads: [literalLoad()],
   machines: [
-    { name: 'toy-1', power: 'on', claims: [], harms: [] },
+    { name: 'toy-1', power: 'on', reportedRoles: [], activeFaults: [] },
     {
       name: 'toy-2',
       power: 'on',
-      claims: [{ system: 'toy', is: 'primary', forMs: 9_000 }],
-      harms: [],
+      reportedRoles: [{ system: 'toy', is: 'primary', forMs: 9_000 }],
+      activeFaults: [],
     },
   ],
   redundancies: [{ system: 'toy', full: true, detail: '2 of 2', forMs: 9_000 }],
-  blows: [],
+  faults: [],
   harness: { lateMs: 1.23, worstMs: 12.3, toleratedMs: 250 },
   outcome: undefined,
 };

@@ -59,7 +59,7 @@ function bandsOf(
   };
   if (drift === undefined) return over(comparable.slice(-rules.intervalRuns), summary);
   const counting = comparable.filter(
-    (one) => one.doubt === undefined && one.finding.status !== 'unknown',
+    (one) => one.inconclusiveReason === undefined && one.finding.status !== 'unknown',
   );
   const { recent, earlier } = drift;
   return [

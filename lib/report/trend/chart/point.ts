@@ -20,19 +20,19 @@ type Shape = keyof typeof SHAPES;
 
 /** Draws one point. Both shape and colour show its status, as in the legend. */
 export function pointOf(point: Point, index: number, { x, y }: Scale): Html {
-  const { finding, doubt, verdict, isComparable, run } = point;
+  const { finding, inconclusiveReason, verdict, isComparable, run } = point;
   const shape = shapeOf(point);
   const isStated = verdict === shape ? undefined : verdict;
   const found = formatFinding({ unit: 'ms' }, finding);
-  const words = [found, isStated, doubt].filter(Boolean).join('; ');
+  const words = [found, isStated, inconclusiveReason].filter(Boolean).join('; ');
   const faded = isComparable ? '' : ' other';
   return html`<path class="p-${shape}${faded}" d="M${x(index)} ${y(heightOf(finding) ?? 0)}${SHAPES[shape]}" data-at="${index}"><title>${run.results.startedAt.slice(5, 16).replace('T', ' ')}: ${words}</title></path>`;
 }
 
-function shapeOf({ finding, doubt, verdict }: Point): Shape {
+function shapeOf({ finding, inconclusiveReason, verdict }: Point): Shape {
   if (finding.status === 'unknown') return 'missing';
   if (finding.status === 'censored') return 'censored';
-  if (doubt !== undefined) return 'doubtful';
+  if (inconclusiveReason !== undefined) return 'doubtful';
   return verdict === 'pass' || verdict === 'fail' ? verdict : 'measured';
 }
 

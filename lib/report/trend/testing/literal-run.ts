@@ -9,7 +9,7 @@ export interface LiteralRun {
   readonly verdict?: VerdictKind;
   readonly because?: string;
   readonly hint?: string;
-  readonly doubts?: readonly string[];
+  readonly inconclusiveReasons?: readonly string[];
   /** Time to full recovery; `never` if the recording ended first, after 60 s. */
   readonly rtoMs?: number | 'never' | 'unknown';
   readonly resolutionMs?: number;
@@ -27,7 +27,7 @@ export function literalRun({
   verdict = 'pass',
   because = `it is ${verdict}`,
   hint,
-  doubts = [],
+  inconclusiveReasons = [],
   rtoMs = 1_000,
   resolutionMs = 10,
   limitMs = 5_000,
@@ -53,13 +53,15 @@ export function literalRun({
       durationMs: 60_000,
       verdict,
       because,
-      doubts,
+      inconclusiveReasons,
       ...(hint === undefined ? {} : { hint }),
       topology: { name: system, machines: [`${system}-1`] },
       workloads: [{ name: 'set', system }],
-      expectations: [{ ...measured, atMost: limitMs, verdict: held, because, finding }],
+      assertions: [{ ...measured, atMost: limitMs, verdict: held, because, finding }],
       measurements: [{ ...measured, ...finding }],
-      blows: [{ blow: 0, fault, target: 'role primary', machines: [`${system}-1`], proven: true }],
+      faults: [
+        { faultIndex: 0, fault, target: 'role primary', machines: [`${system}-1`], proven: true },
+      ],
       replay: `blackstart run ${scenario} --seed ${seed}`,
       versions,
     },
@@ -67,7 +69,7 @@ export function literalRun({
 }
 
 function findingOf(rtoMs: LiteralRun['rtoMs'], resolution: number): object {
-  const base = { subject: { blow: 0, workload: 'set' }, note: '', evidenceCount: 0 };
+  const base = { subject: { faultIndex: 0, workload: 'set' }, note: '', evidenceCount: 0 };
   if (rtoMs === 'unknown') return { ...base, status: 'unknown', reason: 'not measured' };
   if (rtoMs === 'never') return { ...base, status: 'censored', atLeast: 60_000, resolution };
   return { ...base, status: 'known', value: rtoMs, resolution };

@@ -87,8 +87,8 @@ function positionInPeriod(
   { name, tick, periodMs }: PeriodicTimer,
 ): Awaited<ReturnType<TickWatch['placeOf']>> {
   const proof = {
-    claim: `the fault was injected at a known point in the period of ${name}`,
-    vantage: 'harness',
+    statement: `the fault was injected at a known point in the period of ${name}`,
+    observedFrom: 'harness',
   } as const;
   if (last === undefined || injected.at - last.at > APART.atMost * periodMs) {
     const observed = `${tick} was not seen every ${formatMs(periodMs)}`;

@@ -11,7 +11,7 @@ import { checkAgainstTopology, checkTarget } from './check-target.ts';
 
 /** A scheduled fault whose kind is known and whose settings are valid. */
 export interface CheckedFault {
-  readonly blow: Injection;
+  readonly injection: Injection;
   readonly fault: ConfiguredFault;
 }
 
@@ -60,7 +60,7 @@ function check(
   const bound = bind(fault, injection.fault, name);
   checkAgainstTopology(injection, topology, name);
   checkParts(bound, name, topology, faults);
-  return { blow: injection, fault: bound };
+  return { injection, fault: bound };
 }
 
 function bind(fault: AnyFault, { kind, settings }: FaultSpec, name: string): ConfiguredFault {

@@ -29,7 +29,7 @@ const topology = (...systems: readonly (readonly string[])[]): Topology => ({
       throw new Error('not watched here');
     },
     redundancy: () => ({ full: true, detail: '' }),
-    vocabularies: {},
+    dataModels: {},
   })),
 });
 

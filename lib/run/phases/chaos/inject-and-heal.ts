@@ -59,7 +59,7 @@ export interface InjectAndHealOptions {
   readonly undo: UndoStack;
   readonly signal?: AbortSignal | undefined;
   /** Ends the fault early. It is healed and proven to be over, as at its planned end. */
-  readonly cure?: AbortSignal | undefined;
+  readonly healSignal?: AbortSignal | undefined;
   /** If given, a timer that was not seen to tick is reported here, and does not make the fault unproven. */
   readonly onMissedTick?: (() => void) | undefined;
 }
@@ -91,8 +91,8 @@ export async function injectAndHeal(
   steps: Steps,
   options: InjectAndHealOptions,
 ): Promise<void> {
-  const { clock, cure } = options;
-  const { order } = checked.blow.target;
+  const { clock, healSignal } = options;
+  const { order } = checked.injection.target;
   if (order.order === 'together') {
     const [chosen = []] = steps;
     return injectStep(checked, { index, step: undefined, chosen }, options);
@@ -110,7 +110,7 @@ export async function injectAndHeal(
     },
   };
   for (const [step, chosen] of steps.entries()) {
-    if (cure?.aborted === true || hasFailed) break;
+    if (healSignal?.aborted === true || hasFailed) break;
     const hitting = injectStep(checked, { index, step, chosen }, { ...options, recorder });
     if (order.order === 'rolling') await hitting;
     else if (order.order === 'staggered') {
@@ -127,12 +127,12 @@ export async function injectAndHeal(
 /** Sleeps for `ms`, or until the fault is ended early. */
 async function untilHealDue(
   ms: number,
-  { clock, signal, cure }: Pick<InjectAndHealOptions, 'clock' | 'signal' | 'cure'>,
+  { clock, signal, healSignal }: Pick<InjectAndHealOptions, 'clock' | 'signal' | 'healSignal'>,
 ): Promise<void> {
-  if (cure === undefined) return clock.sleep(ms, signal);
-  const either = AbortSignal.any([cure, ...(signal === undefined ? [] : [signal])]);
+  if (healSignal === undefined) return clock.sleep(ms, signal);
+  const either = AbortSignal.any([healSignal, ...(signal === undefined ? [] : [signal])]);
   await clock.sleep(ms, either).catch((error: unknown) => {
-    if (signal?.aborted === true || !cure.aborted) throw error;
+    if (signal?.aborted === true || !healSignal.aborted) throw error;
   });
 }
 
@@ -144,12 +144,12 @@ async function untilServed(
   dueAt: number,
   options: InjectAndHealOptions,
 ): Promise<void> {
-  const { clock, cure, isServedSince } = options;
-  while (clock.now() < dueAt && cure?.aborted !== true && isServedSince?.(from) !== true)
+  const { clock, healSignal, isServedSince } = options;
+  while (clock.now() < dueAt && healSignal?.aborted !== true && isServedSince?.(from) !== true)
     await untilHealDue(Math.min(POLL_MS, dueAt - clock.now()), options);
 }
 
-const recordedServing = (serving: Serving | undefined): Pick<EventOf<'blow'>, 'serving'> =>
+const recordedServing = (serving: Serving | undefined): Pick<EventOf<'injection'>, 'serving'> =>
   serving === undefined || serving.size === 0
     ? {}
     : { serving: Object.fromEntries([...serving].map(([system, busy]) => [system, [...busy]])) };
@@ -164,12 +164,12 @@ interface InjectionStep {
 
 /** Runs one step of a fault, from its journal entry to the proof that it is healed. */
 async function injectStep(
-  { blow, fault }: CheckedFault,
+  { injection, fault }: CheckedFault,
   { index, step, chosen }: InjectionStep,
   options: InjectAndHealOptions,
 ): Promise<void> {
   const { run, seed, clock, timeline, recorder, progress, cluster, undo } = options;
-  const { target, fault: spec } = blow;
+  const { target, fault: spec } = injection;
   const place = step === undefined ? { index } : { index, step };
   const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
   const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
@@ -180,10 +180,11 @@ async function injectStep(
       ? { ...found, services: found.machines.flatMap(({ services }) => services) }
       : found;
   const meant = all.services.map(nameOf);
-  await using ticking = blow.tick && (await untilTick({ ...blow.tick, ...scope }, all, options));
-  const entry: EventOf<'blow'> = {
+  await using ticking =
+    injection.tick && (await untilTick({ ...injection.tick, ...scope }, all, options));
+  const entry: EventOf<'injection'> = {
     t: timeline.now(),
-    type: 'blow',
+    type: 'injection',
     ...place,
     fault: spec.kind,
     settings: recordedSettings(spec),
@@ -226,7 +227,7 @@ async function injectStep(
   const active = await fault.inject(context).catch(async (error: unknown) => {
     // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
     // fault must be healed now. If that fails, it is retried and reported at the end.
-    if (options.cure !== undefined) {
+    if (options.healSignal !== undefined) {
       const proofs = [failedProof('the fault had been injected', error)];
       await heal().catch((cause: unknown) =>
         proofs.push(failedProof('the partial fault was healed', cause)),
@@ -259,7 +260,7 @@ async function injectStep(
   const dueAt = active.at + spec.lastsMs;
   {
     using _wait = beginWait(clock, `${name} ends`, spec.lastsMs);
-    if (blow.until === 'served') await untilServed(active.at, dueAt, options);
+    if (injection.until === 'served') await untilServed(active.at, dueAt, options);
     else await untilHealDue(dueAt - clock.now(), options);
   }
   const orderedAt = timeline.now();
@@ -294,9 +295,9 @@ function untilTick(
   return awaitTick({ ...options, timer, met, afterMs });
 }
 
-const failedProof = (claim: string, error: unknown): Proof => ({
-  claim,
-  vantage: 'harness',
+const failedProof = (statement: string, error: unknown): Proof => ({
+  statement,
+  observedFrom: 'harness',
   observed: messageOf(error),
   holds: false,
 });
@@ -324,8 +325,8 @@ async function missingDataOf(
 }
 
 const alreadyDownProof = (service: Service): Proof => ({
-  claim: `${nameOf(service)} was running when the fault was due`,
-  vantage: 'engine',
+  statement: `${nameOf(service)} was running when the fault was due`,
+  observedFrom: 'engine',
   observed: 'it was not running',
   holds: false,
   alreadyDown: true,
@@ -371,7 +372,12 @@ async function proofsOrFailure(prove: () => Promise<readonly Proof[]>): Promise<
     if (error instanceof HarnessError) throw error;
     const observed = `the check failed: ${messageOf(error)}`;
     return [
-      { claim: 'the fault has its intended effect', vantage: 'harness', observed, holds: false },
+      {
+        statement: 'the fault has its intended effect',
+        observedFrom: 'harness',
+        observed,
+        holds: false,
+      },
     ];
   });
 }

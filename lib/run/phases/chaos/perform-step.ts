@@ -9,7 +9,7 @@ export interface PerformStepOptions {
   readonly recorder: Recorder;
   readonly signal?: AbortSignal | undefined;
   /** Ends the step early, and the run continues. */
-  readonly cure?: AbortSignal | undefined;
+  readonly healSignal?: AbortSignal | undefined;
   /** Its position in the schedule. */
   readonly place: { readonly index: number; readonly step?: number };
 }
@@ -18,9 +18,9 @@ export interface PerformStepOptions {
 export async function performStep(
   step: ConfiguredFault,
   context: FaultContext,
-  { timeline, recorder, signal, cure, place }: PerformStepOptions,
+  { timeline, recorder, signal, healSignal, place }: PerformStepOptions,
 ): Promise<void> {
-  const ending = AbortSignal.any([signal, cure].filter((one) => one !== undefined));
+  const ending = AbortSignal.any([signal, healSignal].filter((one) => one !== undefined));
   const active = await step.inject({ ...context, signal: ending });
   const { at, uncertaintyMs } = active;
   const proofs = [...(await active.prove())];

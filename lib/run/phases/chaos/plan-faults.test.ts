@@ -55,7 +55,7 @@ test('targets that are planned by name or by the seed are those of the run', asy
     fc.asyncProperty(schedules, fc.nat(), async (schedule, seed) => {
       const { history } = await runInMemory({ schedule, seed, expect: [] });
       const met = new Map(
-        history.events.of('blow').map((injection) => [injection.index, injection.machines]),
+        history.events.of('injection').map((injection) => [injection.index, injection.machines]),
       );
       for (const [index, { whom }] of plan(schedule, seed).entries()) {
         const isKnown = whom.by === 'name' || whom.by === 'seed';
@@ -71,9 +71,9 @@ test('the planned time includes the seeded jitter', async () => {
   const schedule = [at(seconds(1), calm, one()), at(seconds(3), calm, one(), { jitterMs: 900 })];
   const { history } = await runInMemory({ schedule, seed: 5, expect: [] });
   const chaos = history.events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? Number.NaN;
-  const injected = history.events.of('blow').map(({ t }) => Math.round(t - chaos));
+  const injected = history.events.of('injection').map(({ t }) => Math.round(t - chaos));
   expect(injected).toEqual(
-    plan(schedule, 5).map(({ blow: { when }, jitterMs }) =>
+    plan(schedule, 5).map(({ injection: { when }, jitterMs }) =>
       Math.round(('atMs' in when ? when.atMs : 0) + jitterMs),
     ),
   );

@@ -22,7 +22,7 @@ export type PlannedTargets =
 
 /** A scheduled fault, and what is known about it before a run. */
 export interface PlannedFault {
-  readonly blow: Injection;
+  readonly injection: Injection;
   /** Determined by the seed. */
   readonly jitterMs: number;
   readonly whom: PlannedTargets;
@@ -41,7 +41,7 @@ export function planFaults(
     chosen.set(injection, choose(injection.target, topology, random));
   }
   return schedule.map((injection, index) => ({
-    blow: injection,
+    injection,
     jitterMs: jitters[index] ?? 0,
     whom: planTargets(injection.target, topology, chosen.get(injection) ?? [], isOrdered),
   }));
@@ -74,12 +74,12 @@ const inOrder = (
     .map((injection, index) => {
       const { when } = injection;
       const due = 'atMs' in when ? when.atMs + (jitters[index] ?? 0) : Number.POSITIVE_INFINITY;
-      return { blow: injection, due, index };
+      return { injection, due, index };
     })
     .toSorted((one, other) =>
       one.due === other.due ? one.index - other.index : one.due - other.due,
     )
-    .map(({ blow }) => blow);
+    .map(({ injection }) => injection);
 
 /**
  * Chooses as the run will, assuming that some machine has the wanted role. Which one has it does

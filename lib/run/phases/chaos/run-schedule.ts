@@ -26,7 +26,7 @@ export async function runSchedule(
   const failing = new AbortController();
   const signal = AbortSignal.any([failing.signal, ...(options.signal ? [options.signal] : [])]);
   const jitters = jittersOf(
-    schedule.map(({ blow }) => blow),
+    schedule.map(({ injection }) => injection),
     random,
   );
   const injections: Promise<void>[] = [];
@@ -46,7 +46,7 @@ export async function runSchedule(
       options.recorder.record(event);
       if (event.type === 'healed' && anyFailed(event.results))
         stoppedBy.set(event.index, event.index);
-      if (event.type === 'blow' && event.machines.length === 0)
+      if (event.type === 'injection' && event.machines.length === 0)
         stoppedBy.set(event.index, event.index);
     },
   };
@@ -65,7 +65,7 @@ export async function runSchedule(
     return false;
   };
   for (const [index, checked] of schedule.entries()) {
-    const { when, target } = checked.blow;
+    const { when, target } = checked.injection;
     const jitterMs = jitters[index] ?? 0;
     const earlier = [...injections];
     const untilDue = async (ms: number): Promise<void> => {
@@ -91,7 +91,7 @@ export async function runSchedule(
     };
     const striking = due().then(async (isDue) => {
       if (!isDue) return;
-      const serving = options.findServing && (await options.findServing(checked.blow));
+      const serving = options.findServing && (await options.findServing(checked.injection));
       const aimed = { ...options, serving, recorder, signal };
       await injectAndHeal(checked, index, resolveTargetNow(target, aimed), aimed);
     });

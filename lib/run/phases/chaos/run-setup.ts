@@ -37,7 +37,7 @@ export async function runSetup(
       if (event.type === 'healed') results.push(...(event.results ?? []));
     };
     const own = { ...options, observations, recorder: { record } };
-    await injectAndHeal(checked, index, resolveTargetNow(checked.blow.target, own), own);
+    await injectAndHeal(checked, index, resolveTargetNow(checked.injection.target, own), own);
     assertSucceeded(results, `setup step ${index + 1} (${checked.fault.kind})`, checked, options);
     all.push(results);
   }
@@ -65,12 +65,12 @@ async function observe(
 function assertSucceeded(
   results: readonly StepResult[],
   name: string,
-  { blow }: CheckedFault,
+  { injection }: CheckedFault,
   { recorder, timeline }: RunSetupOptions,
 ): void {
   const hint = 'Correct the step in `setup`. The history has its output.';
   if (results.length === 0) {
-    const message = `${name}: expected a machine for ${describeTarget(blow.target)}, found none`;
+    const message = `${name}: expected a machine for ${describeTarget(injection.target)}, found none`;
     throw new HarnessError('SETUP', message, { hint });
   }
   const failed = results.find(({ failure }) => failure !== undefined);

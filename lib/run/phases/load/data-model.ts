@@ -17,11 +17,11 @@ export function checkWorkloads({
  * @throws UsageError that lists the available systems or data models
  */
 export function dataModelOf(
-  { name, system: on, vocabulary }: Workload,
+  { name, system: on, vocabulary: dataModel }: Workload,
   systems: readonly System[],
 ): DataModel {
   const system = systems.find((one) => one.name === on);
-  const found = system?.vocabularies[vocabulary];
+  const found = system?.dataModels[dataModel];
   if (found !== undefined) return found;
   if (system === undefined) {
     const there = systems.map((one) => one.name);
@@ -30,9 +30,9 @@ export function dataModelOf(
       { hint: `Set the system of the workload, for example on: '${there[0]}'.` },
     );
   }
-  const known = Object.keys(system.vocabularies);
+  const known = Object.keys(system.dataModels);
   throw new UsageError(
-    `workload ${name}: ${on} does not support the data model '${vocabulary}' (supported: ${known.join(', ') || 'none'})`,
-    { hint: `A product of your own needs vocabularies.${vocabulary} in its definition for that.` },
+    `workload ${name}: ${on} does not support the data model '${dataModel}' (supported: ${known.join(', ') || 'none'})`,
+    { hint: `A product of your own needs vocabularies.${dataModel} in its definition for that.` },
   );
 }

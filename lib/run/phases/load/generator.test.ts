@@ -24,7 +24,7 @@ async function errorsOf(outcomeOf: (id: number) => Outcome): Promise<readonly st
     await using operator = startLoadGenerator({
       clock,
       timeline: startTimeline(clock),
-      vocabulary: dataModel,
+      dataModel,
       machines: [],
       recorder: { record: () => undefined },
       workload: set({ on: 'toy' }),
@@ -59,7 +59,7 @@ test('the gap between two infrequent failed probes does not count as healthy tim
       clock,
       timeline: startTimeline(clock),
       machines: [],
-      vocabulary: { prepare: async () => undefined, open: () => client },
+      dataModel: { prepare: async () => undefined, open: () => client },
       recorder: { record: () => undefined },
       workload: set({ on: 'toy', ratePerSecond: 0.1 }),
     });
@@ -81,7 +81,7 @@ test('in a closed loop, each client sends as fast as it gets responses', async (
       clock,
       timeline: startTimeline(clock),
       machines: [],
-      vocabulary: { prepare: async () => undefined, open: () => client },
+      dataModel: { prepare: async () => undefined, open: () => client },
       recorder: { record: () => undefined },
       workload: set({ on: 'toy', closedLoop: true, clients: 2, ratePerSecond: 10_000 }),
     });

@@ -18,7 +18,7 @@ export interface LoadGeneratorOptions {
   readonly timeline: Timeline;
   readonly recorder: Recorder;
   readonly workload: Workload;
-  readonly vocabulary: DataModel;
+  readonly dataModel: DataModel;
   readonly machines: readonly Machine[];
   /** The first operation id when a stopped workload resumes. Each id is used once. */
   readonly firstId?: number;
@@ -55,10 +55,17 @@ export interface LoadGenerator extends AsyncDisposable {
  * completed, so an outage is probed for as long as it lasts. A closed loop is the exception.
  */
 export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator {
-  const { clock, timeline, recorder, workload, vocabulary, machines, firstId = 0 } = options;
-  const { name, lanes, ratePerSecond, timeoutMs, deadlineMs, settings = {} } = workload;
-  const clients: Client[] = Array.from({ length: lanes }, (_, client) =>
-    vocabulary.open(machines, { clock, lane: client, timeoutMs, settings }),
+  const { clock, timeline, recorder, workload, dataModel, machines, firstId = 0 } = options;
+  const {
+    name,
+    lanes: clientCount,
+    ratePerSecond,
+    timeoutMs,
+    deadlineMs,
+    settings = {},
+  } = workload;
+  const clients: Client[] = Array.from({ length: clientCount }, (_, client) =>
+    dataModel.open(machines, { clock, clientIndex: client, timeoutMs, settings }),
   );
   const intervalMs = 1_000 / ratePerSecond;
   const { startedAt = clock.now() } = options;
@@ -70,7 +77,12 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
   const answerers: string[] = [];
   let next = firstId;
 
-  const act = async (id: number, due: number, lane: number, client: Client): Promise<void> => {
+  const act = async (
+    id: number,
+    due: number,
+    clientIndex: number,
+    client: Client,
+  ): Promise<void> => {
     const operation = workload.operation(id);
     latenessMs = Math.max(latenessMs, clock.now() - due);
     recorder.record({
@@ -78,7 +90,7 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
       type: 'invoke',
       workload: name,
       id,
-      lane,
+      clientIndex,
       due: timeline.at(due),
       ...operation,
     });
@@ -88,12 +100,12 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
     recorder.record({ t: timeline.at(settledAt), type, workload: name, id, ...answer });
     if (outcome.type !== 'ok') {
       errors.set(outcome.type, { at: settledAt, message: outcome.error.message });
-    } else if (answerers.push(outcome.machine) > ANSWERS_KEPT * lanes) answerers.shift();
+    } else if (answerers.push(outcome.machine) > ANSWERS_KEPT * clientCount) answerers.shift();
     if (outcome.type !== 'ok' || settledAt - due > deadlineMs) notGoodAt = settledAt;
   };
 
-  const begin = (id: number, due: number, lane: number, client: Client): Promise<void> => {
-    const done = act(id, due, lane, client).finally(() => underWay.delete(id));
+  const begin = (id: number, due: number, clientIndex: number, client: Client): Promise<void> => {
+    const done = act(id, due, clientIndex, client).finally(() => underWay.delete(id));
     underWay.set(id, { due, done });
     return done;
   };
@@ -103,18 +115,18 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
       const id = next;
       const due = startedAt + (id - firstId) * intervalMs;
       await sleepUntil(due, clock, stopping.signal);
-      const client = clients[id % lanes];
+      const client = clients[id % clientCount];
       if (stopping.signal.aborted || client === undefined) return;
-      void begin(id, due, id % lanes, client);
+      void begin(id, due, id % clientCount, client);
     }
   };
 
-  const loop = async (client: Client, lane: number): Promise<void> => {
+  const loop = async (client: Client, clientIndex: number): Promise<void> => {
     while (!stopping.signal.aborted) {
       const due = clock.now();
       next += 1;
-      await begin(next - 1, due, lane, client);
-      await sleepUntil(due + lanes * intervalMs, clock, stopping.signal);
+      await begin(next - 1, due, clientIndex, client);
+      await sleepUntil(due + clientCount * intervalMs, clock, stopping.signal);
     }
   };
 
@@ -123,7 +135,7 @@ export function startLoadGenerator(options: LoadGeneratorOptions): LoadGenerator
     stopping.abort();
     await issuing;
     await Promise.all([...underWay.values()].map(({ done }) => done));
-    if (vocabulary.disconnectsAfterLoad) await hangUp();
+    if (dataModel.disconnectsAfterLoad) await hangUp();
   };
   const hangUp = () =>
     Promise.all(clients.splice(0).map((client) => client[Symbol.asyncDispose]()));

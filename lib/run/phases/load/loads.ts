@@ -12,7 +12,7 @@ export interface PlacedSystem {
 /** A workload with the data model and the machines that it runs on. */
 export interface Load {
   readonly workload: Workload;
-  readonly vocabulary: DataModel;
+  readonly dataModel: DataModel;
   readonly machines: readonly Machine[];
 }
 
@@ -36,7 +36,7 @@ export function loadsOf(
   const loads = workloads.map((workload) => {
     const dataModel = dataModelOf(workload, systems);
     const home = placed.find(({ system }) => system.name === workload.system);
-    return { workload, vocabulary: dataModel, machines: home?.machines ?? [] };
+    return { workload, dataModel, machines: home?.machines ?? [] };
   });
   return { systems: placed, loads };
 }

@@ -24,8 +24,8 @@ export function createLoadPreparer(): LoadPreparer {
   };
 }
 
-const prepare = ({ workload, vocabulary, machines }: Load): Promise<void> =>
-  vocabulary.prepare(machines, workload.settings ?? {});
+const prepare = ({ workload, dataModel, machines }: Load): Promise<void> =>
+  dataModel.prepare(machines, workload.settings ?? {});
 
-const isSame = (made: Load, { vocabulary, workload }: Load): boolean =>
-  made.vocabulary === vocabulary && isDeepStrictEqual(made.workload.settings, workload.settings);
+const isSame = (made: Load, { dataModel, workload }: Load): boolean =>
+  made.dataModel === dataModel && isDeepStrictEqual(made.workload.settings, workload.settings);

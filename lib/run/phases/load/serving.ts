@@ -55,7 +55,7 @@ async function loadByMachine(
   const { traffic } = system;
   const all = loading.loads.map(({ workload }) => workload);
   // Proxies have no workloads of their own, and carry those of other systems.
-  const isProxy = traffic !== undefined && Object.keys(system.vocabularies).length === 0;
+  const isProxy = traffic !== undefined && Object.keys(system.dataModels).length === 0;
   const workloads = all.filter((one) => isProxy || one.system === system.name);
   const running = loading.operators.filter(({ workload }) =>
     workloads.some(({ name }) => name === workload),

@@ -50,8 +50,8 @@ export function proofOfTrial(
   wanted: readonly string[],
 ): Proof {
   return {
-    claim: `a ${what} on the disk of ${name} ends in ${wanted.join(' or ')}`,
-    vantage: OBSERVER,
+    statement: `a ${what} on the disk of ${name} ends in ${wanted.join(' or ')}`,
+    observedFrom: OBSERVER,
     observed: `${before.outcome} before, ${now.outcome} now`,
     holds: before.outcome === 'ok' && wanted.includes(now.outcome),
   };
@@ -61,8 +61,8 @@ export function proofOfTrial(
 export async function proofOfWriting({ name, disk }: MachineWith<'disk'>): Promise<Proof> {
   const { outcome } = await disk.tryWrite();
   return {
-    claim: `the disk of ${name} accepts writes again`,
-    vantage: OBSERVER,
+    statement: `the disk of ${name} accepts writes again`,
+    observedFrom: OBSERVER,
     observed: outcome,
     holds: outcome === 'ok',
   };

@@ -143,8 +143,8 @@ function slowed(
   const failed = [...before.failed, ...now.failed];
   const write = (ms: number) => `${ms.toFixed(1)} ms`;
   const delayed = {
-    claim: `${writes} ${writes === 1 ? 'write' : 'writes'} on ${name}: at least ${longerMs} ms, and far longer than any before`,
-    vantage: observer,
+    statement: `${writes} ${writes === 1 ? 'write' : 'writes'} on ${name}: at least ${longerMs} ms, and far longer than any before`,
+    observedFrom: observer,
     observed: `at most ${write(before.slowestMs)} before, at least ${write(now.fastestMs)} now`,
     ...seenInTime({
       isSeen: failed.length === 0 && now.fastestMs >= longerMs,
@@ -153,8 +153,8 @@ function slowed(
   };
   const wantedMs = (kibOf({ delayMs, kibPerSecond }) / (kibPerSecond ?? Number.NaN)) * 1_000;
   const limited = {
-    claim: `a write of ${kibOf({ delayMs, kibPerSecond })} KiB on ${name} takes at least ${write(wantedMs)}, which it did not before`,
-    vantage: observer,
+    statement: `a write of ${kibOf({ delayMs, kibPerSecond })} KiB on ${name} takes at least ${write(wantedMs)}, which it did not before`,
+    observedFrom: observer,
     observed: `${write(before.sizedMs)} before, ${write(now.sizedMs)} now`,
     ...seenInTime({
       isSeen: failed.length === 0 && now.sizedMs >= 0.9 * wantedMs,
@@ -177,8 +177,8 @@ function healthy(
     kibPerSecond === null ? Number.POSITIVE_INFINITY : Math.max(before.sizedMs * 2, 0.8 * SIZED_MS);
   return [
     {
-      claim: `writes on ${name} are no longer slowed down`,
-      vantage: 'a process that uses the disk',
+      statement: `writes on ${name} are no longer slowed down`,
+      observedFrom: 'a process that uses the disk',
       observed: [
         `the fastest took ${now.fastestMs.toFixed(1)} ms, ${before.fastestMs.toFixed(1)} ms before`,
         `of ${kibOf({ delayMs, kibPerSecond })} KiB ${now.sizedMs.toFixed(1)} ms, ${before.sizedMs.toFixed(1)} ms before`,

@@ -42,8 +42,8 @@ export async function wipe({ name, disk: { data } }: MachineWith<'disk'>): Promi
   await data.erase();
   const exists = await data.exists();
   return {
-    claim: `the data on the disk of ${name} is erased`,
-    vantage: 'its file system',
+    statement: `the data on the disk of ${name} is erased`,
+    observedFrom: 'its file system',
     observed: `${existed ? 'it had files' : 'it had no file'} from this run, and has ${exists ? 'some' : 'none'} now`,
     holds: existed && !exists,
   };

@@ -41,7 +41,7 @@ const linksAmong = (
 export const observersOf = (
   machines: readonly Machine[],
   clients: NetworkObserver,
-): readonly NetworkObserver[] => [...machines.map(({ vantage }) => vantage), clients];
+): readonly NetworkObserver[] => [...machines.map(({ observer }) => observer), clients];
 
 /**
  * Sends datagrams between all observers and returns the directions in which they arrived. Network
@@ -84,8 +84,8 @@ export function proofsOfCut(
   const untouched = [...before].filter((direction) => !keys.has(direction)).length;
   return [
     ...[...keys].map((direction) => ({
-      claim: cutStatement(direction),
-      vantage: 'the receiving end',
+      statement: cutStatement(direction),
+      observedFrom: 'the receiving end',
       observed: now.has(direction)
         ? 'datagrams arrive'
         : before.has(direction)
@@ -94,8 +94,8 @@ export function proofsOfCut(
       holds: before.has(direction) && !now.has(direction),
     })),
     {
-      claim: 'every other direction is as it was',
-      vantage: 'the receiving ends',
+      statement: 'every other direction is as it was',
+      observedFrom: 'the receiving ends',
       observed:
         lost.length === 0
           ? `${untouched} directions carry datagrams`
@@ -114,11 +114,11 @@ export function proofOfConnectivity(
   clock: Clock,
 ): Promise<Proof> {
   return awaitProof({
-    claim: 'every direction carries datagrams as before',
-    vantage: 'the receiving ends',
+    statement: 'every direction carries datagrams as before',
+    observedFrom: 'the receiving ends',
     clock,
     withinMs: HEARD_WITHIN_MS,
-    look: async () => {
+    poll: async () => {
       const now = await probeConnectivity(observers, clock);
       const silent = [...before].filter((direction) => !now.has(direction));
       if (silent.length > 0) return { state: `silent: ${silent.join(', ')}` };

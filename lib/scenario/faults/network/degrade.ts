@@ -167,10 +167,10 @@ function witnessOf(
   clients: NetworkObserver,
 ): NetworkObserver {
   const machine = allMachines.find(
-    ({ name, vantage }) =>
-      name !== self.name && peers.includes(name) && (self.vantage.meets?.(vantage) ?? true),
+    ({ name, observer }) =>
+      name !== self.name && peers.includes(name) && (self.observer.meets?.(observer) ?? true),
   );
-  return machine?.vantage ?? clients;
+  return machine?.observer ?? clients;
 }
 
 interface LinkSample {
@@ -191,11 +191,11 @@ async function sampleLink(
   return {
     from,
     to,
-    link: await measureLink(from.vantage, to, quality, clock, heldMs),
+    link: await measureLink(from.observer, to, quality, clock, heldMs),
     kbitPerSecond:
       kbitPerSecond === undefined
         ? undefined
-        : await measureRate(from.vantage, to, kbitPerSecond * 2, clock, heldMs),
+        : await measureRate(from.observer, to, kbitPerSecond * 2, clock, heldMs),
   };
 }
 
@@ -207,11 +207,11 @@ async function proofsOf(
   const { from, to } = before;
   const direction = `${from.name} → ${to.name}`;
   const heldMs = from.network.longestDelayMs();
-  const link = await measureLink(from.vantage, to, quality, clock, heldMs);
+  const link = await measureLink(from.observer, to, quality, clock, heldMs);
   const proofs = proofsOfQuality(quality, before.link, link, direction);
   const { kbitPerSecond } = quality;
   if (kbitPerSecond === undefined || before.kbitPerSecond === undefined) return proofs;
-  const measured = await measureRate(from.vantage, to, kbitPerSecond, clock, heldMs);
+  const measured = await measureRate(from.observer, to, kbitPerSecond, clock, heldMs);
   const without = before.kbitPerSecond;
   const rate = {
     what: 'rate',
@@ -244,8 +244,8 @@ async function proofOfHealth(
   ];
   const left = parts.filter(([, found, configured]) => configured > 0 && !(found < configured / 2));
   return {
-    claim: `${before.from.name} → ${before.to.name} is as it was before`,
-    vantage: 'the receiving end',
+    statement: `${before.from.name} → ${before.to.name} is as it was before`,
+    observedFrom: 'the receiving end',
     observed:
       left.length === 0
         ? `delay ${link.delayMs.toFixed(2)} ms, loss ${(link.loss * 100).toFixed(2)} %`

@@ -47,7 +47,7 @@ export const dnsFault = fault({
   },
 });
 
-const VANTAGE = 'a DNS client on another machine';
+const OBSERVED_FROM = 'a DNS client on another machine';
 const isAddress = (answer = ''): boolean => /^[\d.]+$/.test(answer);
 
 async function proofOfFailure(
@@ -61,8 +61,8 @@ async function proofOfFailure(
       ? isAddress(now?.answer) && now?.answer !== was
       : now?.answer === failure;
   return {
-    claim: `a lookup of ${now?.name ?? machine.name} gives ${failure}`,
-    vantage: VANTAGE,
+    statement: `a lookup of ${now?.name ?? machine.name} gives ${failure}`,
+    observedFrom: OBSERVED_FROM,
     observed:
       now === undefined ? 'no other machine has this name' : `${was} before, ${now.answer} now`,
     holds: isAddress(was) && isWrong,
@@ -72,8 +72,8 @@ async function proofOfFailure(
 async function proofOfAnswer(machine: MachineWith<'names' | 'identity'>): Promise<Proof> {
   const [now, { address }] = await Promise.all([machine.names.lookUp(), machine.identity()]);
   return {
-    claim: `a lookup of ${now?.name ?? machine.name} gives its address`,
-    vantage: VANTAGE,
+    statement: `a lookup of ${now?.name ?? machine.name} gives its address`,
+    observedFrom: OBSERVED_FROM,
     observed: now?.answer ?? 'no other machine has this name',
     holds: address.split(' ').includes(now?.answer ?? ''),
   };

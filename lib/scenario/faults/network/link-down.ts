@@ -39,6 +39,6 @@ async function proofOfLink(
   wanted: 'up' | 'down',
 ): Promise<Proof> {
   const observed = (await interfaces.isLinkUp()) ? 'up' : 'down';
-  const claim = `the network interfaces of ${name} are ${wanted}`;
-  return { claim, vantage: 'its kernel', observed, holds: observed === wanted };
+  const statement = `the network interfaces of ${name} are ${wanted}`;
+  return { statement, observedFrom: 'its kernel', observed, holds: observed === wanted };
 }

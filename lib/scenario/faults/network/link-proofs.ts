@@ -34,8 +34,8 @@ export function proofOfProperty(property: LinkProperty, direction: string): Proo
     : `; can't be distinguished from ${write(without)}, the value without the fault`;
   const isRight = Math.abs(measured - expected) <= tolerance;
   return {
-    claim: `${direction}: ${what} of ${write(expected)}, within ${write(tolerance)}`,
-    vantage: 'the receiving end',
+    statement: `${direction}: ${what} of ${write(expected)}, within ${write(tolerance)}`,
+    observedFrom: 'the receiving end',
     observed: `${write(measured)}${caveat}`,
     ...seenInTime({ isSeen: isMeasurable && (isRight || isSlower(property)), isInTime: isRight }),
   };
@@ -73,8 +73,8 @@ const ESCAPED = 0.01;
 
 /** Verifies that all datagrams are delayed. The median alone would pass if only half were. */
 const proofOfAll = ({ early }: MeasuredLink, direction: string): Proof => ({
-  claim: `${direction}: every datagram is delayed`,
-  vantage: 'the receiving end',
+  statement: `${direction}: every datagram is delayed`,
+  observedFrom: 'the receiving end',
   observed: `${Number((early * 100).toPrecision(2))} % are not`,
   holds: early <= ESCAPED,
 });

@@ -22,7 +22,7 @@ const quality: LinkQuality = {
 function listener(
   stallsMs: readonly number[],
   delayMs: number,
-): { readonly vantage: NetworkObserver; looks(): number } {
+): { readonly observer: NetworkObserver; looks(): number } {
   let polls = 0;
   const receiptOf = (sequence: number, stallMs: number): Receipt => {
     const sentAt = sequence / 2;
@@ -46,13 +46,13 @@ function listener(
       return Array.from({ length: 1_000 }, (_, sequence) => receiptOf(sequence, stallMs));
     },
   };
-  return { vantage: observer, looks: () => polls };
+  return { observer, looks: () => polls };
 }
 
 async function measured(stallsMs: readonly number[], delayMs = quality.delayMs) {
   const clock = virtualClock();
-  const { vantage, looks } = listener(stallsMs, delayMs);
-  const link = await clock.run(() => measureLink(vantage, vantage, quality, clock));
+  const { observer, looks } = listener(stallsMs, delayMs);
+  const link = await clock.run(() => measureLink(observer, observer, quality, clock));
   return { link, looks: looks() };
 }
 
@@ -150,7 +150,7 @@ async function provesJitter(
     receivedAt: goesOn(goesOn(sequence / 2) + 30 + jitterMs * (2 * random.next() - 1)),
   });
   const observer = {
-    ...listener([], 0).vantage,
+    ...listener([], 0).observer,
     heard: async () => Array.from({ length: 1_000 }, receiptOf),
   };
   const wanted = { ...quality, jitterMs: 10 };

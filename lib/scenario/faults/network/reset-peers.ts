@@ -57,11 +57,11 @@ export const resetPeersFault = fault({
         allAfterSettled(
           before.map(({ machine, open }) =>
             awaitProof({
-              claim: `the connections between ${machine.name} and its peers are reset`,
-              vantage: 'the kernels of its peers',
+              statement: `the connections between ${machine.name} and its peers are reset`,
+              observedFrom: 'the kernels of its peers',
               clock,
               withinMs: GONE_WITHIN_MS,
-              look: async () => {
+              poll: async () => {
                 const left = (await listAtPeers(machine)).filter((one) => open.includes(one));
                 const observed = `${open.length} were established, and ${left.length} of them are left`;
                 return left.length > 0
@@ -83,8 +83,8 @@ async function proofOfRemoval(
 ): Promise<Proof> {
   const isListed = await network.hasRule(rule);
   return {
-    claim: `no rule resets the connections of ${name}`,
-    vantage: 'the packet filter of its kernel',
+    statement: `no rule resets the connections of ${name}`,
+    observedFrom: 'the packet filter of its kernel',
     observed: isListed ? 'the rule is listed' : 'the rule is gone',
     holds: !isListed,
   };

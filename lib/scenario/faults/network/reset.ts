@@ -47,8 +47,8 @@ export const resetFault = fault({
           services.map(async (service) => {
             const now = await service.reach();
             return {
-              claim: `port ${service.port} of ${nameOf(service)} is reset`,
-              vantage: 'client network',
+              statement: `port ${service.port} of ${nameOf(service)} is reset`,
+              observedFrom: 'client network',
               observed: `it ${before.get(service)} before, and ${now} now`,
               holds: before.get(service) === 'accepts' && now === 'refuses',
               ...(before.get(service) === 'refuses' && { alreadyDown: true as const }),
@@ -90,8 +90,8 @@ async function proofOfRemoval(
 ): Promise<Proof> {
   const isListed = await network.hasRule(rule);
   return {
-    claim: `no rule resets port ${port} of ${name}`,
-    vantage: 'the packet filter of its kernel',
+    statement: `no rule resets port ${port} of ${name}`,
+    observedFrom: 'the packet filter of its kernel',
     observed: isListed ? 'the rule is listed' : 'the rule is gone',
     holds: !isListed,
   };

@@ -33,8 +33,8 @@ export function proofsOfBoot(
       // A step may have started it since the boot.
       const isOld = now.running && now.startedAt === startedAt;
       return {
-        claim: `the earlier process of ${nameOf(service)} is gone`,
-        vantage: 'Docker',
+        statement: `the earlier process of ${nameOf(service)} is gone`,
+        observedFrom: 'Docker',
         observed: now.running ? `pid ${now.pid}` : 'it is not running',
         holds: !isOld,
       };

@@ -26,12 +26,13 @@ export function proofOfCache(
   loss: CacheLoss | undefined,
 ): Proof {
   const share = keptPercent === 0 ? 'none' : keptPercent === 100 ? 'all' : 'some';
-  const claim = `the drive of ${machine} keeps ${share} of its unflushed writes`;
-  if (loss === undefined) return { claim, vantage: 'drive', observed: 'no count', holds: false };
+  const statement = `the drive of ${machine} keeps ${share} of its unflushed writes`;
+  if (loss === undefined)
+    return { statement, observedFrom: 'drive', observed: 'no count', holds: false };
   const { heldSectors, lostSectors } = loss;
   return {
-    claim,
-    vantage: 'drive',
+    statement,
+    observedFrom: 'drive',
     observed: `${lostSectors} of ${heldSectors} sectors in its cache were lost`,
     holds: share === 'some' || lostSectors === (share === 'none' ? heldSectors : 0),
   };

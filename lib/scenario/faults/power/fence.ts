@@ -85,8 +85,8 @@ async function proofOfSilence(
     .map(directionKey)
     .filter((direction) => heard.has(direction));
   return {
-    claim: `${machine.name} neither sends nor receives datagrams, while others do`,
-    vantage: 'the receiving ends',
+    statement: `${machine.name} neither sends nor receives datagrams, while others do`,
+    observedFrom: 'the receiving ends',
     observed:
       open.length > 0
         ? `datagrams arrive: ${open.join(', ')}`
@@ -99,8 +99,8 @@ async function proofOfSilence(
 async function proofOfStayingOff(service: Service): Promise<Proof> {
   const { running, pid } = await service.state();
   return {
-    claim: `${nameOf(service)} stays down until its fault is healed`,
-    vantage: 'Docker',
+    statement: `${nameOf(service)} stays down until its fault is healed`,
+    observedFrom: 'Docker',
     observed: running ? `pid ${pid}` : 'it is not running',
     holds: true,
   };

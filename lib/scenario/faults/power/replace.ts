@@ -93,8 +93,8 @@ async function proofOfReplacement(
   const now = await machine.identity();
   const name = hostname === undefined ? 'the same name' : `the name ${hostname}`;
   return {
-    claim: `${machine.name} is a new machine, with ${name} and ${address === 'new' ? 'a new' : 'the same'} address`,
-    vantage: 'its kernel',
+    statement: `${machine.name} is a new machine, with ${name} and ${address === 'new' ? 'a new' : 'the same'} address`,
+    observedFrom: 'its kernel',
     observed: `${was.hostname} at ${was.address} before, ${now.hostname} at ${now.address} now`,
     holds:
       now.id !== was.id &&

@@ -106,8 +106,8 @@ async function proofOfRunning(
   if (!running || pid !== before.pid) return proofOfStart(service, before);
   await awaitStartup(service, { clock });
   return {
-    claim: `${nameOf(service)} runs`,
-    vantage: 'Docker',
+    statement: `${nameOf(service)} runs`,
+    observedFrom: 'Docker',
     observed: `pid ${pid}`,
     holds: true,
   };
@@ -152,11 +152,11 @@ function proofOfCrash(
     return pids.filter((pid) => now.includes(pid));
   };
   return awaitProof({
-    claim: `${program} ran on ${machine}, and those processes are gone`,
-    vantage: 'its process table',
+    statement: `${program} ran on ${machine}, and those processes are gone`,
+    observedFrom: 'its process table',
     clock,
     withinMs: GONE_WITHIN_MS,
-    look: async () => {
+    poll: async () => {
       if (there.length === 0)
         return { done: { observed: 'no program of that name ran there', holds: false } };
       const left = (await allAfterSettled(there.map(leftOf))).flat();

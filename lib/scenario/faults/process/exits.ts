@@ -64,8 +64,8 @@ export async function proofOfRefusal(service: Service, pidBefore = 0): Promise<P
   if (port === undefined) return proofOfNoProcess(service, pidBefore);
   const reach = await service.reach();
   return {
-    claim: `port ${port} of ${machine} ${takesAddress ? 'accepts no connection' : 'refuses'}`,
-    vantage: 'client network',
+    statement: `port ${port} of ${machine} ${takesAddress ? 'accepts no connection' : 'refuses'}`,
+    observedFrom: 'client network',
     observed: `it ${reach}`,
     holds: takesAddress ? reach !== 'accepts' : reach === 'refuses',
   };
@@ -74,8 +74,8 @@ export async function proofOfRefusal(service: Service, pidBefore = 0): Promise<P
 function proofOfNoProcess(service: Service, pid: number): Proof {
   const isThere = service.hasProcess?.(pid);
   return {
-    claim: `process ${pid} of ${nameOf(service)} is gone`,
-    vantage: 'the kernel of this host',
+    statement: `process ${pid} of ${nameOf(service)} is gone`,
+    observedFrom: 'the kernel of this host',
     observed:
       isThere === undefined
         ? 'it cannot be determined'
@@ -94,8 +94,8 @@ export async function proofOfEnd(
 ): Promise<Proof> {
   const { running, exitCode } = await service.state();
   return {
-    claim: `${nameOf(service)} ${how}`,
-    vantage: 'Docker',
+    statement: `${nameOf(service)} ${how}`,
+    observedFrom: 'Docker',
     observed: running ? 'it runs' : `it ended with code ${exitCode}`,
     holds: !running && isExpected(exitCode),
   };

@@ -79,13 +79,13 @@ async function proofOfFreeze(
   const reach = port === undefined ? undefined : await service.reach();
   const silentMs = clock.now() - at;
   const isFrozen = at <= pausedAt + uncertaintyMs && silentMs >= SILENT_MS;
-  const claim = `the processes of ${nameOf(service)} are frozen`;
+  const statement = `the processes of ${nameOf(service)} are frozen`;
   const observed = `last heartbeat ${Math.round(silentMs)} ms ago`;
   if (reach === undefined)
-    return { claim, vantage: heartbeatSource(pulse), observed, holds: isFrozen };
+    return { statement, observedFrom: heartbeatSource(pulse), observed, holds: isFrozen };
   return {
-    claim: `${claim}, its connections are open`,
-    vantage: `${heartbeatSource(pulse)}, and the client network`,
+    statement: `${statement}, its connections are open`,
+    observedFrom: `${heartbeatSource(pulse)}, and the client network`,
     observed: `${observed}, port ${port} ${reach}`,
     holds: isFrozen && reach === 'accepts',
     ...(isFrozen && reach === 'refuses' && { alreadyDown: true }),
@@ -98,11 +98,11 @@ const heartbeatSource = ({ reportedBy = 'a process in its container' }: PulseWat
 function proofOfThaw(service: Service, pulse: PulseWatch, clock: Clock): Promise<Proof> {
   const since = clock.now();
   return awaitProof({
-    claim: `the processes of ${nameOf(service)} run again`,
-    vantage: heartbeatSource(pulse),
+    statement: `the processes of ${nameOf(service)} run again`,
+    observedFrom: heartbeatSource(pulse),
     clock,
     withinMs: BEATS_WITHIN_MS,
-    look: async () => {
+    poll: async () => {
       const { at } = pulse.last();
       if (at > since) return { done: { observed: 'the heartbeat is back', holds: true } };
       return { state: `last heartbeat ${Math.round(clock.now() - at)} ms ago` };

@@ -70,7 +70,7 @@ export const clockSkewFault = fault({
       const tolerance =
         uncertaintyMs + SLACK_MS + Math.abs(drift) * (STEP_MS + instant.uncertaintyMs);
       const isMeasurable = Math.abs(expected(at) - without(at)) > 2 * tolerance;
-      return { at, ms, tolerance, tells: isMeasurable };
+      return { at, ms, tolerance, isMeasurable };
     };
     const proof = async (
       service: Service,
@@ -80,18 +80,18 @@ export const clockSkewFault = fault({
       const giveUpAt = instant.at + SHOWS_WITHIN_MS;
       let found = await sample(service, without);
       // Wait until the drift has grown beyond the measurement error.
-      while (!found.tells && drift !== 0 && clock.now() < giveUpAt) {
+      while (!found.isMeasurable && drift !== 0 && clock.now() < giveUpAt) {
         await clock.sleep(STEP_MS);
         found = await sample(service, without);
       }
-      const { at, ms, tolerance, tells } = found;
+      const { at, ms, tolerance, isMeasurable } = found;
       const was = before.get(service);
-      const caveat = tells ? '' : `; the ${what} can't be distinguished from zero`;
+      const caveat = isMeasurable ? '' : `; the ${what} can't be distinguished from zero`;
       return {
-        claim: `the clock of ${nameOf(service)} shows a ${what}: ${Math.round(expected(at))} ms off, within ${Math.round(tolerance)} ms`,
-        vantage: 'a process in its container',
+        statement: `the clock of ${nameOf(service)} shows a ${what}: ${Math.round(expected(at))} ms off, within ${Math.round(tolerance)} ms`,
+        observedFrom: 'a process in its container',
         observed: `${Math.round(ms)} ms off, ${was === undefined ? 'unknown' : Math.round(was.ms)} ms before${caveat}`,
-        holds: tells && isRight(was) && Math.abs(ms - expected(at)) <= tolerance,
+        holds: isMeasurable && isRight(was) && Math.abs(ms - expected(at)) <= tolerance,
       };
     };
     return {
@@ -116,8 +116,8 @@ export const clockSkewFault = fault({
             unlessExited(service, async () => {
               const found = await offsetOf(service, clock);
               return {
-                claim: `the clock of ${nameOf(service)} is correct again`,
-                vantage: 'a process in its container',
+                statement: `the clock of ${nameOf(service)} is correct again`,
+                observedFrom: 'a process in its container',
                 observed: `${Math.round(found.ms)} ms off`,
                 holds: isRight(found),
               };

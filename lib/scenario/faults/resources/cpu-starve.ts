@@ -54,8 +54,8 @@ export const cpuStarveFault = fault({
         return services.map((service, index): Proof => {
           const [was = Number.NaN, is = Number.NaN] = [before[index], now[index]];
           return {
-            claim: `${nameOf(service)} gets at most ${cpus} CPUs`,
-            vantage: 'a busy loop in its container',
+            statement: `${nameOf(service)} gets at most ${cpus} CPUs`,
+            observedFrom: 'a busy loop in its container',
             observed: `${was.toFixed(2)} before, ${is.toFixed(3)} now`,
             ...seenInTime({
               isSeen: is > 0 && is <= 1.1 * cpus,
@@ -81,8 +81,8 @@ export const cpuStarveFault = fault({
 async function proofOfShare(service: ServiceWith<'limits'>, cpus: number): Promise<Proof> {
   const share = await service.limits.cpuShare({ forMs: MEASURED_MS });
   return {
-    claim: `${nameOf(service)} gets more than ${cpus} CPUs again`,
-    vantage: 'a busy loop in its container',
+    statement: `${nameOf(service)} gets more than ${cpus} CPUs again`,
+    observedFrom: 'a busy loop in its container',
     observed: share.toFixed(2),
     holds: share > NOT_STARVED_FACTOR * cpus,
   };

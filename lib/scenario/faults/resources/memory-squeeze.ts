@@ -60,8 +60,8 @@ export const memorySqueezeFault = fault({
             unlessExited(service, async () => {
               const now = await service.limits.memoryMiB();
               return {
-                claim: `${nameOf(service)} has the memory that it had before`,
-                vantage: 'its own control group',
+                statement: `${nameOf(service)} has the memory that it had before`,
+                observedFrom: 'its own control group',
                 observed: inWords(now),
                 holds: now === before[index],
               };
@@ -101,16 +101,16 @@ async function proofOfLimit(
   memoryMiB: number,
   before: number | undefined,
 ): Promise<Proof> {
-  const claim = `${nameOf(service)} has at most ${memoryMiB} MiB`;
+  const statement = `${nameOf(service)} has at most ${memoryMiB} MiB`;
   const { running, outOfMemory } = await service.state();
   if (!running) {
     const observed = outOfMemory ? 'the kernel killed it, out of memory' : 'it is not running';
-    return { claim, vantage: 'Docker', observed, holds: outOfMemory };
+    return { statement, observedFrom: 'Docker', observed, holds: outOfMemory };
   }
   const now = await service.limits.memoryMiB();
   return {
-    claim,
-    vantage: 'its own control group',
+    statement,
+    observedFrom: 'its own control group',
     observed: `${inWords(before)} before, ${inWords(now)} now`,
     holds: before !== now && now !== undefined && Math.abs(now - memoryMiB) <= 1,
   };

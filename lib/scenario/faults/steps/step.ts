@@ -49,8 +49,8 @@ export function activeStep(
     uncertaintyMs: 0,
     prove: async () => [
       {
-        claim: 'the step has a target',
-        vantage: 'harness',
+        statement: 'the step has a target',
+        observedFrom: 'harness',
         observed: machines.map(({ name }) => name).join(', '),
         holds: machines.length > 0,
       },
@@ -61,8 +61,8 @@ export function activeStep(
     },
     proveHealed: async () =>
       outcomes.map((outcome) => ({
-        claim: `the step was carried out on ${placeOfResult(outcome)}`,
-        vantage: 'Docker',
+        statement: `the step was carried out on ${placeOfResult(outcome)}`,
+        observedFrom: 'Docker',
         observed: outcome.observed,
         holds: outcome.notTried !== true,
       })),

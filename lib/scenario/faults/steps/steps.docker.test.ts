@@ -71,7 +71,7 @@ expect: []\ntiming: { steadyMs: 500ms, stabilityMs: 200ms, recoverWithinMs: 10s 
   });
   const { events } = report.history;
   expect(events.of('end')[0]?.error).toBeUndefined();
-  expect(report.verdict.doubts).toEqual([]);
+  expect(report.verdict.inconclusiveReasons).toEqual([]);
   expect(events.of('phase').at(-1)?.down).toEqual([]);
   const results = events.of('healed').map(({ results }) => results?.[0]);
   for (const [index, [action, , output]] of entries.entries())

@@ -19,18 +19,18 @@ export function checkMeasures(scenario: Scenario): void {
       ({
         name,
         system,
-        vocabulary,
+        vocabulary: dataModel,
         settings = {},
-        lanes,
+        lanes: clientCount,
         deadlineMs,
         timeoutMs,
         ratePerSecond,
       }) => ({
         name,
         system,
-        vocabulary,
+        vocabulary: dataModel,
         settings,
-        lanes,
+        lanes: clientCount,
         deadlineMs,
         timeoutMs,
         intervalMs: 1_000 / ratePerSecond,
@@ -67,8 +67,8 @@ export function checkMeasures(scenario: Scenario): void {
   }
 }
 
-function assertScope({ measure, blow, system }: Assertion, subject: Subject): void {
-  if (blow !== undefined && subject.blow === undefined) {
+function assertScope({ measure, blow: faultIndex, system }: Assertion, subject: Subject): void {
+  if (faultIndex !== undefined && subject.faultIndex === undefined) {
     throw new UsageError(`${measure} is measured for the whole run, and not for one fault`, {
       hint: 'Remove ofFault from the assertion.',
     });

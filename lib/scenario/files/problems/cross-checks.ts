@@ -11,38 +11,38 @@ import { type Path, type Problem, show, valueAt } from './problem.ts';
 
 /** Reports a workload that no system supports, or whose settings its system refuses. */
 export function workloadProblems(
-  { system, vocabulary, settings = {} }: Workload,
+  { system, vocabulary: dataModel, settings = {} }: Workload,
   { systems }: Topology,
   path: Path,
 ): readonly Problem[] {
-  const served = systems.find(({ name }) => name === system)?.vocabularies[vocabulary];
+  const served = systems.find(({ name }) => name === system)?.dataModels[dataModel];
   if (served !== undefined) {
     const because = served.refuses?.(settings);
     return because === undefined
       ? []
-      : [{ path, message: `${vocabulary} on ${system}: ${because}` }];
+      : [{ path, message: `${dataModel} on ${system}: ${because}` }];
   }
-  const others = systems.filter(({ vocabularies }) => vocabularies[vocabulary] !== undefined);
+  const others = systems.filter(({ dataModels }) => dataModels[dataModel] !== undefined);
   const [only] = others;
-  const missing = others.length === 1 && only?.vocabularies[vocabulary]?.refuses?.(settings);
+  const missing = others.length === 1 && only?.dataModels[dataModel]?.refuses?.(settings);
   if (only !== undefined && typeof missing === 'string') {
-    return [{ path, message: `${vocabulary} on ${only.name}: ${missing}` }];
+    return [{ path, message: `${dataModel} on ${only.name}: ${missing}` }];
   }
-  return unsupportedWorkload({ system, vocabulary }, { systems }, path);
+  return unsupportedWorkload({ system, vocabulary: dataModel }, { systems }, path);
 }
 
 /** Reports a workload that its system does not support, regardless of its settings. */
 export function unsupportedWorkload(
-  { system, vocabulary }: Pick<Workload, 'system' | 'vocabulary'>,
+  { system, vocabulary: dataModel }: Pick<Workload, 'system' | 'vocabulary'>,
   { systems }: Pick<Topology, 'systems'>,
   path: Path,
 ): readonly Problem[] {
   const asked = systems.find(({ name }) => name === system);
-  if (asked?.vocabularies[vocabulary] !== undefined) return [];
-  const known = systems.flatMap(({ name, vocabularies }) =>
-    Object.keys(vocabularies).map((one) => `${one} on ${name}`),
+  if (asked?.dataModels[dataModel] !== undefined) return [];
+  const known = systems.flatMap(({ name, dataModels }) =>
+    Object.keys(dataModels).map((one) => `${one} on ${name}`),
   );
-  const message = `expected a workload that the topology supports (${known.join(', ')}), found ${vocabulary} on ${system}; choose the system with the setting 'on'`;
+  const message = `expected a workload that the topology supports (${known.join(', ')}), found ${dataModel} on ${system}; choose the system with the setting 'on'`;
   return [{ path, message }];
 }
 
@@ -87,7 +87,7 @@ export function refusedSettings({ kind, settings }: FaultSpec, path: Path): read
 
 /** The faults, workloads and systems that assertions can refer to. */
 export interface Known {
-  readonly blows: number;
+  readonly faultCount: number;
   /** Undefined if some workloads are invalid. */
   readonly workloads: readonly string[] | undefined;
   readonly systems: readonly string[] | undefined;
@@ -95,8 +95,8 @@ export interface Known {
 
 /** Reports an assertion that refers to a fault, workload or system that does not exist. */
 export function assertionProblems(
-  { blow, workload, system }: Assertion,
-  { blows, workloads, systems }: Known,
+  { blow: faultIndex, workload, system }: Assertion,
+  { faultCount, workloads, systems }: Known,
   path: Path,
 ): readonly Problem[] {
   const unknown = (
@@ -113,9 +113,11 @@ export function assertionProblems(
             message: `expected ${what} (${names.join(', ')}), found '${name}'`,
           },
         ];
-  const message = `expected a fault of the schedule (1 to ${blows}), found ${(blow ?? 0) + 1}`;
+  const message = `expected a fault of the schedule (1 to ${faultCount}), found ${(faultIndex ?? 0) + 1}`;
   return [
-    ...(blow === undefined || blow < blows ? [] : [{ path: [...path, 'ofFault'], message }]),
+    ...(faultIndex === undefined || faultIndex < faultCount
+      ? []
+      : [{ path: [...path, 'ofFault'], message }]),
     ...unknown('ofWorkload', 'a workload', workload, workloads),
     ...unknown('ofSystem', 'a system', system, systems),
   ];

@@ -140,8 +140,8 @@ function limitOf({ measure, atMost }: Exclude<AssertionEntry, string>): number |
 
 /** Converts an assertion to scenario file syntax. */
 export function assertionEntryOf(assertion: Assertion): AssertionEntry {
-  const { measure, atMost, blow, workload, system, rate } = assertion;
-  const isPlain = (blow ?? workload ?? system ?? rate) === undefined;
+  const { measure, atMost, blow: faultIndex, workload, system, rate } = assertion;
+  const isPlain = (faultIndex ?? workload ?? system ?? rate) === undefined;
   const word = [...namedAssertions].find(
     ([, { measure: name, atMost: most }]) => name === measure && most === atMost,
   );
@@ -149,7 +149,7 @@ export function assertionEntryOf(assertion: Assertion): AssertionEntry {
   return {
     measure,
     atMost: isDuration(measure) ? writeDuration(atMost) : atMost,
-    ...(blow === undefined ? {} : { ofFault: blow + 1 }),
+    ...(faultIndex === undefined ? {} : { ofFault: faultIndex + 1 }),
     ...(workload === undefined ? {} : { ofWorkload: workload }),
     ...(system === undefined ? {} : { ofSystem: system }),
     ...(rate === undefined

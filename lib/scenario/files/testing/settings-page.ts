@@ -116,9 +116,16 @@ function loadDefaults(): string {
   const rowOf = ({ word, make }: Recipe<Workload>) => {
     // Only tcp has a required setting.
     const made = make(word === 'tcp' ? { port: 'web:80' } : {});
-    const { name, system, ratePerSecond, lanes, deadlineMs, timeoutMs } = made;
+    const { name, system, ratePerSecond, lanes: clientCount, deadlineMs, timeoutMs } = made;
     const times = [deadlineMs, timeoutMs].map((ms) => `${ms / 1_000} s`);
-    return [`[${word}](#${word})`, `\`${name}\``, `\`${system}\``, ratePerSecond, lanes, ...times];
+    return [
+      `[${word}](#${word})`,
+      `\`${name}\``,
+      `\`${system}\``,
+      ratePerSecond,
+      clientCount,
+      ...times,
+    ];
   };
   const settings = ['name', 'on', 'ratePerSecond', 'clients', 'deadlineMs', 'timeoutMs'];
   return markdownTable(['workload', ...settings.map((one) => `\`${one}\``)], workloads.map(rowOf));

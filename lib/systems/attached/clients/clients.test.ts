@@ -31,7 +31,7 @@ async function listen(server: Server): Promise<number> {
 
 const optionsWith = (settings: WorkloadSettings): WorkloadClientOptions => ({
   clock: monotonicClock,
-  lane: 0,
+  clientIndex: 0,
   timeoutMs: 500,
   settings,
 });
@@ -144,7 +144,7 @@ test('an unknown service has no role and no redundancy', async () => {
 });
 
 test('an invalid destination is rejected before any request', () => {
-  const { requests, tcp } = attachedSystem(project).vocabularies;
+  const { requests, tcp } = attachedSystem(project).dataModels;
   expect(requests?.refuses?.({})).toContain('url=http://');
   expect(requests?.refuses?.({ url: 'http://web/' })).toBeUndefined();
   expect(tcp?.refuses?.({ port: 'db:1' })).toContain('shop (web), found db:1');

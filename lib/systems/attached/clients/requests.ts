@@ -28,11 +28,11 @@ const HTTP_PORT = 80;
 export const httpRequests = (project: AttachedProject): DataModel =>
   dataModelAt(
     (settings) => requestTargetOf(settings, project),
-    (asked, machines, { clock, lane, timeoutMs }) =>
+    (asked, machines, { clock, clientIndex, timeoutMs }) =>
       openFailoverClient({
         clock,
         timeoutMs,
-        machines: endpointsOf(asked.destination, machines, lane),
+        machines: endpointsOf(asked.destination, machines, clientIndex),
         backOffMs: BACK_OFF_MS,
         connect: (endpoint, withinMs) =>
           openSession(endpoint, asked, Math.min(withinMs, CONNECT_WITHIN_MS)),

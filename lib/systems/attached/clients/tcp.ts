@@ -24,8 +24,8 @@ import {
 export const tcpConnects = (project: AttachedProject): DataModel =>
   dataModelAt(
     (settings) => destinationIn(settings, project),
-    (asked, machines, { clock, lane, timeoutMs }) =>
-      clientOf(endpointsOf(asked, machines, lane), { clock, timeoutMs }),
+    (asked, machines, { clock, clientIndex, timeoutMs }) =>
+      clientOf(endpointsOf(asked, machines, clientIndex), { clock, timeoutMs }),
   );
 
 function destinationIn(

@@ -54,7 +54,7 @@ beforeAll(async () => {
 afterAll(() => kept.disposeAsync());
 
 async function invoke(f: string, ...value: readonly number[]): Promise<Outcome> {
-  const options = { clock: monotonicClock, lane: 0, timeoutMs: ANSWER_MS, settings };
+  const options = { clock: monotonicClock, clientIndex: 0, timeoutMs: ANSWER_MS, settings };
   await using client = blocks.open(machines, options);
   return await client.invoke({ f, value: [...value] });
 }

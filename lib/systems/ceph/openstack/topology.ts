@@ -66,7 +66,7 @@ export function withOpenstack(cluster: Topology, options: OpenstackOptions): Top
         withinMs: 120_000,
         minPollIntervalMs: 2_000,
         startOrder: [['mariadb', 'rabbitmq']],
-        vocabularies: {},
+        dataModels: {},
       }),
       plainSystem({
         name: CINDER,
@@ -74,7 +74,7 @@ export function withOpenstack(cluster: Topology, options: OpenstackOptions): Top
         minPollIntervalMs: 4_000,
         startOrder: [Object.keys({ ...APIS, ...DAEMONS })],
         statusOf: (machine) => () => statusOf(machine),
-        vocabularies: { orders: cinderBackups() },
+        dataModels: { orders: cinderBackups() },
       }),
     ],
   };

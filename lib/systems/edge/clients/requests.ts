@@ -35,11 +35,11 @@ export const edgeRequests: DataModel = {
       : 'expected a path, found a url: that is for attached projects';
   },
   prepare: async () => undefined,
-  open: (machines, { clock, lane, timeoutMs, settings }) =>
+  open: (machines, { clock, clientIndex, timeoutMs, settings }) =>
     openFailoverClient({
       clock,
       timeoutMs,
-      machines: endpointsOf(machines, lane, settings),
+      machines: endpointsOf(machines, clientIndex, settings),
       backOffMs: BACK_OFF_MS,
       connect: (endpoint, withinMs) =>
         openSession(endpoint, machines, Math.min(withinMs, CONNECT_WITHIN_MS)),

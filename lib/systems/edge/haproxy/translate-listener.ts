@@ -12,7 +12,7 @@ export interface Service {
   /** Whether the run has a name server, so that servers keep their `resolvers`. */
   readonly resolves: boolean;
   /** The line that adds a response header with the name of the forwarding machine. */
-  readonly tells: string | undefined;
+  readonly originLine: string | undefined;
 }
 
 /** The replacements for the host-specific lines of a matched proxy and its backends. */
@@ -22,7 +22,8 @@ export function newLinesOf(
   service: Service,
   text: readonly string[],
 ): readonly NewLine[] {
-  const originHeader = isTcp || service.tells === undefined ? [] : [`    ${service.tells}`];
+  const originHeader =
+    isTcp || service.originLine === undefined ? [] : [`    ${service.originLine}`];
   const own = settings.filter((one) => one.section === section || backends.includes(one.section));
   const secured = own.filter(({ value }) => /\bssl_fc\b/.test(value));
   const isSecure = binds.some(({ value }) => /\sssl(\s|$)/.test(value));

@@ -133,7 +133,7 @@ function serviceOf(
     checkPort: firstOf(/^(default-server|server \S+) port$/),
     httpCheck: firstOf(/^option httpchk$/),
     resolves: settings.some(isNameServer),
-    tells: originHeader && text.split('\n')[originHeader.line - 1]?.trim(),
+    originLine: originHeader && text.split('\n')[originHeader.line - 1]?.trim(),
   };
 }
 

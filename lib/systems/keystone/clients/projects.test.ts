@@ -24,7 +24,7 @@ test.each([
 ])('a read succeeds only if its list is complete (truncated: %s)', async (truncated, outcome) => {
   const { server, endpoint } = await keystoneThat(truncated);
   const { open } = keystoneProjects({ endpoints: () => [endpoint], copy: () => '' });
-  const options = { clock: monotonicClock, lane: 0, timeoutMs: 5_000, settings: {} };
+  const options = { clock: monotonicClock, clientIndex: 0, timeoutMs: 5_000, settings: {} };
   const client = open([], options);
   try {
     expect(await client.invoke({ f: 'read', value: null })).toMatchObject(outcome);

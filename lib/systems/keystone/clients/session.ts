@@ -60,7 +60,7 @@ export interface ClientOptions {
 /** Opens one client. It logs in once, and again if its token is rejected. */
 export function openClient(
   machines: readonly Host[],
-  { clock, lane, timeoutMs }: WorkloadClientOptions,
+  { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
   { endpoints, words }: ClientOptions,
 ): Client {
   const all = endpoints(machines).map((address) => destinationAt(address, machines));
@@ -68,7 +68,7 @@ export function openClient(
   return openFailoverClient({
     clock,
     timeoutMs,
-    machines: [...all.slice(lane % all.length), ...all.slice(0, lane % all.length)],
+    machines: [...all.slice(clientIndex % all.length), ...all.slice(0, clientIndex % all.length)],
     backOffMs: BACK_OFF_MS,
     connect: (destination) => openSession(destination, words, tokenCache),
   });

@@ -21,7 +21,7 @@ export function messagingProcedures(): DataModel {
   return {
     keeps: (machine) => machine !== CALLERS,
     prepare: async () => undefined,
-    open: (machines, { clock, lane: caller, timeoutMs }) => {
+    open: (machines, { clock, clientIndex: caller, timeoutMs }) => {
       const server = serverOf(machines, caller);
       return openGatewayClient({
         clock,

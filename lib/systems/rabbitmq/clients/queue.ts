@@ -51,14 +51,14 @@ export const openQueueClient = (
 /** A client that starts at a node of its own, and fails over round robin. */
 export const openAmqpClient = (
   machines: readonly Machine[],
-  { clock, lane, timeoutMs }: WorkloadClientOptions,
+  { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
   connect: (machine: Machine, withinMs: number) => Promise<Session>,
 ): Client =>
   openFailoverClient({
     clock,
     timeoutMs,
     connect,
-    machines: rotate(machines, lane),
+    machines: rotate(machines, clientIndex),
     backOffMs: RECONNECT_DELAY_MS,
   });
 

@@ -36,7 +36,7 @@ export function cluster(
     watch: watchRabbitmq,
     redundancy: rabbitmqRedundancy(copies),
     redundancyWithoutLoad: areOneCluster,
-    vocabularies: {
+    dataModels: {
       queue: rabbitmqQueue(durability),
       routing: rabbitmqRouting(durability),
       set: rabbitmqStream(durability),

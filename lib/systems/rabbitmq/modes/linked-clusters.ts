@@ -61,7 +61,7 @@ export function linkedClusters(
           return { full: full && runs, detail: `${detail}; the link ${runs ? 'runs' : 'is down'}` };
         },
         redundancyWithoutLoad: bothRedundant(areOneCluster),
-        vocabularies: { queue: linkedQueue(link, { ...settings, durability }) },
+        dataModels: { queue: linkedQueue(link, { ...settings, durability }) },
       },
     ],
   };

@@ -44,7 +44,7 @@ export function warren({ durability, ...files }: Nodes): Pick<Topology, 'machine
         watch,
         redundancy: (seen) => redundancyOf(seen, ({ role }) => role === 'primary'),
         redundancyWithoutLoad: (seen) => redundancyOf(seen, ({ reachable }) => reachable),
-        vocabularies: {
+        dataModels: {
           queue: {
             ...queue,
             keeps: (machine) => machine === PROXY,

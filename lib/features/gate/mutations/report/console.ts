@@ -46,7 +46,7 @@ const cells = (row: MutationRow, colour: ConsoleOptions['colour']): string[] => 
   `${row.mutation.name}\n${row.mutation.effect}: ${row.mutation.kind}`,
   formatMeasures(row),
   formatEffort(row),
-  row.result?.foretold.join(', ') ?? '',
+  row.result?.predicted.join(', ') ?? '',
 ];
 
 function paint(outcome: Outcome, colour: ConsoleOptions['colour']): string {

@@ -10,5 +10,5 @@ export function transaction(
   ops: readonly MicroOp[],
   changes: Partial<Transaction> = {},
 ): Transaction {
-  return { id, lane: id, invokedAt: 0, settledAt: 1_000, outcome: 'ok', ops, ...changes };
+  return { id, clientIndex: id, invokedAt: 0, settledAt: 1_000, outcome: 'ok', ops, ...changes };
 }

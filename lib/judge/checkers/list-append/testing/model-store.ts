@@ -10,7 +10,7 @@ export type Isolation = 'serializable' | 'snapshot-isolation' | 'read-committed'
 
 interface Running {
   readonly id: number;
-  readonly lane: number;
+  readonly clientIndex: number;
   readonly program: Program;
   readonly invokedAt: number;
   readonly snapshot: ReadonlyMap<number, readonly number[]>;
@@ -50,7 +50,14 @@ export function runModel(
     if (mine !== undefined) advance(mine);
     else if (program !== undefined) {
       const snapshot = new Map(committed);
-      running[client] = { id: begun++, lane: client, program, invokedAt: now, snapshot, ops: [] };
+      running[client] = {
+        id: begun++,
+        clientIndex: client,
+        program,
+        invokedAt: now,
+        snapshot,
+        ops: [],
+      };
     }
   }
 
@@ -81,8 +88,8 @@ export function runModel(
     return isStale || others.some((other) => other?.ops.some(conflicts));
   }
 
-  function settle({ id, lane, program, invokedAt, ops }: Running, isCommitted: boolean) {
-    running[lane] = undefined;
+  function settle({ id, clientIndex, program, invokedAt, ops }: Running, isCommitted: boolean) {
+    running[clientIndex] = undefined;
     const outcome = outcomeOf(program, isCommitted);
     for (const { f, key, value } of isCommitted ? ops : []) {
       if (f === 'append') committed.set(key, [...(committed.get(key) ?? []), value as number]);
@@ -91,7 +98,7 @@ export function runModel(
       op.f === 'r' && outcome !== 'ok' ? { ...op, value: undefined } : op,
     );
     const settledAt = outcome === 'info' ? Number.POSITIVE_INFINITY : now;
-    history.push({ id, lane, invokedAt, settledAt, outcome, ops: reported });
+    history.push({ id, clientIndex, invokedAt, settledAt, outcome, ops: reported });
   }
 }
 

@@ -36,7 +36,7 @@ export const arbitraryOperations: fc.Arbitrary<readonly RegisterOperation[]> = f
     all.map(({ action, outcome: end, invokedAt, lasts }, id) => ({
       ...action,
       id,
-      lane: id,
+      clientIndex: id,
       key: 0,
       invokedAt,
       settledAt: invokedAt + lasts,
@@ -66,7 +66,7 @@ export const correctOperations = (values: Values): fc.Arbitrary<readonly Registe
       const now = held.get(key) ?? null;
       const next = values === 'unique' ? id : id % 3;
       const settledAt = end === 'info' && one.takesEffect ? Number.POSITIVE_INFINITY : id + after;
-      const at = { id, lane: id, key, invokedAt: id - before, settledAt, outcome: end };
+      const at = { id, clientIndex: id, key, invokedAt: id - before, settledAt, outcome: end };
       const takesEffect = end === 'ok' || (end === 'info' && one.takesEffect);
       const write = () => {
         if (!takesEffect) return;
