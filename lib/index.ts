@@ -27,10 +27,9 @@ export {
 } from './core/model/target.ts';
 export { fixtureFolder } from './core/package-folder.ts';
 export { milliseconds, seconds } from './core/text/duration.ts';
+export type { PublicReport as Report } from './core/verdict/public-report.ts';
 export { violatedInAtMost } from './core/verdict/rate.ts';
-export type { Report } from './core/verdict/report.ts';
 export { ofFault, ofSystem, ofWorkload } from './core/verdict/scoped-assertions.ts';
-export { heldUpByHost } from './core/verdict/slow-host.ts';
 export type { ComposeOptions } from './deployment/options.ts';
 export { compose } from './deployment/topology.ts';
 export {
@@ -66,15 +65,21 @@ export {
   twoPrimaries,
   unheardAnswers,
 } from './judge/measures/assertions.ts';
-export { judgeTrials, type TrialsVerdict } from './judge/statistics/judge-trials.ts';
+export type { TrialsVerdict } from './judge/statistics/judge-trials.ts';
 export {
   hashClient,
   type MemcachedClient,
   memcachePool,
 } from './protocols/memcached/settings.ts';
-export { consoleReport } from './report/console/run.ts';
-export { type RunOptions, type RunResult, runScenario } from './run/run-scenario.ts';
-export { judgeFile } from './run/store/judge-file.ts';
+export {
+  consoleReport,
+  heldUpByHost,
+  judgeFile,
+  judgeTrials,
+  type RunOptions,
+  type RunResult,
+  runScenario,
+} from './run/public-api.ts';
 export { diskError } from './scenario/faults/disk/error.ts';
 export { diskFull } from './scenario/faults/disk/full.ts';
 export { diskReadOnly } from './scenario/faults/disk/read-only.ts';

@@ -12,6 +12,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { storedLine } from '../core/history/history.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 import type { mutationsJson } from '../features/gate/mutations/report/json.ts';
 import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
@@ -27,7 +28,7 @@ let historyLines: readonly string[] = [];
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   const { history } = await runInMemory();
-  historyLines = [history.header, ...history.events].map((line) => JSON.stringify(line));
+  historyLines = [history.header, ...history.events].map(storedLine);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 

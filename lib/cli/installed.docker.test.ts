@@ -13,7 +13,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { storedLine } from '../core/history/history.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
+import { runNames } from '../core/stored-names.ts';
 import { reportOf } from '../core/verdict/report.ts';
 import { measures } from '../judge/measures/index.ts';
 import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
@@ -116,14 +118,14 @@ const write = (name: string, text: string) => writeFileSync(join(project, name),
 
 async function writeHistory(name: string, dials: Partial<ToySettings>): Promise<void> {
   const { history } = await runInMemory({ dials });
-  const lines = [history.header, ...history.events].map((line) => JSON.stringify(line));
+  const lines = [history.header, ...history.events].map(storedLine);
   write(`${name}.jsonl`, lines.join('\n'));
 }
 
 async function writeResults(folder: string): Promise<void> {
   const { history } = await runInMemory();
   const results = jsonReport(reportOf(history, measures));
-  write(join(folder, 'results.json'), JSON.stringify(results));
+  write(join(folder, 'results.json'), JSON.stringify(runNames.toStored(results)));
 }
 
 /** Runs a command in the project. Returns its output on both streams and its exit code. */

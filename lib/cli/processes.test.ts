@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { storedLine } from '../core/history/history.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
 
@@ -14,7 +15,7 @@ let folder = '';
 beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   const { history } = await runInMemory();
-  const lines = [history.header, ...history.events].map((line) => JSON.stringify(line));
+  const lines = [history.header, ...history.events].map(storedLine);
   writeFileSync(join(folder, 'whole.jsonl'), lines.join('\n'));
   writeFileSync(join(folder, 'cut.jsonl'), lines.slice(0, -50).join('\n').slice(0, -10));
   writeFileSync(join(folder, 'strict.yaml'), '- { measure: rto.all, atMost: 1 }');

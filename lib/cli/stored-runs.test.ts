@@ -5,6 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { historyOf } from '../core/history/event-log.ts';
 import type { Header } from '../core/history/format/header.ts';
 import type { HistoryEvent } from '../core/history/history.ts';
+import { storedLine } from '../core/history/history.ts';
 import { headerOf } from '../run/phases/header.ts';
 import { configurationOf } from '../run/recording/configuration.ts';
 import { setupVersions } from '../run/recording/setup-versions.ts';
@@ -37,7 +38,7 @@ const events: readonly HistoryEvent[] = [
 function runOf(given: Header): string {
   const folder = join(reports, `${given.run}-ledger-kill`);
   mkdirSync(folder);
-  const lines = [given, ...historyOf(given, events).events].map((line) => JSON.stringify(line));
+  const lines = [given, ...historyOf(given, events).events].map(storedLine);
   writeFileSync(join(folder, 'history.jsonl'), `${lines.join('\n')}\n`);
   if (scenario !== undefined) saveScenario(savedScenarioPath(folder), scenario);
   return folder;

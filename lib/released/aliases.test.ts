@@ -58,7 +58,10 @@ test('sweep --blow is --fault', async () => {
 
 test('the matcher option blow is fault', () => {
   const { header } = literalReport({}).history;
-  expect([{ blow: 0 }, { blow: 1 }].map(subjectFilter(header, { blow: 1 }))).toEqual([true, false]);
+  expect([{ faultIndex: 0 }, { faultIndex: 1 }].map(subjectFilter(header, { blow: 1 }))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 test('the margin scatter is noise', () => {

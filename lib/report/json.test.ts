@@ -39,7 +39,7 @@ test('docs/results.md names every field', () => {
 const kinds: readonly (readonly [string, () => Promise<Report>])[] = [
   ['pass', () => reportIn()],
   ['fail', () => reportIn({ dials: { recovery: 'never', replicas: 'skips' } })],
-  ['unknown', () => reportIn({ dials: { harms: 'ignored' } })],
+  ['unknown', () => reportIn({ dials: { faults: 'ignored' } })],
   ['skipped', async () => endedAs('skipped', (await runInMemory()).history)],
   ['error', async () => endedAs('error', (await runInMemory()).history)],
 ];
@@ -74,7 +74,7 @@ test('results.json has the verdict, its exit code, and every number with its res
 });
 
 test('a fault without effect is not proven, and one that was not injected has no machines', async () => {
-  const ignored = jsonReport(await reportIn({ dials: { harms: 'ignored' } }));
+  const ignored = jsonReport(await reportIn({ dials: { faults: 'ignored' } }));
   expect(ignored.blows).toMatchObject([{ machines: ['toy-1'], proven: false }]);
   const skipped = jsonReport(endedAs('skipped', (await runInMemory()).history));
   expect(skipped.blows).toEqual([

@@ -1,4 +1,5 @@
 import type { History } from '../core/history/events.ts';
+import { type Current, runNames } from '../core/stored-names.ts';
 import { downNodesIn } from '../core/verdict/down-nodes.ts';
 import type { Finding } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
@@ -10,6 +11,8 @@ import { overrun, phaseProof, reportedOutages } from './facts/phases.ts';
 import { RESULTS_VERSION, type Results } from './results-schema.ts';
 import { summaryOf } from './text/summary.ts';
 
+type Values = Current<Results>;
+
 /** The contents of results.json. Times are in milliseconds. */
 export function jsonReport(report: Report): Results {
   const { history, measurements, verdict } = report;
@@ -17,7 +20,7 @@ export function jsonReport(report: Report): Results {
   const settings = reportedSettings(history);
   const down = downNodesIn(history).map(({ evidence: _, ...node }) => node);
   const outages = reportedOutages(report).map((outage) => outageValue(outage, history));
-  return {
+  return runNames.toStored<Values>({
     format: 'blackstart-results',
     version: RESULTS_VERSION,
     run: header.run,
@@ -75,14 +78,14 @@ export function jsonReport(report: Report): Results {
     ...(settings.length === 0 ? {} : { settings: [...settings] }),
     replay: header.replay,
     versions: header.versions,
-  };
+  });
 }
 
 /**
  * Copies only the fields that the schema has, whatever else a measure added. The evidence stays in
  * the history; only its size is given here.
  */
-function findingValue(finding: Finding): Results['assertions'][number]['finding'] {
+function findingValue(finding: Finding): Values['assertions'][number]['finding'] {
   const { status, subject, note, evidence, notApplicable } = finding;
   const base = {
     subject,
@@ -100,7 +103,7 @@ function findingValue(finding: Finding): Results['assertions'][number]['finding'
   }
 }
 
-function faultValue({ index, step, from, to, ...facts }: FaultFacts): Results['faults'][number] {
+function faultValue({ index, step, from, to, ...facts }: FaultFacts): Values['faults'][number] {
   const { fault, target, machines, note, injectedProofs, healedProofs } = facts;
   const areProven = [injectedProofs, healedProofs].every(
     (proofs) => proofs.length > 0 && proofs.every(({ holds }) => holds),
@@ -122,7 +125,7 @@ function faultValue({ index, step, from, to, ...facts }: FaultFacts): Results['f
 function outageValue(
   outage: SplitOutage,
   history: History,
-): NonNullable<Results['outages']>[number] {
+): NonNullable<Values['outages']>[number] {
   const { subject, outageMs, way, predicted } = outage;
   const late = overrun(outage);
   const phases = outage.phases.map((one) => {

@@ -92,7 +92,7 @@ export async function planRun(
   awaitedTimers(scenario);
   const checked = checkSchedule(scenario, faultsAndSteps);
   const needs = capabilitiesFor(scenario, faultsAndSteps);
-  const scopes = checked.map(({ fault, entry }) => scopeOf(fault, entry.target));
+  const scopes = checked.map(({ fault, injection }) => scopeOf(fault, injection.target));
   const header = headerOf(scenario, {
     run: 'plan',
     seed,

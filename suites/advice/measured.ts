@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fixtureFolder } from '../../lib/core/package-folder.ts';
+import { subjectNames } from '../../lib/core/stored-names.ts';
 import type { MeasuredOutage } from '../../lib/features/advice/outages.ts';
 
 /** The stored result of a real run of a mutation: everything that advice needs from a run. */
@@ -13,9 +14,12 @@ export interface Measured {
 const folder = fixtureFolder('mutation-outages');
 
 export const measured = (mutation: string): Measured =>
-  JSON.parse(readFileSync(join(folder, `${mutation}.json`), 'utf8'));
+  subjectNames.fromStored(JSON.parse(readFileSync(join(folder, `${mutation}.json`), 'utf8')));
 
 export function keepMeasured(mutation: string, found: Measured): void {
   mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, `${mutation}.json`), `${JSON.stringify(found, null, 2)}\n`);
+  writeFileSync(
+    join(folder, `${mutation}.json`),
+    `${JSON.stringify(subjectNames.toStored(found), null, 2)}\n`,
+  );
 }

@@ -1,5 +1,5 @@
-import type { Report } from '../../lib/index.ts';
 import type { Outcome } from '../support/outcome.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { passes, test } from '../support/scenario-test.ts';
 import { controlPlaneBlackStart, controlPlanePower } from './basic.ts';
 

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
 import type { Outcome } from '../support/outcome.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, test } from '../support/scenario-test.ts';
 import { controlPlaneKolla2026BlackStart, controlPlaneKollaBlackStart } from './basic.ts';
 

@@ -1,7 +1,8 @@
 import { expect } from 'vitest';
-import { type Report, seconds } from '../../lib/index.ts';
+import { seconds } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
 import type { Outcome } from '../support/outcome.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   MHA_MS,

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
   mariadbAfterCommitPromoted,

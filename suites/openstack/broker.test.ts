@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
 import { ordersWereInFlight } from '../support/orders.ts';
 import type { Outcome } from '../support/outcome.ts';
 import { PAUSES } from '../support/rabbitmq-defects.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import { openstackBrokerRestart, openstackBrokerSilent } from './broker.ts';
 

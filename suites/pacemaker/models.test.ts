@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
 import { addressOwners } from '../support/pacemaker.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   pacemakerActiveActive,

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
 import type { Outcome } from '../support/outcome.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, test } from '../support/scenario-test.ts';
 import { pacemakerMountedTwice, pacemakerThaws } from './unfenced.ts';
 

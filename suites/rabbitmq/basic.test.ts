@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
-import { predictRabbitmqKill, type Report } from '../../lib/index.ts';
+import { predictRabbitmqKill } from '../../lib/index.ts';
 import type { Outcome } from '../support/outcome.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   rabbitmqMirrored,

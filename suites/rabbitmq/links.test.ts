@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
   rabbitmqFederationNoAck,

@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
 import type { Outcome } from '../support/outcome.ts';
 import { load } from '../support/rabbitmq.ts';
 import { aNodeStayedDown, PAUSES } from '../support/rabbitmq-defects.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
   CUT_MS,

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import type { Report } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
 import type { Outcome } from '../support/outcome.ts';
+import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import { redisDiskFull, redisDiskReadOnly, redisHalfIll, redisLongStall } from './nightly.ts';
 

@@ -1,3 +1,4 @@
+import type { Report } from '../../lib/core/verdict/report.ts';
 import {
   afterRecovery,
   clockSkew,
@@ -6,7 +7,6 @@ import {
   diskSlow,
   diskStall,
   ofFault,
-  type Report,
   rto,
   seconds,
 } from '../../lib/index.ts';

@@ -1,3 +1,4 @@
+import type { Report } from '../../lib/core/verdict/report.ts';
 import {
   afterRecovery,
   at,
@@ -11,7 +12,6 @@ import {
   pause,
   powerCycle,
   predictPacemakerLoss,
-  type Report,
   requests,
   role,
   seconds,

@@ -1,16 +1,14 @@
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test as register, type TestContext } from 'vitest';
-import {
-  consoleReport,
-  heldUpByHost,
-  type Report,
-  runScenario,
-  type Scenario,
-} from '../../lib/index.ts';
+import type { Report } from '../../lib/core/verdict/report.ts';
+import { consoleReport, heldUpByHost, type Scenario } from '../../lib/index.ts';
+import { runScenario } from '../../lib/run/run-scenario.ts';
 import { skipNotes } from '../runner/test-result.ts';
 import { outageLogs } from './outage-logs.ts';
 import { differences, type Outcome, type Variation } from './outcome.ts';
+
+export type { Report };
 
 /**
  * The expected result of a scenario, as data. The control matrix uses it too (suites/support/controls.ts).

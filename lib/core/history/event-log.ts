@@ -6,7 +6,7 @@ import { withLiveChanges } from './live-changes.ts';
 import { OperationColumns } from './operation-columns.ts';
 
 /**
- * The recorded events of a run, stored compactly so that a history of gigabytes isAccepted in memory.
+ * The recorded events of a run, stored compactly so that a history of gigabytes fits in memory.
  * Operations, which are nearly all events, are stored in columns. Other events are stored as
  * objects.
  */
@@ -149,7 +149,7 @@ function eventAt(position: number, workload: string, operation: OperationRecord)
   };
 }
 
-/** As in the stored format, `lane` is the client, `due` the scheduled time and `f` the operation's name. */
+/** As in the stored format, `due` is the scheduled time and `f` the operation's name. */
 const invocationOf = (
   workload: string,
   { id, clientIndex, due, invokedAt, f, value }: OperationRecord,

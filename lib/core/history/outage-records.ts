@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Current } from '../stored-names.ts';
 
 /**
  * The phases of an outage, in order. They are shown as detection, election, failover, first success
@@ -59,5 +60,5 @@ export const predictedSchema = z.object({
   parts: z.array(predictedPartSchema).describe('The parts that add up to it.'),
 });
 
-export type Predicted = z.infer<typeof predictedSchema>;
+export type Predicted = Current<z.infer<typeof predictedSchema>>;
 export type RecordedPredictionPart = z.infer<typeof predictedPartSchema>;

@@ -1,8 +1,9 @@
 import { UsageError } from '../errors/errors.ts';
+import { runNames } from '../stored-names.ts';
 import { EventLog } from './event-log.ts';
 import type { History } from './events.ts';
 import { HISTORY_VERSION, headerSchema } from './format/header.ts';
-import { type EventOf, eventSchema } from './history.ts';
+import { eventSchema, fromStoredEvent, type StoredEventOf } from './history.ts';
 import { withLiveChanges } from './live-changes.ts';
 
 const hint = 'Use the history.jsonl that `blackstart run` writes to the report folder of a run.';
@@ -33,7 +34,8 @@ export class HistoryParser {
       this.#lines += 1;
       if (value === EMPTY) continue;
       const event = isPlainOperation(value) ? value : eventSchema.safeParse(value).data;
-      const complaint = event === undefined ? 'is not a whole event' : this.#events.push(event);
+      const complaint =
+        event === undefined ? 'is not a whole event' : this.#events.push(fromStoredEvent(event));
       if (complaint === undefined) continue;
       const line = rest.split('\n')[index] ?? '';
       this.#damage = `line ${this.#lines} ${event === undefined ? complaint : `does not fit, ${complaint}`}: ${excerpt(line)}`;
@@ -66,7 +68,7 @@ export class HistoryParser {
  * A fast check for an invocation with a numeric argument, or a success without a result. Nearly all
  * lines are one of these, and validating them with the schema would double the parse time.
  */
-export function isPlainOperation(value: unknown): value is EventOf<'invoke' | 'ok'> {
+export function isPlainOperation(value: unknown): value is StoredEventOf<'invoke' | 'ok'> {
   if (!isRecord(value)) return false;
   const { type, t, workload, id } = value;
   if (typeof t !== 'number' || typeof workload !== 'string' || !Number.isSafeInteger(id)) {
@@ -117,7 +119,7 @@ function parseHeader(line: string, source: string): History['header'] {
     );
   }
   const header = headerSchema.safeParse(value);
-  if (header.success) return header.data;
+  if (header.success) return runNames.fromStored(header.data);
   throw new UsageError(
     `${source}: expected a history's header in its first line, found: ${excerpt(line)}`,
     { hint, cause: header.error },

@@ -3,8 +3,7 @@ import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
 import { packageFolder } from '../package-folder.ts';
-import { headerSchema } from './format/header.ts';
-import { eventSchema, lineSchema } from './history.ts';
+import { lineSchema, storedLine } from './history.ts';
 
 test('docs/history.schema.json is the schema that histories are read with', async () => {
   const schema = `${JSON.stringify(z.toJSONSchema(lineSchema), null, 2)}\n`;
@@ -13,6 +12,8 @@ test('docs/history.schema.json is the schema that histories are read with', asyn
 
 test('every line that a run records fits the schema', async () => {
   const { history } = await runInMemory();
-  expect(headerSchema.parse(history.header)).toEqual(history.header);
-  for (const event of history.events) expect(eventSchema.parse(event)).toEqual(event);
+  for (const line of [history.header, ...history.events]) {
+    const stored = JSON.parse(storedLine(line));
+    expect(lineSchema.parse(stored)).toEqual(stored);
+  }
 });

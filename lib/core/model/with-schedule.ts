@@ -21,8 +21,8 @@ export function withSchedule(scenario: Scenario, kept: readonly KeptFault[]): Sc
     schedule: kept.map(({ injection }) => injection),
     expect: scenario.expect.flatMap((assertion) => {
       if (assertion.blow === undefined) return [assertion];
-      const injection = positions.get(assertion.blow);
-      return injection === undefined ? [] : [{ ...assertion, blow: injection }];
+      const position = positions.get(assertion.blow);
+      return position === undefined ? [] : [{ ...assertion, blow: position }];
     }),
   };
 }

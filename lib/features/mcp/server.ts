@@ -25,7 +25,10 @@ export function mcpServer(version: string, call: CallCommand): McpServer {
   const server = new McpServer({ name: 'blackstart', version }, { instructions: INSTRUCTIONS });
   for (const [name, tool] of Object.entries(tools)) {
     const { description, input, effect } = tool;
-    const annotations = { readOnlyHint: effect === 'reads', destructiveHint: effect === 'harms' };
+    const annotations = {
+      readOnlyHint: effect === 'reads',
+      destructiveHint: effect === 'destroys',
+    };
     const inputSchema = z.strictObject({ ...input, json });
     server.registerTool(name, { description, inputSchema, annotations }, async (given, context) =>
       resultOf(await callFor(context, call, argumentsOf(tool, given as Record<string, Value>))),

@@ -7,8 +7,8 @@ export interface Tool {
   readonly input: z.ZodRawShape;
   /** The input fields that are positional arguments, in order. */
   readonly arguments: readonly string[];
-  /** `acts` only adds things. `harms` changes or removes something that exists. */
-  readonly effect: 'reads' | 'acts' | 'harms';
+  /** `acts` only adds things. `destroys` changes or removes something that exists. */
+  readonly effect: 'reads' | 'acts' | 'destroys';
 }
 
 const text = (meaning: string) => z.string().min(1).describe(meaning);
@@ -124,7 +124,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       name,
     },
     arguments: ['kind', 'target'],
-    effect: 'harms',
+    effect: 'destroys',
   },
   heal: {
     command: ['heal'],
@@ -136,7 +136,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       name,
     },
     arguments: ['what'],
-    effect: 'harms',
+    effect: 'destroys',
   },
   down: {
     command: ['down'],
@@ -144,7 +144,7 @@ export const tools: Readonly<Record<string, Tool>> = {
       'Heals all faults, takes the cluster down or detaches from the project, and writes the report.',
     input: { name },
     arguments: [],
-    effect: 'harms',
+    effect: 'destroys',
   },
 };
 

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import { MAX_SHARDS } from '../../core/model/shard.ts';
+import { gateNames, runNames } from '../../core/stored-names.ts';
 import { digest } from '../../core/text/digest.ts';
 import { replaceFile } from '../../run/store/replace-file.ts';
 
@@ -53,10 +54,20 @@ export const isRecent = (path: string): boolean =>
 /** JSON has no infinity, which is the upper end of a recovery that was not observed. */
 const INFINITE = '$infinity';
 
+/** The results of the other commands have no field with a stored name. */
+const NAMES = new Map<
+  ShardFile['command'],
+  Record<'toStored' | 'fromStored', (results: unknown) => unknown>
+>([
+  ['run', runNames],
+  ['gate', gateNames],
+]);
+
 /** The digest lets a reader trust `results`, whose shape depends on the command. */
 export function writeShard(folder: string, file: ShardFile): void {
+  const results = NAMES.get(file.command)?.toStored(file.results) ?? file.results;
   const plain = JSON.parse(
-    JSON.stringify(file, (_, value) =>
+    JSON.stringify({ ...file, results }, (_, value) =>
       typeof value === 'number' && Math.abs(value) === Number.POSITIVE_INFINITY
         ? { [INFINITE]: Math.sign(value) }
         : value,
@@ -78,7 +89,8 @@ export function readShard(folder: string): StoredShard | string {
     if (data === undefined) return `${path}: ${issue?.path.join('.')}: ${issue?.message}`;
     if (plain.digest !== digest([plain.results]))
       return `${path}: its results were changed after they were written`;
-    const results = JSON.parse(JSON.stringify([data.results]), (_, value) =>
+    const current = NAMES.get(data.command)?.fromStored(data.results) ?? data.results;
+    const results = JSON.parse(JSON.stringify([current]), (_, value) =>
       typeof value?.[INFINITE] === 'number' ? value[INFINITE] * Number.POSITIVE_INFINITY : value,
     )[0];
     return { ...data, folder, results: results ?? undefined };

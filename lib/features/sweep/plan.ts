@@ -82,7 +82,7 @@ export function planSweep(
   const random = seededRandom(seed, 'sweep');
   return {
     scenario: scenario.name,
-    sweptFault: describeSweptFault(sweptFault),
+    sweptFault: describeSweptFault(injection),
     timer,
     moments,
     trials,

@@ -1,4 +1,5 @@
 import Table from 'cli-table3';
+import { runNames } from '../../core/stored-names.ts';
 import type { VerdictKind } from '../../core/verdict/verdict.ts';
 import { worstOf } from '../facts/findings.ts';
 import type { Results } from '../results-schema.ts';
@@ -56,6 +57,8 @@ function worstCell(runs: readonly Results[], name: string): string {
   const worst = worstOf(found.filter(({ notApplicable }) => notApplicable === undefined));
   if (worst === undefined) return '';
   if (worst.status === 'unknown') return 'unknown';
-  const isInconclusive = runs.some(({ inconclusiveReasons }) => inconclusiveReasons.length > 0);
+  const isInconclusive = runs.some(
+    (run) => runNames.fromStored(run).inconclusiveReasons.length > 0,
+  );
   return `${formatFinding(worst, worst)}${isInconclusive ? ' (inconclusive)' : ''}`;
 }

@@ -1,3 +1,4 @@
+import { subjectNames } from '../../core/stored-names.ts';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { hostDelayOf, stallEffectOf } from '../../core/verdict/stall-effects.ts';
@@ -40,7 +41,12 @@ export function readingsOf(report: Report, { measures }: Quantity): readonly Rea
         scenario,
         labels,
         finding,
-        subject: { workload, system, faultIndex: counted(faultIndex), step: counted(step) },
+        subject: subjectNames.toStored({
+          workload,
+          system,
+          faultIndex: counted(faultIndex),
+          step: counted(step),
+        }),
         status: isInconclusive(report, measure, finding) ? 'doubtful' : finding.status,
         limit: limitOf(report, measure.name, finding),
       };

@@ -1,3 +1,4 @@
+import { subjectNames } from '../../core/stored-names.ts';
 import type { RateInterval } from '../../judge/statistics/clopper-pearson.ts';
 import type { Span } from '../../judge/statistics/sample.ts';
 import type { TrialSummary } from '../../judge/statistics/summarize-trials.ts';
@@ -61,7 +62,7 @@ const rateValue = ({ failures, n, lower, upper, confidence }: RateInterval): obj
 function seriesValue({ measure, subject, system, summary, drift }: SeriesWithDrift): object {
   return {
     measure,
-    subject,
+    subject: subjectNames.toStored(subject),
     system,
     ...summaryValue(summary),
     drift: drift === undefined ? undefined : driftValue(drift),

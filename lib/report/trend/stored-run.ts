@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { storedCommand } from '../../core/history/stored-command.ts';
+import { runNames } from '../../core/stored-names.ts';
 
 const subject = z.object({
   blow: z.number().optional(),
@@ -62,10 +63,13 @@ const resultsRead = z.object({
 });
 
 /** One line of runs.jsonl: a run's folder and the content of its results.json. */
-export const storedRunSchema = z.object({ folder: z.string(), results: resultsRead });
+export const storedRunSchema = z.object({
+  folder: z.string(),
+  results: resultsRead.transform((results) => runNames.fromStored(results)),
+});
 
 /** A run as read from the store. */
 export type StoredRun = z.infer<typeof storedRunSchema>;
 export type StoredResults = StoredRun['results'];
-export type StoredFinding = StoredResults['expectations'][number]['finding'];
-export type StoredSubject = z.infer<typeof subject>;
+export type StoredFinding = StoredResults['assertions'][number]['finding'];
+export type StoredSubject = StoredFinding['subject'];

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { runNames } from '../../core/stored-names.ts';
 import { reportOf } from '../../core/verdict/report.ts';
 import { measures } from '../../judge/measures/index.ts';
 import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
@@ -127,7 +128,7 @@ test('the confidence interval uses the last runs with the newest fault plan', ()
 test('the results of a real run can be read', async () => {
   const { history } = await runInMemory();
   const results = jsonReport(reportOf(history, measures));
-  const [row] = trendOf([storedRunSchema.parse({ folder: 'x', results })]).rows;
+  const [row] = trendOf([storedRunSchema.parse(runNames.toStored({ folder: 'x', results }))]).rows;
   expect(row).toMatchObject({ scenario: 'toy-kill', topology: 'toy', whole: { kind: 'pass' } });
   expect(row?.series.map(({ measure, subject }) => `${measure} ${subject}`)).toEqual([
     'rto.any set, fault 1',

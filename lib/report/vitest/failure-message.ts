@@ -32,7 +32,7 @@ export function explain(
     ...decidingJudgements(verdict).flatMap((judgement) => findingLines(history, judgement)),
     ...downLines(history),
     ...logExplanationLines({ ...report, verdict }),
-    ...inconclusiveReasons(verdict).map((reason) => `inconclusive: ${reason}`),
+    ...reasonsToShow(verdict).map((reason) => `inconclusive: ${reason}`),
     ...(verdict.hint === undefined ? [] : [`next:   ${withPagePaths(verdict.hint)}`]),
     `repeat: ${header.replay}`,
     ...(page === undefined ? [] : [`report: ${page}`]),
@@ -46,7 +46,7 @@ export const isConclusive = ({ kind }: Verdict): boolean => kind === 'pass' || k
 const decidingJudgements = ({ kind, judgements }: Verdict): readonly Judgement[] =>
   judgements.filter(({ verdict }) => verdict === kind);
 
-const inconclusiveReasons = ({ kind, inconclusiveReasons }: Verdict): readonly string[] =>
+const reasonsToShow = ({ kind, inconclusiveReasons }: Verdict): readonly string[] =>
   kind === 'error' || kind === 'skipped' ? [] : inconclusiveReasons;
 
 function findingLines(history: History, { measure, finding, verdict }: Judgement): string[] {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { type BlackstartMatchers, matchers } from './matchers.ts';
 
-export { judgeFile } from '../../run/store/judge-file.ts';
+export { judgeFile } from '../../run/public-api.ts';
 export type { BlackstartMatchers, RecoveryOptions } from './matchers.ts';
 
 expect.extend(matchers);

@@ -1,4 +1,5 @@
 import { UsageError } from '../../core/errors/errors.ts';
+import { type AnyReport, fromPublicReport } from '../../core/verdict/public-report.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { RunResult } from '../../run/run-scenario.ts';
 
@@ -11,8 +12,9 @@ export interface Judged {
 
 /** Accepts the result of `runScenario` or `judgeFile`. Throws a UsageError for anything else. */
 export function judgedFrom(received: unknown): Judged {
-  if (isRunResult(received)) return { report: received.report, page: received.files.html };
-  if (isReport(received)) return { report: received, page: undefined };
+  if (isRunResult(received))
+    return { report: fromPublicReport(received.report), page: received.files.html };
+  if (isReport(received)) return { report: fromPublicReport(received), page: undefined };
   const found = received instanceof Promise ? 'a promise' : `a value of type ${typeof received}`;
   throw new UsageError(`expected a RunResult or a Report, found ${found}`, {
     hint: 'Pass the awaited result of runScenario or judgeFile: expect(await runScenario(...)).',
@@ -23,7 +25,7 @@ function isRunResult(value: unknown): value is RunResult {
   return has(value, 'report') && has(value, 'files') && isReport(value.report);
 }
 
-function isReport(value: unknown): value is Report {
+function isReport(value: unknown): value is AnyReport {
   return has(value, 'history') && has(value, 'measurements') && has(value, 'verdict');
 }
 

@@ -6,6 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { historyOf } from '../../core/history/event-log.ts';
 import type { History } from '../../core/history/events.ts';
 import type { EventOf } from '../../core/history/history.ts';
+import { storedLine } from '../../core/history/history.ts';
 import { at } from '../../core/model/schedule.ts';
 import { role } from '../../core/model/target.ts';
 import { seconds } from '../../core/text/duration.ts';
@@ -218,7 +219,7 @@ test('a stored history is judged from its file', async () => {
   try {
     const { history } = await runInMemory();
     const path = join(folder, 'history.jsonl');
-    const lines = [history.header, ...history.events].map((line) => JSON.stringify(line));
+    const lines = [history.header, ...history.events].map(storedLine);
     writeFileSync(path, lines.join('\n'));
     expect(await judgeFile(path)).toPass();
   } finally {

@@ -63,7 +63,7 @@ test('the check lists the topologies that have enough CPU, and gives a remedy if
     ),
     remedy: expect.stringContaining('Stop other programs'),
   });
-  expect(checkCpus(undefined)).not.toHaveProperty('cure');
+  expect(checkCpus(undefined)).not.toHaveProperty('remedy');
 });
 
 test('the CPU share of programs is their CPU time divided by the elapsed time', () => {

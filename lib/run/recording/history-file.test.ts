@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { HistoryEvent } from '../../core/history/history.ts';
+import { storedLine } from '../../core/history/history.ts';
 import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import { createHistoryFile, readHistoryFile } from './history-file.ts';
 
@@ -75,7 +76,7 @@ test('a file of many chunks is read completely, and a truncated one up to the da
     ...log(index),
     line: 'ä'.repeat(30),
   }));
-  const text = [header, ...events].map((line) => JSON.stringify(line)).join('\n');
+  const text = [header, ...events].map(storedLine).join('\n');
   writeFileSync(path, `${text}\n`);
   const whole = await readHistoryFile(path);
   expect(whole.damage).toBeUndefined();

@@ -3,6 +3,7 @@ import { UsageError } from '../../core/errors/errors.ts';
 import type { History } from '../../core/history/events.ts';
 import type { Header } from '../../core/history/format/header.ts';
 import type { HistoryEvent, Recorder } from '../../core/history/history.ts';
+import { storedLine } from '../../core/history/history.ts';
 import { HistoryParser } from '../../core/history/parse.ts';
 import { openAppendedFile } from './appended-file.ts';
 import { withBufferedWrites } from './buffered-writes.ts';
@@ -41,7 +42,7 @@ export function createHistoryFile(path: string, header: Header): HistoryFile {
   };
 }
 
-const lineOf = (line: Header | HistoryEvent): string => `${JSON.stringify(line)}\n`;
+const lineOf = (line: Header | HistoryEvent): string => `${storedLine(line)}\n`;
 
 /** How much of a file is read, and parsed, at a time. */
 const CHUNK_BYTES = 2 ** 20;

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { storedLine } from '../../core/history/history.ts';
 import { reportOf } from '../../core/verdict/report.ts';
 import { measures } from '../../judge/measures/index.ts';
 import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
@@ -20,7 +21,7 @@ const toy = { scenario: 'toy-kill', topology: 'toy' };
 
 function runOf(name: string, changes: object = {}): void {
   mkdirSync(join(reports, name));
-  const lines = [history.header, ...history.events].map((line) => JSON.stringify(line));
+  const lines = [history.header, ...history.events].map(storedLine);
   writeFileSync(join(reports, name, 'history.jsonl'), lines.join('\n'));
   writeFileSync(join(reports, name, 'results.json'), JSON.stringify({ ...results, ...changes }));
 }

@@ -10,6 +10,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { runNames } from '../../core/stored-names.ts';
 import { literalRun } from '../../report/trend/testing/literal-run.ts';
 import { pruneRuns } from './prune-runs.ts';
 
@@ -23,7 +24,10 @@ afterEach(() => rmSync(reports, { recursive: true }));
 function leave(atHours: number, change: object = {}): string {
   const { folder, results } = literalRun({ atHours });
   mkdirSync(join(reports, folder, 'more'), { recursive: true });
-  writeFileSync(join(reports, folder, 'results.json'), JSON.stringify({ ...results, ...change }));
+  writeFileSync(
+    join(reports, folder, 'results.json'),
+    JSON.stringify(runNames.toStored({ ...results, ...change })),
+  );
   writeFileSync(join(reports, folder, 'history.jsonl'), 'x'.repeat(1_000));
   return folder;
 }

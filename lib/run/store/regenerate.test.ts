@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { UsageError } from '../../core/errors/errors.ts';
+import { storedLine } from '../../core/history/history.ts';
 import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
 import { regenerateReports } from './regenerate.ts';
 
@@ -21,7 +22,7 @@ function firstLine(path: string): string {
 
 async function linesOfARun(): Promise<readonly string[]> {
   const { header, events } = (await runInMemory()).history;
-  return [header, ...events].map((line) => JSON.stringify(line));
+  return [header, ...events].map(storedLine);
 }
 
 test('an intact history gives the page with its verdict, and the machine-readable files', async () => {

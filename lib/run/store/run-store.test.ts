@@ -9,6 +9,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { runNames } from '../../core/stored-names.ts';
 import type { StoredRun } from '../../report/trend/stored-run.ts';
 import { literalRun } from '../../report/trend/testing/literal-run.ts';
 import { readStore, rebuildStore, storePath, storeRun } from './run-store.ts';
@@ -29,7 +30,7 @@ const [first, second, third] = [0, 1, 2].map((atHours) => literalRun({ atHours }
 function leave({ folder, results }: StoredRun): string {
   const path = join(reports, folder);
   mkdirSync(path);
-  writeFileSync(join(path, 'results.json'), JSON.stringify(results, null, 2));
+  writeFileSync(join(path, 'results.json'), JSON.stringify(runNames.toStored(results), null, 2));
   return path;
 }
 
@@ -88,7 +89,10 @@ describe('a rebuild', () => {
   test('makes the store match the folders, whatever it contained before', () => {
     storeRun(leave(first));
     const changed = { ...first, results: { ...first.results, verdict: 'fail' as const } };
-    writeFileSync(join(reports, first.folder, 'results.json'), JSON.stringify(changed.results));
+    writeFileSync(
+      join(reports, first.folder, 'results.json'),
+      JSON.stringify(runNames.toStored(changed.results)),
+    );
     leave(second);
     appendFileSync(storePath(reports), 'no line\n');
     expect(readStore(reports).damage).toEqual(['line 2 is incomplete']);
@@ -104,7 +108,7 @@ describe('a rebuild', () => {
 });
 
 describe('the lines of a store', () => {
-  const lines = [first, second, third].map((run) => JSON.stringify(run));
+  const lines = [first, second, third].map((run) => JSON.stringify(runNames.toStored(run)));
   const storeOf = (text: string) => {
     writeFileSync(storePath(reports), text);
     return readStore(reports);
@@ -151,7 +155,9 @@ describe('the lines of a store', () => {
 
   test('of early releases, which have fewer fields, are accepted', () => {
     const { faults, workloads, topology, durationMs, ...early } = first.results;
-    expect(storeOf(JSON.stringify({ folder: 'x', results: early }))).toMatchObject({
+    expect(
+      storeOf(JSON.stringify(runNames.toStored({ folder: 'x', results: early }))),
+    ).toMatchObject({
       runs: [{ folder: 'x' }],
       damage: [],
     });

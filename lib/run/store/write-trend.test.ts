@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { runNames } from '../../core/stored-names.ts';
 import { literalRun } from '../../report/trend/testing/literal-run.ts';
 import { addToTrend } from './write-trend.ts';
 
@@ -17,7 +18,7 @@ afterEach(() => rmSync(reports, { recursive: true }));
 function end(atHours: number): string {
   const { folder, results } = literalRun({ atHours });
   mkdirSync(join(reports, folder));
-  writeFileSync(join(reports, folder, 'results.json'), JSON.stringify(results));
+  writeFileSync(join(reports, folder, 'results.json'), JSON.stringify(runNames.toStored(results)));
   return join(reports, folder);
 }
 

@@ -61,8 +61,9 @@ export const KEYSTONE_TIMEOUT_MS = 5_000;
 export const cautiousRate = { ratePerSecond: 20, clients: 4 } satisfies LoadOptions;
 
 /** The operations of a workload, and the system that it targets by default. */
-export interface Load extends Pick<Workload, 'vocabulary' | 'settings' | 'operation'> {
+export interface Load extends Pick<Workload, 'settings' | 'operation'> {
   readonly on: string;
+  readonly dataModel: string;
 }
 
 /**
@@ -70,9 +71,9 @@ export interface Load extends Pick<Workload, 'vocabulary' | 'settings' | 'operat
  * recovery times, and two clients for each of three nodes.
  */
 export function load(
-  { on: usually, ...asked }: Load,
+  { on: usually, dataModel, ...asked }: Load,
   {
-    name = asked.dataModel,
+    name = dataModel,
     on = usually,
     ratePerSecond = 100,
     closedLoop = false,
@@ -82,5 +83,14 @@ export function load(
   }: LoadOptions,
 ): Workload {
   const rate = { ratePerSecond, ...(closedLoop && { closedLoop }) };
-  return { ...asked, name, system: on, ...rate, lanes: clients, deadlineMs, timeoutMs };
+  return {
+    vocabulary: dataModel,
+    ...asked,
+    name,
+    system: on,
+    ...rate,
+    lanes: clients,
+    deadlineMs,
+    timeoutMs,
+  };
 }

@@ -8,11 +8,11 @@ import {
   nothingLost,
   objects,
   restart,
-  runScenario,
   service,
   swift,
 } from '../../index.ts';
 import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { runScenario } from '../../run/run-scenario.ts';
 
 test('objects that are on the disk of a node, but that its server cannot find, are lost', async () => {
   const server = service('object-server', named('swift-2'));

@@ -1,5 +1,7 @@
+import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { cutIn, linkWords } from '../../../core/history/links.ts';
 import { UNTIL_HEALED_MS } from '../../../core/model/fault.ts';
+import { daemonNames } from '../../../core/stored-names.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { DaemonResponse } from '../../../features/by-hand/daemon/protocol.ts';
 
@@ -7,7 +9,7 @@ type Injection = DaemonResponse<'fault'>;
 
 /** The lines that describe an injected fault and its verification. */
 export function faultLines(injection: Injection): readonly string[] {
-  const { number, fault, whom, lastsMs, note, proofs } = injection;
+  const { number, fault, whom, lastsMs, note, proofs } = daemonNames.fromStored(injection);
   const cut = fault === 'partition' ? cutIn(proofs) : [];
   const until =
     lastsMs === 0
@@ -24,10 +26,10 @@ export function faultLines(injection: Injection): readonly string[] {
 
 export const healedLines = ({ number, fault, whom, proofs }: Injection): readonly string[] => [
   `${number}: ${fault === 'partition' ? fault : `${fault} on ${whom}`} is healed`,
-  ...proofs.map(proofLine),
+  ...daemonNames.fromStored(proofs).map(proofLine),
 ];
 
-const proofLine = ({ statement, observed, holds }: Injection['proofs'][number]): string =>
+const proofLine = ({ statement, observed, holds }: Proof): string =>
   holds
     ? `  ✓ ${statement}: ${observed}`
     : `  ? not verified: expected that ${statement}, observed: ${observed}`;

@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { daemonNames } from '../../../core/stored-names.ts';
 import {
   type Cluster,
   clusterGoneError,
@@ -7,6 +8,7 @@ import {
   runningCluster,
 } from '../../../features/by-hand/clusters.ts';
 import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
+import type { DaemonResponse } from '../../../features/by-hand/daemon/protocol.ts';
 import { render } from '../../../report/live/render.ts';
 import type { LiveState } from '../../../report/live/state.ts';
 import { useColour } from '../../terminal/colour.ts';
@@ -43,19 +45,18 @@ export function statusCommand(): Command {
     });
 }
 
-interface ClusterStatus {
-  readonly folder: string;
-  readonly live: LiveState;
-}
+type ClusterStatus = DaemonResponse<'status'>;
 
-/** The daemon's status. The cast is safe because the daemon is of the same release. */
-const stateOf = async (cluster: Cluster): Promise<ClusterStatus> =>
-  (await sendRequest(cluster, { order: 'status' })) as unknown as ClusterStatus;
+const stateOf = (cluster: Cluster): Promise<ClusterStatus> =>
+  sendRequest(cluster, { order: 'status' });
+
+/** The cast is safe because the daemon is of the same release. */
+const liveState = (live: unknown): LiveState => daemonNames.fromStored(live) as LiveState;
 
 function lines({ folder, live }: ClusterStatus): readonly string[] {
   const colour = useColour(process.stdout);
   const columns = (process.stdout.columns ?? WIDTH) - 1;
-  const text = render(live, { columns, rows: Number.MAX_SAFE_INTEGER, colour });
+  const text = render(liveState(live), { columns, rows: Number.MAX_SAFE_INTEGER, colour });
   return [...text, ...(folder === '' ? [] : ['', `recorded in ${folder}`])];
 }
 
@@ -100,7 +101,7 @@ async function watchStatus(cluster: Cluster, json: boolean): Promise<void> {
       else if (screen.isIdle()) {
         const { columns, rows } = screen;
         const sheet = { columns: columns - 1, rows: rows - 1, colour: useColour(process.stdout) };
-        paper.paint(render(state.live, sheet));
+        paper.paint(render(liveState(state.live), sheet));
       }
       await monotonicClock.sleep(EVERY_MS, stopping.signal).catch(() => 'stopped by Ctrl-C');
     }

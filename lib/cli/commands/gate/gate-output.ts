@@ -1,5 +1,6 @@
 import { relative, resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
+import { gateNames } from '../../../core/stored-names.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import {
   type CompareOptions,
@@ -154,7 +155,11 @@ export function printPreview(outlook: GatePreview, { format, dryRun }: Candidate
   const text = previewReport(outlook, { colour: useColour(process.stdout) });
   if (dryRun === true && format === 'json') {
     console.log(
-      JSON.stringify({ ...outlook, expectedMs: expectedMs(outlook.plan) }, infinityAsNever, 2),
+      JSON.stringify(
+        { ...gateNames.toStored(outlook), expectedMs: expectedMs(outlook.plan) },
+        infinityAsNever,
+        2,
+      ),
     );
   } else if (dryRun === true || format === 'console') console.log(text);
   else console.error(text);

@@ -11,6 +11,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { runNames } from '../../../core/stored-names.ts';
 import { type LiteralRun, literalRun } from '../../../report/trend/testing/literal-run.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 
@@ -27,7 +28,10 @@ const trend = (...args: readonly string[]) => runInProcess(['trend', ...args], {
 function leave(run: LiteralRun): string {
   const { folder, results } = literalRun(run);
   mkdirSync(join(home, 'reports', folder), { recursive: true });
-  writeFileSync(join(home, 'reports', folder, 'results.json'), JSON.stringify(results));
+  writeFileSync(
+    join(home, 'reports', folder, 'results.json'),
+    JSON.stringify(runNames.toStored(results)),
+  );
   writeFileSync(join(home, 'reports', folder, 'report.html'), '<p>a run</p>');
   return folder;
 }

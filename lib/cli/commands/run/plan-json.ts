@@ -1,10 +1,11 @@
+import { planNames } from '../../../core/stored-names.ts';
 import { estimateOf, type RunPlan } from '../../../run/plan-run.ts';
 
 /** A plan as JSON; docs/scenarios.md lists its fields. An unlimited time is null. */
 export function planJson(plan: RunPlan): object {
   const { header, faults, memoryMiB, host, spans, refused, warnings } = plan;
   const { scenario, title, seed, topology, workloads, expect, replay } = header;
-  return {
+  return planNames.toStored({
     format: 'blackstart-plan',
     version: 1,
     scenario,
@@ -35,5 +36,5 @@ export function planJson(plan: RunPlan): object {
     replay,
     ...(warnings.length > 0 && { warnings }),
     ...(refused === undefined ? {} : { refused: refused.message }),
-  };
+  });
 }

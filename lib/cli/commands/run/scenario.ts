@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { savedScenarioNames } from '../../../core/stored-names.ts';
 import { saveScenario } from '../../../features/by-hand/save-scenario.ts';
 import { namedScenarios } from '../../../run/selection/from-arguments.ts';
 import { documentOf } from '../../../scenario/files/document-of.ts';
@@ -49,7 +50,7 @@ function saveCommand(): Command {
     .action(async (name: string, { from, title, json }: SaveFlags) => {
       const saved = await saveScenario({ name, title, from, env: process.env });
       if (json === true) {
-        console.log(JSON.stringify(saved));
+        console.log(JSON.stringify(savedScenarioNames.toStored(saved)));
         return;
       }
       const { file, faultCount, options } = saved;

@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import { silent } from '../../../core/async/progress.ts';
+import { hostNames } from '../../../core/stored-names.ts';
 import { cleanUpDead } from '../../../features/by-hand/clean-up-dead.ts';
 import { findLeftovers } from '../../../platforms/docker/cleanup/leftovers.ts';
 import { removeAbandonedBases } from '../../../platforms/docker/images/local-base.ts';
@@ -27,7 +28,7 @@ export function cleanCommand(exit: (code: number) => void): Command {
       const left = await findLeftovers(docker);
       exit(allHealed(healed) ? 0 : ERROR);
       if (json === true) {
-        console.log(JSON.stringify({ healed, removed, left }, null, 2));
+        console.log(JSON.stringify(hostNames.toStored({ healed, removed, left }), null, 2));
         return;
       }
       for (const line of healedProjectLines(healed)) console.log(line);

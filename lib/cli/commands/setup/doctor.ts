@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import type Docker from 'dockerode';
 import { capabilities } from '../../../core/cluster/capability.ts';
+import { hostNames } from '../../../core/stored-names.ts';
 import { measureHost } from '../../../platforms/docker/host/capacity.ts';
 import { findBaseImage } from '../../../platforms/docker/images/base-image.ts';
 import { imageTag } from '../../../platforms/docker/images/build.ts';
@@ -36,7 +37,7 @@ export function doctorCommand(exit: (code: number) => void): Command {
       ];
       const lacking = checks.filter(({ status }) => status === 'missing');
       exit(lacking.length > 0 ? 3 : 0);
-      if (json === true) console.log(JSON.stringify({ checks }, null, 2));
+      if (json === true) console.log(JSON.stringify(hostNames.toStored({ checks }), null, 2));
       else print(checks, lacking.length);
     });
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Current } from '../../stored-names.ts';
 import { stepResultSchema } from '../step-result.ts';
 import { assertionSchema } from './assertion.ts';
 import { scheduled } from './header.ts';
@@ -110,4 +111,4 @@ export const fence = z.object({
   proofs: z.array(proof),
 });
 
-export type Proof = z.infer<typeof proof>;
+export type Proof = Current<z.infer<typeof proof>>;

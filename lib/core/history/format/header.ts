@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Current } from '../../stored-names.ts';
 import { predictedSchema } from '../outage-records.ts';
 import { storedCommand } from '../stored-command.ts';
 import { assertionSchema } from './assertion.ts';
@@ -125,5 +126,5 @@ export const headerSchema = z.object({
     .describe('Recovery times predicted from that configuration, if a formula is known.'),
 });
 
-export type Header = z.infer<typeof headerSchema>;
+export type Header = Current<z.infer<typeof headerSchema>>;
 export type WorkloadFacts = z.infer<typeof workload>;

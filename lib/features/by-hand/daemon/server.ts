@@ -5,6 +5,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Progress } from '../../../core/async/progress.ts';
 import { withWaits } from '../../../core/async/waits.ts';
 import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { daemonNames } from '../../../core/stored-names.ts';
 import { type DaemonRequest, type Reply, requestSchema } from './protocol.ts';
 
 /** Executes a request. The result must be serialisable as JSON. */
@@ -52,7 +53,7 @@ async function answer(socket: Socket, obey: RequestHandler): Promise<void> {
       say(detail ? { progress, detail } : { progress }),
     );
     const done = await obey(parseRequest(line), repeated.progress);
-    say({ done: JSON.parse(JSON.stringify(done ?? null)) });
+    say({ done: JSON.parse(JSON.stringify(daemonNames.toStored(done ?? null))) });
   } catch (error) {
     const [code, hint] =
       error instanceof HarnessError

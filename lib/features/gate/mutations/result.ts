@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { Current } from '../../../core/stored-names.ts';
 
 /** The gate's result for one mutation: one line of the results file. Times are in ms. */
 export const mutationResultSchema = z.strictObject({
@@ -26,4 +27,4 @@ export const mutationResultSchema = z.strictObject({
   machine: z.string(),
 });
 
-export type MutationResult = z.output<typeof mutationResultSchema>;
+export type MutationResult = Current<z.output<typeof mutationResultSchema>>;

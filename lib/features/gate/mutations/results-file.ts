@@ -1,6 +1,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { mutationNames } from '../../../core/stored-names.ts';
 import { type MutationResult, mutationResultSchema } from './result.ts';
 
 /** The stored results, one line for each gate, oldest first. Empty if the file does not exist. */
@@ -10,7 +11,7 @@ export function readResults(path: string): readonly MutationResult[] {
   return lines.flatMap((line, index) => {
     if (line.trim() === '') return [];
     const checked = mutationResultSchema.safeParse(dataOf(line));
-    if (checked.success) return [checked.data];
+    if (checked.success) return [mutationNames.fromStored(checked.data)];
     // The last line may be incomplete if a process was killed while writing it.
     if (index === lines.length - 1) return [];
     throw new UsageError(`${path} line ${index + 1}: expected the result of a mutation`, {
@@ -23,7 +24,7 @@ export function readResults(path: string): readonly MutationResult[] {
 export function addResult(path: string, result: MutationResult): void {
   mkdirSync(dirname(path), { recursive: true });
   dropTornLine(path);
-  appendFileSync(path, `${JSON.stringify(result)}\n`);
+  appendFileSync(path, `${JSON.stringify(mutationNames.toStored(result))}\n`);
 }
 
 /** Removes an incomplete last line, which would otherwise be joined with the next result. */

@@ -1,3 +1,4 @@
+import { gateNames } from '../../../core/stored-names.ts';
 import type { Span } from '../../../judge/statistics/sample.ts';
 import type { Arm } from '../diff/arms.ts';
 import { expectedMs } from '../plan/expected-time.ts';
@@ -24,7 +25,7 @@ export const gateExitCodes: Readonly<Record<GateVerdict, number>> = {
 /** A gate's report as JSON. Times are in ms. An unbounded end is null, never a number. */
 export function gateJson(report: GateReport) {
   const { judgement, plan, trials } = report;
-  return {
+  return gateNames.toStored({
     format: 'blackstart-gate',
     version: GATE_VERSION,
     gate: report.id,
@@ -83,7 +84,7 @@ export function gateJson(report: GateReport) {
       heldUp: trial.heldUp ?? null,
     })),
     again: report.again,
-  };
+  });
 }
 
 function predictionValue(time: PredictedTime) {

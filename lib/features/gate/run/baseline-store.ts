@@ -4,6 +4,7 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Header } from '../../../core/history/format/header.ts';
+import { gateNames } from '../../../core/stored-names.ts';
 import { replaceFile } from '../../../run/store/replace-file.ts';
 import type { Sample } from '../verdict/outcome.ts';
 
@@ -24,11 +25,13 @@ export function baselineStore(folder: string): BaselineStore {
       const modifiedMs = statSync(pathOf(setUp), { throwIfNoEntry: false })?.mtimeMs ?? 0;
       if (monotonicClock.wallTime() - modifiedMs > WEEK_MS) return [];
       const [digest, json = ''] = readFileSync(pathOf(setUp), 'utf8').split('\n');
-      return digest === JSON.stringify(digestOf(json)) ? JSON.parse(json) : [];
+      return digest === JSON.stringify(digestOf(json))
+        ? gateNames.fromStored(JSON.parse(json))
+        : [];
     },
     write: (setUp, samples) => {
       if (samples.length === 0) return rmSync(pathOf(setUp), { force: true });
-      const json = JSON.stringify(samples);
+      const json = JSON.stringify(gateNames.toStored(samples));
       mkdirSync(folder, { recursive: true });
       replaceFile(pathOf(setUp), `${JSON.stringify(digestOf(json))}\n${json}\n`);
     },

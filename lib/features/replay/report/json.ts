@@ -1,3 +1,4 @@
+import { runNames } from '../../../core/stored-names.ts';
 import type { ReplayReport } from './console.ts';
 
 /** A replay as JSON; docs/explore.md lists its fields. */
@@ -13,6 +14,6 @@ export const replayJson = (report: ReplayReport): object => {
       was: was ?? null,
       is: today ?? null,
     })),
-    comparison: comparison ?? null,
+    comparison: runNames.toStored(comparison ?? null),
   };
 };

@@ -1,3 +1,4 @@
+import { sweepNames } from '../../../core/stored-names.ts';
 import type { SweepPlan } from '../plan.ts';
 import { describeCurve } from './format.ts';
 import type { SweepReport } from './report.ts';
@@ -5,7 +6,7 @@ import type { SweepReport } from './report.ts';
 export const planJson = ({ runs, timer, ...plan }: SweepPlan): object => ({
   format: 'blackstart-sweep',
   version: 1,
-  ...plan,
+  ...sweepNames.toStored(plan),
   timer: { ...timer, name: timer.name ?? null, tick: timer.tick ?? null },
   planned: runs.map(({ afterMs, seed }) => ({ afterMs, seed })),
 });

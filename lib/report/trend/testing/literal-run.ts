@@ -1,3 +1,4 @@
+import { runNames } from '../../../core/stored-names.ts';
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import { type StoredRun, storedRunSchema } from '../stored-run.ts';
 
@@ -42,7 +43,7 @@ export function literalRun({
   const held = verdict === 'pass' || verdict === 'fail' ? verdict : 'unknown';
   return storedRunSchema.parse({
     folder: `${run}-${scenario}`,
-    results: {
+    results: runNames.toStored({
       format: 'blackstart-results',
       version: 1,
       run,
@@ -64,7 +65,7 @@ export function literalRun({
       ],
       replay: `blackstart run ${scenario} --seed ${seed}`,
       versions,
-    },
+    }),
   });
 }
 

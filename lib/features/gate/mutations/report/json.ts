@@ -1,3 +1,4 @@
+import { mutationNames } from '../../../../core/stored-names.ts';
 import type { MutationTable } from '../table.ts';
 
 /** The version of this JSON format. Increase it if a field is removed or changes its meaning. */
@@ -23,7 +24,7 @@ export const mutationsJson = ({ rows, harmful, harmless }: MutationTable) => ({
     scenarios: mutation.scenarios,
     caughtBy: mutation.effect === 'harmful' ? mutation.caughtBy : null,
     outcome,
-    result: result ?? null,
+    result: mutationNames.toStored(result ?? null),
   })),
 });
 

@@ -1,0 +1,66 @@
+// The exported functions that return or take a report. They convert it from and to its public form.
+import type { Header } from '../core/history/format/header.ts';
+import { type StoredEvent, toStoredEvent } from '../core/history/history.ts';
+import type { Scenario } from '../core/model/scenario.ts';
+import { runNames, type Stored } from '../core/stored-names.ts';
+import {
+  type AnyReport,
+  fromPublicReport,
+  type PublicReport,
+  toPublicReport,
+} from '../core/verdict/public-report.ts';
+import * as slowHost from '../core/verdict/slow-host.ts';
+import * as trials from '../judge/statistics/judge-trials.ts';
+import * as terminal from '../report/console/run.ts';
+import * as run from './run-scenario.ts';
+import * as store from './store/judge-file.ts';
+
+export interface RunOptions extends Omit<run.RunOptions, 'watch'> {
+  /** Gets the header, and then each event as it is recorded. */
+  readonly watch?: ((header: Stored<Header>) => { record(event: StoredEvent): void }) | undefined;
+}
+
+export interface RunResult extends Omit<run.RunResult, 'report'> {
+  readonly report: PublicReport;
+}
+
+/**
+ * Runs a scenario on real containers. Rejects only if no run could start: any later problem gives a
+ * report with the verdict `error` or `skipped`.
+ */
+export async function runScenario(
+  scenario: Scenario,
+  { watch, ...options }: RunOptions = {},
+): Promise<RunResult> {
+  const result = await run.runScenario(scenario, {
+    ...options,
+    watch:
+      watch &&
+      ((header) => {
+        const recorder = watch(runNames.toStored(header));
+        return { record: (event) => recorder.record(toStoredEvent(event)) };
+      }),
+  });
+  return { ...result, report: toPublicReport(result.report) };
+}
+
+/**
+ * Judges a run's `history.jsonl` with the current measures. It needs no containers.
+ *
+ * @throws UsageError if there is no history to read. A damaged one gives an inconclusive report.
+ */
+export const judgeFile = async (path: string): Promise<PublicReport> =>
+  toPublicReport(await store.judgeFile(path));
+
+/** A run as text for the terminal. */
+export const consoleReport = (report: AnyReport, options: terminal.ConsoleOptions): string =>
+  terminal.consoleReport(fromPublicReport(report), options);
+
+/** The worst of the runs' own verdicts and the verdicts on their rate assertions. */
+export const judgeTrials = (
+  reports: readonly AnyReport<'history' | 'verdict'>[],
+): trials.TrialsVerdict => trials.judgeTrials(reports.map((report) => fromPublicReport(report)));
+
+/** Why a run did not pass, or did not fail by the measures `mustFail`, if a slow host is the only cause. */
+export const heldUpByHost = (report: AnyReport, mustFail?: readonly string[]): string | undefined =>
+  slowHost.heldUpByHost(fromPublicReport(report), mustFail);
