@@ -23,7 +23,6 @@ describe('jepsen.tests.bank', () => {
     expect(checkBank(bank([read(1, 10, 10, 10), read(2, 30, 0, 0)]))).toEqual({
       verdict: 'valid',
       findings: [],
-      finalTotals: [{ id: 90, machine: 'galera-0', total: 30 }],
       answered: 3,
       explanation: 'No errors in 3 reads.',
     });
@@ -44,8 +43,6 @@ describe('jepsen.tests.bank', () => {
             { id: 5, settledAt: 500, machine: 'galera-2', total: 25, offBy: -5 },
             { id: 2, settledAt: 2_000, machine: 'galera-2', total: 35, offBy: 5 },
           ],
-          firstAt: 500,
-          lastAt: 2_000,
           explanation:
             'The total was not 30 (from 25 to 35) in 2 of 4 reads: ' +
             'first at 500 ms (read 5 on galera-2: 25, 5 too low), ' +
@@ -67,8 +64,6 @@ describe('jepsen.tests.bank', () => {
             overdrawn: [{ account: 1, balance: -5 }],
           },
         ],
-        firstAt: 1_000,
-        lastAt: 1_000,
         explanation:
           'A balance was negative in 1 of 2 reads: at 1.00 s (read 1 on galera-1: account 1 at -5).',
       },
@@ -114,20 +109,16 @@ describe('jepsen.tests.bank', () => {
 describe('final reads', () => {
   const silent: BankRead = { id: 91, settledAt: 91_000, machine: 'galera-1', balances: undefined };
 
-  test('the total of each node is reported', () => {
+  test('a node with a wrong total is named', () => {
     const finalReads = [read(91, 9, 10, 10), read(90, 10, 10, 10)];
-    const { verdict, finalTotals } = checkBank(bank([], { finalReads }));
+    const { verdict, findings } = checkBank(bank([], { finalReads }));
     expect(verdict).toBe('invalid');
-    expect(finalTotals).toEqual([
-      { id: 90, machine: 'galera-0', total: 30 },
-      { id: 91, machine: 'galera-1', total: 29 },
-    ]);
+    expect(findings).toMatchObject([{ reads: [{ id: 91, machine: 'galera-1', total: 29 }] }]);
   });
 
   test('a node without a final read is named, and the verdict is unknown', () => {
     const result = checkBank(bank([], { finalReads: [read(90, 10, 10, 10), silent] }));
     expect(result.verdict).toBe('unknown');
-    expect(result.finalTotals[1]).toEqual({ id: 91, machine: 'galera-1' });
     expect(result.explanation).toBe('No errors in 1 reads. No final read of galera-1.');
   });
 

@@ -29,9 +29,6 @@ interface Finding<Kind extends string, Detail> {
   readonly kind: Kind;
   /** Every read that shows this error, in time order. Their ids are the evidence. */
   readonly reads: readonly InvalidRead<Detail>[];
-  /** The times of the first and the last read that show this error, in ms. */
-  readonly firstAt: number;
-  readonly lastAt: number;
   readonly explanation: string;
 }
 
@@ -46,23 +43,11 @@ export type WrongAccounts = Finding<
 >;
 export type BankFinding = WrongTotal | NegativeBalance | WrongAccounts;
 
-/**
- * A node's final total. `total` is absent if the node did not respond or returned the wrong
- * accounts.
- */
-export interface FinalTotal {
-  readonly id: number;
-  readonly machine?: string;
-  readonly total?: number;
-}
-
 export interface BankResult {
   /** `unknown`: no read shows an error, but a node's final read is missing. */
   readonly verdict: 'valid' | 'invalid' | 'unknown';
   /** At most one finding of each kind. */
   readonly findings: readonly BankFinding[];
-  /** In time order. */
-  readonly finalTotals: readonly FinalTotal[];
   /** The number of reads that got a response, including final reads. */
   readonly answered: number;
   readonly explanation: string;
@@ -91,7 +76,6 @@ export function checkBank(history: BankHistory): BankResult {
   return {
     verdict: findings.length > 0 ? 'invalid' : isSettled ? 'valid' : 'unknown',
     findings,
-    finalTotals: finals.map((read) => finalTotal(history, read)),
     answered: answers.length,
     explanation: [
       ...findings.map(({ explanation }) => explanation),
@@ -189,8 +173,6 @@ function finding<Kind extends string, Detail>(
   return {
     kind,
     reads,
-    firstAt: first.settledAt,
-    lastAt: last.settledAt,
     explanation: `${shown} in ${reads.length} of ${length} reads: ${times}.`,
   };
 }
@@ -203,12 +185,6 @@ function totalOf({ accounts }: BankHistory, { balances }: BankRead): number | un
   if (balances?.length !== accounts) return undefined;
   const known = balances.filter((balance) => Number.isFinite(balance));
   return known.length === accounts ? known.reduce((sum, one) => sum + one, 0) : undefined;
-}
-
-function finalTotal(history: BankHistory, read: BankRead): FinalTotal {
-  const { settledAt: _, ...place } = readReference(read);
-  const total = totalOf(history, read);
-  return total === undefined ? place : { ...place, total };
 }
 
 function describeMissingReads(unread: readonly BankRead[]): string {

@@ -11,7 +11,7 @@ const request = (id: number, changes: Partial<Request> = {}): Request => ({
   ...changes,
 });
 
-test('every request is counted by its recorded outcome, backend and status', () => {
+test('every request is counted by its recorded outcome and backend', () => {
   const requests = [
     request(3, { outcome: 'open', settledAt: Number.POSITIVE_INFINITY }),
     request(0, { backend: 'web-1', status: 200, expectedBackends: ['web-1', 'web-2'] }),
@@ -20,9 +20,6 @@ test('every request is counted by its recorded outcome, backend and status', () 
     request(4, { backend: 'web-1', status: 500 }),
   ];
   expect(checkRequests({ requests })).toEqual({
-    attempted: 5,
-    succeeded: 3,
-    failed: { count: 1, examples: [{ id: 2, clientIndex: 0, due: 200, status: 503 }] },
     indeterminate: { count: 1, examples: [{ id: 3, clientIndex: 0, due: 300 }] },
     misrouted: {
       count: 1,
@@ -41,11 +38,6 @@ test('every request is counted by its recorded outcome, backend and status', () 
       { backend: 'web-1', count: 2 },
       { backend: 'web-3', count: 1 },
     ],
-    byStatus: [
-      { status: 200, count: 2 },
-      { status: 500, count: 1 },
-      { status: 503, count: 1 },
-    ],
   });
 });
 
@@ -63,7 +55,7 @@ test.each<[string, Partial<Request>, number]>([
   expect(checkRequests({ requests: [request(1, changes)] }).misrouted.count).toBe(count);
 });
 
-test('every request has exactly one outcome, in any input order', () => {
+test('the result is the same in any input order', () => {
   const any = fc.record({
     outcome: fc.constantFrom('ok', 'fail', 'info', 'open'),
     backend: fc.constantFrom('a', 'b'),
@@ -78,8 +70,6 @@ test('every request has exactly one outcome, in any input order', () => {
   fc.assert(
     fc.property(pair, ([requests, other]) => {
       const found = checkRequests({ requests });
-      const { attempted, succeeded, failed, indeterminate } = found;
-      expect(attempted).toBe(succeeded + failed.count + indeterminate.count);
       expect(checkRequests({ requests: other })).toEqual(found);
     }),
   );

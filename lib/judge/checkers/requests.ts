@@ -26,11 +26,6 @@ export interface MisroutedRequest extends FailedRequest {
 }
 
 export interface RequestsResult {
-  readonly attempted: number;
-  /** Requests with the outcome `ok`, whatever their status. */
-  readonly succeeded: number;
-  /** Requests that definitely failed, in order of due time. */
-  readonly failed: Counted<FailedRequest>;
   /** Requests with an unknown outcome. They count neither as served nor as failed. */
   readonly indeterminate: Counted<FailedRequest>;
   /**
@@ -39,12 +34,10 @@ export interface RequestsResult {
   readonly misrouted: Counted<MisroutedRequest>;
   /** Request counts per backend, sorted by name. Responses that name no backend are not counted. */
   readonly byBackend: readonly { readonly backend: string; readonly count: number }[];
-  /** Request counts per status, ascending. Requests without a status are not counted. */
-  readonly byStatus: readonly { readonly status: number; readonly count: number }[];
 }
 
 /**
- * Counts requests by outcome. It uses only recorded facts: it never derives an outcome from a
+ * Finds misrouted requests. It uses only recorded facts: it never derives an outcome from a
  * status, or a backend from a client. A request with an unknown outcome never counts as misrouted.
  */
 export function checkRequests({
@@ -53,21 +46,13 @@ export function checkRequests({
   readonly requests: readonly Request[];
 }): RequestsResult {
   const ordered = requests.toSorted((one, other) => one.due - other.due || one.id - other.id);
-  const succeeded = ordered.filter(({ outcome }) => outcome === 'ok');
-  const failed = ordered.filter(({ outcome }) => outcome === 'fail');
   const open = ordered.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'fail');
   return {
-    attempted: requests.length,
-    succeeded: succeeded.length,
-    failed: counted(failed.map(reference)),
     indeterminate: counted(open.map(reference)),
     misrouted: counted(ordered.flatMap(misrouted)),
-    byBackend: tally(ordered, ({ backend }) => backend)
-      .map(([backend, count]) => ({ backend, count }))
+    byBackend: [...Map.groupBy(ordered, ({ backend }) => backend)]
+      .flatMap(([backend, { length }]) => (backend === undefined ? [] : { backend, count: length }))
       .sort((one, other) => (one.backend < other.backend ? -1 : 1)),
-    byStatus: tally(ordered, ({ status }) => status)
-      .map(([status, count]) => ({ status, count }))
-      .sort((one, other) => one.status - other.status),
   };
 }
 
@@ -81,16 +66,4 @@ function misrouted(request: Request): readonly MisroutedRequest[] {
   if (backend === undefined || expectedBackends === undefined) return [];
   if (expectedBackends.includes(backend)) return [];
   return [{ ...reference(request), backend, expectedBackends }];
-}
-
-function tally<Key>(
-  requests: readonly Request[],
-  keyOf: (request: Request) => Key | undefined,
-): readonly (readonly [Key, number])[] {
-  const counts = new Map<Key, number>();
-  for (const request of requests) {
-    const key = keyOf(request);
-    if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + 1);
-  }
-  return [...counts];
 }

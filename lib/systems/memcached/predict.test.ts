@@ -13,15 +13,10 @@ test('a client that retries twice fails four times, and waits twice', () => {
 
 test('a client that does not retry fails once', () => {
   const predicted = predictMemcachedLoss(pool, { host: 'silent', askedEveryMs: 0 });
-  expect(predicted).toMatchObject({ minMs: 1_000, maxMs: 1_000, againMs: 1_000 });
+  expect(predicted).toMatchObject({ minMs: 1_000, maxMs: 1_000 });
 });
 
 test('each failure, and the recovery, waits for the next request to that host', () => {
   const predicted = predictMemcachedLoss(hashClient, { host: 'refuses', askedEveryMs: 500 });
   expect(predicted).toMatchObject({ minMs: 2_000, maxMs: 4_500 });
-});
-
-test('retrying a host that is still down costs three failures and one wait', () => {
-  const predicted = predictMemcachedLoss(hashClient, { host: 'silent', askedEveryMs: 100 });
-  expect(predicted.againMs).toBe(3 * 1_100 + 1_000);
 });

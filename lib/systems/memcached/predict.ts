@@ -20,15 +20,6 @@ export interface MemcachedLoss {
   readonly askedEveryMs: number;
 }
 
-/** The predicted outage, and the cost of later retries. */
-export interface MemcachedPrediction extends Prediction {
-  /**
-   * The extra outage from each later retry of a host that is still down. That happens every one to
-   * two times `deadTimeoutMs`.
-   */
-  readonly againMs: number;
-}
-
 /**
  * Predicts how long the keys of a lost host have no cache: until every client has removed the host.
  * A client fails once, and again after each `retryTimeoutMs`. If it retries at all, it then fails
@@ -38,7 +29,7 @@ export interface MemcachedPrediction extends Prediction {
 export function predictMemcachedLoss(
   { retryAttempts, retryTimeoutMs, socketTimeoutMs }: MemcachedClientFacts,
   { host, askedEveryMs }: MemcachedLoss,
-): MemcachedPrediction {
+): Prediction {
   const failures = retryAttempts === 0 ? 1 : retryAttempts + 2;
   const failureMs = host === 'silent' ? socketTimeoutMs : 0;
   const waitsMs = retryAttempts * retryTimeoutMs;
@@ -67,10 +58,5 @@ export function predictMemcachedLoss(
     minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
     maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
     parts,
-    againMs: againMs(retryAttempts, retryTimeoutMs, askedEveryMs + failureMs),
   };
 }
-
-/** Earlier failures are still counted, which saves one wait. */
-const againMs = (retryAttempts: number, retryTimeoutMs: number, failureMs: number): number =>
-  (retryAttempts + 1) * failureMs + Math.max(0, retryAttempts - 1) * retryTimeoutMs;

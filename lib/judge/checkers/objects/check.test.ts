@@ -1,13 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { checkObjects } from './check.ts';
-import type {
-  FinalObjectRead,
-  ObjectRead,
-  ObjectsHistory,
-  ObjectsResult,
-  ObjectWrite,
-} from './types.ts';
+import { type Judged, judgeObjects } from './check.ts';
+import type { FinalObjectRead, ObjectRead, ObjectsHistory, ObjectWrite } from './types.ts';
 
 /** Version n of object o: invoked at 100 n ms and completed 50 ms later. Its checksum is `vn`. */
 const write = (version: number, changes: Partial<ObjectWrite> = {}): ObjectWrite => ({
@@ -40,53 +34,42 @@ const finalRead = (
 ): FinalObjectRead => ({ machine, pass, name: 'o', checksum, evidence: machine.charCodeAt(0) });
 
 const check = (history: Partial<ObjectsHistory>) =>
-  checkObjects({ writes: [write(1), write(2)], reads: [], finalReads: [], ...history });
+  judgeObjects({ writes: [write(1), write(2)], reads: [], finalReads: [], ...history });
 
-function anomalies({ attempted, acknowledged, ...found }: ObjectsResult) {
-  return Object.entries(found).flatMap(([name, { count }]) => (count > 0 ? [name] : []));
-}
+const KINDS = ['corrupt', 'phantom', 'staleFor', 'deletedBy', 'invertedBy'] as const;
+
+const anomalies = (found: readonly Judged[]) =>
+  KINDS.filter((kind) => found.some((one) => one[kind]));
 
 const seen = (machine: string) => ({ machine, pass: 'live', evidence: machine.charCodeAt(0) });
-const [v1, v2] = [
-  { id: 1, version: 1 },
-  { id: 2, version: 2 },
-];
+const [v1, v2] = [{ write: { id: 1 } }, { write: { id: 2 } }];
 
 test('reads of the newest version have no findings', () => {
   const reads = [read(50, undefined), read(160, 'v1'), read(260, 'v2')];
-  expect(check({ reads, finalReads: [finalRead('a', 'v2')] })).toEqual({
-    attempted: 1,
-    acknowledged: 1,
-    lost: { count: 0, examples: [], everywhere: 0 },
-    reverted: { count: 0, examples: [] },
-    corrupt: { count: 0, examples: [] },
-    phantoms: { count: 0, examples: [] },
-    stale: { count: 0, examples: [] },
-    resurrected: { count: 0, examples: [] },
-    vanished: { count: 0, examples: [] },
-  });
+  const found = check({ reads, finalReads: [finalRead('a', 'v2')] });
+  expect(found).toHaveLength(4);
+  expect(anomalies(found)).toEqual([]);
 });
 
 describe('final reads', () => {
   test('lost: acknowledged, absent from one machine', () => {
     const found = check({ finalReads: [finalRead('a', 'v2'), finalRead('b', undefined)] });
-    expect(anomalies(found)).toEqual(['lost']);
-    expect(found.lost).toEqual({
-      count: 1,
-      everywhere: 0,
-      examples: [{ name: 'o', seen: seen('b'), held: undefined, newest: v2 }],
-    });
+    expect(anomalies(found)).toEqual(['staleFor']);
+    expect(found).toMatchObject([
+      { staleFor: undefined },
+      { read: { seen: seen('b') }, staleFor: v2 },
+    ]);
   });
 
   test('lost everywhere: absent from every machine', () => {
     const finalReads = [finalRead('a', undefined), finalRead('b', undefined, 'restarted')];
-    expect(check({ finalReads }).lost).toMatchObject({ count: 1, everywhere: 1 });
+    expect(check({ finalReads })).toMatchObject([{ staleFor: v2 }, { staleFor: v2 }]);
   });
 
   test('reverted: an older version', () => {
     const found = check({ finalReads: [finalRead('a', 'v1')] });
-    expect(anomalies(found)).toEqual(['reverted']);
-    expect(found.reverted.examples).toEqual([{ name: 'o', seen: seen('a'), held: v1, newest: v2 }]);
+    expect(anomalies(found)).toEqual(['staleFor']);
+    expect(found).toMatchObject([{ read: { seen: seen('a') }, held: v1, staleFor: v2 }]);
   });
 
   test.each<[string, readonly ObjectWrite[]]>([
@@ -110,11 +93,9 @@ describe('final reads', () => {
 describe('reads during the run', () => {
   test('corrupt: a checksum that was never written to that object', () => {
     const writes = [write(1), write(2, { name: 'p' })];
-    const { corrupt } = check({ writes, reads: [read(300, 'v2')] });
-    expect(corrupt).toEqual({
-      count: 1,
-      examples: [{ name: 'o', checksum: 'v2', seen: { read: 300 } }],
-    });
+    expect(check({ writes, reads: [read(300, 'v2')] })).toMatchObject([
+      { name: 'o', corrupt: true, read: { seen: { read: 300 } } },
+    ]);
   });
 
   test.each<[string, Partial<ObjectWrite>]>([
@@ -123,20 +104,18 @@ describe('reads during the run', () => {
   ])('phantom: the content of a write that is %s', (kind, changes) => {
     const writes = [write(1), write(2, changes)];
     const found = check({ writes, reads: [read(300, 'v2')] });
-    expect(anomalies(found)).toEqual(['phantoms']);
-    expect(found.phantoms.examples).toMatchObject([{ kind, write: v2 }]);
+    expect(anomalies(found)).toEqual(['phantom']);
+    expect(found).toMatchObject([{ phantom: { kind, ...v2 } }]);
   });
 
   test('stale: a version older than one acknowledged before the read (regular register)', () => {
     const found = check({ reads: [read(300, 'v1')] });
-    expect(anomalies(found)).toEqual(['stale']);
-    expect(found.stale.examples).toEqual([
-      { name: 'o', seen: { read: 300 }, held: v1, newest: v2, stalenessMs: 50 },
-    ]);
+    expect(anomalies(found)).toEqual(['staleFor']);
+    expect(found).toMatchObject([{ held: v1, staleFor: { ...v2, settledAt: 250 } }]);
   });
 
   test('stale: an acknowledged object is absent', () => {
-    expect(anomalies(check({ reads: [read(300, undefined)] }))).toEqual(['stale']);
+    expect(anomalies(check({ reads: [read(300, undefined)] }))).toEqual(['staleFor']);
   });
 
   test('not stale: a read that began before the acknowledgement', () => {
@@ -150,15 +129,15 @@ describe('reads during the run', () => {
 
   test('resurrected: a deleted object reappears', () => {
     const found = check({ writes: [write(1), deletion(2)], reads: [read(300, 'v1')] });
-    expect(anomalies(found)).toEqual(['resurrected']);
-    expect(found.resurrected.examples).toMatchObject([{ kind: 'deleted', held: v1, newest: v2 }]);
+    expect(anomalies(found)).toEqual(['deletedBy']);
+    expect(found).toMatchObject([{ held: v1, deletedBy: v2 }]);
   });
 
   test('resurrected: new-old inversion (atomic register), although the newer write has an unknown outcome', () => {
     const writes = [write(1), write(2, { outcome: 'info' })];
     const found = check({ writes, reads: [read(300, 'v2'), read(400, 'v1')] });
-    expect(anomalies(found)).toEqual(['resurrected']);
-    expect(found.resurrected.examples).toMatchObject([{ kind: 'inverted', seen: { read: 400 } }]);
+    expect(anomalies(found)).toEqual(['invertedBy']);
+    expect(found).toMatchObject([{ invertedBy: undefined }, { invertedBy: v2 }]);
   });
 
   test('no inversion: the earlier read may have seen an older write with the same content', () => {
@@ -169,7 +148,7 @@ describe('reads during the run', () => {
   test('vanished: an unacknowledged object is read, then absent', () => {
     const writes = [write(1, { outcome: 'open' })];
     const found = check({ writes, reads: [read(300, 'v1'), read(400, undefined)] });
-    expect(anomalies(found)).toEqual(['vanished']);
+    expect(anomalies(found)).toEqual(['invertedBy']);
   });
 
   test('no anomaly: concurrent reads of the old and the new version', () => {
@@ -218,7 +197,7 @@ describe('histories of a correct object store', () => {
   test('have no anomaly', () => {
     fc.assert(
       fc.property(correctHistory, (history) => {
-        expect(anomalies(checkObjects(history))).toEqual([]);
+        expect(anomalies(judgeObjects(history))).toEqual([]);
       }),
       { numRuns: 500 },
     );
@@ -244,8 +223,8 @@ describe('histories of a correct object store', () => {
       );
     fc.assert(
       fc.property(pair, ([history, other]) => {
-        expect(checkObjects(other)).toEqual(checkObjects(history));
-        expect(checkObjects(other)).toEqual(checkObjects(other));
+        expect(judgeObjects(other)).toEqual(judgeObjects(history));
+        expect(judgeObjects(other)).toEqual(judgeObjects(other));
       }),
     );
   });
@@ -258,8 +237,8 @@ describe('histories of a correct object store', () => {
       fc.property(correctHistory, (history) => {
         const late = [write(100, { id: 900 }), write(101, { id: 901 })];
         const settled = { ...history, writes: [...history.writes, ...late], finalReads: [] };
-        expect(anomalies(checkObjects(settled))).toEqual([]);
-        const found = checkObjects({ ...settled, ...inject(settled) });
+        expect(anomalies(judgeObjects(settled))).toEqual([]);
+        const found = judgeObjects({ ...settled, ...inject(settled) });
         expect(anomalies(found)).toEqual(names);
       }),
     );
@@ -268,17 +247,17 @@ describe('histories of a correct object store', () => {
   });
 
   test('with one read of an overwritten version: stale', () =>
-    injected(reading('v100'), ['stale']));
+    injected(reading('v100'), ['staleFor']));
   test('with one read of content that was never written: corrupt', () =>
     injected(reading('x'), ['corrupt']));
   test('with a final read of an overwritten version: reverted', () =>
-    injected(() => ({ finalReads: [finalRead('a', 'v100')] }), ['reverted']));
+    injected(() => ({ finalReads: [finalRead('a', 'v100')] }), ['staleFor']));
   test('with an undone deletion: resurrected', () =>
     injected(
       ({ writes, reads }) => ({
         writes: [...writes, deletion(102, { id: 902 })],
         reads: [...reads, read(20_000, 'v101')],
       }),
-      ['resurrected'],
+      ['deletedBy'],
     ));
 });

@@ -1,13 +1,19 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { below, countBits, firstBits, hasBit, indexesOf, lastIndexOf, noBits } from './bits.ts';
+import { type Bits, below, countBits, eachBit, firstBits, noBits } from './bits.ts';
+
+function indexesOf(bits: Bits): readonly number[] {
+  const found: number[] = [];
+  for (const [word, set] of bits.entries()) eachBit(set, word, (index) => found.push(index));
+  return found;
+}
 
 test.each([0, 1, 31, 32, 33, 63, 64, 65])(
   'firstBits(%i) contains exactly the indexes below that number',
   (end) => {
     const bits = firstBits(end, 100);
-    expect([...indexesOf(bits)]).toEqual(Array.from({ length: end }, (_, index) => index));
-    expect([countBits(bits), lastIndexOf(bits)]).toEqual([end, end - 1]);
+    expect(indexesOf(bits)).toEqual(Array.from({ length: end }, (_, index) => index));
+    expect(countBits(bits)).toBe(end);
   },
 );
 
@@ -16,12 +22,8 @@ test('a bit set behaves like a Set', () => {
     fc.property(fc.uniqueArray(fc.nat(199)), (indexes) => {
       const bits = noBits(200);
       for (const index of indexes) bits[index >>> 5] = (bits[index >>> 5] ?? 0) | (1 << index);
-      expect([...indexesOf(bits)]).toEqual(indexes.toSorted((one, other) => one - other));
+      expect(indexesOf(bits)).toEqual(indexes.toSorted((one, other) => one - other));
       expect(countBits(bits)).toBe(indexes.length);
-      expect(lastIndexOf(bits)).toBe(Math.max(-1, ...indexes));
-      for (let index = 0; index < 200; index += 1) {
-        expect(hasBit(bits, index)).toBe(indexes.includes(index));
-      }
     }),
   );
 });

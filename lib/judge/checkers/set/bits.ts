@@ -18,10 +18,6 @@ export function below(end: number, word: number): number {
   return bits >= 32 ? -1 : (1 << bits) - 1;
 }
 
-export function hasBit(bits: Bits, index: number): boolean {
-  return (wordOf(bits, index >>> 5) & (1 << (index & 31))) !== 0;
-}
-
 /** The word at a position, or 0 beyond the end. */
 export function wordOf(bits: Bits, word: number): number {
   return bits[word] ?? 0;
@@ -57,22 +53,4 @@ export function eachBit(bits: number, word: number, visit: (index: number) => vo
 /** The position of the lowest set bit. The word must not be 0. */
 export function lowest(word: number): number {
   return 31 - Math.clz32(word & -word);
-}
-
-/** The indexes in ascending order. */
-export function* indexesOf(bits: Bits): Generator<number> {
-  for (let word = 0; word < bits.length; word += 1) {
-    for (let rest = wordOf(bits, word); rest !== 0; rest &= rest - 1) {
-      yield word * 32 + lowest(rest);
-    }
-  }
-}
-
-/** The largest index, or -1 for an empty set. */
-export function lastIndexOf(bits: Bits): number {
-  for (let word = bits.length - 1; word >= 0; word -= 1) {
-    const rest = wordOf(bits, word);
-    if (rest !== 0) return word * 32 + 31 - Math.clz32(rest);
-  }
-  return -1;
 }

@@ -10,35 +10,26 @@ import { naiveCounts } from './testing/naive-set.ts';
 import type { SetHistory, SetResult } from './types.ts';
 
 /** The numbers of a result, without the examples. */
-function countsOf(result: SetResult) {
-  const { attempted, acknowledged, indeterminate, outcomes, flicker, staleReads, lost } = result;
+function countsOf({ duplicates, flicker, staleReads }: SetResult) {
   return {
-    attempted,
-    acknowledged,
-    indeterminate,
-    outcomes,
-    lost: lost.count,
-    lostEverywhere: lost.everywhere,
-    perRead: lost.perRead.map(({ count }) => count),
-    vanished: result.vanished.count,
-    phantoms: result.phantoms.count,
-    recovered: result.recovered.count,
-    duplicates: result.duplicates.count,
+    duplicates: duplicates.count,
     flicker: flicker.count,
     flickering: flicker.elements,
     stale: staleReads.count,
-    lagging: staleReads.lagging,
+    lagging: staleReads.examples.filter(({ stalenessMs }) => stalenessMs > 0).length,
     missing: staleReads.examples.map(({ missing }) => missing).sort(),
-    divergence: result.divergence.count,
   };
 }
 
-/** The names of the anomalies in a result. */
-function anomalies({ lost, vanished, phantoms, duplicates, flicker, ...rest }: SetResult) {
-  const { staleReads, divergence, outcomes } = rest;
-  const found = { lost, vanished, phantoms, duplicates, flicker, staleReads, divergence };
-  const names = Object.entries(found).filter(([, { count }]) => count > 0);
-  return [...names.map(([name]) => name), ...(outcomes.lost > 0 ? ['outcomes'] : [])];
+/** The names of the anomalies that the checker and the measures find in a history. */
+function anomalies(history: SetHistory) {
+  const measured = measuredHistory(history);
+  return [
+    ...Object.entries(checkSet(history)).filter(([, { count }]) => count > 0),
+    ...Object.entries({ lost: lostWrites, phantoms, divergence }).filter(([, { of }]) =>
+      of(measured).some((one) => one.status === 'known' && one.value > 0),
+    ),
+  ].map(([name]) => name);
 }
 
 const shuffled = <T>(items: readonly T[]) =>
@@ -48,7 +39,7 @@ describe('any history', () => {
   test('gives the same counts as the reference implementation', () => {
     fc.assert(
       fc.property(anyHistory(), (history) => {
-        expect(countsOf(checkSet(history))).toEqual(naiveCounts(history));
+        expect(naiveCounts(history)).toMatchObject(countsOf(checkSet(history)));
       }),
       { numRuns: 500 },
     );
@@ -82,17 +73,17 @@ describe('any history', () => {
     );
   });
 
-  test('agrees with the measures lost-writes, phantoms and divergence', () => {
+  test('gives the reference counts of lost-writes, phantoms and divergence', () => {
     fc.assert(
       fc.property(correctHistory(), fc.nat(), fc.nat(), (history, node, nth) => {
         const holed = withoutIn(history, node % 6, nth);
         const measured = measuredHistory(holed);
-        const found = checkSet({ ...holed, reads: [] });
+        const found = naiveCounts({ ...holed, reads: [] });
         const value = (measure: typeof phantoms) =>
           measure.of(measured).map((one) => ('value' in one ? one.value : Number.NaN));
-        expect(value(lostWrites)).toEqual([found.lost.count]);
-        expect(value(phantoms)).toEqual([found.phantoms.count]);
-        expect(value(divergence)).toEqual([found.divergence.count]);
+        expect(value(lostWrites)).toEqual([found.lost]);
+        expect(value(phantoms)).toEqual([found.phantoms]);
+        expect(value(divergence)).toEqual([found.divergence]);
       }),
       { numRuns: 100 },
     );
@@ -103,8 +94,8 @@ describe('a correct history', () => {
   test('has no anomaly, with or without final reads', () => {
     fc.assert(
       fc.property(correctHistory(), (history) => {
-        expect(anomalies(checkSet(history))).toEqual([]);
-        const during = checkSet({ ...history, finalReads: [] });
+        expect(anomalies(history)).toEqual([]);
+        const during = { ...history, finalReads: [] };
         expect(anomalies(during)).toEqual([]);
       }),
       { numRuns: 300 },
@@ -117,7 +108,7 @@ describe('a correct history', () => {
         const acknowledged = history.adds.filter(({ outcome }) => outcome === 'ok');
         const value = acknowledged[nth % acknowledged.length]?.value;
         fc.pre(value !== undefined);
-        expect(anomalies(checkSet(inject(history, value)))).toEqual(expect.arrayContaining(names));
+        expect(anomalies(inject(history, value))).toEqual(expect.arrayContaining(names));
       }),
       { numRuns: 100 },
     );

@@ -15,12 +15,6 @@ export interface Elements {
   readonly possible: number;
   readonly values: Float64Array;
   /**
-   * Id of the add that determined the element's class. This is the first acknowledged add, if any.
-   */
-  readonly ids: Float64Array;
-  /** The time of the first add that may have happened, in ms. */
-  readonly invokedAt: Float64Array;
-  /**
    * The time of the first acknowledgement, in ms. Ascending below `acknowledged`, meaningless
    * above.
    */
@@ -61,8 +55,6 @@ export function acknowledgedBefore(
 
 function emptyColumns(size: number) {
   return {
-    ids: new Float64Array(size),
-    invokedAt: new Float64Array(size).fill(Number.POSITIVE_INFINITY),
     acknowledgedAt: new Float64Array(size),
     attempts: new Int32Array(size),
   };
@@ -84,10 +76,6 @@ function bySettlement(one: Add, other: Add): number {
 function enter(add: Add, index: ValueIndex, columns: ReturnType<typeof emptyColumns>): void {
   const known = index.indexOf(add.value);
   const element = known < 0 ? index.add(add.value) : known;
-  if (known < 0) {
-    columns.ids[element] = add.id;
-    columns.acknowledgedAt[element] = add.settledAt;
-  }
+  if (known < 0) columns.acknowledgedAt[element] = add.settledAt;
   columns.attempts[element] = (columns.attempts[element] ?? 0) + 1;
-  columns.invokedAt[element] = Math.min(columns.invokedAt[element] ?? 0, add.invokedAt);
 }

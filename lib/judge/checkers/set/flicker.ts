@@ -1,6 +1,5 @@
 import { EXAMPLES, Worst } from '../examples.ts';
 import { type Bits, countBits, eachBit, noBits, wordOf } from './bits.ts';
-import { elementAt } from './counted-bits.ts';
 import type { Elements } from './elements.ts';
 import type { ScannedRead } from './stale-reads.ts';
 import type { Flicker, Read, SetResult } from './types.ts';
@@ -10,7 +9,7 @@ interface Settings {
   /** In order of invocation. */
   readonly reads: readonly Read[];
   /**
-   * The elements that are present at the end. Other elements count as lost or vanished, not as
+   * The elements that are present at the end. Other elements count as lost, not as
    * flicker.
    */
   readonly last: Bits;
@@ -35,7 +34,7 @@ interface Stretch {
  */
 export class Flickers {
   /** Elements that flickered. */
-  readonly flickered: Bits;
+  readonly #flickered: Bits;
   readonly #settings: Settings;
   /** The elements that are currently absent. */
   readonly #open: Bits;
@@ -46,7 +45,7 @@ export class Flickers {
   constructor(settings: Settings) {
     const { size } = settings.elements;
     this.#settings = settings;
-    this.flickered = noBits(size);
+    this.#flickered = noBits(size);
     this.#open = noBits(size);
     this.#since = new Int32Array(size);
   }
@@ -62,7 +61,7 @@ export class Flickers {
       });
       eachBit(open & ~absent, word, (element) => this.#close(element, position));
       this.#open[word] = absent;
-      this.flickered[word] = wordOf(this.flickered, word) | absent;
+      this.#flickered[word] = wordOf(this.#flickered, word) | absent;
     }
   }
 
@@ -76,7 +75,7 @@ export class Flickers {
     return {
       count,
       examples: examples.map((stretch) => this.#describe(stretch)),
-      elements: countBits(this.flickered),
+      elements: countBits(this.#flickered),
     };
   }
 
@@ -94,13 +93,9 @@ export class Flickers {
   #describe({ element, since, end, from, until }: Stretch): Flicker {
     const { elements, reads, seenIn } = this.#settings;
     return {
-      ...elementAt(elements, element),
-      acknowledged: element < elements.acknowledged,
+      value: elements.values[element] ?? Number.NaN,
       seenBy: reads[seenIn[element] ?? 0]?.id ?? Number.NaN,
       absent: reads.slice(since, Math.min(end, since + EXAMPLES)).map(({ id }) => id),
-      absences: end - since,
-      from,
-      until,
       durationMs: until - from,
     };
   }

@@ -1,13 +1,6 @@
 import { type Bits, noBits } from './bits.ts';
 import type { Elements } from './elements.ts';
 
-/** The contents of one read. */
-export interface ReadContents {
-  readonly present: Bits;
-  /** Values that were never sent, with how often the read contained them. */
-  readonly strangers: ReadonlyMap<number, number>;
-}
-
 /** The most copies of a value in any one read, and the position of that read. */
 export interface Multiplicity {
   readonly value: number;
@@ -22,7 +15,8 @@ export class Scanner {
   readonly #repeats: Int32Array;
   readonly #most: Int32Array;
   readonly #mostIn: Int32Array;
-  readonly #strangers = new Map<number, Multiplicity>();
+  /** The values that were never sent. */
+  readonly #neverSent = new Map<number, Multiplicity>();
 
   constructor(elements: Elements) {
     this.#elements = elements;
@@ -31,17 +25,17 @@ export class Scanner {
     this.#mostIn = new Int32Array(elements.size);
   }
 
-  /** `position` identifies the read in findings. */
-  scan(elements: ArrayLike<number>, position: number): ReadContents {
+  /** Returns the elements of a read. `position` identifies the read in findings. */
+  scan(elements: ArrayLike<number>, position: number): Bits {
     const { index, size } = this.#elements;
     const present = noBits(size);
-    const strangers = new Map<number, number>();
+    const neverSent = new Map<number, number>();
     const repeated: number[] = [];
     for (let at = 0; at < elements.length; at += 1) {
       const value = elements[at] ?? Number.NaN;
       const element = index.indexOf(value);
       if (element < 0) {
-        strangers.set(value, (strangers.get(value) ?? 0) + 1);
+        neverSent.set(value, (neverSent.get(value) ?? 0) + 1);
         continue;
       }
       const word = element >>> 5;
@@ -50,25 +44,20 @@ export class Scanner {
       if (before === after) this.#repeat(element, repeated);
       else present[word] = after;
     }
-    this.#settle(repeated, strangers, position);
-    return { present, strangers };
+    this.#settle(repeated, neverSent, position);
+    return present;
   }
 
   /** The values that a read contained more often than they can have been added, sorted by value. */
   duplicates(): readonly Multiplicity[] {
     const { attempts, values } = this.#elements;
-    const found = [...this.#strangers.values()].filter(({ times }) => times > 1);
+    const found = [...this.#neverSent.values()].filter(({ times }) => times > 1);
     for (const [element, times] of this.#most.entries()) {
       if (times <= Math.max(1, attempts[element] ?? 0)) continue;
       const position = this.#mostIn[element] ?? 0;
       found.push({ value: values[element] ?? 0, times, position });
     }
     return found.sort((one, other) => one.value - other.value);
-  }
-
-  /** Values that were never sent, with the position of the read that contained the most copies. */
-  strangers(): ReadonlyMap<number, number> {
-    return new Map(this.#strangers.values().map(({ value, position }) => [value, position]));
   }
 
   #repeat(element: number, repeated: number[]): void {
@@ -79,7 +68,7 @@ export class Scanner {
 
   #settle(
     repeated: readonly number[],
-    strangers: ReadonlyMap<number, number>,
+    neverSent: ReadonlyMap<number, number>,
     position: number,
   ): void {
     for (const element of repeated) {
@@ -89,9 +78,9 @@ export class Scanner {
       this.#most[element] = times;
       this.#mostIn[element] = position;
     }
-    for (const [value, times] of strangers) {
-      if (times <= (this.#strangers.get(value)?.times ?? 0)) continue;
-      this.#strangers.set(value, { value, times, position });
+    for (const [value, times] of neverSent) {
+      if (times <= (this.#neverSent.get(value)?.times ?? 0)) continue;
+      this.#neverSent.set(value, { value, times, position });
     }
   }
 }
