@@ -1,20 +1,25 @@
 import { relative } from 'node:path';
 import { z } from 'zod';
+import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { System } from '../../core/model/system.ts';
-import type { Topology } from '../../core/model/topology.ts';
+import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
+import {
+  CAUGHT_UP,
+  onConnection,
+  openSqlClient,
+  readFrom,
+  type SqlAccess,
+} from '../../protocols/mysql/access.ts';
 import { sqlDataModels } from '../../protocols/mysql/data-models.ts';
-import { type ClientProxy, galeraAccess } from './access.ts';
 import { arbitrator, arbitratorPlan } from './arbitrator.ts';
-import { clustercheckPlan } from './clustercheck.ts';
-import { ARBITRATOR, GALERA } from './constants.ts';
+import { ARBITRATOR, CHECK_PORT, CLUSTERCHECK, GALERA } from './constants.ts';
 import { formGalera, stopGalera } from './form.ts';
 import { mariadbPlan } from './plan.ts';
-import { preloadGalera } from './preload.ts';
 import { galeraVersions } from './versions.ts';
 import { galeraRedundancy, watchGalera } from './watch.ts';
 
@@ -108,6 +113,56 @@ function galeraCluster({
   };
 }
 
+/** Each row has 1 KiB. A transaction stays far below the limits on the size of a write set. */
+const ROWS_PER_INSERT = 4_096;
+
+/** Fills the table `blackstart.preloaded`, and waits until every node has it. */
+const preloadGalera =
+  (access: SqlAccess, mib: number): NonNullable<System['preload']> =>
+  async (machines, { progress, signal }) => {
+    progress(`loading ${mib} MiB into Galera`);
+    const run = (statement: string) => access.onWriter(machines, (sql) => sql.query(statement));
+    await run(
+      'CREATE TABLE preloaded (id BIGINT NOT NULL PRIMARY KEY, payload VARCHAR(1024) NOT NULL)',
+    );
+    for (let first = 1; first <= mib * 1_024; first += ROWS_PER_INSERT) {
+      signal?.throwIfAborted();
+      const last = Math.min(first + ROWS_PER_INSERT - 1, mib * 1_024);
+      await run(
+        `INSERT INTO preloaded SELECT seq, REPEAT(MD5(seq), 32) FROM seq_${first}_to_${last}`,
+      );
+    }
+    for (const machine of machines)
+      await access.onCaughtUp(machine, (sql) => sql.query('SELECT MAX(id) FROM preloaded'));
+  };
+
+/** A proxy in front of the nodes, to which clients connect instead. */
+export interface ClientProxy {
+  readonly name: string;
+  /** The proxy's address, given the machines of the nodes. */
+  readonly address: (machines: readonly Host[]) => string;
+}
+
+/** Access to the nodes of our own image, directly or through a proxy. */
+const galeraAccess = (through?: ClientProxy): SqlAccess => ({
+  open: (machines, options, client) =>
+    through === undefined
+      ? openSqlClient(machines, options, client)
+      : openSqlClient([{ name: through.name, address: through.address(machines) }], options, {
+          ...client,
+          nameQuery: 'SELECT @@wsrep_node_name',
+        }),
+  onWriter: async ([first], work) => {
+    if (first === undefined) throw new RangeError('galera runs on no machine');
+    return onConnection(first, work);
+  },
+  onCaughtUp: (machine, work) =>
+    readFrom(machine, async (sql) => {
+      await sql.query(CAUGHT_UP);
+      return work(sql);
+    }),
+});
+
 /** A path relative to the project folder. */
 const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
@@ -131,3 +186,19 @@ function assertVoters(nodes: number, arbitrators: number | undefined): void {
     });
   }
 }
+
+/**
+ * The HTTP health check for proxies in front of Galera. It returns 200 if the node is synced and in
+ * the primary component. A login check is not enough, because a node without quorum also accepts
+ * logins.
+ */
+const clustercheckPlan: ServicePlan = {
+  name: CLUSTERCHECK,
+  system: GALERA,
+  image: 'galera',
+  port: CHECK_PORT,
+  environment: ({ address }) => ({ GALERA_ADDRESS: address }),
+  data: [],
+  arguments: () => ['clustercheck', `${CHECK_PORT}`],
+  memoryMiB: 16,
+};
