@@ -58,7 +58,7 @@ function addedPartition(scenario: Scenario, folderOf: FolderOf): AddedFault | un
   const found = predictOrWhyNot({ injection, workload, scenario }, folderOf);
   const needsMs = found !== undefined && 'why' in found ? found.else?.maxMs : undefined;
   if (needsMs === undefined || needsMs > MAX_LIMIT_MS) return undefined;
-  const expect = scenario.expect.filter((one) => one.atMost === 0 && one.faultIndex === undefined);
+  const expect = scenario.expect.filter((one) => one.atMost === 0 && one.blow === undefined);
   return {
     from: scenario.name,
     scenario: { ...singleFaultScenario(scenario, index, needsMs), expect },
