@@ -3,6 +3,7 @@ import type { AttachedProject, PublishedPort } from '../../core/cluster/attached
 import { UsageError } from '../../core/errors/errors.ts';
 import { labels } from '../docker/api/labels.ts';
 import { ownerState } from '../docker/api/owner.ts';
+import { unlessGone } from '../docker/api/refusals.ts';
 import { type FoundContainer, groupIntoMachines } from './group-machines.ts';
 
 /** The labels that Compose puts on its containers. */
@@ -148,9 +149,4 @@ function publishedIn(
     }));
   });
   return [...new Map(all.map((one) => [`${one.address}:${one.port}`, one])).values()];
-}
-
-function unlessGone(error: unknown): undefined {
-  const status = error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
-  if (status !== 404) throw error;
 }

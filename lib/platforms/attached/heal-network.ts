@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import { helperRun, labels } from '../docker/api/labels.ts';
-import { statusOf } from '../docker/api/refusals.ts';
+import { unlessGone } from '../docker/api/refusals.ts';
 import { removeRun } from '../docker/cleanup/leftovers.ts';
 import { removeRules } from './remove-rules.ts';
 
@@ -31,13 +31,7 @@ export async function healNetwork(docker: Docker, container: string): Promise<vo
 }
 
 async function isRunning(docker: Docker, container: string): Promise<boolean> {
-  const info = await docker
-    .getContainer(container)
-    .inspect()
-    .catch((error: unknown) => {
-      if (statusOf(error) !== 404) throw error;
-      return undefined;
-    });
+  const info = await docker.getContainer(container).inspect().catch(unlessGone);
   return info?.State.Running === true;
 }
 

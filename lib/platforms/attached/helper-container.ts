@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
-import { statusOf } from '../docker/api/refusals.ts';
+import { unlessGone } from '../docker/api/refusals.ts';
+import { agentRights } from '../docker/network/helper-settings.ts';
 import type { LinkDegrader } from '../docker/network/machine-network.ts';
 
 /** Our helper container, which joins the network of an attached container. */
@@ -17,31 +18,13 @@ export async function joinHelper(
   { image, name, labels, degrader }: HelperOptions,
   helper: Docker.Container | undefined,
 ): Promise<Docker.Container> {
-  if (helper !== undefined) {
-    const isThere = await helper.restart({ t: 0 }).then(
-      () => true,
-      (error: unknown) => unlessGone(error),
-    );
-    if (isThere) return helper;
-  }
+  const restarted = await helper?.restart({ t: 0 }).then(() => helper, unlessGone);
+  if (restarted !== undefined) return restarted;
   const made = await docker.createContainer({
     name,
     Image: image,
     Labels: { ...labels },
-    HostConfig: {
-      NetworkMode: `container:${owner.id}`,
-      CapAdd: ['NET_ADMIN', 'NET_RAW', 'SYS_NICE'],
-      Devices:
-        degrader === 'wire'
-          ? [
-              {
-                PathOnHost: '/dev/net/tun',
-                PathInContainer: '/dev/net/tun',
-                CgroupPermissions: 'rwm',
-              },
-            ]
-          : [],
-    },
+    HostConfig: { ...agentRights(degrader), NetworkMode: `container:${owner.id}` },
   });
   await made.start().catch(async (error: unknown) => {
     // The owner has just exited. Remove the helper, because the next one needs its name.
@@ -49,10 +32,4 @@ export async function joinHelper(
     throw error;
   });
   return made;
-}
-
-/** The helper may have been removed from outside. */
-function unlessGone(error: unknown): false {
-  if (statusOf(error) === 404) return false;
-  throw error;
 }

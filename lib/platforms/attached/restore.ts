@@ -1,6 +1,6 @@
 import type Docker from 'dockerode';
 import type { AttachedService } from '../../core/cluster/attached-project.ts';
-import { statusOf, unlessAlready } from '../docker/api/refusals.ts';
+import { unlessAlready, unlessGone } from '../docker/api/refusals.ts';
 import { limitsNow, limitUserContainer, sameLimits } from '../docker/machines/user-limits.ts';
 
 /**
@@ -46,8 +46,4 @@ export async function changesSinceAttach(
     ...(info.State.Paused ? ['it is paused'] : []),
     ...(sameLimits(limitsNow(info), found.limits, MemTotal) ? [] : ['it is limited']),
   ];
-}
-
-function unlessGone(error: unknown): undefined {
-  if (statusOf(error) !== 404) throw error;
 }

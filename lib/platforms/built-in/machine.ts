@@ -1,9 +1,7 @@
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../core/async/clock.ts';
-import type { Capability } from '../../core/cluster/capability.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { LogLine } from '../../core/model/platform.ts';
 import type { MachinePlan } from '../../core/model/topology.ts';
 import { serviceContainerName } from '../docker/api/container-names.ts';
 import { labels } from '../docker/api/labels.ts';
@@ -11,14 +9,14 @@ import { isUserDefined } from '../docker/disks/data-folders.ts';
 import { dockerDisk, type PoweredDisk } from '../docker/disks/disk.ts';
 import { machineData } from '../docker/disks/machine-data.ts';
 import { writesOffDisk } from '../docker/disks/missing-data.ts';
-import type { DiskStore } from '../docker/disks/store.ts';
+import type { Building } from '../docker/docker-platform.ts';
 import type { Agent } from '../docker/machines/agent.ts';
 import { FAKE_CLOCK_FOLDER, fakeClockEnvironment, setSkew } from '../docker/machines/clock-skew.ts';
 import { removeAddedAddresses } from '../docker/machines/forget-network.ts';
 import { identityOf } from '../docker/machines/identity.ts';
 import { machinePower, type PowerOptions } from '../docker/machines/power.ts';
 import type { Network } from '../docker/network/create.ts';
-import { type LinkDegrader, machineNetwork } from '../docker/network/machine-network.ts';
+import { machineNetwork } from '../docker/network/machine-network.ts';
 import type { NameServers } from '../docker/network/name-servers.ts';
 import { agentObserver } from '../docker/network/observer.ts';
 import { watchPackets } from '../docker/network/watch-packets.ts';
@@ -27,28 +25,16 @@ import { type NetworkStack, startNetworkStack } from './network-stack.ts';
 import { type DockerService, dockerService } from './service.ts';
 import { bindsOf } from './shared-folder.ts';
 
-export interface DockerMachineOptions {
-  readonly docker: Docker;
+export interface DockerMachineOptions extends Building {
   readonly plan: MachinePlan;
   readonly self: KnownHost;
   readonly book: HostBook;
   readonly nameServers: NameServers | undefined;
   readonly network: Network;
-  /** The disk store for its disk; undefined if the run has no fault that needs disks. */
-  readonly diskStore: Promise<DiskStore> | undefined;
   /** The volume of the folder that machines share, if there is one. */
   readonly shared?: string | undefined;
-  readonly degrader: LinkDegrader;
-  readonly needs: ReadonlySet<Capability>;
-  /** Tag of an image by its folder. */
-  readonly imageOf: (name: string) => string;
-  /** All images of the run, by name. */
-  readonly images?: ReadonlyMap<string, string>;
   /** The name prefix of its containers and volumes, which includes the run. */
   readonly name: string;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly onLog: (line: LogLine) => void;
-  readonly onContainer: (service: string, id: string) => void;
 }
 
 /**
@@ -165,20 +151,13 @@ async function networkOf(
   options: DockerMachineOptions,
   marked: Readonly<Record<string, string>>,
 ): Promise<{ stack: NetworkStack; clock: FakeClock }> {
-  const { docker, network, plan, self, book, nameServers, imageOf, name, degrader } = options;
   const clock = await fakeClock(options, marked);
   const stack = await startNetworkStack({
-    docker,
-    network,
-    self,
-    book,
-    nameServers,
-    image: imageOf('machine'),
-    name,
+    ...options,
+    image: options.imageOf('machine'),
     labels: marked,
     binds: [...clock.binds, ...bindsOf(options.shared, '/shared')],
-    sysctls: Object.assign({}, ...plan.services.map(({ sysctls }) => sysctls)),
-    devices: degrader === 'wire' ? ['/dev/net/tun'] : [],
+    sysctls: Object.assign({}, ...options.plan.services.map(({ sysctls }) => sysctls)),
   });
   return { stack, clock };
 }
@@ -226,20 +205,10 @@ interface Parts {
 }
 
 function servicesOf(
-  {
-    docker,
-    plan,
-    self,
-    book,
-    imageOf,
-    images,
-    name,
-    shared,
-    onLog,
-    onContainer,
-  }: DockerMachineOptions,
+  options: DockerMachineOptions,
   { netns, disk, marked, clock }: Parts,
 ): readonly DockerService[] {
+  const { docker, plan, self, book, imageOf, images, name, shared, onLog } = options;
   const volumes = [...(disk?.volumes ?? [])];
   const dataBinds = new Map(
     plan.services.map(({ name, data }) => [
@@ -259,7 +228,7 @@ function servicesOf(
       hosts: book.hosts,
       netns,
       image: imageOf(service.image),
-      tagOf: (image) => images?.get(image),
+      tagOf: (image) => images.get(image),
       containerName: serviceContainerName(name, service.name),
       labels: { ...marked, [labels.service]: service.name },
       binds: [
@@ -269,7 +238,7 @@ function servicesOf(
       ],
       layersOn: isUserDefined(service) ? disk : undefined,
       onLog,
-      onContainer: (id) => onContainer(service.name, id),
+      onContainer: (id) => options.onContainer(id, `${self.name}/${service.name}`),
     }),
   );
 }

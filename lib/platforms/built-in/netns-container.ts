@@ -1,9 +1,9 @@
 import type Docker from 'dockerode';
 import { GenericContainer } from 'testcontainers';
 import type { Host } from '../../core/cluster/machine.ts';
-import { cgroupParent } from '../docker/machines/cgroup-parent.ts';
-import { HARDWARE_SHARES } from '../docker/machines/cpu-shares.ts';
 import type { Network } from '../docker/network/create.ts';
+import { helperSettings } from '../docker/network/helper-settings.ts';
+import type { LinkDegrader } from '../docker/network/machine-network.ts';
 import { type KnownHost, namesOf } from './host-book.ts';
 
 export interface NetnsContainerOptions {
@@ -19,8 +19,7 @@ export interface NetnsContainerOptions {
   readonly labels: Readonly<Record<string, string>>;
   /** `<volume>:<folder>`. */
   readonly binds: readonly string[];
-  /** The devices of the Docker host that it may use. */
-  readonly devices: readonly string[];
+  readonly degrader: LinkDegrader;
 }
 
 /**
@@ -35,10 +34,9 @@ export async function startNetnsContainer(
     const [source = '', target = ''] = bind.split(':');
     return { source, target };
   });
-  const started = await new NetnsContainer(options, await cgroupParent(docker))
+  const started = await new NetnsContainer(options, await helperSettings(docker, options.degrader))
     .withName(name)
     .withLabels({ ...labels })
-    .withAddedCapabilities('NET_ADMIN', 'NET_RAW', 'SYS_NICE')
     .withExtraHosts(hosts.flatMap(entriesOf))
     .withHostname(self.hostname ?? self.name)
     .withBindMounts(volumes)
@@ -56,23 +54,14 @@ const entriesOf = (known: KnownHost) =>
  */
 class NetnsContainer extends GenericContainer {
   constructor(
-    { image, network, self, devices, sysctls }: NetnsContainerOptions,
-    parent: string | undefined,
+    { image, network, self, sysctls }: NetnsContainerOptions,
+    settings: Docker.HostConfig,
   ) {
     super(image);
-    // Delaying packets and measuring the delay need real-time priority, which CONFIG_RT_GROUP_SCHED
-    // denies to containers. High CPU shares replace it.
-    this.hostConfig.CpuShares = HARDWARE_SHARES;
-    if (parent !== undefined) this.hostConfig.CgroupParent = parent;
-    this.hostConfig.Sysctls = { ...sysctls };
+    Object.assign(this.hostConfig, settings, { Sysctls: { ...sysctls } });
     this.withNetworkMode(network.name);
     this.createOpts.NetworkingConfig = {
       EndpointsConfig: { [network.name]: { IPAMConfig: { IPv4Address: self.address } } },
     };
-    this.hostConfig.Devices = devices.map((device) => ({
-      PathOnHost: device,
-      PathInContainer: device,
-      CgroupPermissions: 'rwm',
-    }));
   }
 }

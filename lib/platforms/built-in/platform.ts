@@ -61,7 +61,6 @@ async function buildMachines(
           network,
           shared,
           name: machineContainerName(run, self.name),
-          onContainer: (service, id) => building.onContainer(id, `${self.name}/${service}`),
         }),
       );
     }),

@@ -28,7 +28,7 @@ const refusal = (fault: FaultSpec, has: readonly Part[]) =>
   refusalOf(
     chaos('parts', {
       title: 'Parts',
-      topology: { ...ledger(), platform: { name: 'small', parts: { has } } },
+      topology: { ...ledger({ flush: 'before' }), platform: { name: 'small', parts: { has } } },
       workloads: [set({ on: 'ledger' })],
       expect: [],
       schedule: [at(0, fault, one())],

@@ -88,7 +88,7 @@ async function join(member: Machine, donor: Machine, options: FormOptions): Prom
   if (hasErrant) {
     await options.beforeRebuild?.(member, 'because it had transactions that the group lacks');
     await serviceOf(member, MYSQL).kill();
-    await member.data.erase();
+    await member.disk?.data.erase();
     await startOutsideGroup(member, options);
   }
   await startReplication(member, 'OFF').catch(async (error: unknown) => {

@@ -27,7 +27,7 @@ const flushes: PeriodicTimer = {
   tick: 'a flush of the primary',
   periodMs: 1_000,
   isRelevantTo: ({ fault, isOfMany }) => isOfMany && fault === 'power-cycle',
-  sources: ({ primaries }) => primaries.flatMap(({ disk }) => disk.flushes ?? []),
+  sources: ({ primaries }) => primaries.flatMap(({ disk }) => disk?.flushes ?? []),
 };
 
 /**

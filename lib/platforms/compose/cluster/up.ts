@@ -5,7 +5,7 @@ import type { ComposePlan, Definition } from '../../../core/cluster/compose-plan
 import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-startup.ts';
 import { codeOf, HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
-import { statusOf } from '../../docker/api/refusals.ts';
+import { unlessGone } from '../../docker/api/refusals.ts';
 import type { ContainerLog } from './container-log.ts';
 import { runCompose } from './program.ts';
 
@@ -150,9 +150,7 @@ async function assertNoneRestarted(all: readonly Waiting[]): Promise<void> {
 /** What a container is still waiting for. Rejects if waiting cannot help. */
 async function waitsFor(awaited: Awaited, { mask }: ComposePlan): Promise<readonly Waiting[]> {
   const { name, container, log, mayFinish } = awaited;
-  const info = await container.inspect().catch((error: unknown) => {
-    if (statusOf(error) !== 404) throw error;
-  });
+  const info = await container.inspect().catch(unlessGone);
   if (info === undefined) return [{ state: `${name} is not created` }];
   const { Status: status, ExitCode: code, Error: error, Health: health } = info.State;
   if (status === 'exited' && code === 0 && mayFinish) return [];

@@ -32,5 +32,10 @@ export function unlessEnded(error: unknown): void {
   if (statusOf(error) !== 409) throw error;
 }
 
+/** Ignores status 404: it does not exist, or was removed from outside. */
+export function unlessGone(error: unknown): undefined {
+  if (statusOf(error) !== 404) throw error;
+}
+
 export const statusOf = (error: unknown): unknown =>
   error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;

@@ -1,4 +1,5 @@
 import type Docker from 'dockerode';
+import { unlessGone } from '../api/refusals.ts';
 import { imageDigest } from './digest.ts';
 
 export interface ImageRef {
@@ -9,11 +10,6 @@ export interface ImageRef {
 
 /** The image with this tag; undefined if Docker does not have it. */
 export async function findImage(docker: Docker, tag: string): Promise<ImageRef | undefined> {
-  try {
-    return { tag, digest: imageDigest(await docker.getImage(tag).inspect()) };
-  } catch (error) {
-    if (error instanceof Error && 'statusCode' in error && error.statusCode === 404)
-      return undefined;
-    throw error;
-  }
+  const info = await docker.getImage(tag).inspect().catch(unlessGone);
+  return info && { tag, digest: imageDigest(info) };
 }

@@ -1,23 +1,17 @@
-import type Docker from 'dockerode';
 import type { Identity, Replacement } from '../../../core/cluster/machine.ts';
-import type { NetworkPlan, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
+import type { PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { type Agent, currentAgent, startAgent } from '../machines/agent.ts';
 import { identityOf } from '../machines/identity.ts';
+import { helperSettings } from '../network/helper-settings.ts';
 import type { NameServers } from '../network/name-servers.ts';
 import { PROBE_PORT } from '../network/observer.ts';
 import type { AddressBook } from './address-book.ts';
 import type { Listener } from './observers.ts';
-import { helperSettings, ip, type Switch } from './switch.ts';
+import { ip, type Switch, type SwitchOptions } from './switch.ts';
 
-export interface NamespaceOptions {
-  readonly docker: Docker;
-  readonly plan: NetworkPlan;
+export interface NamespaceOptions extends Omit<SwitchOptions, 'network' | 'degrader'> {
   readonly planned: PlannedNamespace;
-  readonly name: string;
-  readonly image: string;
-  readonly labels: Readonly<Record<string, string>>;
-  readonly binds: readonly string[];
   readonly networkSwitch: Switch;
   readonly book: AddressBook;
   readonly nameServers: NameServers;
@@ -88,7 +82,7 @@ async function startOwner(options: NamespaceOptions): Promise<Agent> {
     Entrypoint: ['sleep'],
     Cmd: ['infinity'],
     HostConfig: {
-      ...(await helperSettings(docker)),
+      ...(await helperSettings(docker, 'none')),
       NetworkMode: 'none',
       Binds: [...binds],
       Sysctls: { ...sysctls },

@@ -5,10 +5,10 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { silent } from '../../../core/async/progress.ts';
 import { compose } from '../../../deployment/topology.ts';
 import { observersOf, probeConnectivity } from '../../../scenario/faults/network/connectivity.ts';
-import { helperRun } from '../api/labels.ts';
+import { BUSYBOX } from '../../compose/cluster/tools.ts';
 import { prepare } from '../../compose/platform.ts';
 import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
-import { BUSYBOX } from '../../compose/cluster/tools.ts';
+import { helperRun } from '../api/labels.ts';
 
 const PROJECT = `
 services:
@@ -35,7 +35,7 @@ test('a partition is observed although the kernel prefers a virtual IP as the so
     });
   const { machines, clients } = cluster;
   const connectivity = () => probeConnectivity(observersOf(machines, clients), monotonicClock);
-  const { network } = machines[0] ?? expect.unreachable();
+  const network = machines[0]?.network ?? expect.unreachable();
   // First one machine owns it, and then both, as in a split brain.
   for (const { services } of machines) {
     const script = `${BUSYBOX} ip address add 10.77.0.200/24 dev eth0 && ${BUSYBOX} ip route get 10.77.0.1`;

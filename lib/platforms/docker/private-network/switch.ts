@@ -4,9 +4,8 @@ import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { NetworkPlan, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import { harnessAddress } from '../../compose/project/addresses.ts';
 import { type Agent, runOrThrow, startAgent } from '../machines/agent.ts';
-import { cgroupParent } from '../machines/cgroup-parent.ts';
-import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
 import type { Network } from '../network/create.ts';
+import { helperSettings } from '../network/helper-settings.ts';
 import type { LinkDegrader } from '../network/machine-network.ts';
 import { PROBE_PORT } from '../network/observer.ts';
 import { machineAddress } from '../network/subnet.ts';
@@ -57,14 +56,10 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
       EndpointsConfig: { [network.name]: { IPAMConfig: { IPv4Address: address } } },
     },
     HostConfig: {
-      ...(await helperSettings(docker)),
+      ...(await helperSettings(docker, degrader)),
       NetworkMode: network.name,
       Binds: [...binds],
       Sysctls: sysctls(),
-      Devices:
-        degrader === 'wire'
-          ? [{ PathOnHost: TUN, PathInContainer: TUN, CgroupPermissions: 'rwm' }]
-          : [],
     },
   });
   await container.start();
@@ -115,18 +110,6 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
         await translate(harnessAddress(address, plan.reachable, planned), to);
     },
     [Symbol.dispose]: () => agent[Symbol.dispose](),
-  };
-}
-
-const TUN = '/dev/net/tun';
-
-/** The capabilities and the CPU priority of a container that simulates network hardware. */
-export async function helperSettings(docker: Docker): Promise<Docker.HostConfig> {
-  const parent = await cgroupParent(docker);
-  return {
-    CapAdd: ['NET_ADMIN', 'NET_RAW', 'SYS_NICE'],
-    CpuShares: HARDWARE_SHARES,
-    ...(parent !== undefined && { CgroupParent: parent }),
   };
 }
 

@@ -18,7 +18,7 @@ type Breaker = 'mains' | 'switch';
 
 /** A reboot by the switch does not end a power cut, and the end of a power cut does not undo a fence. */
 export function outletOf(machine: Machine, clock: Clock): Outlet {
-  const power = partOf(machine, 'power');
+  const { power } = machine;
   const open = new Set<Breaker>();
   const inTurn = serialQueue();
   const cut = (breaker: Breaker, off: () => Promise<PowerCut>): Promise<PowerCut> =>
@@ -30,11 +30,11 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
   const close = (breaker: Breaker, how?: PowerOnOptions): Promise<boolean> =>
     inTurn(async () => {
       open.delete(breaker);
-      if (open.size === 0) await power.restore(how);
+      if (open.size === 0) await power?.restore(how);
       return open.size === 0;
     });
   return {
-    switchOff: () => cut('switch', () => power.cut()),
+    switchOff: () => cut('switch', () => partOf(machine, 'power').cut()),
     switchOn: () => close('switch'),
     machine: {
       ...machine,
@@ -44,7 +44,7 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
       get hostname() {
         return machine.hostname;
       },
-      power: {
+      power: power && {
         isOn: power.isOn,
         cut: (how) => cut('mains', () => power.cut(how)),
         shutDown: () => cut('mains', () => power.shutDown()),
