@@ -10,12 +10,12 @@ import { isStep } from '../../core/model/step.ts';
 import { describeTarget, type Target } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { type CheckedFault, checkSchedule } from '../../run/phases/chaos/check-schedule.ts';
+import type { InjectAndHealOptions } from '../../run/phases/chaos/inject-and-heal.ts';
 import {
-  type InjectAndHealOptions,
-  injectAndHeal,
+  injectInOrder,
   resolveTargetNow,
   type Steps,
-} from '../../run/phases/chaos/inject-and-heal.ts';
+} from '../../run/phases/chaos/inject-in-order.ts';
 import { plannedFault } from '../../run/phases/header.ts';
 import type { Stage } from '../../run/phases/stage.ts';
 import {
@@ -164,7 +164,7 @@ function injectAndTrack(
     healed.push(...event.proofs);
     results.push(...(event.results ?? []));
   };
-  const over = injectAndHeal(checked, index, steps, { ...options, recorder: { record } }).then(
+  const over = injectInOrder(checked, index, steps, { ...options, recorder: { record } }).then(
     () => {
       injected.resolve([]);
       return healed;

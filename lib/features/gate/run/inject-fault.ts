@@ -2,7 +2,7 @@ import { seededRandom } from '../../../core/async/random.ts';
 import type { HistoryEvent } from '../../../core/history/history.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
 import type { CheckedFault } from '../../../run/phases/chaos/check-schedule.ts';
-import { injectAndHeal, resolveTargetNow } from '../../../run/phases/chaos/inject-and-heal.ts';
+import { injectInOrder, resolveTargetNow } from '../../../run/phases/chaos/inject-in-order.ts';
 import type { SteadyStage } from '../../../run/phases/stage.ts';
 
 export interface InjectOptions {
@@ -30,6 +30,6 @@ export async function injectFault(injection: InjectOptions, stage: SteadyStage):
       heldMs = Math.min(heldMs, Math.round(event.orderedAt - injectedAt));
   };
   const options = { ...stage, serving, timers, onMissedTick, recorder: { record } };
-  await injectAndHeal(checked, index, steps, options);
+  await injectInOrder(checked, index, steps, options);
   return heldMs;
 }

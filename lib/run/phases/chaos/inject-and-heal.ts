@@ -12,7 +12,6 @@ import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { extentOf } from '../../../core/history/fault-extent.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import type { EventOf, Recorder } from '../../../core/history/history.ts';
-import { anyFailed } from '../../../core/history/step-result.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { FaultContext } from '../../../core/model/fault.ts';
 import { scopeOf } from '../../../core/model/fault-scope.ts';
@@ -23,8 +22,6 @@ import { entryName, isStep, recordedSettings } from '../../../core/model/step.ts
 import {
   type Candidates,
   describeTarget,
-  machinesFor,
-  resolveTarget,
   type Serving,
   type Target,
 } from '../../../core/model/target.ts';
@@ -64,96 +61,6 @@ export interface InjectAndHealOptions {
   readonly onMissedTick?: (() => void) | undefined;
 }
 
-/** The names of the target machines, grouped by step. Empty if no machine matches. */
-export type Steps = readonly (readonly string[])[];
-
-/** Resolves a target with the current observations. */
-export const resolveTargetNow = (
-  target: Target,
-  {
-    cluster,
-    observations,
-    serving,
-    random,
-  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'serving' | 'random'>,
-): Steps =>
-  resolveTarget(target, {
-    machines: machinesFor(target, cluster.machines),
-    observations: observations(),
-    serving,
-    random,
-  });
-
-/** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */
-export async function injectAndHeal(
-  checked: CheckedFault,
-  index: number,
-  steps: Steps,
-  options: InjectAndHealOptions,
-): Promise<void> {
-  const { clock, healSignal } = options;
-  const { order } = checked.injection.target;
-  if (order.order === 'together') {
-    const [chosen = []] = steps;
-    return injectStep(checked, { index, step: undefined, chosen }, options);
-  }
-  if (steps.length === 0)
-    return injectStep(checked, { index, step: undefined, chosen: [] }, options);
-  const under: Promise<void>[] = [];
-  const startedAt = clock.now();
-  // An operator does not go on to the next machine after a command has failed.
-  let hasFailed = false;
-  const recorder: Recorder = {
-    record: (event) => {
-      options.recorder.record(event);
-      hasFailed ||= event.type === 'healed' && anyFailed(event.results);
-    },
-  };
-  for (const [step, chosen] of steps.entries()) {
-    if (healSignal?.aborted === true || hasFailed) break;
-    const hitting = injectStep(checked, { index, step, chosen }, { ...options, recorder });
-    if (order.order === 'rolling') await hitting;
-    else if (order.order === 'staggered') {
-      hitting.catch(() => 'thrown by Promise.all below');
-      under.push(hitting);
-      if (step + 1 < steps.length) {
-        await untilHealDue(startedAt + (step + 1) * order.everyMs - clock.now(), options);
-      }
-    }
-  }
-  await Promise.all(under);
-}
-
-/** Sleeps for `ms`, or until the fault is ended early. */
-async function untilHealDue(
-  ms: number,
-  { clock, signal, healSignal }: Pick<InjectAndHealOptions, 'clock' | 'signal' | 'healSignal'>,
-): Promise<void> {
-  if (healSignal === undefined) return clock.sleep(ms, signal);
-  const either = AbortSignal.any([healSignal, ...(signal === undefined ? [] : [signal])]);
-  await clock.sleep(ms, either).catch((error: unknown) => {
-    if (signal?.aborted === true || !healSignal.aborted) throw error;
-  });
-}
-
-const POLL_MS = 100;
-
-/** Sleeps until clients are served again after a fault at `from`, at most until `dueAt`. */
-async function untilServed(
-  from: number,
-  dueAt: number,
-  options: InjectAndHealOptions,
-): Promise<void> {
-  const { clock, healSignal, isServedSince } = options;
-  while (clock.now() < dueAt && healSignal?.aborted !== true && isServedSince?.(from) !== true)
-    await untilHealDue(Math.min(POLL_MS, dueAt - clock.now()), options);
-}
-
-const recordedServing = (serving: Serving | undefined): Pick<EventOf<'injection'>, 'serving'> =>
-  serving === undefined || serving.size === 0
-    ? {}
-    : { serving: Object.fromEntries([...serving].map(([system, busy]) => [system, [...busy]])) };
-
 interface InjectionStep {
   readonly index: number;
   /** Undefined if all machines are targeted at once. */
@@ -163,7 +70,7 @@ interface InjectionStep {
 }
 
 /** Runs one step of a fault, from its journal entry to the proof that it is healed. */
-async function injectStep(
+export async function injectAndHeal(
   { injection, fault }: CheckedFault,
   { index, step, chosen }: InjectionStep,
   options: InjectAndHealOptions,
@@ -276,6 +183,36 @@ async function injectStep(
       if (startedAt >= injectedAt) await awaitStartup(service, options);
     }),
   );
+}
+
+const recordedServing = (serving: Serving | undefined): Pick<EventOf<'injection'>, 'serving'> =>
+  serving === undefined || serving.size === 0
+    ? {}
+    : { serving: Object.fromEntries([...serving].map(([system, busy]) => [system, [...busy]])) };
+
+/** Sleeps for `ms`, or until the fault is ended early. */
+export async function untilHealDue(
+  ms: number,
+  { clock, signal, healSignal }: Pick<InjectAndHealOptions, 'clock' | 'signal' | 'healSignal'>,
+): Promise<void> {
+  if (healSignal === undefined) return clock.sleep(ms, signal);
+  const either = AbortSignal.any([healSignal, ...(signal === undefined ? [] : [signal])]);
+  await clock.sleep(ms, either).catch((error: unknown) => {
+    if (signal?.aborted === true || !healSignal.aborted) throw error;
+  });
+}
+
+const POLL_MS = 100;
+
+/** Sleeps until clients are served again after a fault at `from`, at most until `dueAt`. */
+async function untilServed(
+  from: number,
+  dueAt: number,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { clock, healSignal, isServedSince } = options;
+  while (clock.now() < dueAt && healSignal?.aborted !== true && isServedSince?.(from) !== true)
+    await untilHealDue(Math.min(POLL_MS, dueAt - clock.now()), options);
 }
 
 function untilTick(

@@ -4,7 +4,8 @@ import { anyFailed } from '../../../core/history/step-result.ts';
 import { entryName } from '../../../core/model/step.ts';
 import type { Health } from '../health.ts';
 import type { CheckedFault } from './check-schedule.ts';
-import { type InjectAndHealOptions, injectAndHeal, resolveTargetNow } from './inject-and-heal.ts';
+import type { InjectAndHealOptions } from './inject-and-heal.ts';
+import { injectInOrder, resolveTargetNow } from './inject-in-order.ts';
 import { jittersOf } from './plan-faults.ts';
 
 export interface RunScheduleOptions extends InjectAndHealOptions {
@@ -93,7 +94,7 @@ export async function runSchedule(
       if (!isDue) return;
       const serving = options.findServing && (await options.findServing(checked.injection));
       const aimed = { ...options, serving, recorder, signal };
-      await injectAndHeal(checked, index, resolveTargetNow(target, aimed), aimed);
+      await injectInOrder(checked, index, resolveTargetNow(target, aimed), aimed);
     });
     injections.push(
       striking.catch((error: unknown) => {

@@ -8,7 +8,8 @@ import { describeTarget } from '../../../core/model/target.ts';
 import type { PlacedSystem } from '../load/loads.ts';
 import { startObserver } from '../observer.ts';
 import type { CheckedFault } from './check-schedule.ts';
-import { type InjectAndHealOptions, injectAndHeal, resolveTargetNow } from './inject-and-heal.ts';
+import type { InjectAndHealOptions } from './inject-and-heal.ts';
+import { injectInOrder, resolveTargetNow } from './inject-in-order.ts';
 
 export interface RunSetupOptions extends Omit<InjectAndHealOptions, 'observations'> {
   readonly systems: readonly PlacedSystem[];
@@ -37,7 +38,7 @@ export async function runSetup(
       if (event.type === 'healed') results.push(...(event.results ?? []));
     };
     const own = { ...options, observations, recorder: { record } };
-    await injectAndHeal(checked, index, resolveTargetNow(checked.injection.target, own), own);
+    await injectInOrder(checked, index, resolveTargetNow(checked.injection.target, own), own);
     assertSucceeded(results, `setup step ${index + 1} (${checked.fault.kind})`, checked, options);
     all.push(results);
   }

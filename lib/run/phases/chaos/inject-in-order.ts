@@ -1,0 +1,65 @@
+import type { Recorder } from '../../../core/history/history.ts';
+import { anyFailed } from '../../../core/history/step-result.ts';
+import { machinesFor, resolveTarget, type Target } from '../../../core/model/target.ts';
+import type { CheckedFault } from './check-schedule.ts';
+import { type InjectAndHealOptions, injectAndHeal, untilHealDue } from './inject-and-heal.ts';
+
+/** The names of the target machines, grouped by step. Empty if no machine matches. */
+export type Steps = readonly (readonly string[])[];
+
+/** Resolves a target with the current observations. */
+export const resolveTargetNow = (
+  target: Target,
+  {
+    cluster,
+    observations,
+    serving,
+    random,
+  }: Pick<InjectAndHealOptions, 'cluster' | 'observations' | 'serving' | 'random'>,
+): Steps =>
+  resolveTarget(target, {
+    machines: machinesFor(target, cluster.machines),
+    observations: observations(),
+    serving,
+    random,
+  });
+
+/** Runs one scheduled fault, from its first injection to the proof that its last step is healed. */
+export async function injectInOrder(
+  checked: CheckedFault,
+  index: number,
+  steps: Steps,
+  options: InjectAndHealOptions,
+): Promise<void> {
+  const { clock, healSignal } = options;
+  const { order } = checked.injection.target;
+  if (order.order === 'together') {
+    const [chosen = []] = steps;
+    return injectAndHeal(checked, { index, step: undefined, chosen }, options);
+  }
+  if (steps.length === 0)
+    return injectAndHeal(checked, { index, step: undefined, chosen: [] }, options);
+  const running: Promise<void>[] = [];
+  const startedAt = clock.now();
+  // An operator does not go on to the next machine after a command has failed.
+  let hasFailed = false;
+  const recorder: Recorder = {
+    record: (event) => {
+      options.recorder.record(event);
+      hasFailed ||= event.type === 'healed' && anyFailed(event.results);
+    },
+  };
+  for (const [step, chosen] of steps.entries()) {
+    if (healSignal?.aborted === true || hasFailed) break;
+    const injecting = injectAndHeal(checked, { index, step, chosen }, { ...options, recorder });
+    if (order.order === 'rolling') await injecting;
+    else if (order.order === 'staggered') {
+      injecting.catch(() => 'thrown by Promise.all below');
+      running.push(injecting);
+      if (step + 1 < steps.length) {
+        await untilHealDue(startedAt + (step + 1) * order.everyMs - clock.now(), options);
+      }
+    }
+  }
+  await Promise.all(running);
+}
