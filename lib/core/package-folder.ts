@@ -1,4 +1,4 @@
-import { dirname, join, sep } from 'node:path';
+import { dirname, join, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The folder in which Blackstart is installed, with its images, fixtures and suites. */
@@ -10,3 +10,5 @@ export const fixtureFolder = (name: string): string => join(packageFolder, 'fixt
 /** Whether a file or folder comes with Blackstart, and so is not the user's. */
 export const isFixture = (path: string): boolean =>
   path.startsWith(join(packageFolder, 'fixtures', sep));
+
+export const relativeToPackage = (path: string): string => relative(packageFolder, path);

@@ -38,7 +38,7 @@ export function overlay({ files, whole, order }: Overlay, below: Stack): Stack {
   return { files: all, places };
 }
 
-const pathOf = ({ system, name }: Pick<LayerFile, 'system' | 'name'>): string =>
+export const pathOf = ({ system, name }: Pick<LayerFile, 'system' | 'name'>): string =>
   `${system}/${name}`;
 
 function isReplaced(path: string, text: string, whole: readonly LayerFile[]): boolean {

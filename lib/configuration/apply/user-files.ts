@@ -36,7 +36,7 @@ import { hasNonUtf8Name, readableFiles } from '../read/readable-files.ts';
 import { reportUnrecognizedFiles } from '../read/unrecognized-files.ts';
 import { assertFewFiles, assertFolderSize, notReadable, readConfig } from '../text/read.ts';
 import { type Configs, withConfig } from '../text/with-config.ts';
-import { overlay } from './overlay.ts';
+import { overlay, pathOf } from './overlay.ts';
 import { inReadingOrder } from './reading-order.ts';
 import { translateBestEffort } from './translate.ts';
 
@@ -190,8 +190,6 @@ function readableIn(folder: string, paths: readonly string[], places: Places) {
     others: readableFiles(folder, others, paths),
   };
 }
-
-const pathOf = ({ system, name }: LayerFile): string => `${system}/${name}`;
 
 const READABLE = 0o644;
 

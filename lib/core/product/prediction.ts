@@ -28,3 +28,17 @@ export const earliestDetectionMs = ({ minMs, parts }: Prediction): number =>
   Number.isFinite(minMs)
     ? minMs
     : parts.reduce((sum, one) => sum + (one.part === 'detected' ? one.minMs : 0), 0);
+
+/** The prediction for parts that follow each other. */
+export const predictionOf = (parts: readonly PredictedPart[]): Prediction => ({
+  minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
+  maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
+  parts,
+});
+
+export const part = (
+  name: PredictedPart['part'],
+  knob: string,
+  minMs: number,
+  maxMs: number,
+): PredictedPart => ({ part: name, knob, minMs, maxMs });

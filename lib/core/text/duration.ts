@@ -19,3 +19,6 @@ export function formatMs(ms: number): string {
   if (size < 100_000) return `${(ms / 1_000).toFixed(2)} s`;
   return `${Math.round(ms / 1_000)} s`;
 }
+
+/** Rounds a time in ms to the precision of a history. */
+export const roundToMicrosecond = (ms: number): number => Math.round(ms * 1_000) / 1_000;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { Journal, JournalEntry } from '../../core/model/journal.ts';
+import { tryParseJson } from '../../core/text/json.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
 import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
 import { readIfThere } from '../../platforms/docker/host/read-if-there.ts';
@@ -102,7 +103,7 @@ function parseJournal(lines: readonly string[]): Omit<DeadJournal, 'path'> {
   const inForce = new Map<string, JournalEntry>();
   let lasting: Lasting | undefined;
   for (const line of lines) {
-    const { data } = lineSchema.safeParse(parsed(line));
+    const { data } = lineSchema.safeParse(tryParseJson(line));
     if (data === undefined) continue;
     if ('platform' in data) lasting = data;
     else if ('begin' in data) inForce.set(data.begin.id, data.begin);
@@ -131,14 +132,6 @@ const lineSchema = z.union([
   }),
   z.object({ finish: z.string() }),
 ]);
-
-function parsed(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
-}
 
 function journalsIn(folder: string): readonly string[] {
   try {

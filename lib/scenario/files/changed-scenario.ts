@@ -2,6 +2,7 @@ import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { packageFolder } from '../../core/package-folder.ts';
+import { isRecord } from '../../core/text/json.ts';
 import { documentOf } from './document-of.ts';
 import { scenarioOf } from './scenario-of.ts';
 import type { ScenarioDocument, WrittenDocument } from './syntax/document.ts';
@@ -75,7 +76,7 @@ export function withOptions(named: Named, changes: Options): Named {
   if (Object.keys(changes).length === 0) return named;
   const name = chosenName(named);
   const given = typeof named === 'string' ? {} : named[name];
-  return { [name]: merged(isOptions(given) ? given : {}, changes) };
+  return { [name]: merged(isRecord(given) ? given : {}, changes) };
 }
 
 /** The recipe's name. */
@@ -87,10 +88,7 @@ const merged = (before: Options, changes: Options): Options => ({
   ...Object.fromEntries(
     Object.entries(changes).map(([key, value]) => {
       const was = before[key];
-      return [key, isOptions(was) && isOptions(value) ? merged(was, value) : value];
+      return [key, isRecord(was) && isRecord(value) ? merged(was, value) : value];
     }),
   ),
 });
-
-const isOptions = (value: unknown): value is Options =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
@@ -76,7 +76,7 @@ const monitorsOf = (all: readonly Host[]): string =>
 
 /** Throws a UsageError if the folder has no ceph.conf. */
 export function assertConfiguration(folder: string): void {
-  const found = listFolder(folder);
+  const found = namesIn(folder);
   if (found.includes('ceph.conf')) return;
   throw new UsageError(
     `ceph config: expected a folder with ceph.conf, found ${found.join(', ') || 'nothing'} in ${folder}`,
@@ -84,16 +84,9 @@ export function assertConfiguration(folder: string): void {
   );
 }
 
-function listFolder(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (cause) {
-    throw new UsageError(
-      `ceph config: expected a folder with ceph.conf, but ${folder} is not a readable folder`,
-      {
-        hint: 'fixtures/ceph is an example.',
-        cause,
-      },
-    );
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder(
+    'ceph',
+    folder,
+    () => `expected a folder with ceph.conf, but ${folder} is not a readable folder`,
+  );

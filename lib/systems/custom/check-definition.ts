@@ -21,7 +21,7 @@ const expecting = (expected: string) => ({
 
 const pathOrUrl = z.union([z.string(), z.instanceof(URL)], expecting('a path or a URL'));
 
-const pathOf = (where: string | URL): string =>
+export const pathOf = (where: string | URL): string =>
   where instanceof URL ? fileURLToPath(where) : resolve(where);
 
 const clientSchema = z.strictObject({

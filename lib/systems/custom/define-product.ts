@@ -1,5 +1,4 @@
-import { relative, resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { relative } from 'node:path';
 import { z } from 'zod';
 import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
@@ -8,7 +7,7 @@ import { folder, folders } from '../../core/schema/folder.ts';
 import { type Builder, recipe } from '../../core/schema/recipe.ts';
 import { userLocationOf } from '../../core/user-files/source-location.ts';
 import { addProduct } from '../index.ts';
-import { checkDefinition } from './check-definition.ts';
+import { checkDefinition, pathOf } from './check-definition.ts';
 import type { Definition, ProductDefinition } from './definition.ts';
 import { withErrorContext } from './error-context.ts';
 import { promiseOf } from './guarantees.ts';
@@ -111,9 +110,6 @@ function planOf(
       : { config: { folder: folderOfFiles, overlays, target: config.target } }),
   };
 }
-
-const pathOf = (place: string | URL): string =>
-  place instanceof URL ? fileURLToPath(place) : resolve(place);
 
 /** The path relative to the current folder. */
 const fromHere = (path: string): string => relative(process.cwd(), path) || '.';

@@ -2,6 +2,7 @@ import { configTexts } from '../../configuration/text/read.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { lastOf, type ParsedConfig } from '../../core/product/parsed-setting.ts';
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
+import { part } from '../../core/product/prediction.ts';
 import { readHaproxy } from './haproxy/parse.ts';
 import { type CheckTimers, checkTimers } from './haproxy/server-checks.ts';
 import { readKeepalived } from './keepalived/parse.ts';
@@ -188,13 +189,6 @@ function checksFail(
     ...(costMs === 0 ? [] : [part('detected', 'timeout connect, timeout check', 0, fall * costMs)]),
   ];
 }
-
-const part = (
-  name: PredictedPart['part'],
-  knob: string,
-  minMs: number,
-  maxMs: number,
-): PredictedPart => ({ part: name, knob, minMs, maxMs });
 
 const sum = (parts: readonly PredictedPart[], end: 'minMs' | 'maxMs'): number =>
   parts.reduce((total, one) => total + one[end], 0);

@@ -1,12 +1,11 @@
-import { readdirSync } from 'node:fs';
-import { relative } from 'node:path';
 import { z } from 'zod';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { System } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
 import { retriesOptions, withRetries } from '../../core/model/with-tcp-retries.ts';
-import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { edgeRequests } from './clients/requests.ts';
 import { formEdge, stopEdge } from './form.ts';
@@ -124,7 +123,7 @@ function edgeMachines({
       balance,
       preempt,
       ...(addresses.length === 1 ? {} : { addresses: addresses.join(' ') }),
-      config: [files, ...layers].map(fromHere).join(' + '),
+      config: [files, ...layers].map(relativeToPackage).join(' + '),
     },
     machines: Array.from({ length: machines }, (_, index) => ({
       name: `${EDGE}-${index + 1}`,
@@ -150,9 +149,6 @@ function edgeMachines({
   };
 }
 
-/** The path relative to the project's folder. */
-const fromHere = (path: string): string => relative(packageFolder, path);
-
 function assertMachines(machines: number, config: string | undefined): void {
   if (!Number.isInteger(machines) || machines < 2 || machines > 3) {
     throw new UsageError(`edge machines: expected 2 or 3, found ${machines}`, {
@@ -169,7 +165,7 @@ function assertMachines(machines: number, config: string | undefined): void {
 }
 
 function assertFiles(path: string): void {
-  const missing = FILES.filter((name) => !listFolder(path).includes(name));
+  const missing = FILES.filter((name) => !namesIn(path).includes(name));
   if (missing.length === 0) return;
   throw new UsageError(
     `edge config: expected ${FILES.join(', ')} in ${path}, missing: ${missing.join(', ')}`,
@@ -177,13 +173,5 @@ function assertFiles(path: string): void {
   );
 }
 
-function listFolder(path: string): readonly string[] {
-  try {
-    return readdirSync(path);
-  } catch (cause) {
-    throw new UsageError(`edge config: expected a folder of files, ${messageOf(cause)}`, {
-      hint: 'fixtures/edge is an example.',
-      cause,
-    });
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder('edge', folder, (cause) => `expected a folder of files, ${messageOf(cause)}`);

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { GALERA, SQL_PORT } from './constants.ts';
@@ -49,7 +49,7 @@ export function mariadbPlan({
 }
 
 function assertConfiguration(folder: string): void {
-  const found = listFolder(folder);
+  const found = namesIn(folder);
   if (found.some((name) => name.endsWith('.cnf'))) return;
   throw new UsageError(
     `galera config: expected a folder with *.cnf files, found ${found.join(', ') || 'nothing'} in ${folder}`,
@@ -57,16 +57,9 @@ function assertConfiguration(folder: string): void {
   );
 }
 
-function listFolder(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (cause) {
-    throw new UsageError(
-      `galera config: expected a folder with *.cnf files, but ${folder} is not a readable folder`,
-      {
-        hint: 'fixtures/galera is an example.',
-        cause,
-      },
-    );
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder(
+    'galera',
+    folder,
+    () => `expected a folder with *.cnf files, but ${folder} is not a readable folder`,
+  );

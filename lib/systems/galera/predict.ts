@@ -3,6 +3,7 @@ import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import { lastOf, type ParsedSetting } from '../../core/product/parsed-setting.ts';
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
+import { predictionOf } from '../../core/product/prediction.ts';
 import { readOptionFiles, serverOptions } from './config/parse.ts';
 import { durationMs, isOff, providerOptions } from './config/provider-options.ts';
 
@@ -31,7 +32,7 @@ const CLIENT_TIMEOUT_MS = 1_000;
  *   fixtures/galera
  */
 export function predictGaleraLoss(config: Layers = fixtureFolder('galera')): Prediction {
-  return predicted([
+  return predictionOf([
     ...eviction(config),
     { part: 'clients back', knob: 'reconnect back-off', minMs: 0, maxMs: CLIENT_MS },
   ]);
@@ -42,7 +43,7 @@ export function predictGaleraLoss(config: Layers = fixtureFolder('galera')): Pre
  * gets no error, and must wait for its own timeout.
  */
 export function predictGaleraSilence(config: Layers = fixtureFolder('galera')): Prediction {
-  return predicted([
+  return predictionOf([
     ...eviction(config),
     { part: 'clients back', knob: 'connect timeout', minMs: 0, maxMs: CLIENT_TIMEOUT_MS },
     { part: 'clients back', knob: 'reconnect back-off', minMs: 0, maxMs: CLIENT_MS },
@@ -75,7 +76,7 @@ const JOINER_POLL_MS = 500;
  */
 export function predictGaleraJoin(config: Layers = fixtureFolder('galera')): Prediction {
   const options = optionsOf(config);
-  return predicted([
+  return predictionOf([
     {
       part: 'decided',
       knob: 'evs.join_retrans_period',
@@ -181,12 +182,6 @@ function savesView(options: Options): boolean {
   const recovery = lastOf(options, 'pc.recovery');
   return recovery === undefined || !isOff(recovery);
 }
-
-const predicted = (parts: readonly PredictedPart[]): Prediction => ({
-  minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
-  maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
-  parts,
-});
 
 /** How often a node checks for unresponsive peers. */
 export const checkPeriodMs = (config: Layers): number =>

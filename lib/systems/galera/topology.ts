@@ -1,11 +1,10 @@
-import { relative } from 'node:path';
 import { z } from 'zod';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { System } from '../../core/model/system.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
-import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
 import {
@@ -162,9 +161,6 @@ const galeraAccess = (through?: ClientProxy): SqlAccess => ({
       return work(sql);
     }),
 });
-
-/** A path relative to the project folder. */
-const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
 const numbered = (name: string, count: number): readonly string[] =>
   Array.from({ length: count }, (_, index) => `${name}-${index + 1}`);

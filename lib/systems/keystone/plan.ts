@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
@@ -61,7 +61,7 @@ const cacheAt = (servers: readonly string[]): Readonly<Record<string, string>> =
     : { OS_CACHE__MEMCACHE_SERVERS: servers.join(',') };
 
 function assertFiles(folder: string): void {
-  const found = listFolder(folder);
+  const found = namesIn(folder);
   const missing = FILES.filter((name) => !found.includes(name));
   if (missing.length === 0) return;
   throw new UsageError(
@@ -70,16 +70,5 @@ function assertFiles(folder: string): void {
   );
 }
 
-function listFolder(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (cause) {
-    throw new UsageError(
-      `keystone config: expected a folder of files, but ${folder} is not a folder`,
-      {
-        hint: 'fixtures/keystone is an example.',
-        cause,
-      },
-    );
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder('keystone', folder, () => `expected a folder of files, but ${folder} is not a folder`);

@@ -1,11 +1,10 @@
-import { relative } from 'node:path';
 import { z } from 'zod';
 import type { Host } from '../../core/cluster/machine.ts';
 import { printVersions, pythonVersion, type Versions } from '../../core/cluster/versions.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
-import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { keystoneHeldTokens } from './clients/held-tokens.ts';
 import { keystoneProjects } from './clients/projects.ts';
@@ -76,7 +75,11 @@ function keystones({
   const files = config ?? fixtureFolder(KEYSTONE);
   return {
     name: KEYSTONE,
-    settings: { nodes, ...rotation, config: [files, ...overlays].map(fromHere).join(' + ') },
+    settings: {
+      nodes,
+      ...rotation,
+      config: [files, ...overlays].map(relativeToPackage).join(' + '),
+    },
     machines: Array.from({ length: nodes }, (_, index) => ({
       name: `${KEYSTONE}-${index + 1}`,
       services: [
@@ -101,9 +104,6 @@ function keystones({
     ],
   };
 }
-
-/** The path relative to the project folder. */
-const fromHere = (path: string): string => relative(packageFolder, path);
 
 function assertNodes(nodes: number): void {
   if (Number.isInteger(nodes) && nodes >= 1 && nodes <= 7) return;

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { MEMCACHED_PORT } from '../../protocols/memcached/commands.ts';
@@ -33,7 +33,7 @@ export function memcachedPlan({ config, overlays }: MemcachedPlanOptions): Servi
 }
 
 function assertFile(folder: string): void {
-  const found = listFolder(folder);
+  const found = namesIn(folder);
   if (found.includes('memcached.conf')) return;
   throw new UsageError(
     `memcached config: expected a folder with memcached.conf, found ${found.join(', ') || 'nothing'} in ${folder}`,
@@ -41,13 +41,9 @@ function assertFile(folder: string): void {
   );
 }
 
-function listFolder(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (cause) {
-    throw new UsageError(
-      `memcached config: expected a folder with memcached.conf, but ${folder} is not a folder`,
-      { hint: 'fixtures/memcached is an example.', cause },
-    );
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder(
+    'memcached',
+    folder,
+    () => `expected a folder with memcached.conf, but ${folder} is not a folder`,
+  );

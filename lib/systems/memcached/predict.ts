@@ -1,4 +1,5 @@
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
+import { predictionOf } from '../../core/product/prediction.ts';
 
 /** How a client handles an unresponsive host. See lib/protocols/memcached/settings.ts. */
 export interface MemcachedClientFacts {
@@ -54,9 +55,5 @@ export function predictMemcachedLoss(
     },
     { part: 'clients back', knob: 'the next request', minMs: 0, maxMs: askedEveryMs },
   ];
-  return {
-    minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
-    maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
-    parts,
-  };
+  return predictionOf(parts);
 }

@@ -1,10 +1,9 @@
-import { relative } from 'node:path';
 import { z } from 'zod';
 import { printVersions, type Versions } from '../../core/cluster/versions.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
-import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { memcachedCache } from '../../protocols/memcached/cache.ts';
 import { memcachedRedundancy } from '../../protocols/memcached/redundancy.ts';
@@ -62,7 +61,7 @@ function servers({ nodes = 3, config, overlays = [], client }: MemcachedOptions)
     name: MEMCACHED,
     settings: {
       nodes,
-      config: [config ?? 'fixtures/memcached', ...overlays.map(fromHere)].join(' + '),
+      config: [config ?? 'fixtures/memcached', ...overlays.map(relativeToPackage)].join(' + '),
       ...clients,
     },
     machines: Array.from({ length: nodes }, (_, index) => ({
@@ -82,8 +81,6 @@ function servers({ nodes = 3, config, overlays = [], client }: MemcachedOptions)
     ],
   };
 }
-
-const fromHere = (path: string): string => relative(packageFolder, path);
 
 function assertNodes(nodes: number): void {
   if (Number.isInteger(nodes) && nodes >= 1 && nodes <= 7) return;

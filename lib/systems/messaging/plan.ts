@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { CALLERS, LINES_PORT, MESSAGING } from './names.ts';
@@ -53,7 +53,7 @@ function planOf(
 }
 
 function assertConfiguration(folder: string): void {
-  const found = listFolder(folder);
+  const found = namesIn(folder);
   if (found.some((name) => name.endsWith('.conf'))) return;
   throw new UsageError(
     `messaging config: expected a folder with *.conf files, found ${found.join(', ') || 'nothing'} in ${folder}`,
@@ -61,13 +61,5 @@ function assertConfiguration(folder: string): void {
   );
 }
 
-function listFolder(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (cause) {
-    throw new UsageError(`messaging config: expected a folder, but ${folder} is not a folder`, {
-      hint: 'fixtures/messaging is an example.',
-      cause,
-    });
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder('messaging', folder, () => `expected a folder, but ${folder} is not a folder`);

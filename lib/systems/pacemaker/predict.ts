@@ -1,6 +1,7 @@
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
+import { part, predictionOf } from '../../core/product/prediction.ts';
 import { clusterTexts } from './config/folders.ts';
 import { type Timers, timersIn } from './config/timers.ts';
 import { PACEMAKER } from './names.ts';
@@ -62,13 +63,7 @@ export function predictFrom(
     ...(isLastCopy ? [part('clients back', 'rpl_semi_sync_master_timeout', 0, SEMI_SYNC_MS)] : []),
     part('clients back', 'a client reconnects', 0, CLIENT_MS),
   ];
-  const sum = (end: 'minMs' | 'maxMs') => parts.reduce((ms, one) => ms + one[end], 0);
-  return {
-    minMs: sum('minMs'),
-    maxMs: sum('maxMs'),
-    parts,
-    ...(isUnwatched ? { ends: 'by hand' } : {}),
-  };
+  return { ...predictionOf(parts), ...(isUnwatched ? { ends: 'by hand' } : {}) };
 }
 
 const takeover = (
@@ -96,10 +91,3 @@ const takeover = (
         part('decided', 'the power switch', switchTakes, switchTakes + PROOF_MS),
       ]),
 ];
-
-const part = (
-  name: PredictedPart['part'],
-  knob: string,
-  minMs: number,
-  maxMs: number,
-): PredictedPart => ({ part: name, knob, minMs, maxMs });

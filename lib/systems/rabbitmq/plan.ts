@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { AMQP_PORT } from '../../protocols/amqp/constants.ts';
@@ -60,7 +60,7 @@ export function rabbitmqPlan({
 }
 
 function assertConfiguration(folder: string): void {
-  const found = listFolder(folder);
+  const found = namesIn(folder);
   if (found.some((name) => /\.(conf|config)$/.test(name))) return;
   throw new UsageError(
     `rabbitmq config: expected a folder with *.conf files, found ${found.join(', ') || 'nothing'} in ${folder}`,
@@ -68,13 +68,5 @@ function assertConfiguration(folder: string): void {
   );
 }
 
-function listFolder(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (cause) {
-    throw new UsageError(`rabbitmq config: expected a folder, ${messageOf(cause)}`, {
-      hint: 'fixtures/rabbitmq is an example.',
-      cause,
-    });
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder('rabbitmq', folder, (cause) => `expected a folder, ${messageOf(cause)}`);

@@ -3,6 +3,7 @@ import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import { lastOf, unexpectedValue } from '../../core/product/parsed-setting.ts';
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
+import { predictionOf } from '../../core/product/prediction.ts';
 import { readRabbitmqFiles } from './config/parse.ts';
 
 /** The default net_ticktime of Erlang's kernel application, which RabbitMQ does not change. */
@@ -147,12 +148,6 @@ const afterDetection: readonly PredictedPart[] = [
   { part: 'decided', knob: 'promotion of a mirror', minMs: 0, maxMs: PROMOTION_MS },
   ...clientsBack,
 ];
-
-const predictionOf = (parts: readonly PredictedPart[]): Prediction => ({
-  minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
-  maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
-  parts,
-});
 
 function detection(config: Layers = fixtureFolder('rabbitmq')): PredictedPart {
   const tickMs = tickTimeSeconds(config) * 1_000;

@@ -1,9 +1,8 @@
-import { relative } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { type VersionOptions, versionedRecipe } from '../../core/model/versioned.ts';
-import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
 import { RABBITMQ } from './constants.ts';
@@ -171,9 +170,6 @@ function factsOf(durability: Durability): Readonly<Record<string, string>> {
 
 const handling = (mode: RabbitmqOptions['partitionHandling']): readonly string[] =>
   mode === undefined ? [] : [fixtureFolder(`variants/rabbitmq-${mode.replaceAll('_', '-')}`)];
-
-/** A path relative to the project folder. */
-const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
 type Mode = NonNullable<RabbitmqOptions['mode']>;
 

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { listFolder } from '../../configuration/text/list-folder.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
@@ -109,7 +109,7 @@ const unless =
     name !== self.name;
 
 function assertFile(folder: string, file: string): void {
-  const found = listFolder(folder);
+  const found = namesIn(folder);
   if (found.includes(file)) return;
   throw new UsageError(
     `redis config: expected a folder with redis.conf and sentinel.conf, found ${found.join(', ') || 'nothing'} in ${folder}`,
@@ -117,13 +117,10 @@ function assertFile(folder: string, file: string): void {
   );
 }
 
-function listFolder(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch (cause) {
-    throw new UsageError(
-      `redis config: expected a folder with redis.conf and sentinel.conf, but ${folder} is not a readable folder`,
-      { hint: 'fixtures/redis is an example.', cause },
-    );
-  }
-}
+const namesIn = (folder: string): readonly string[] =>
+  listFolder(
+    'redis',
+    folder,
+    () =>
+      `expected a folder with redis.conf and sentinel.conf, but ${folder} is not a readable folder`,
+  );

@@ -7,6 +7,7 @@ import {
   wholeNumber,
 } from '../../core/product/parsed-setting.ts';
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
+import { predictionOf } from '../../core/product/prediction.ts';
 import { leadingNumber } from '../../core/product/value-kind.ts';
 import { unknownToSentinels } from './config/checks/renamed-commands.ts';
 import { replicaCheckIn } from './config/min-replicas.ts';
@@ -89,12 +90,7 @@ export function predictRedisLoss(configuration: RedisConfiguration = {}): RedisP
     ...blockers.map((knob) => ({ part: 'decided', knob, minMs: never, maxMs: never }) as const),
     { part: 'clients back', knob: 'reconnect through sentinels', minMs: 0, maxMs: CLIENT_MS },
   ];
-  return {
-    minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
-    maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
-    parts,
-    lostElectionMs: 2 * timeout,
-  };
+  return { ...predictionOf(parts), lostElectionMs: 2 * timeout };
 }
 
 /** Predicts how long a primary that has lost its replicas keeps acknowledging writes. */

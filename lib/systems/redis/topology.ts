@@ -1,11 +1,10 @@
 import { randomBytes } from 'node:crypto';
-import { relative } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { System } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
-import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
 import { awaitCaughtUp } from '../../protocols/redis/caught-up.ts';
@@ -137,8 +136,6 @@ function redisGroup({
     ],
   };
 }
-
-const relativeToPackage = (path: string): string => relative(packageFolder, path);
 
 function assertCount(name: string, value: number, least: number, most: number): void {
   if (Number.isInteger(value) && value >= least && value <= most) return;

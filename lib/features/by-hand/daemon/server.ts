@@ -6,6 +6,7 @@ import type { Progress } from '../../../core/async/progress.ts';
 import { withWaits } from '../../../core/async/waits.ts';
 import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
 import { daemonNames } from '../../../core/stored-names.ts';
+import { tryParseJson } from '../../../core/text/json.ts';
 import { type DaemonRequest, type Reply, requestSchema } from './protocol.ts';
 
 /** Executes a request. The result must be serialisable as JSON. */
@@ -79,17 +80,9 @@ async function firstLine(socket: Socket): Promise<string | undefined> {
 }
 
 function parseRequest(line: string): DaemonRequest {
-  const order = requestSchema.safeParse(parsed(line));
+  const order = requestSchema.safeParse(tryParseJson(line));
   if (order.success) return order.data;
   throw new UsageError(`expected a request, found ${line.slice(0, 80)}`, {
     hint: 'Use the commands of the same Blackstart release, such as blackstart status.',
   });
-}
-
-function parsed(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

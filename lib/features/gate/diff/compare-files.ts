@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { missingFiles, withoutFiles } from '../../../configuration/apply/missing-files.ts';
-import { overlay, type Stack } from '../../../configuration/apply/overlay.ts';
+import { overlay, pathOf, type Stack } from '../../../configuration/apply/overlay.ts';
 import { inReadingOrder } from '../../../configuration/apply/reading-order.ts';
 import { type Translated, translated } from '../../../configuration/apply/translate.ts';
 import type { Difference } from '../../../configuration/changes/difference.ts';
@@ -148,8 +148,6 @@ const put = (
   { layer: { files }, whole }: Translated,
   { below, order }: { readonly below: Stack; readonly order: readonly LayerFile[] },
 ): Stack => overlay({ files, whole, order }, below);
-
-const pathOf = ({ system, name }: LayerFile): string => `${system}/${name}`;
 
 /**
  * Stacks the files of both arms. If the scenario's own overrides would hide a setting that the

@@ -2,6 +2,7 @@ import { appendFileSync, existsSync, mkdirSync, readFileSync, truncateSync } fro
 import { dirname } from 'node:path';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { mutationNames } from '../../../core/stored-names.ts';
+import { tryParseJson } from '../../../core/text/json.ts';
 import { type MutationResult, mutationResultSchema } from './result.ts';
 
 /** The stored results, one line for each gate, oldest first. Empty if the file does not exist. */
@@ -10,7 +11,7 @@ export function readResults(path: string): readonly MutationResult[] {
   const lines = readFileSync(path, 'utf8').split('\n');
   return lines.flatMap((line, index) => {
     if (line.trim() === '') return [];
-    const checked = mutationResultSchema.safeParse(dataOf(line));
+    const checked = mutationResultSchema.safeParse(tryParseJson(line));
     if (checked.success) return [mutationNames.fromStored(checked.data)];
     // The last line may be incomplete if a process was killed while writing it.
     if (index === lines.length - 1) return [];
@@ -33,12 +34,4 @@ function dropTornLine(path: string): void {
   const text = readFileSync(path, 'utf8');
   if (!text.endsWith('\n'))
     truncateSync(path, Buffer.byteLength(text.slice(0, text.lastIndexOf('\n') + 1)));
-}
-
-function dataOf(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

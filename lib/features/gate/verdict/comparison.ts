@@ -3,6 +3,7 @@ import type { Arm } from '../diff/arms.ts';
 import { type Margin, withMargin } from '../plan/margin.ts';
 import { estimateOf, intervalOf, median } from './difference.ts';
 import type { Series, Value } from './groups.ts';
+import { spansOf } from './groups.ts';
 import {
   lacksOnlyBaseline,
   type SpanPair,
@@ -83,9 +84,6 @@ export const blocksPass = ({
   withinNoise,
 }: Comparison): boolean =>
   verdict === 'open' && withinNoise === undefined && (leansWorse || hasAssertion);
-
-const spansOf = (values: readonly Value[]): readonly Span[] =>
-  values.flatMap(({ span }) => span ?? []);
 
 const pairsOf = (before: readonly Value[], after: readonly Value[]): readonly SpanPair[] =>
   before.flatMap(({ pair, span: baseline }) => {

@@ -1,6 +1,7 @@
 import type { Span } from '../../../judge/statistics/sample.ts';
 import { type Margin, withMargin } from '../plan/margin.ts';
 import type { Series, Value } from './groups.ts';
+import { spansOf } from './groups.ts';
 import { GROSS } from './sequential-tests.ts';
 
 /**
@@ -61,6 +62,3 @@ function isGrossAtFirst({ measure, of }: Series): boolean {
   const later = of.candidate.filter(({ isFirst }) => !isFirst);
   return measure.unit === 'ms' && later.length > 0 && first.some(isGross) && !later.some(isGross);
 }
-
-const spansOf = (values: readonly Value[]): readonly Span[] =>
-  values.flatMap(({ span }) => span ?? []);

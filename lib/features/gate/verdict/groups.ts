@@ -86,3 +86,6 @@ export interface Value extends TrialFinding {
   /** Whether its cluster had not had this fault before. */
   readonly isFirst: boolean;
 }
+
+export const spansOf = (values: readonly Value[]): readonly Span[] =>
+  values.flatMap(({ span }) => span ?? []);

@@ -2,6 +2,7 @@ import Table from 'cli-table3';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import { symbols } from '../../../report/text/format.ts';
+import { plural } from '../../../report/text/wording.ts';
 import { type Coverage, type CoverageRow, type State, states } from '../coverage.ts';
 import type { Exploration, Explored } from '../explore.ts';
 
@@ -24,7 +25,7 @@ export function exploreReport(report: ExplorationReport): string {
   const { runs, topology, seed, coverage, tookMs, again, folder } = report;
   const inconclusive = runs.filter(({ verdict }) => verdict !== 'pass' && verdict !== 'fail');
   return [
-    `${topology}: ${count(runs.length, 'schedule')} from seed ${seed} in ${formatMs(tookMs)}: ${verdictsOf(runs)}`,
+    `${topology}: ${plural(runs.length, 'schedule')} from seed ${seed} in ${formatMs(tookMs)}: ${verdictsOf(runs)}`,
     limits(report),
     coverageTable(coverage),
     `tried: ${coverage.triedCells} of ${coverage.cells} combinations of a fault and a cluster state`,
@@ -68,7 +69,7 @@ function outcome({ endedBy, violation, runs, coverage }: ExplorationReport): rea
 function limits({ limit, atOnce, machines, without }: ExplorationReport): string {
   if (limit === 'beyond')
     return 'including faults that the topology does not guarantee to survive (--beyond)';
-  const most = `no more than ${atOnce} of ${count(machines.length, 'machine')} down at a time`;
+  const most = `no more than ${atOnce} of ${plural(machines.length, 'machine')} down at a time`;
   return [most, ...without.map((one) => `left out: ${one}`)].join('\n');
 }
 
@@ -95,9 +96,6 @@ function rowOf({ move, tried, roles }: CoverageRow): string[] {
 }
 
 const roleLabel = (role: string): string => (role === 'none' ? 'down' : role);
-
-const count = (number: number, what: string): string =>
-  `${number} ${what}${number === 1 ? '' : 's'}`;
 
 function verdictsOf(runs: readonly Explored[]): string {
   const kinds = Map.groupBy(runs, ({ verdict }): VerdictKind => verdict);

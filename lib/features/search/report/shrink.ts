@@ -2,6 +2,7 @@ import type { Injection } from '../../../core/model/schedule.ts';
 import { describeTarget } from '../../../core/model/target.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { symbols } from '../../../report/text/format.ts';
+import { plural } from '../../../report/text/wording.ts';
 import type { Repeats } from '../repeats.ts';
 import type { Shrunk, Step } from '../shrink.ts';
 
@@ -27,7 +28,7 @@ export function shrinkReport(report: ShrinkReport): string {
   const judged = `a scenario counts as failing if it fails in ${repeats.needed} of ${repeats.runs} runs`;
   if (outcome === 'not-shown') {
     return [
-      `${symbols.unknown} unknown: ${scenario.name} did not fail again in ${count(runs, 'run')}`,
+      `${symbols.unknown} unknown: ${scenario.name} did not fail again in ${plural(runs, 'run')}`,
       `  ${judged}`,
       '  next:   allow more runs with --repeat 1/5; blackstart replay lists what cannot be repeated exactly',
     ].join('\n');
@@ -35,7 +36,7 @@ export function shrinkReport(report: ShrinkReport): string {
   const { schedule } = scenario;
   return [
     `${symbols.fail} ${violation?.measures.join(', ')}: ${violation?.because}`,
-    `${count(before.length, 'fault')} lasting ${formatMs(lasting(before))} -> ${count(schedule.length, 'fault')} lasting ${formatMs(lasting(schedule))}, in ${count(runs, 'run')}`,
+    `${plural(before.length, 'fault')} lasting ${formatMs(lasting(before))} -> ${plural(schedule.length, 'fault')} lasting ${formatMs(lasting(schedule))}, in ${plural(runs, 'run')}`,
     ...schedule.map((injection, index) => `  ${index + 1}  ${describeFault(injection)}`),
     `  ${judged}`,
     ...(file === undefined ? [] : [`  saved:  ${file}`]),
@@ -46,7 +47,7 @@ export function shrinkReport(report: ShrinkReport): string {
 
 /** The line that is printed for each candidate. */
 export const stepLine = ({ what, shown, runs, enough }: Step): string =>
-  `${enough === 'yes' ? 'still fails' : 'does not fail'} ${what} (${shown} of ${count(runs, 'run')})`;
+  `${enough === 'yes' ? 'still fails' : 'does not fail'} ${what} (${shown} of ${plural(runs, 'run')})`;
 
 export function describeFault({ when, fault, target }: Injection): string {
   const time =
@@ -59,9 +60,6 @@ export function describeFault({ when, fault, target }: Injection): string {
 
 const lasting = (schedule: readonly Injection[]): number =>
   schedule.reduce((sum, { fault }) => sum + fault.lastsMs, 0);
-
-const count = (number: number, what: string): string =>
-  `${number} ${what}${number === 1 ? '' : 's'}`;
 
 /** A shrink as JSON; docs/explore.md lists its fields. */
 export const shrinkJson = (report: ShrinkReport): object => {

@@ -1,5 +1,6 @@
 import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { roundToMicrosecond } from '../../../core/text/duration.ts';
 import { afterEntry } from '../../../core/verdict/format-subject.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
@@ -48,7 +49,10 @@ function finding(
     );
   const longest = spans.toSorted((one, other) => lengthOf(other) - lengthOf(one))[0];
   const subject = { ...subjectOf(injection), workload: workload.name };
-  const base = { subject, resolution: round(workload.intervalMs + injection.uncertaintyMs) };
+  const base = {
+    subject,
+    resolution: roundToMicrosecond(workload.intervalMs + injection.uncertaintyMs),
+  };
   if (longest === undefined) {
     return {
       ...base,
@@ -62,15 +66,15 @@ function finding(
   const late = until === undefined ? 0 : Math.max(0, until.invokedAt - until.due);
   const found = {
     ...base,
-    resolution: round(base.resolution + late),
+    resolution: roundToMicrosecond(base.resolution + late),
     evidence: [injection.evidence, ...evidenceOf(from), ...evidenceOf(until)],
     note: noteOf(injection, longest, spans.length, history),
   };
   // An outage that has not ended may still become the longest, however short it is so far.
   const lasting = spans.some((span) => span.until === undefined);
   return lasting
-    ? { ...found, status: 'censored', atLeast: round(lengthOf(longest)) }
-    : { ...found, status: 'known', value: round(lengthOf(longest)) };
+    ? { ...found, status: 'censored', atLeast: roundToMicrosecond(lengthOf(longest)) }
+    : { ...found, status: 'known', value: roundToMicrosecond(lengthOf(longest)) };
 }
 
 const evidenceOf = (probe: Probe | undefined): readonly number[] =>
@@ -100,5 +104,3 @@ const recordingTooShort = (
   note: '',
   reason: `the recording ended less than ${stabilityMs} ms after the fault`,
 });
-
-const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;

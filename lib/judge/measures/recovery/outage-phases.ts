@@ -7,6 +7,7 @@ import {
   type OutagePhase,
   type Predicted,
 } from '../../../core/history/outage-records.ts';
+import { roundToMicrosecond } from '../../../core/text/duration.ts';
 import type { Known, Subject } from '../../../core/verdict/measure.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { type InjectedFault, injectedFaults } from '../history/injections.ts';
@@ -100,9 +101,11 @@ function split(
       phase,
       status: 'seen',
       evidence: end.evidence,
-      ms: round(end.t - (seen[index - 1]?.t ?? begin)),
-      endsAtMs: round(end.t - begin),
-      resolutionMs: round(blurMs + (index < ends.length ? injection.uncertaintyMs : resolution)),
+      ms: roundToMicrosecond(end.t - (seen[index - 1]?.t ?? begin)),
+      endsAtMs: roundToMicrosecond(end.t - begin),
+      resolutionMs: roundToMicrosecond(
+        blurMs + (index < ends.length ? injection.uncertaintyMs : resolution),
+      ),
     };
   });
   const predicted = history.header.predicted?.find(
@@ -192,5 +195,3 @@ function firstSuccess(
 /** The longest stall of the harness itself in the second that contains `t`. */
 const stallNear = ({ events }: History, t: number): number =>
   events.of('harness').find((sample) => sample.t >= t)?.loopDelayMaxMs ?? 0;
-
-const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;

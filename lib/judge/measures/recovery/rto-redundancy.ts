@@ -1,5 +1,6 @@
 import type { History } from '../../../core/history/events.ts';
 import type { EventOf } from '../../../core/history/history.ts';
+import { roundToMicrosecond } from '../../../core/text/duration.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { type InjectedFault, injectedFaults, subjectOf } from '../history/injections.ts';
 
@@ -42,7 +43,7 @@ function redundancyAfter(
   const { stabilityMs } = history.header;
   const base = { subject: { ...subjectOf(injection), system }, note: '' };
   const resolutionAt = (t: number) =>
-    round(pollGapBefore(t, system, history) + injection.uncertaintyMs);
+    roundToMicrosecond(pollGapBefore(t, system, history) + injection.uncertaintyMs);
   const evidence = [injection.evidence];
   const after = all.filter(({ t }) => t >= injection.from);
   const last = after.at(-1);
@@ -89,7 +90,7 @@ function redundancyAfter(
   return {
     ...base,
     status: 'known',
-    value: round(Math.max(0, back.t - injection.at)),
+    value: roundToMicrosecond(Math.max(0, back.t - injection.at)),
     resolution: resolutionAt(back.t),
     evidence: [...evidence, lost.position, back.position],
     note: `while degraded: ${lost.detail}`,
@@ -108,8 +109,6 @@ function pollGapBefore(t: number, system: string, { header, events }: History): 
   });
   return Math.max(header.observeEveryMs, ...pauses);
 }
-
-const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;
 
 /**
  * The first report of full redundancy after which every report stays full for the whole stability

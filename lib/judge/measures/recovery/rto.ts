@@ -1,5 +1,6 @@
 import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { roundToMicrosecond } from '../../../core/text/duration.ts';
 import { failoverFault } from '../../../core/verdict/fault-reach.ts';
 import { afterEntry } from '../../../core/verdict/format-subject.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
@@ -98,7 +99,7 @@ function finding(
 ): Finding {
   const subject = { ...subjectOf(injection), workload: workload.name };
   const late = outage.kind === 'recovered' ? startedLateMs(outage.until) : 0;
-  const resolution = round(probeIntervalMs + injection.uncertaintyMs + late);
+  const resolution = roundToMicrosecond(probeIntervalMs + injection.uncertaintyMs + late);
   const base = { subject, evidence: [injection.evidence], note: '' };
   switch (outage.kind) {
     case 'none':
@@ -109,13 +110,13 @@ function finding(
       return {
         ...base,
         status: 'censored',
-        atLeast: round(outage.recordedMs),
+        atLeast: roundToMicrosecond(outage.recordedMs),
         resolution,
         evidence: [injection.evidence, outage.from.settled],
         note: 'not recovered when the recording ended',
       };
     case 'recovered': {
-      const ms = round(outage.rtoMs);
+      const ms = roundToMicrosecond(outage.rtoMs);
       const found = { subject, resolution, evidence: [injection.evidence, ...evidenceOf(outage)] };
       const note = `operations failed or were slow between ${seconds(Math.max(0, outage.from.due - injection.at))} and ${seconds(outage.rtoMs)} ${afterEntry(subject, history)}`;
       const healedAt = failoverFault(history, workload, subject)?.until ?? Number.POSITIVE_INFINITY;
@@ -155,5 +156,4 @@ function rank(finding: Finding): number {
   }
 }
 
-const round = (ms: number): number => Math.round(ms * 1_000) / 1_000;
 const seconds = (ms: number): string => `${(ms / 1_000).toFixed(2)} s`;

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { isRecord } from '../../../../core/text/json.ts';
 
 /** A place at which two values differ. */
 export interface ChangedKey {
@@ -10,7 +11,7 @@ export interface ChangedKey {
 /** The keys of two maps that differ, down to a depth. */
 export function changedKeys(before: unknown, after: unknown, depth: number): readonly ChangedKey[] {
   if (isDeepStrictEqual(before, after)) return [];
-  if (depth === 0 || !isMap(before) || !isMap(after)) return [{ path: [], before, after }];
+  if (depth === 0 || !isRecord(before) || !isRecord(after)) return [{ path: [], before, after }];
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) =>
     changedKeys(before[key], after[key], depth - 1).map((one) => ({
       ...one,
@@ -31,10 +32,10 @@ export const describeKey = ({
 
 /** The parts of a map or a list. An entry of a list has a key that does not depend on its position. */
 export function partsOf(value: unknown): ReadonlyMap<string, unknown> {
-  if (!Array.isArray(value)) return new Map(isMap(value) ? Object.entries(value) : []);
+  if (!Array.isArray(value)) return new Map(isRecord(value) ? Object.entries(value) : []);
   const parts = new Map<string, unknown>();
   for (const [index, entry] of value.entries()) {
-    const key = String(isMap(entry) ? (entry['target'] ?? entry['source'] ?? index) : entry);
+    const key = String(isRecord(entry) ? (entry['target'] ?? entry['source'] ?? index) : entry);
     parts.set(parts.has(key) ? `${key} ${index}` : key, entry);
   }
   return parts;
@@ -53,6 +54,3 @@ export function withValueAt(whole: unknown, path: readonly string[], value: unkn
   else parts.set(key, part);
   return Array.isArray(whole) ? [...parts.values()] : Object.fromEntries(parts);
 }
-
-const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
