@@ -10,8 +10,8 @@ import { join } from 'node:path';
 export function installedFrom(folder: string): string | undefined {
   if (!existsSync(join(folder, '.git')))
     return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).installedFrom;
-  const git = (...words: readonly string[]): string =>
-    spawnSync('git', words, { cwd: folder, encoding: 'utf8' }).stdout?.trim() ?? '';
+  const git = (...args: readonly string[]): string =>
+    spawnSync('git', args, { cwd: folder, encoding: 'utf8' }).stdout?.trim() ?? '';
   if (git('for-each-ref', '--contains=HEAD', 'refs/remotes/origin') === '') return undefined;
   return shareableUrl(`${git('config', 'remote.origin.url')}#${git('rev-parse', 'HEAD')}`);
 }

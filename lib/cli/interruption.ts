@@ -14,7 +14,7 @@ const SAME_SIGNAL_MS = 1_000;
  *
  * @param say shows a message to the user immediately
  */
-export function onInterruption(say: (words: string) => void): Interruption {
+export function onInterruption(say: (text: string) => void): Interruption {
   const controller = new AbortController();
   let firstAt = 0;
   const interrupt = (name: NodeJS.Signals) => {

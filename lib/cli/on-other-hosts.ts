@@ -51,7 +51,7 @@ export async function runOnOtherHosts(
   const flags = command.opts<Flags>();
   const { on, runner: image = '', podSpec, reports } = flags;
   const hosts = on === 'kubernetes' ? undefined : readHosts(on);
-  const words = wordsOfShard(command);
+  const words = shardArguments(command);
   const count = Math.min(pieces, flags.shards ?? hosts?.length ?? DEFAULT_PODS);
   const input = inputFor(words.slice(1), reports);
   const name = `blackstart-${newRunId(new Date())}`;
@@ -111,7 +111,7 @@ const NOT_FOR_SHARDS = [
   'dry-run',
 ];
 
-function wordsOfShard(command: Command): readonly string[] {
+function shardArguments(command: Command): readonly string[] {
   const given = command.parent?.args ?? [];
   const optionOf = (word = '') => command.options.find(({ long }) => long === word.split('=')[0]);
   const isOurs = (word = ''): boolean => NOT_FOR_SHARDS.includes(optionOf(word)?.name() ?? '');

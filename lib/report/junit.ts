@@ -3,7 +3,7 @@ import type { Assertion } from '../core/history/format/assertion.ts';
 import type { Finding, Measure, Subject } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
 import type { Judgement, NotApplicable, Verdict } from '../core/verdict/verdict.ts';
-import { overrun, phaseWords, reportedOutages } from './facts/phases.ts';
+import { describePhase, overrun, reportedOutages } from './facts/phases.ts';
 import { logExplanationLines } from './logs/explain.ts';
 import { downLines } from './text/down-nodes.ts';
 import { formatFinding, formatSubject } from './text/format.ts';
@@ -64,8 +64,8 @@ export function junitReport(report: Report): string {
     addProperties(element, properties);
     if (problem !== undefined) {
       const { type, message } = problem;
-      const words = [message, output, `repeat: ${header.replay}`].filter((line) => line !== '');
-      element.ele(problem.element, { type, message }).txt(words.join('\n'));
+      const parts = [message, output, `repeat: ${header.replay}`].filter((line) => line !== '');
+      element.ele(problem.element, { type, message }).txt(parts.join('\n'));
     }
     element.ele('system-out').txt(output);
   }
@@ -98,7 +98,7 @@ const costs = (report: Report): Properties => [
     (outage) =>
       [
         `phases ${formatSubject(outage.subject)}`,
-        [phaseWords(outage), overrun(outage) ?? []].flat().join('; '),
+        [describePhase(outage), overrun(outage) ?? []].flat().join('; '),
       ] as const,
   ),
 ];

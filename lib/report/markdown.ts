@@ -117,7 +117,7 @@ function cell(found: ServiceCell | undefined): string {
   const isUnknown = worst.status === 'unknown';
   const value = isUnknown ? 'unknown' : formatFinding(measure, worst);
   const isDuration = measure.unit === 'ms';
-  const words = [
+  const parts = [
     ...(verdict === undefined ? [] : [symbols[verdict]]),
     ...(findings > 1 && worst.status === 'known' && isDuration && verdict !== 'fail'
       ? ['up to']
@@ -126,7 +126,7 @@ function cell(found: ServiceCell | undefined): string {
     ...(found.fault === undefined ? [] : [`after ${found.fault}`]),
     ...(limit === undefined ? [] : [`(${allowed(found, limit)})`]),
   ];
-  return escapeMarkdown(words.join(' '));
+  return escapeMarkdown(parts.join(' '));
 }
 
 const allowed = ({ measure }: ServiceCell, limit: number): string =>

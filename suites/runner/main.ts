@@ -54,8 +54,8 @@ async function run(step: Step, deadline: Deadline | undefined): Promise<Outcome>
   console.log(`\n== ${name}`);
   const startedAt = performance.now();
   const file = join(folder, `${results}.jsonl`);
-  const [program, ...words] = command;
-  const { failed, timedOut, exitCode, shortMessage } = await execa(program, words, {
+  const [program, ...args] = command;
+  const { failed, timedOut, exitCode, shortMessage } = await execa(program, args, {
     stdio: 'inherit',
     env: { [RESULTS_FILE]: file },
     reject: false,

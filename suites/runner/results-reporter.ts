@@ -50,8 +50,8 @@ const failure = (file: string, errors: readonly SerializedError[]): TestResult =
 
 function formatError({ message, stack = '', cause, hint }: SerializedError): string {
   const thrown = stack.includes(message) ? stack : `${message}\n${stack}`;
-  const words = typeof hint === 'string' ? `${thrown}\n${hint}` : thrown;
-  return cause === undefined ? words : `${words}\ncaused by ${formatError(cause)}`;
+  const text = typeof hint === 'string' ? `${thrown}\n${hint}` : thrown;
+  return cause === undefined ? text : `${text}\ncaused by ${formatError(cause)}`;
 }
 
 function keep(result: TestResult): void {

@@ -38,10 +38,10 @@ export function stepsFor(selection: Selection): readonly Step[] {
   return [...checks, unitTests(part), ALL_IMAGES, otherTests(part)];
 }
 
-const unitTests = (words: readonly string[]): Step => ({
+const unitTests = (args: readonly string[]): Step => ({
   name: 'unit tests',
   minutes: 15,
-  command: vitest('--project=unit', '--reporter=default', ...words),
+  command: vitest('--project=unit', '--reporter=default', ...args),
   results: 'unit',
 });
 
@@ -53,23 +53,23 @@ const smokeSuite = (): Step => ({
 });
 
 /** One call for all other projects, so that a shard is a part of their files taken together. */
-const otherTests = (words: readonly string[]): Step => ({
+const otherTests = (args: readonly string[]): Step => ({
   name: 'tests in a browser and on real containers',
   minutes: 8 * 60,
-  command: vitest('--project=!unit', '--reporter=verbose', ...words),
+  command: vitest('--project=!unit', '--reporter=verbose', ...args),
   results: 'other',
 });
 
-const selectedTests = (words: readonly string[]): Step => ({
+const selectedTests = (args: readonly string[]): Step => ({
   name: 'selected tests',
   minutes: 8 * 60,
-  command: vitest('--reporter=verbose', ...words),
+  command: vitest('--reporter=verbose', ...args),
   results: 'selected',
 });
 
-const vitest = (...words: readonly string[]): Step['command'] => [
+const vitest = (...args: readonly string[]): Step['command'] => [
   'vitest',
   'run',
   '--reporter=./suites/runner/results-reporter.ts',
-  ...words,
+  ...args,
 ];

@@ -53,8 +53,8 @@ function failuresOf({ step, broken, tests = [] }: Outcome): readonly string[] {
   const failed = tests.filter(({ state }) => state === 'failed');
   if (failed.length === 0) return broken === undefined ? [] : [`${step}: ${broken}`];
   return failed.map(({ file, test, errors }) => {
-    const words = errors.join('\n').split('\n').slice(0, 40).join('\n');
-    return `${step}: ${file}: ${test}\n${words}`;
+    const text = errors.join('\n').split('\n').slice(0, 40).join('\n');
+    return `${step}: ${file}: ${test}\n${text}`;
   });
 }
 

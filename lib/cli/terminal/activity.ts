@@ -9,7 +9,7 @@ import { ask, type Confirm } from './prompt.ts';
 export interface Activity extends Disposable {
   readonly progress: Progress;
   /** Prints a permanent line, also on a terminal. */
-  readonly warn: (words: string) => void;
+  readonly warn: (text: string) => void;
   /** Updates the lines below the spinner. Absent without a terminal. */
   readonly board?: (lines: readonly string[]) => void;
   /** Undefined if there is no terminal to prompt on. */
@@ -42,9 +42,9 @@ function movingLine(): Activity {
   };
   return {
     progress: repeated.progress,
-    warn: (words) => {
+    warn: (text) => {
       spinner.stop();
-      console.error(`${stamp()}  ${words}`);
+      console.error(`${stamp()}  ${text}`);
       spinner.start();
     },
     board: (lines) => {

@@ -26,7 +26,7 @@ export interface LiveViewOptions {
 export interface LiveView extends AsyncDisposable {
   readonly progress: Progress;
   /** Shows an important notice. */
-  readonly note: (words: string) => void;
+  readonly note: (text: string) => void;
   readonly watch: (header: Header) => Recorder;
   /** Clears the display while `act` runs, for example for a prompt. */
   aside<T>(act: () => Promise<T>): Promise<T>;
@@ -75,11 +75,11 @@ export function liveView(options: LiveViewOptions): LiveView {
   restoreCursor();
   draw();
   return {
-    progress: (words, detail) => {
-      activity = withDetail(words, detail);
+    progress: (text, detail) => {
+      activity = withDetail(text, detail);
     },
-    note: (words) => {
-      notice = words;
+    note: (text) => {
+      notice = text;
     },
     watch: (header) => {
       const run = liveRun(header);

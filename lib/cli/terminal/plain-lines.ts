@@ -6,7 +6,7 @@ import { withWaits } from '../../core/async/waits.ts';
 export interface PlainLines extends Disposable {
   readonly progress: Progress;
   /** Prints a line that is not an activity. */
-  readonly warn: (words: string) => void;
+  readonly warn: (text: string) => void;
   /** Makes the times of later lines begin at 0. */
   readonly countFromNow: () => void;
   /** Prints no reminders while `act` runs, for example for a prompt. */
@@ -28,9 +28,9 @@ export function plainLines(clock: Clock = monotonicClock, known = ''): PlainLine
   let beganAt = clock.now();
   let printedAt = beganAt;
   let isAside = false;
-  const print = (words: string): void => {
+  const print = (text: string): void => {
     printedAt = clock.now();
-    console.error(`${stamp()}  ${words}`);
+    console.error(`${stamp()}  ${text}`);
   };
   const repeated = withWaits(clock, (activity, detail) => {
     if (activity !== current) {

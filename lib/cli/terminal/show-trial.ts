@@ -17,7 +17,7 @@ export interface ShownTrial extends AsyncDisposable {
   readonly progress: Progress;
   readonly confirm: Confirm | undefined;
   /** Shows an important notice immediately. */
-  readonly note: (words: string) => void;
+  readonly note: (text: string) => void;
   /** Returns the recorder through which the display follows the run. */
   readonly watch: (header: Header) => Recorder;
 }
@@ -54,7 +54,7 @@ function plain({ name, title }: Named, { trial, trials }: Place): ShownTrial {
     confirm: canAsk()
       ? (question, commands) => lines.aside(() => ask(question, commands))
       : undefined,
-    note: (words) => console.error(`\n${words}`),
+    note: (text) => console.error(`\n${text}`),
     watch: () => ({ record }),
     [Symbol.asyncDispose]: async () => lines[Symbol.dispose](),
   };

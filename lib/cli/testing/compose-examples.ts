@@ -66,7 +66,7 @@ interface GateOutcome {
 export async function gateExample(
   name: string,
   change: 'harmful' | 'harmless',
-  ...words: readonly string[]
+  ...argv: readonly string[]
 ): Promise<GateOutcome> {
   const top = temporaryFolder();
   const cwd = join(top, name);
@@ -86,10 +86,10 @@ export async function gateExample(
   await git('commit', '--message', 'today');
   await git('apply', '--directory', name, join(cwd, 'changes', `${change}.patch`));
   const env = { XDG_CACHE_HOME: temporaryFolder() };
-  const { stdout, stderr } = await runInProcess(
-    ['gate', '--baseline', 'HEAD', '--json', ...words],
-    { cwd, env },
-  );
+  const { stdout, stderr } = await runInProcess(['gate', '--baseline', 'HEAD', '--json', ...argv], {
+    cwd,
+    env,
+  });
   const { verdict = 'none', because = stderr }: Partial<GateOutcome> = JSON.parse(stdout || '{}');
   return { verdict, because };
 }

@@ -19,8 +19,8 @@ interface Written {
 }
 
 /** Runs `init` in a folder, and loads the file that it writes. */
-export async function initIn(cwd: string, ...words: readonly string[]): Promise<Written> {
-  const { status, stdout, stderr } = await runInProcess(['init', ...words], { cwd });
+export async function initIn(cwd: string, ...args: readonly string[]): Promise<Written> {
+  const { status, stdout, stderr } = await runInProcess(['init', ...args], { cwd });
   expect(status, stdout + stderr).toBe(0);
   const path = join(cwd, 'blackstart.yaml');
   const text = readFileSync(path, 'utf8');

@@ -12,7 +12,7 @@ export interface SpawnedBlackstart {
   /** Its exit code (null if a signal ended it) and its output on both streams. */
   readonly ended: Promise<{ readonly code: number | null; readonly output: string }>;
   /** Waits until the output contains this text. Rejects if the process exits first. */
-  says(words: string): Promise<void>;
+  says(text: string): Promise<void>;
 }
 
 /**
@@ -38,14 +38,14 @@ export function spawnBlackstart(
   child.stdout.on('data', (text) => reported.push(String(text)));
   child.stderr.on('data', (text) => reported.push(String(text)));
   const ended = once(child, 'exit').then(([code]) => ({ code, output: reported.join('') }));
-  const poll = async (words: string): Promise<PollResult<true>> => {
+  const poll = async (text: string): Promise<PollResult<true>> => {
     const output = reported.join('');
-    if (output.includes(words)) return { done: true };
+    if (output.includes(text)) return { done: true };
     if (child.exitCode === null && child.signalCode === null) return { state: output };
-    throw new HarnessError('ENDED', `blackstart ended without '${words}': ${output}`, { hint: '' });
+    throw new HarnessError('ENDED', `blackstart ended without '${text}': ${output}`, { hint: '' });
   };
-  const says = async (words: string) => {
-    await eventually(`blackstart prints '${words}'`, () => poll(words), {
+  const says = async (text: string) => {
+    await eventually(`blackstart prints '${text}'`, () => poll(text), {
       clock: monotonicClock,
       withinMs: OUTPUT_WITHIN_MS,
     }).catch(async (error: unknown) => {

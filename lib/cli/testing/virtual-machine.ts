@@ -84,8 +84,8 @@ export async function startVirtualMachine(): Promise<VirtualMachine> {
 /** The package is built first, because stripping types takes minutes under emulation. */
 async function fill(share: string): Promise<void> {
   const [built, opt] = [join(share, 'built'), join(share, 'opt')];
-  const node = (script: string, ...words: readonly string[]) =>
-    runProgram(process.execPath, [join(packageFolder, 'bin', script), ...words]);
+  const node = (script: string, ...args: readonly string[]) =>
+    runProgram(process.execPath, [join(packageFolder, 'bin', script), ...args]);
   await node('build.js', built);
   symlinkSync(join(packageFolder, 'node_modules'), join(built, 'node_modules'));
   copyPackage(built, join(opt, 'blackstart'), { commit: undefined });

@@ -22,8 +22,11 @@ const inOrder = ({ files }: Stack) =>
     .toSorted(([one], [other]) => (one < other ? -1 : 1))
     .flatMap(([, text]) => (text === '' ? [] : [text]));
 
-const put = (below: Stack, files: readonly LayerFile[], whole: readonly LayerFile[] = []) =>
-  overlay({ files, whole, order: inReadingOrder(files, filesAt(below)) }, below);
+const put = (
+  below: Stack,
+  files: readonly LayerFile[],
+  completeConfigs: readonly LayerFile[] = [],
+) => overlay({ files, completeConfigs, order: inReadingOrder(files, filesAt(below)) }, below);
 
 /** The user's files that were applied before. */
 const filesAt = ({ places }: Stack) => [...places.keys()].map((path) => file(path.slice(7), ''));
@@ -57,8 +60,8 @@ test('a complete configuration replaces the other main files', () => {
     ]),
     places: new Map(),
   };
-  const whole = [file('my.cnf', main)];
-  const { files } = put(scenario, [file('my.cnf', 'theirs')], whole);
+  const completeConfigs = [file('my.cnf', main)];
+  const { files } = put(scenario, [file('my.cnf', 'theirs')], completeConfigs);
   expect([files.get('galera/galera.cnf'), files.get('galera/zz-hardened.cnf')]).toEqual(['', '']);
   expect(files.get('galera/zz-variant.cnf')).toBe('variant');
 });

@@ -12,7 +12,7 @@ export interface Stack {
 export interface Overlay {
   readonly files: readonly LayerFile[];
   /** The files among them that are complete configurations. */
-  readonly whole: readonly LayerFile[];
+  readonly completeConfigs: readonly LayerFile[];
   /** These files and the user's earlier ones, in the order in which their products read them. */
   readonly order: readonly LayerFile[];
 }
@@ -23,9 +23,12 @@ export interface Overlay {
  * complete configuration replaces the other main files and profiles of its kind, but not the
  * settings that the scenario tests.
  */
-export function overlay({ files, whole, order }: Overlay, below: Stack): Stack {
+export function overlay({ files, completeConfigs, order }: Overlay, below: Stack): Stack {
   const all = new Map(
-    [...below.files].map(([path, text]) => [path, isReplaced(path, text, whole) ? '' : text]),
+    [...below.files].map(([path, text]) => [
+      path,
+      isReplaced(path, text, completeConfigs) ? '' : text,
+    ]),
   );
   const places = placesIn(order, { files: all, places: below.places });
   const texts = new Map(files.map((file) => [pathOf(file), file.text]));
@@ -41,10 +44,10 @@ export function overlay({ files, whole, order }: Overlay, below: Stack): Stack {
 export const pathOf = ({ system, name }: Pick<LayerFile, 'system' | 'name'>): string =>
   `${system}/${name}`;
 
-function isReplaced(path: string, text: string, whole: readonly LayerFile[]): boolean {
+function isReplaced(path: string, text: string, completeConfigs: readonly LayerFile[]): boolean {
   const [system = '', ...rest] = path.split('/');
   const name = rest.join('/');
-  return whole.some(
+  return completeConfigs.some(
     ({ kind }) =>
       kind.system === system &&
       kind.inFolder.test(name) &&

@@ -25,21 +25,26 @@ export interface Translation {
   readonly becomes?: string;
 }
 
-/** Describes a translation on one line. It is neither for nor against a configuration. */
-export function translationWords({ where, setting, said, becomes }: Translation): string {
+/** Describes a translation on one line. It only informs the user, and has no effect on a verdict. */
+export function describeTranslation({
+  where,
+  setting,
+  said: original,
+  becomes,
+}: Translation): string {
   const value = (text: string) =>
     (text.startsWith(`${setting} `)
       ? text.slice(setting.length + 1).replace(/^= /, '')
       : text
     ).replaceAll(/\s*\n\s*/g, ' + ');
   const now = becomes === undefined ? 'left to the harness' : `'${value(becomes)}'`;
-  return `${where}: ${setting} '${value(said)}' -> ${now}`;
+  return `${where}: ${setting} '${value(original)}' -> ${now}`;
 }
 
 export interface Translated {
   readonly layer: Layer;
   /** The original files that have host-specific settings and are complete configurations. */
-  readonly whole: readonly LayerFile[];
+  readonly completeConfigs: readonly LayerFile[];
   readonly translations: readonly Translation[];
 }
 
@@ -53,11 +58,11 @@ export interface Translated {
 export function translated(
   what: string,
   given: Layer,
-  own: OwnTexts,
+  scenarioFiles: OwnTexts,
   other?: Pick<Layer, 'files'>,
 ): Translated {
   assertNoneEmpty(what, given);
-  const { layer, missing, ...found } = translateBestEffort(given, own, other);
+  const { layer, missing, ...found } = translateBestEffort(given, scenarioFiles, other);
   if (missing.length > 0) {
     throw new UsageError(
       `${what}: these lines need programs or modules that the machines of a run do not have:\n  ${missing.join('\n  ')}`,
@@ -69,7 +74,7 @@ export function translated(
   // The remaining host-specific settings cannot be removed, or are not on a line of their own.
   rejectHostSpecific(
     what,
-    layer.files.flatMap((file) => hostSpecificIn(file, own(file.system))),
+    layer.files.flatMap((file) => settingsToReplace(file, scenarioFiles(file.system))),
   );
   assertRequired(what, layer);
   return { layer, ...found };
@@ -78,7 +83,7 @@ export function translated(
 /** Like `translated`, but keeps what cannot be translated. The product then reports any error. */
 export function translateBestEffort(
   given: Layer,
-  own: OwnTexts,
+  scenarioFiles: OwnTexts,
   other: Pick<Layer, 'files'> = { files: [] },
 ): Translated & { readonly missing: readonly string[] } {
   const bySystem = new Map(
@@ -91,26 +96,32 @@ export function translateBestEffort(
     const same = other.files.findLast(
       ({ system, name }) => system === one.system && name === one.name,
     );
-    const all = one.kind.translate?.(
+    const byProduct = one.kind.translate?.(
       one.text,
-      own(one.system),
+      scenarioFiles(one.system),
       bySystem.get(one.system) ?? new Map(),
       same?.text,
     );
-    const file = all === undefined ? one : { ...one, text: all.text };
+    const file = byProduct === undefined ? one : { ...one, text: byProduct.text };
     const isByLine = one.kind.settingsAreLines === true;
-    return { file, all, strange: isByLine ? hostSpecificIn(file, own(one.system)) : [] };
+    return {
+      file,
+      byProduct,
+      remaining: isByLine ? settingsToReplace(file, scenarioFiles(one.system)) : [],
+    };
   });
   // Whether a file is a complete configuration is decided from its original text.
-  const whole = given.files.filter(
+  const completeConfigs = given.files.filter(
     ({ name, kind, text }, index) =>
       translationsOf(files[index]).length > 0 && kind.isWhole?.(name, text),
   );
   return {
-    whole,
-    layer: { ...given, files: files.map(({ file, strange }) => rewritten(file, strange)) },
-    missing: files.flatMap(({ file, all }) =>
-      (all?.missing ?? []).map(({ line, what }) => `${lineLocation(file, line)} runs ${what}`),
+    completeConfigs,
+    layer: { ...given, files: files.map(({ file, remaining }) => rewritten(file, remaining)) },
+    missing: files.flatMap(({ file, byProduct }) =>
+      (byProduct?.missing ?? []).map(
+        ({ line, what }) => `${lineLocation(file, line)} runs ${what}`,
+      ),
     ),
     translations: files.flatMap(translationsOf),
   };
@@ -119,43 +130,45 @@ export function translateBestEffort(
 /** A file after its product's translator, if any, and the host-specific lines that remain. */
 interface InspectedFile {
   readonly file: LayerFile;
-  readonly all: TranslatedFile | undefined;
-  readonly strange: readonly ForeignSetting[];
+  /** What the product's translator changed. */
+  readonly byProduct: TranslatedFile | undefined;
+  readonly remaining: readonly SettingToReplace[];
 }
 
 const translationsOf = (entry: InspectedFile | undefined): readonly Translation[] =>
   entry === undefined
     ? []
     : [
-        ...(entry.all?.changed ?? []).map(({ line, key, value, becomes }) => ({
+        ...(entry.byProduct?.changed ?? []).map(({ line, key, value, becomes }) => ({
           where: lineLocation(entry.file, line),
           setting: key,
-          said: shown({ key, value }),
+          said: maskedValue({ key, value }),
           ...(becomes === undefined ? {} : { becomes: withoutSecrets(becomes).text }),
         })),
-        ...entry.strange.map(translationOf),
+        ...entry.remaining.map(translationOf),
       ];
 
-interface ForeignSetting extends HostSpecificSetting {
+/** A host-specific setting whose value differs from that in the scenario's files. */
+interface SettingToReplace extends HostSpecificSetting {
   readonly where: string;
   readonly setting: ParsedSetting;
   /** The values that the scenario's own files have for this key. */
-  readonly meant: readonly string[];
+  readonly scenarioValues: readonly string[];
 }
 
-function hostSpecificIn(file: LayerFile, own: Files): readonly ForeignSetting[] {
+function settingsToReplace(file: LayerFile, scenarioFiles: Files): readonly SettingToReplace[] {
   const { name, text, kind } = file;
-  const templates = ownedIn(kind, own);
-  return ownedIn(kind, new Map([[name, text]])).flatMap(({ setting, ...owned }) => {
-    const { key, value } = owned;
+  const templates = hostSpecificSettings(kind, scenarioFiles);
+  return hostSpecificSettings(kind, new Map([[name, text]])).flatMap(({ setting, ...found }) => {
+    const { key, value } = found;
     const same = templates.filter((template) => template.key === key);
     if (same.some((template) => template.value === value)) return [];
-    const meant = [...new Set(same.map((template) => template.value))];
-    return [{ ...owned, setting, meant, where: lineLocation(file, setting.line) }];
+    const scenarioValues = [...new Set(same.map((template) => template.value))];
+    return [{ ...found, setting, scenarioValues, where: lineLocation(file, setting.line) }];
   });
 }
 
-const ownedIn = ({ read, owned }: FileKind, texts: Files) =>
+const hostSpecificSettings = ({ read, owned }: FileKind, texts: Files) =>
   read(texts).settings.flatMap((setting) => {
     const found = owned(setting);
     return found === undefined ? [] : [{ ...found, setting }];
@@ -164,16 +177,16 @@ const ownedIn = ({ read, owned }: FileKind, texts: Files) =>
 /**
  * The replacement value, if there is exactly one. If there are several, each machine has its own.
  */
-const becomes = ({ meant }: ForeignSetting): string | undefined =>
-  meant.length === 1 ? meant[0] : undefined;
+const replacementOf = ({ scenarioValues }: SettingToReplace): string | undefined =>
+  scenarioValues.length === 1 ? scenarioValues[0] : undefined;
 
-function translationOf(hostSpecific: ForeignSetting): Translation {
-  const value = becomes(hostSpecific);
+function translationOf(hostSpecific: SettingToReplace): Translation {
+  const value = replacementOf(hostSpecific);
   const { where, key: setting } = hostSpecific;
   return {
     where,
     setting,
-    said: shown(hostSpecific),
+    said: maskedValue(hostSpecific),
     ...(value === undefined ? {} : { becomes: value }),
   };
 }
@@ -182,7 +195,7 @@ function translationOf(hostSpecific: ForeignSetting): Translation {
  * Rewrites host-specific lines. Line numbers stay the same, because the product's messages refer to
  * them.
  */
-function rewritten(file: LayerFile, hostSpecific: readonly ForeignSetting[]): LayerFile {
+function rewritten(file: LayerFile, hostSpecific: readonly SettingToReplace[]): LayerFile {
   if (hostSpecific.length === 0) return file;
   const lines = file.text.split('\n');
   for (const one of hostSpecific) {
@@ -194,21 +207,21 @@ function rewritten(file: LayerFile, hostSpecific: readonly ForeignSetting[]): La
   return { ...file, text: lines.join('\n') };
 }
 
-function rewrittenLine(line: string, hostSpecific: ForeignSetting): string {
+function rewrittenLine(line: string, hostSpecific: SettingToReplace): string {
   const { written } = hostSpecific.setting;
   const name = written.replaceAll(/[.*+?^${}()|[\]\\]/g, '\\$&').replaceAll(/\s+/g, '\\s+');
   const begins = new RegExp(`^(\\s*${name}\\s*(?:[=:]\\s*|\\s|$))`, 'i').exec(line);
-  const value = becomes(hostSpecific);
+  const value = replacementOf(hostSpecific);
   if (begins !== null) return value === undefined ? '' : `${begins[1]}${value}`;
   // One of several options in a line: `evs.suspect_timeout=PT5S; base_port=5567`.
   const option = new RegExp(`\\s*${name}\\s*=\\s*[^;"']*;?`, 'i');
   return line.replace(option, value === undefined ? '' : ` ${written}=${value};`);
 }
 
-function rejectHostSpecific(what: string, hostSpecific: readonly ForeignSetting[]): void {
+function rejectHostSpecific(what: string, hostSpecific: readonly SettingToReplace[]): void {
   const [first, ...more] = hostSpecific;
   if (first === undefined) return;
-  const sets = (one: ForeignSetting) => `${one.where} sets ${one.key} to '${shown(one)}'`;
+  const sets = (one: SettingToReplace) => `${one.where} sets ${one.key} to '${maskedValue(one)}'`;
   if (more.length === 0) {
     throw new UsageError(`${what}: ${sets(first)}, which the harness must set`, {
       hint: hintFor(first),
@@ -234,10 +247,10 @@ function assertRequired(what: string, { files }: Layer): void {
 }
 
 /** The value for display. It is masked if its key suggests a password. */
-const shown = ({ key, value }: HostSpecificSetting): string =>
+const maskedValue = ({ key, value }: HostSpecificSetting): string =>
   valueWithoutSecrets({ [key]: value }).value[key] ?? '';
 
-const hintFor = ({ key, meant }: ForeignSetting): string =>
-  meant.length === 0
+const hintFor = ({ key, scenarioValues }: SettingToReplace): string =>
+  scenarioValues.length === 0
     ? `Leave ${key} out: every machine gets its own. For host-specific settings, see docs/gate-files.md.`
-    : `Leave ${key} out, or use the value from fixtures/: ${meant.join(' or ')}. For host-specific settings, see docs/gate-files.md.`;
+    : `Leave ${key} out, or use the value from fixtures/: ${scenarioValues.join(' or ')}. For host-specific settings, see docs/gate-files.md.`;

@@ -70,9 +70,11 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
     }
     const own = new Map([...ownFiles(scenario)].filter(([path]) => path.startsWith(`${system}/`)));
     const { paths, names, read, given } = readUsersFolder(system, folder, filesOf(own, system));
-    const { layer, whole, translations } = translateBestEffort(given, () => filesOf(own, system));
+    const { layer, completeConfigs, translations } = translateBestEffort(given, () =>
+      filesOf(own, system),
+    );
     const stack = overlay(
-      { files: layer.files, whole, order: inReadingOrder(given.files) },
+      { files: layer.files, completeConfigs, order: inReadingOrder(given.files) },
       { files: own, places: new Map() },
     );
     const isAsItWas =

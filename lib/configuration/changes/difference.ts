@@ -55,15 +55,15 @@ export const matchesPattern = (text: string, pattern: string): boolean =>
   new RegExp(`^${pattern.split('*').map(RegExp.escape).join('.*')}$`, 's').test(text);
 
 /** `etc/mysql/my.cnf line 3: port: 3306 -> 3307`. */
-export function differenceWords({ file, line, setting, change }: Difference): string {
+export function describeDifference({ file, line, setting, change }: Difference): string {
   const place = line === undefined ? file : `${file} line ${line}`;
-  const words = [place, ...(setting === undefined ? [] : [setting]), change].join(': ');
-  return shortLine(words.replaceAll(/\p{Cc}/gu, ' '), 800);
+  const parts = [place, ...(setting === undefined ? [] : [setting]), change].join(': ');
+  return shortLine(parts.replaceAll(/\p{Cc}/gu, ' '), 800);
 }
 
 /** One line with the status, the difference, the reason and the next step. */
 export function differenceLine(difference: Difference): string {
   const { status, reason, next } = difference;
   const step = next === undefined ? '' : ` Next: ${next}.`;
-  return `${status}: ${differenceWords(difference)} (${reason}).${step}`;
+  return `${status}: ${describeDifference(difference)} (${reason}).${step}`;
 }

@@ -5,14 +5,14 @@ import type { ChangedSetting } from './settings.ts';
 const VALUE_LENGTH = 100;
 
 /** `500 -> 151 (by default)`. */
-export function changeWords({ before, after, byDefault }: ChangedSetting): string {
+export function describeChange({ before, after, byDefault }: ChangedSetting): string {
   // Next to another value, an empty one is shown as "". Alone, it may be a setting that takes no
   // value.
   const empty = before === undefined || after === undefined ? 'set' : '""';
   const [old, now] =
     before && after
       ? changedParts(oneLine(before), oneLine(after)).map((one) => aroundChanges(one, VALUE_LENGTH))
-      : [valueWords(before, empty), valueWords(after, empty)];
+      : [describeValue(before, empty), describeValue(after, empty)];
   const note = (arm: 'before' | 'after'): string => (arm === byDefault ? ' (by default)' : '');
   const [was, is] = [`${old}${note('before')}`, `${now}${note('after')}`];
   // Two masked secrets can be printed the same.
@@ -22,7 +22,7 @@ export function changeWords({ before, after, byDefault }: ChangedSetting): strin
 const oneLine = (value: string): string => value.replaceAll(/\s+/g, ' ');
 
 /** A value on one line. `empty` is shown for an empty value. */
-export function valueWords(value: string | undefined, empty: string): string {
+export function describeValue(value: string | undefined, empty: string): string {
   if (value === undefined) return 'not set';
   const line = oneLine(value);
   if (line === '') return empty;

@@ -3,7 +3,7 @@ import { textsLike } from '../apply/reading-order.ts';
 import { originOf } from '../line-location.ts';
 import type { Layer, LayerFile } from '../read/layer.ts';
 import { type Difference, HARMLESS, isHarmless } from './difference.ts';
-import { valueWords } from './format-change.ts';
+import { describeValue } from './format-change.ts';
 import { keyOf, maskedSettings } from './settings.ts';
 
 /** Every setting of the user's files that the translated files of a run lack, or have with another value. */
@@ -23,7 +23,7 @@ export function notInRun(given: Layer, translated: Layer): readonly Difference[]
         return {
           ...originOf(given.folder, file, one.line),
           setting: shown?.where.slice(`${kind.program}: `.length) ?? one.name,
-          change: valueWords(shown?.before, 'set'),
+          change: describeValue(shown?.before, 'set'),
           ...(isHarmless(kind, one.name, [one.value])
             ? { status: 'harmless', reason: HARMLESS }
             : { status: 'not judged', reason: 'the run leaves it out, or uses its own value' }),

@@ -168,7 +168,7 @@ function maskValue(name: string, value: string | undefined): string | undefined 
 }
 
 /** Masks a value as if it followed these words. */
-function after(words: string, value: string): string {
-  const line = withoutSecrets(`${words}${value}`).text;
-  return line.startsWith(words) ? line.slice(words.length) : value;
+function after(text: string, value: string): string {
+  const line = withoutSecrets(`${text}${value}`).text;
+  return line.startsWith(text) ? line.slice(text.length) : value;
 }

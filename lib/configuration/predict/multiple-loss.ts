@@ -27,8 +27,8 @@ export function multipleLossOf(
     .filter(({ services }) => services.some(({ name }) => name === (target.service ?? name)))
     .map(({ name }) => name);
   const own = has(system, service).filter((name) => selectable.includes(name));
-  const meant = among === undefined ? machines.map(({ name }) => name) : has(among);
-  const count = minimumHit(selection, own, meant);
+  const candidates = among === undefined ? machines.map(({ name }) => name) : has(among);
+  const count = minimumHit(selection, own, candidates);
   if (count === 0) return undefined;
   return { ...way, count, ...(service === undefined ? {} : { service }) };
 }
@@ -40,13 +40,13 @@ export function multipleLossOf(
 function minimumHit(
   selection: Selection,
   own: readonly string[],
-  meant: readonly string[],
+  candidates: readonly string[],
 ): number {
   if (selection.select === 'named') {
     return own.filter((name) => selection.names.includes(name)).length;
   }
-  const others = meant.filter((name) => !own.includes(name)).length;
-  return Math.max(0, hitBy(selection, meant.length) - others);
+  const others = candidates.filter((name) => !own.includes(name)).length;
+  return Math.max(0, hitBy(selection, candidates.length) - others);
 }
 
 function hitBy(selection: Selection, machines: number): number {

@@ -128,13 +128,14 @@ function isElsewhere(
   { selection }: Injection['target'],
   { machines }: Topology,
 ): boolean {
-  const meant = machines.filter(({ name }, index) =>
+  const candidates = machines.filter(({ name }, index) =>
     selection.select === 'named'
       ? selection.names.includes(name)
       : selection.select === 'machine' && selection.number === index + 1,
   );
   return (
-    meant.length > 0 && !meant.some(({ services }) => services.some((one) => one.system === system))
+    candidates.length > 0 &&
+    !candidates.some(({ services }) => services.some((one) => one.system === system))
   );
 }
 

@@ -25,7 +25,7 @@ export function differencesIn(machines: readonly OnMachine[]): readonly MachineD
   if (machines.length < 2) return [];
   const slips = typosIn(machines);
   const reported = machines.map(({ file }) => ({ file, settings: sharedSettingsIn(file) }));
-  const words = reported.map(({ settings }) => new Set(settings.map(wordsOf)));
+  const words = reported.map(({ settings }) => new Set(settings.map(settingText)));
   const names = reported.map(({ settings }) => new Set(settings.map(nameOf)));
   const slipped = new Set(
     reported.flatMap(({ file, settings }) =>
@@ -33,7 +33,7 @@ export function differencesIn(machines: readonly OnMachine[]): readonly MachineD
     ),
   );
   const isSetByAll = (one: ParsedSetting) => names.every((all) => all.has(nameOf(one)));
-  const countOf = (one: ParsedSetting) => words.filter((all) => all.has(wordsOf(one))).length;
+  const countOf = (one: ParsedSetting) => words.filter((all) => all.has(settingText(one))).length;
   return reported.flatMap(({ file, settings }) =>
     settings
       .filter((one) => countOf(one) < machines.length && !slipped.has(nameOf(one)))
@@ -46,12 +46,12 @@ export function differencesIn(machines: readonly OnMachine[]): readonly MachineD
 }
 
 const nameOf = ({ section, name }: ParsedSetting): string => `${section}: ${name}`;
-const wordsOf = (setting: ParsedSetting): string => `${nameOf(setting)} ${setting.value}`;
+const settingText = (setting: ParsedSetting): string => `${nameOf(setting)} ${setting.value}`;
 
 /** The lines that cause a warning on only some machines. */
 function typosIn(machines: readonly OnMachine[]): ReadonlySet<string> {
   const caveats = machines.map((one) => one.caveats);
-  const isOfAll = (words: string) => caveats.every((all) => all.some((one) => one.words === words));
+  const isOfAll = (text: string) => caveats.every((all) => all.some((one) => one.words === text));
   return new Set(
     caveats
       .flat()

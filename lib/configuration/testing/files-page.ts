@@ -1,9 +1,9 @@
 import { fixtureFolder } from '../../core/package-folder.ts';
 import {
+  describeTranslation,
   type OwnTexts,
   type Translation,
   translated,
-  translationWords,
 } from '../apply/translate.ts';
 import { fileKinds } from '../file-kinds.ts';
 import { identifyFile } from '../read/identify-file.ts';
@@ -126,7 +126,7 @@ function lines(file: string, all: readonly Translation[]): string {
   const left = inOrder.filter(({ becomes }) => becomes === undefined);
   const rows = inOrder
     .filter((one) => !left.includes(one))
-    .map((one) => translationWords(one).slice(`${one.where}: `.length).split(' -> ').map(code))
+    .map((one) => describeTranslation(one).slice(`${one.where}: `.length).split(' -> ').map(code))
     .map(([reported, becomes]) => `| ${reported} | ${becomes} |`);
   const others = left.map(({ setting }) => code(setting)).join(', ');
   return table(

@@ -8,10 +8,12 @@ export const withLines = (
 ): ConfigTexts =>
   new Map(
     [...texts].map(([name, text]) => {
-      const meant = new Set(places.filter(({ file }) => file === name).map(({ line }) => line));
+      const lineNumbers = new Set(
+        places.filter(({ file }) => file === name).map(({ line }) => line),
+      );
       const lines = text
         .split('\n')
-        .map((one, index) => (meant.has(index + 1) ? change(one) : one));
+        .map((one, index) => (lineNumbers.has(index + 1) ? change(one) : one));
       return [name, lines.join('\n')];
     }),
   );

@@ -54,8 +54,8 @@ export function readConfig(path: string): string {
   const odd = lookalikeCharacters(text);
   reportBadCharacters(path, [...undeployableProblems(text), ...odd]);
   // Continue after reporting a problem, to find the remaining ones too.
-  const meant = asIfDeployed(odd.length === 0 ? text : withAsciiLookalikes(text));
-  return withoutWrappedSecrets(meant);
+  const cleaned = asIfDeployed(odd.length === 0 ? text : withAsciiLookalikes(text));
+  return withoutWrappedSecrets(cleaned);
 }
 
 /** Reads a text file that the user wrote. */

@@ -7,13 +7,16 @@ import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
  */
 const VOLATILE = /^\/(?:(?:var\/)?run(?!\/(?:secrets|credentials)\b)|dev\/shm)(?=\/|$)/;
 
-/** Warns if a data path is in memory. Any other data path is host-specific and not judged. */
+/**
+ * Reports a data path in memory as a fatal problem, because the data would not survive a reboot.
+ * Any other data path is host-specific and not judged.
+ */
 export function volatileFolderCaveats(
   product: string,
   setting: ParsedSetting | undefined,
 ): readonly Caveat[] {
   const [folder] = VOLATILE.exec(setting?.value ?? '') ?? [];
   if (setting === undefined || folder === undefined) return [];
-  const words = `${product} loses what is in ${setting.written} whenever its machine starts: ${folder} is in memory`;
-  return [{ setting, words, stops: true }];
+  const message = `${product} loses what is in ${setting.written} whenever its machine starts: ${folder} is in memory`;
+  return [{ setting, words: message, stops: true }];
 }

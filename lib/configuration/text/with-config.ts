@@ -62,10 +62,10 @@ export const configsIn = (settings: Topology['settings']): Configs =>
 /** Rejects a system name that none of the scenarios has. */
 export function assertConfigurable(scenarios: readonly Scenario[], configs: Configs): void {
   const known = [...new Set(scenarios.flatMap(configurable))];
-  const strange = Object.keys(configs).find((system) => !known.includes(system));
-  if (strange === undefined) return;
+  const unknownName = Object.keys(configs).find((system) => !known.includes(system));
+  if (unknownName === undefined) return;
   throw new UsageError(
-    `--config: expected a system with configuration files (${known.join(', ') || 'none here'}), found '${strange}'`,
+    `--config: expected a system with configuration files (${known.join(', ') || 'none here'}), found '${unknownName}'`,
     { hint },
   );
 }

@@ -76,7 +76,7 @@ function invalidValue(
     const words = `${product} does not start with ${reported}: expected ${expected}`;
     return { setting, words, stops: true };
   }
-  const wordsFor = (): string => {
+  const message = (): string => {
     if (outcome === 'unknown') return `${product} expects ${expected}, found ${reported}`;
     if (outcome === 'ignored') {
       const own = byDefault === '' ? '' : ` (${byDefault})`;
@@ -85,5 +85,5 @@ function invalidValue(
     return `${product} interprets ${reported} as ${outcome.takes}: expected ${expected}`;
   };
   const stops = typeof outcome === 'object' && outcome.stops;
-  return { setting, words: wordsFor(), ...(stops && { stops }) };
+  return { setting, words: message(), ...(stops && { stops }) };
 }

@@ -20,9 +20,9 @@ export function findPerMachine<T extends Found>(
   const all = machines.flatMap((one) =>
     find({ ...one, machines }).map((found) => ({ one, found })),
   );
-  return [...Map.groupBy(all, ({ found }) => found.words)].flatMap(([words, same]) => {
+  return [...Map.groupBy(all, ({ found }) => found.words)].flatMap(([text, same]) => {
     const isOfAll = new Set(same.map(({ one }) => one)).size === machines.length;
-    if (isOfAll) return own.filter((one) => one.words === words);
+    if (isOfAll) return own.filter((one) => one.words === text);
     const where = shortList(same.map(({ found }) => found.where));
     return same.slice(0, 1).map(({ found }) => ({ ...found, where }));
   });

@@ -24,11 +24,11 @@ export function unknownNamesIn(
     .map((setting) => {
       const { near, isSlip } = guessAt(setting, names, known);
       // The setting exists, but in another section.
-      const isAstray = near === setting.name;
-      const meant = isAstray ? undefined : near;
-      const ending = meant === undefined ? '' : `; did you mean ${meant}?`;
-      const reported = `the tested version of ${product} has no setting ${withoutSecrets(setting.written).text}${isAstray ? ' in this section' : ''}`;
-      const about = { setting, ...(meant !== undefined && { meant }) };
+      const isMisplaced = near === setting.name;
+      const suggested = isMisplaced ? undefined : near;
+      const ending = suggested === undefined ? '' : `; did you mean ${suggested}?`;
+      const reported = `the tested version of ${product} has no setting ${withoutSecrets(setting.written).text}${isMisplaced ? ' in this section' : ''}`;
+      const about = { setting, ...(suggested !== undefined && { meant: suggested }) };
       return isIgnored(setting)
         ? { ...about, words: `${reported}, and ignores it${ending}`, dependsOnValue: true }
         : {
@@ -54,8 +54,8 @@ interface Guess {
 function guessAt(setting: ParsedSetting, names: KnownNames, reported: ReadonlySet<string>): Guess {
   const { name } = setting;
   if (names.ofOtherVersions?.includes(name)) return { near: undefined, isSlip: false };
-  const meant = names.meant?.(setting);
-  if (meant !== undefined) return { near: meant, isSlip: true };
+  const suggested = names.meant?.(setting);
+  if (suggested !== undefined) return { near: suggested, isSlip: true };
   const near = nearest(name, [...reported, ...(names.more ?? [])]);
   return { near, isSlip: near !== undefined && leven(name, near) <= MAX_TYPO_LETTERS };
 }

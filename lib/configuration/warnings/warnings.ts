@@ -120,7 +120,7 @@ const isStrict = ({ names, failsOnBadLine }: KnownFile): boolean =>
 
 /** Whether a warning may only be a side effect of a line that cannot be parsed. */
 function isParseSideEffect(
-  words: string,
+  message: string,
   { kind, text }: LayerFile,
   unread: readonly ParseProblem[],
 ): boolean {
@@ -130,7 +130,7 @@ function isParseSideEffect(
   const lines = text.split('\n');
   return unread.some(({ line }) => {
     const [name] = /[\w-]+/.exec(lines[line - 1] ?? '') ?? [];
-    return name !== undefined && words.toLowerCase().includes(name.toLowerCase());
+    return name !== undefined && message.toLowerCase().includes(name.toLowerCase());
   });
 }
 
@@ -201,10 +201,10 @@ function parseErrorCaveats(
 }
 
 /** Replaces internal file names in a message with the paths that the user gave. */
-const withGivenPaths = (words: string, files: readonly LayerFile[]): string =>
+const withGivenPaths = (message: string, files: readonly LayerFile[]): string =>
   files.reduce(
     (text, { name, given }) => (given === undefined ? text : text.replaceAll(name, given)),
-    words,
+    message,
   );
 
 /** Warnings that need all files of a program, because one file can override another. */

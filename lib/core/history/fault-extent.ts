@@ -1,6 +1,6 @@
 import type { Proof } from './format/fault-events.ts';
 import type { EventOf } from './history.ts';
-import { cutIn, type Direction, linkWords } from './links.ts';
+import { cutIn, type Direction, describeLinks } from './links.ts';
 
 /** What a fault or a step hit. Every display names a fault by this. */
 export interface FaultExtent {
@@ -32,7 +32,7 @@ export function extentOf(entry: Entry, proofs: readonly Proof[] = []): FaultExte
     const where = isCustom ? `of ${settings['cuts']}` : `on ${names.join(', ')}`;
     return { names, links: undefined, where, machines };
   }
-  const links = linkWords(directions);
+  const links = describeLinks(directions);
   const ends = new Set(directions.flatMap(({ from, to }) => [from, to]));
   // Custom cuts do not depend on the target.
   const marked = isCustom ? [...ends] : machines.filter((name) => ends.has(name));

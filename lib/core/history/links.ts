@@ -20,7 +20,7 @@ export const cutIn = (proofs: readonly Proof[]): readonly Direction[] =>
   });
 
 /** `between a and (b, c), from c to b`. */
-export function linkWords(directions: readonly Direction[]): string {
+export function describeLinks(directions: readonly Direction[]): string {
   const keys = new Set(directions.map(directionKey));
   const isMutual = ({ from, to }: Direction): boolean =>
     keys.has(directionKey({ from: to, to: from }));

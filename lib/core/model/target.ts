@@ -94,14 +94,14 @@ export const staggered = (of: Target, everyMs: number): Target => ({
 
 /** Describes a target in words. */
 export function describeTarget({ selection, order, service: only, system }: Target): string {
-  const words = [
+  const parts = [
     ...(only === undefined ? [] : [`${only} of`]),
     describeSelection(selection),
     ...(system === undefined ? [] : [`of ${system}`]),
     ...(order.order === 'rolling' ? ['one after another'] : []),
     ...(order.order === 'staggered' ? [`every ${order.everyMs} ms`] : []),
   ];
-  return words.join(' ');
+  return parts.join(' ');
 }
 
 function describeSelection(selection: Selection): string {

@@ -3,9 +3,9 @@ import type { ParsedSetting } from './parsed-setting.ts';
 /** A warning that a product treats a setting differently from what its author probably expects. */
 export interface Caveat {
   readonly setting: ParsedSetting;
-  /** A sentence that names the setting. */
+  /** The message: a sentence that names the setting. */
   readonly words: string;
-  /** Set if the product does not start with the setting, or does not work at all. */
+  /** Set if the problem is fatal: the product does not start with the setting, or does not work at all. */
   readonly stops?: true;
   /** Set if the line is applied in a run, but no run could show the problem. */
   readonly isBeyondRuns?: true;

@@ -33,8 +33,8 @@ function unitMs(unit: string | undefined): number {
 export function writeDuration(ms: number): string | number {
   if (!Number.isSafeInteger(ms) || ms === 0) return ms;
   const isSeconds = ms % UNITS_MS.s === 0 || (Math.abs(ms) > UNITS_MS.s && ms % 100 === 0);
-  const words = isSeconds ? `${ms / UNITS_MS.s}s` : `${ms}ms`;
-  return parseDuration(words) === ms ? words : ms;
+  const text = isSeconds ? `${ms / UNITS_MS.s}s` : `${ms}ms`;
+  return parseDuration(text) === ms ? text : ms;
 }
 
 const EXPECTED = "expected a duration such as '10s', '250ms' or '1m30s', or a number of ms";

@@ -8,6 +8,6 @@ export function lineNumbers(lines: readonly number[]): string {
     if (last !== undefined && last[1] === line - 1) last[1] = line;
     else ranges.push([line, line]);
   }
-  const words = ranges.map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`));
-  return `line${new Set(lines).size > 1 ? 's' : ''} ${shortList(words, 100)}`;
+  const parts = ranges.map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`));
+  return `line${new Set(lines).size > 1 ? 's' : ''} ${shortList(parts, 100)}`;
 }

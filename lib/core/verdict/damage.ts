@@ -65,12 +65,12 @@ function wrongData(
       const isInRestart = (position: number) => (events.at(position)?.t ?? 0) >= finalFrom(events);
       if (name === 'two-primaries' && finding.evidence.every(isInRestart)) return [];
       const value = unit === 'ms' ? formatMs(amount) : amount.toLocaleString('en');
-      const words = describe(
+      const text = describe(
         status === 'censored' ? `at least ${value}` : value,
         amount === 1 ? '' : 's',
       );
       return {
-        words: withSubject(words, subject, history),
+        words: withSubject(text, subject, history),
         isNamed: withSubject(name, subject) === named,
       };
     }),

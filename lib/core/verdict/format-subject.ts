@@ -14,9 +14,9 @@ export function formatSubject(subject: Subject, history?: History): string {
 }
 
 /** `lost-writes is 3 (set)`. Words about the whole run stay as they are. */
-export function withSubject(words: string, subject: Subject, history?: History): string {
+export function withSubject(text: string, subject: Subject, history?: History): string {
   const about = formatSubject(subject, history);
-  return about === '' ? words : `${words} (${about})`;
+  return about === '' ? text : `${text} (${about})`;
 }
 
 /** Only the fault or step of a subject: `fault 2`. */

@@ -58,8 +58,8 @@ export function judgeAssertion(
     const isHeldUp = found.status === 'known' && !(slow === undefined && isInconclusive);
     const heldUp = isHeldUp ? ({ heldUpBy: 'host' } as const) : {};
     if (why !== undefined) {
-      const words = `${because}, but ${why}`;
-      return { ...judgement, verdict: 'unknown', because: words, ...heldUp };
+      const text = `${because}, but ${why}`;
+      return { ...judgement, verdict: 'unknown', because: text, ...heldUp };
     }
     return { ...judgement, verdict, because, ...(verdict === 'unknown' ? heldUp : {}) };
   });
@@ -103,7 +103,7 @@ function withStallEffect(stall: StallEffect, finding: Finding): Finding {
 
 const noted = ({ because }: { readonly because: string }, finding: Finding): Finding => ({
   ...finding,
-  note: [finding.note, because].filter((words) => words !== '').join('; '),
+  note: [finding.note, because].filter((text) => text !== '').join('; '),
 });
 
 const HEALED_FIRST =
@@ -118,7 +118,7 @@ export function compareWithLimit(
 ): Pick<Judgement, 'verdict' | 'because'> {
   const { name } = measure;
   const limit = atMost === 0 ? 'expected none' : `expected at most ${formatValue(measure, atMost)}`;
-  const [blur, words] =
+  const [blur, text] =
     stall.kind === 'blurred'
       ? [stall.byMs, `, plus or minus ${formatMs(stall.byMs)} (${stall.because})`]
       : [0, ''];
@@ -126,7 +126,7 @@ export function compareWithLimit(
     case 'unknown':
       return { verdict: 'unknown', because: `${name}: ${finding.reason}` };
     case 'censored': {
-      const found = `${name} is at least ${formatValue(measure, finding.atLeast)}${words}`;
+      const found = `${name} is at least ${formatValue(measure, finding.atLeast)}${text}`;
       const why = finding.isHealedFirst ? `: ${HEALED_FIRST}` : '';
       if (finding.atLeast - blur > atMost)
         return { verdict: 'fail', because: `${found}, ${limit}${why}` };
@@ -136,7 +136,7 @@ export function compareWithLimit(
       return { verdict: 'unknown', because };
     }
     case 'known': {
-      const because = `${name} is ${formatValue(measure, finding.value)}${words}, ${limit}`;
+      const because = `${name} is ${formatValue(measure, finding.value)}${text}, ${limit}`;
       if (finding.value + blur <= atMost) return { verdict: 'pass', because };
       return { verdict: finding.value - blur > atMost ? 'fail' : 'unknown', because };
     }

@@ -71,8 +71,8 @@ function impliedBy(
 function asOneTrial(judgement: Judgement): Judgement {
   const { assertion, measure, finding, verdict, because } = judgement;
   if (assertion.rate === undefined) return judgement;
-  const words = `${because}; many trials are needed to decide whether at most ${assertion.rate.percent} % of them violate this`;
-  return { assertion, measure, finding, verdict: 'unknown', asTrial: verdict, because: words };
+  const text = `${because}; many trials are needed to decide whether at most ${assertion.rate.percent} % of them violate this`;
+  return { assertion, measure, finding, verdict: 'unknown', asTrial: verdict, because: text };
 }
 
 function overallVerdict(

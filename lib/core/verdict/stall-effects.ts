@@ -88,17 +88,17 @@ export function hostDelayOf(
   const idleFrom = isStillDown ? idleSince(history) : Number.POSITIVE_INFINITY;
   const shortages = hostOverloadsOf(history).filter(({ from }) => from < idleFrom);
   const slow = [...shortages, ...diskStallsOf(history)];
-  const meant = span === undefined ? slow : slow.filter(overlaps(span));
-  const [first] = meant;
+  const overlapping = span === undefined ? slow : slow.filter(overlaps(span));
+  const [first] = overlapping;
   if (first === undefined) return undefined;
   if (measured === undefined) return { because: first.because, upToMs: Number.POSITIVE_INFINITY };
   // An overload can interrupt a recovery that is not stable yet, and it delays operations by up to
   // one deadline after it ends.
-  const spoilt = meant.map(({ from, until }) => ({
+  const affected = overlapping.map(({ from, until }) => ({
     from: Math.max(measured.from, from - history.header.stabilityMs),
     until: until + longestDeadline(history),
   }));
-  return { because: first.because, upToMs: coveredBy(spoilt) };
+  return { because: first.because, upToMs: coveredBy(affected) };
 }
 
 /** From when all nodes that stayed down were idle, so that more CPUs would not have brought them back; else Infinity. */

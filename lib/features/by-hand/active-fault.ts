@@ -32,14 +32,14 @@ export interface ActiveFault extends TargetedFault {
 
 /** Finds an active fault of the same kind on at least one of the same targets. */
 export const overlapping = (
-  meant: TargetedFault,
+  requested: TargetedFault,
   activeFaults: readonly ActiveFault[],
 ): ActiveFault | undefined =>
   activeFaults.find(
     ({ fault, machines, service }) =>
-      fault === meant.fault &&
-      machines.some((name) => meant.machines.includes(name)) &&
-      (service === undefined || meant.service === undefined || service === meant.service),
+      fault === requested.fault &&
+      machines.some((name) => requested.machines.includes(name)) &&
+      (service === undefined || requested.service === undefined || service === requested.service),
   );
 
 /** Whether `what` is the fault's number, its kind or one of its machines. */

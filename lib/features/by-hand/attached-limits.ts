@@ -19,10 +19,10 @@ export const ATTACHED_CAPABILITIES: ReadonlySet<Capability> = new Set([
  */
 export const refusalAt =
   (project: AttachedProject): Refusal =>
-  (fault, meant) =>
-    checkOwnNetwork(fault, meant, project) ??
-    checkSharedNetwork(fault, meant, project) ??
-    checkPartitionSides(fault, meant, project);
+  (fault, requested) =>
+    checkOwnNetwork(fault, requested, project) ??
+    checkSharedNetwork(fault, requested, project) ??
+    checkPartitionSides(fault, requested, project);
 
 const networkReasons: Readonly<Record<Exclude<AttachedMachine['network'], 'own'>, string>> = {
   host: 'it uses the host network, so a rule would affect the whole host',
@@ -79,11 +79,16 @@ function checkPartitionSides(
   const rest = machines.map(({ name }) => name).filter((name) => !names.includes(name));
   const cut = cutOf(partitionSettings.parse(settings), names, rest);
   const known = [...machines.map(({ name }) => name), CLIENTS];
-  const strange = cut.flatMap(({ from, to }) => [from, to]).find((name) => !known.includes(name));
-  if (strange !== undefined) {
-    return new UsageError(`partition: expected one of ${known.join(', ')}, found '${strange}'`, {
-      hint: 'blackstart status lists the machines.',
-    });
+  const unknownName = cut
+    .flatMap(({ from, to }) => [from, to])
+    .find((name) => !known.includes(name));
+  if (unknownName !== undefined) {
+    return new UsageError(
+      `partition: expected one of ${known.join(', ')}, found '${unknownName}'`,
+      {
+        hint: 'blackstart status lists the machines.',
+      },
+    );
   }
   const networksOf = (name: string) =>
     machines.find((one) => one.name === name)?.networks ?? machines.flatMap((one) => one.networks);

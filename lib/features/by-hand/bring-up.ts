@@ -147,9 +147,9 @@ export async function startDaemon(place: string, env: Environment): Promise<void
   const poll = async (): Promise<PollResult<true>> => {
     if (isOver || (await listens(socketIn(place)))) return { done: true };
     if (ended === undefined) return { state: 'the socket is not open yet' };
-    const words = readFileSync(daemonLogIn(place), 'utf8').trim();
+    const text = readFileSync(daemonLogIn(place), 'utf8').trim();
     throw new HarnessError('KEEPER', `the cluster's daemon did not start: ${ended}`, {
-      hint: words === '' ? 'Its log is empty.' : `Its log:\n${words}`,
+      hint: text === '' ? 'Its log is empty.' : `Its log:\n${text}`,
     });
   };
   try {

@@ -33,11 +33,11 @@ type Fields = Readonly<Record<string, unknown>>;
  * @param names machine names of an attached project; they take precedence over roles and groups
  */
 export function parseFaultArguments(
-  words: readonly string[],
+  args: readonly string[],
   flags: FaultFlags,
   names: readonly string[] = [],
 ): FaultAndTarget {
-  const [kind = '', ...rest] = words;
+  const [kind = '', ...rest] = args;
   const recipe = recipeOf(kind);
   const settings = settingsIn(rest);
   const reported = rest.filter((word) => !isSetting(word));
@@ -62,11 +62,11 @@ export function parseFaultArguments(
  * `exec` or `wait`, or the arguments of `start-service`.
  */
 export function parseStepArguments(
-  { words, command }: Readonly<Record<'words' | 'command', readonly string[]>>,
+  { args, command }: Readonly<Record<'args' | 'command', readonly string[]>>,
   flags: FaultFlags,
   names: readonly string[] = [],
 ): FaultAndTarget {
-  const [kind = '', ...rest] = words;
+  const [kind = '', ...rest] = args;
   const { options } = recipeOf(kind, 'step');
   const { script, ...settings } = settingsIn(rest);
   const fields = {
@@ -89,11 +89,11 @@ function recipeOf(kind: string, what: 'fault' | 'step' = 'fault'): Recipe<object
     });
   const found = recipes.find(({ word }) => word === kind);
   if (found !== undefined) return found;
-  const words = recipes.map(({ word }) => word);
-  const near = nearest(kind, words);
-  const meant = near === undefined ? '' : `; did you mean '${near}'?`;
-  throw new UsageError(`expected a kind of ${what}, found '${kind}'${meant}`, {
-    hint: `There are: ${words.join(', ')}.`,
+  const kinds = recipes.map(({ word }) => word);
+  const near = nearest(kind, kinds);
+  const hint = near === undefined ? '' : `; did you mean '${near}'?`;
+  throw new UsageError(`expected a kind of ${what}, found '${kind}'${hint}`, {
+    hint: `There are: ${kinds.join(', ')}.`,
   });
 }
 
@@ -101,9 +101,9 @@ function recipeOf(kind: string, what: 'fault' | 'step' = 'fault'): Recipe<object
 export const isSetting = (word: string): boolean => /^[A-Za-z][\w-]*=/.test(word);
 
 /** The settings among the arguments, by name. Values are parsed as YAML, except that a version such as 3.10 stays text. */
-export const settingsIn = (words: readonly string[]): Fields =>
+export const settingsIn = (args: readonly string[]): Fields =>
   Object.fromEntries(
-    words.filter(isSetting).map((word) => {
+    args.filter(isSetting).map((word) => {
       const [name = '', text = ''] = word.split(/=(.*)/s);
       return [name, name === 'version' && /^[\d.]+$/.test(text) ? text : (parse(text) as unknown)];
     }),
@@ -125,8 +125,8 @@ function timeOf({ word, options }: Recipe<object>, lasts: string | undefined): F
 }
 
 /** Splits the arguments into the sides of a partition, at each `/` that has spaces around it. */
-function sidesOf(words: readonly string[]): readonly (readonly string[])[] {
-  return words
+function sidesOf(args: readonly string[]): readonly (readonly string[])[] {
+  return args
     .join(' ')
     .split(/ \/ /)
     .map((side) => side.split(/[ ,]+/).filter((name) => name !== ''));

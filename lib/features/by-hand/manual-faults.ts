@@ -39,6 +39,7 @@ export interface FaultStatus {
   /** Counted from 1, as shown to the user. */
   readonly number: number;
   readonly fault: string;
+  /** Its targets, as text. */
   readonly whom: string;
   readonly note?: string;
   readonly lastsMs: number;
@@ -69,7 +70,7 @@ export interface MissingCapability {
 }
 
 /** Returns why a fault cannot be injected into its targets, or undefined if it can. */
-export type Refusal = (fault: FaultSpec, meant: TargetedFault) => UsageError | undefined;
+export type Refusal = (fault: FaultSpec, requested: TargetedFault) => UsageError | undefined;
 
 export interface ManualFaultsOptions {
   readonly topology: Topology;
@@ -92,10 +93,10 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
     const steps = resolveTargetNow(target, striking);
     if (steps.length === 0) throw noSuchRoleError(target, striking);
     const { service, note } = scopeOf(checked.fault, target);
-    const meant = { fault: fault.kind, machines: steps.flat(), service, note };
-    const refused = options.refusal?.(fault, meant);
+    const requested = { fault: fault.kind, machines: steps.flat(), service, note };
+    const refused = options.refusal?.(fault, requested);
     if (refused !== undefined) throw refused;
-    const other = isStep(fault.kind) ? undefined : overlapping(meant, [...activeFaults]);
+    const other = isStep(fault.kind) ? undefined : overlapping(requested, [...activeFaults]);
     if (other !== undefined) {
       throw new UsageError(
         `this fault is already active: ${describeActiveFault(other, clock.now())}`,
@@ -110,7 +111,7 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
     recorder.record({ t: timeline.now(), type: 'ordered', index, entry: injection, words });
     const healing = new AbortController();
     const active: ActiveFault = {
-      ...meant,
+      ...requested,
       number: index + 1,
       lastsMs: fault.lastsMs,
       since: clock.now(),

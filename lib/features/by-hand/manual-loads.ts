@@ -78,7 +78,7 @@ export function manualLoads(
 }
 
 /** Whether the request has settings in addition to the workload's name. */
-const hasSettings = (words: Json): boolean => typeof words !== 'string';
+const hasSettings = (entry: Json): boolean => typeof entry !== 'string';
 
 const resumeOnlyError = (name: string): UsageError =>
   new UsageError(`${name} was stopped and can only resume unchanged: expected no settings for it`, {

@@ -89,9 +89,9 @@ function faultsOf(history: History, topology: Topology): readonly Injection[] {
 }
 
 const isFaultAndTarget = (
-  words: unknown,
-): words is { readonly fault: unknown; readonly target: unknown } =>
-  typeof words === 'object' && words !== null && 'fault' in words && 'target' in words;
+  entry: unknown,
+): entry is { readonly fault: unknown; readonly target: unknown } =>
+  typeof entry === 'object' && entry !== null && 'fault' in entry && 'target' in entry;
 
 /** How long a fault was active, or undefined if that matches the requested duration. */
 function lastedMs({ events, header }: History, index: number): number | undefined {

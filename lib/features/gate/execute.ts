@@ -23,20 +23,20 @@ export async function executeGate(
 }
 
 export function gateReportOf(
-  outlook: GatePreview,
+  preview: GatePreview,
   result: GateResult,
   durationMs: number,
 ): GateReport {
-  const { versions } = outlook;
+  const { versions } = preview;
   const which =
     versions === undefined ? '' : `${versions.candidate} against ${versions.baseline}: `;
-  const because = `${which}${result.judgement.because}${describeAccepted(outlook.differences)}`;
+  const because = `${which}${result.judgement.because}${describeAccepted(preview.differences)}`;
   const samples = result.trials.flatMap((trial) => trial.samples);
   return {
-    ...outlook,
+    ...preview,
     ...result,
     durationMs,
     judgement: { ...result.judgement, because },
-    surprises: exceededPredictions(outlook.predictions, samples),
+    surprises: exceededPredictions(preview.predictions, samples),
   };
 }

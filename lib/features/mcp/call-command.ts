@@ -19,10 +19,7 @@ export interface CommandOutput {
   readonly stderrTail: string;
 }
 
-export type CallCommand = (
-  words: readonly string[],
-  options: CallOptions,
-) => Promise<CommandOutput>;
+export type CallCommand = (args: readonly string[], options: CallOptions) => Promise<CommandOutput>;
 
 const LAST_LINES = 12;
 const ERROR = 3;
@@ -30,9 +27,9 @@ const ERROR = 3;
 /**
  * Runs the command line as a child process, without a shell. It can do only what a user could do.
  */
-export const callCommand: CallCommand = async (words, { signal, onProgress }) => {
+export const callCommand: CallCommand = async (args, { signal, onProgress }) => {
   signal.throwIfAborted();
-  const child = spawn(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...words], {
+  const child = spawn(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...args], {
     stdio: ['ignore', 'pipe', 'pipe'],
     // Do not install Docker by default: there is no terminal to ask for permission on.
     env: { BLACKSTART_INSTALL_ENGINE: '0', ...process.env, NO_COLOR: '1' },

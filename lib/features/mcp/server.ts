@@ -50,17 +50,17 @@ function registerAttach(server: McpServer, call: CallCommand): void {
     project: z.string().min(1).describe('The name of the Compose project.'),
   });
   server.registerTool('attach', { description, inputSchema }, async ({ project }, context) => {
-    const words = ['attach', `--project=${project}`];
+    const args = ['attach', `--project=${project}`];
     const { inputResponses } = context.mcpReq;
     if (inputResponses?.['consent'] === undefined) {
-      const shown = await callFor(context, call, [...words, '--dry-run']);
+      const shown = await callFor(context, call, [...args, '--dry-run']);
       if (shown.exitCode !== 0) return resultOf(shown);
       const message = `May Blackstart attach to ${project} and inject faults into it?\n\n${shown.output}`;
       const question = inputRequired.elicit({ message, requestedSchema: consent });
       return inputRequired({ inputRequests: { consent: question } });
     }
     if (acceptedContent(inputResponses, 'consent', consent)?.attach === true) {
-      return resultOf(await callFor(context, call, words));
+      return resultOf(await callFor(context, call, args));
     }
     return {
       content: [{ type: 'text', text: 'Not attached: the user did not agree.' }],
@@ -72,7 +72,7 @@ function registerAttach(server: McpServer, call: CallCommand): void {
 function callFor(
   { mcpReq }: ServerContext,
   call: CallCommand,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<CommandOutput> {
   const progressToken = mcpReq._meta?.progressToken;
   let progress = 0;
@@ -83,7 +83,7 @@ function callFor(
       .notify({ method: 'notifications/progress', params: { progressToken, progress, message } })
       .catch(() => 'the client has gone: that ends the command');
   };
-  return call(words, { signal: mcpReq.signal, onProgress });
+  return call(args, { signal: mcpReq.signal, onProgress });
 }
 
 /**

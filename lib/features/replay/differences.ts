@@ -46,7 +46,7 @@ export const differencesOf = (
 ];
 
 function differing(what: string, was: unknown, is: unknown): readonly Difference[] {
-  return isDeepStrictEqual(was, is) ? [] : [{ what, was: inWords(was), is: inWords(is) }];
+  return isDeepStrictEqual(was, is) ? [] : [{ what, was: formatted(was), is: formatted(is) }];
 }
 
 const listDiffering = (
@@ -88,5 +88,5 @@ function linesDiffering(was: Lines, is: Lines): readonly Difference[] {
   });
 }
 
-const inWords = (value: unknown): string | undefined =>
+const formatted = (value: unknown): string | undefined =>
   value === undefined || typeof value === 'string' ? value : JSON.stringify(value);

@@ -23,7 +23,9 @@ export function inexactIn(history: History, scenario: Scenario): readonly string
   const clients = header.workloads.reduce((sum, { lanes: clientCount }) => sum + clientCount, 0);
   return [
     ...ofFaults,
-    ...(end?.outcome === 'complete' ? [] : [`the original run did not complete: ${endWords(end)}`]),
+    ...(end?.outcome === 'complete'
+      ? []
+      : [`the original run did not complete: ${describeEnd(end)}`]),
     `the exact order and timing of the operations of ${clients} clients, relative to each other and to the faults`,
   ];
 }
@@ -55,5 +57,5 @@ function inexactTargets(
   }
 }
 
-const endWords = (end: EventOf<'end'> | undefined): string =>
+const describeEnd = (end: EventOf<'end'> | undefined): string =>
   end === undefined ? 'its history is truncated' : (end.error?.message ?? end.outcome);

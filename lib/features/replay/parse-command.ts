@@ -11,7 +11,7 @@ export interface RunArguments {
 
 /** Reads the line that `headerOf` writes: `blackstart run galera-kill --seed 7 --profile kolla`. */
 export function parseReplay(line: string): RunArguments {
-  const [, , scenario = '', ...rest] = wordsOf(line);
+  const [, , scenario = '', ...rest] = argumentsOf(line);
   const valuesOf = (flag: string): readonly string[] =>
     rest.filter((_, index) => rest[index - 1] === flag);
   const [suites] = valuesOf('--suites');
@@ -26,7 +26,7 @@ export function parseReplay(line: string): RunArguments {
 }
 
 /** Splits a line into words like a shell. Supports only single quotes. */
-const wordsOf = (line: string): readonly string[] =>
+const argumentsOf = (line: string): readonly string[] =>
   (line.match(/(?:'[^']*'|\\'|[^\s'])+/g) ?? []).map((word) =>
     word.replaceAll(/'([^']*)'|\\'/g, (_, quoted: string | undefined) => quoted ?? "'"),
   );

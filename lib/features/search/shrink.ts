@@ -76,7 +76,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
 
   if (!(await shows(whole, 'with all faults'))) return end('not-shown', options.scenario);
   const fewer = await ddmin(faultsOf(whole), (part) =>
-    shows(withSchedule(whole, part), `with only ${faultsInWords(part)}`),
+    shows(withSchedule(whole, part), `with only ${describeFaults(part)}`),
   );
   const shorter = await shortened(fewer, (injections, what) =>
     shows(withSchedule(whole, injections), what),
@@ -127,7 +127,7 @@ const lastingFor = ({ was, injection }: KeptFault, lastsMs: number): KeptFault =
   injection: { ...injection, fault: { ...injection.fault, lastsMs } },
 });
 
-const faultsInWords = (injections: readonly KeptFault[]): string =>
+const describeFaults = (injections: readonly KeptFault[]): string =>
   `${injections.length === 1 ? 'fault' : 'faults'} ${injections.map(({ was }) => was + 1).join(', ')}`;
 
 /** The shortest fault that is tried. Verifying a fault takes about this long. */

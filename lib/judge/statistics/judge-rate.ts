@@ -24,12 +24,12 @@ export function judgeRate(rate: Rate, { held, violated, unknown }: Tally): RateV
   const { percent, confidence } = rate;
   const n = held + violated + unknown;
   const unseen = unknown === 0 ? '' : `, and inconclusive in ${unknown}`;
-  const words = (bound: string) =>
+  const describe = (bound: string) =>
     `violated in ${violated} of ${n} ${n === 1 ? 'trial' : 'trials'}${unseen}: ${bound} with ${percentAtLeast(confidence)} confidence, expected at most ${percent} %`;
   const { atLeast } = clopperPearson(violated, n, confidence);
   if (atLeast > percent / 100)
-    return { kind: 'fail', because: words(`at least ${percentAtLeast(atLeast)}`) };
-  const because = words(
+    return { kind: 'fail', because: describe(`at least ${percentAtLeast(atLeast)}`) };
+  const because = describe(
     `at most ${percentAtMost(clopperPearson(violated + unknown, n, confidence).atMost)}`,
   );
   const missing = trialsNeeded(rate, violated + unknown) - n;

@@ -192,9 +192,9 @@ function toyService(
     },
     // The toy's programs are `exit <code>` and `sleep <ms>`. Each prints its own words.
     run: async (command, { withinMs }) => {
-      const words = 'argv' in command ? command.argv : command.script.split(' ');
-      const [program, number] = words;
-      const output = words.join(' ');
+      const args = 'argv' in command ? command.argv : command.script.split(' ');
+      const [program, number] = args;
+      const output = args.join(' ');
       if (program === 'exit') return { exitCode: Number(number), output };
       if (program !== 'sleep') return { exitCode: 127, output: `${program}: not found` };
       await clock.sleep(Math.min(withinMs, Number(number)));

@@ -10,8 +10,8 @@ import { formatSubject, formatWithNote } from '../text/format.ts';
 export function assertionsTable(report: Report, mark: (kind: VerdictKind) => string): string {
   const { judgements } = report.verdict;
   // The column is wide enough for the longest word, such as `cinder-scheduler,`, and its padding.
-  const words = judgements.flatMap(({ finding }) => formatSubject(finding.subject).split(' '));
-  const subjectWidth = Math.min(22, Math.max(16, ...words.map(({ length }) => length + 2)));
+  const parts = judgements.flatMap(({ finding }) => formatSubject(finding.subject).split(' '));
+  const subjectWidth = Math.min(22, Math.max(16, ...parts.map(({ length }) => length + 2)));
   const table = new Table({
     head: ['', 'measure', 'subject', 'value', 'limit'],
     style: { head: [], border: [], compact: true },

@@ -4,7 +4,7 @@ import { shortLine } from '../../core/text/short-line.ts';
 import { formatSubject } from '../../core/verdict/format-subject.ts';
 import type { Subject } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
-import { explainedOutages, mainCause, overrun, phaseWords } from '../facts/phases.ts';
+import { describePhase, explainedOutages, mainCause, overrun } from '../facts/phases.ts';
 
 /** Only this many of the longest outages are shown. The page has all of them. */
 const OUTAGES = 8;
@@ -20,7 +20,7 @@ export function outageLines(report: Report, only?: readonly Subject[]): readonly
     const { subject, outageMs } = outage;
     const why = [
       `  RTO of ${formatMs(outageMs)} (${formatSubject(subject, report.history)}): ${shortLine(mainCause(outage))}`,
-      `    length of each phase: ${phaseWords(outage)}`,
+      `    length of each phase: ${describePhase(outage)}`,
     ];
     const late = overrun(outage);
     return [

@@ -17,13 +17,13 @@ export function phaseMedians(reports: readonly Report[]): readonly string[] {
     .filter(([, trials]) => trials.some(({ way }) => way !== undefined))
     .map(([subject, trials]) => {
       const seen = trials.flatMap(seenPhases);
-      const words = OUTAGE_PHASES.map((phase) => {
+      const parts = OUTAGE_PHASES.map((phase) => {
         const times = seen.filter((one) => one.phase === phase).map(({ ms }) => ms);
         if (times.length === 0) return `${PHASE_NAMES[phase]} not seen`;
         const part = times.length < trials.length ? ` (seen in ${times.length})` : '';
         return `${PHASE_NAMES[phase]} ${formatMs(median(times))}${part}`;
       });
-      return `  medians of ${trials.length} outages (${subject}): ${words.join(', ')}`;
+      return `  medians of ${trials.length} outages (${subject}): ${parts.join(', ')}`;
     });
 }
 

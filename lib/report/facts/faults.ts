@@ -7,7 +7,7 @@ import type { StepResult } from '../../core/history/step-result.ts';
 import { isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { unreadableMachinesIn } from '../../core/verdict/down-nodes.ts';
-import { faultWords } from '../text/wording.ts';
+import { faultPhrases } from '../text/wording.ts';
 
 /** A scheduled fault, with everything that the history records about it. */
 export interface FaultFacts {
@@ -80,7 +80,7 @@ function factsOf(
   const healed = own.find((event) => event.type === 'healed');
   const machines = injection?.machines ?? [];
   const extent = extentOf(injection ?? { fault, target, settings }, injected?.proofs);
-  const what = `${faultWords(fault).noun} ${extent.links ?? extent.names.join(', ')}`;
+  const what = `${faultPhrases(fault).noun} ${extent.links ?? extent.names.join(', ')}`;
   const lasted =
     injected && healed
       ? `, ${isStep(fault) ? 'ended' : 'healed'} after ${formatMs(healed.t - injected.t)}`

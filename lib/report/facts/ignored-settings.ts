@@ -9,9 +9,9 @@ export const reportedSettings = ({ events }: History): readonly EffectiveSetting
  * Settings whose value in effect differs from the files, each as a sentence without a full stop.
  */
 export const ignoredSettings = (history: History): readonly string[] =>
-  reportedSettings(history).flatMap(({ others }) => others.map(wordsOf));
+  reportedSettings(history).flatMap(({ others }) => others.map(describe));
 
-function wordsOf({ setting, inFiles, effective, byDefault }: Other): string {
+function describe({ setting, inFiles, effective, byDefault }: Other): string {
   if (effective === undefined) return `${setting} is ignored`;
   const source = byDefault === true ? 'its default is' : 'the files say';
   return `${setting} is ${shown(effective)}, but ${source} ${shown(inFiles ?? '')}`;

@@ -97,7 +97,7 @@ export const predictsOtherPath = ({ way, predicted }: SplitOutage): boolean =>
 const RANK = { noticed: 0, decided: 1, 'clients back': 2 } as const;
 
 /** `5.00 s to 5.50 s`. */
-export function rangeWords(parts: readonly Pick<Predicted, 'minMs' | 'maxMs'>[]): string {
+export function describeRange(parts: readonly Pick<Predicted, 'minMs' | 'maxMs'>[]): string {
   const [least, most] = [sumOf(parts, 'minMs'), sumOf(parts, 'maxMs')];
   if (!Number.isFinite(least)) return 'for ever';
   if (!Number.isFinite(most)) return `${formatMs(least)} or longer`;
@@ -114,7 +114,7 @@ const sumOf = (
  * The settings that determine a part, as `net_ticktime = 6 (rabbitmq/rabbitmq.conf:15)`, or else
  * its cause.
  */
-export const ownerWords = ({ knob, settings }: RecordedPredictionPart): string =>
+export const describeOwner = ({ knob, settings }: RecordedPredictionPart): string =>
   [...Map.groupBy(settings, ({ name, value, file }) => `${name} = ${value} (${file}`)]
     .map(([reported, same]) => `${reported}:${same.map(({ line }) => line).join(', ')})`)
     .join(', ') || knob;
@@ -135,7 +135,7 @@ export function mainCause(outage: ReportedOutage): string {
   const what = `${PHASE_NAMES[longest.phase]} took ${formatMs(longest.ms)}`;
   if (owner === undefined) return what;
   const isExplained = longest.ms - longest.resolutionMs <= sumOf(parts, 'maxMs');
-  return `${what}, ${isExplained ? `determined by ${ownerWords(owner)}` : `but known settings explain only ${formatMs(sumOf(parts, 'maxMs'))}`}`;
+  return `${what}, ${isExplained ? `determined by ${describeOwner(owner)}` : `but known settings explain only ${formatMs(sumOf(parts, 'maxMs'))}`}`;
 }
 
 /**
@@ -152,11 +152,11 @@ export function overrun(outage: SplitOutage): string | undefined {
   if (predicted === undefined || first === undefined || last === undefined || !isLate(last)) {
     return undefined;
   }
-  return `${formatSubject(subject)} took ${formatMs(outageMs)}, but its configuration predicts ${rangeWords([predicted])}. The first late phase was ${PHASE_NAMES[first.phase]}, which ended ${formatMs(first.endsAtMs)} after the fault`;
+  return `${formatSubject(subject)} took ${formatMs(outageMs)}, but its configuration predicts ${describeRange([predicted])}. The first late phase was ${PHASE_NAMES[first.phase]}, which ended ${formatMs(first.endsAtMs)} after the fault`;
 }
 
 /** `detection 5.02 s, election not seen, …`. */
-export const phaseWords = (outage: SplitOutage): string =>
+export const describePhase = (outage: SplitOutage): string =>
   outage.phases
     .map(
       (one) => `${PHASE_NAMES[one.phase]} ${one.status === 'seen' ? formatMs(one.ms) : 'not seen'}`,

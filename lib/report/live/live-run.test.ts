@@ -50,7 +50,7 @@ test('while the primary is dead, the view shows the outage, the silent node, the
     {
       number: '1',
       fault: 'kill',
-      whom: 'toy-1',
+      targets: 'toy-1',
       stage: { is: 'in force', forMs: 2_000, healsInMs: 3_000 },
       proven: 'yes',
     },

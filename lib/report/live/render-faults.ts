@@ -28,8 +28,8 @@ export function renderFaults(injections: readonly FaultState[]): readonly Ranked
   ];
 }
 
-const counted = (words: string, rank: number): Ranked => ({
-  line: [span(`   … ${words}`, 'dim')],
+const counted = (text: string, rank: number): Ranked => ({
+  line: [span(`   … ${text}`, 'dim')],
   rank,
 });
 
@@ -50,17 +50,17 @@ function timeOf({ is }: FaultStage): 'over' | 'under way' | 'to come' {
   }
 }
 
-function lineOf({ number, fault, whom, links, stage, proven }: FaultState): Line {
-  const where = fault === 'none' ? '' : ` ${links ?? `on ${whom}`}`;
-  const [sign, words] = describeStage(stage);
+function lineOf({ number, fault, targets, links, stage, proven }: FaultState): Line {
+  const where = fault === 'none' ? '' : ` ${links ?? `on ${targets}`}`;
+  const [sign, text] = describeStage(stage);
   const unproven = proven === 'no' ? [span('  ? not proven', 'attention')] : [];
-  return [sign, span(`  ${number}  ${fault}${where}: `), span(words, sign.style), ...unproven];
+  return [sign, span(`  ${number}  ${fault}${where}: `), span(text, sign.style), ...unproven];
 }
 
 function describeStage(stage: FaultStage): readonly [Span, string] {
   switch (stage.is) {
     case 'to come':
-      return [span('·', 'dim'), inWords(stage)];
+      return [span('·', 'dim'), formatted(stage)];
     case 'after previous':
     case 'after recovery':
       return [span('·', 'dim'), stage.is];
@@ -93,7 +93,7 @@ function describeStage(stage: FaultStage): readonly [Span, string] {
   }
 }
 
-function inWords({ atMs, inMs }: Extract<FaultStage, { is: 'to come' }>): string {
+function formatted({ atMs, inMs }: Extract<FaultStage, { is: 'to come' }>): string {
   if (inMs === undefined) return `${formatElapsed(atMs)} into chaos`;
   return inMs > 0 ? `in ${formatElapsed(inMs)}` : 'due now';
 }

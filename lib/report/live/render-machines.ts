@@ -31,7 +31,7 @@ function tableInWords(machines: readonly MachineState[], systems: readonly strin
     powerSign(machine),
     span(machine.name),
     span(machine.power, powerSign(machine).style),
-    ...roleCells(machine, systems, roleInWords),
+    ...roleCells(machine, systems, describeRole),
     span(
       machine.activeFaults.map(({ fault, number }) => `${fault} (${number})`).join(', '),
       'attention',
@@ -78,7 +78,7 @@ function tableOf(words: readonly string[], rows: readonly (readonly Span[])[]): 
   ];
 }
 
-const roleInWords = ({ is, forMs }: ReportedRole): string =>
+const describeRole = ({ is, forMs }: ReportedRole): string =>
   is === 'silent' ? `✕ silent ${formatElapsed(forMs)}` : `${signs[is].text} ${is}`;
 
 /** One line for each system that lacks redundancy, and one for all systems with full redundancy. */

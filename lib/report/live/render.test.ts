@@ -148,7 +148,7 @@ describe('faults', () => {
   const injection = (number: string, stage: FaultStage): FaultState => ({
     number,
     fault: 'kill',
-    whom: 'toy-1',
+    targets: 'toy-1',
     machines: ['toy-1'],
     stage,
     proven: 'yes',

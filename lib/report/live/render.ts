@@ -30,7 +30,7 @@ function heading(state: LiveState, columns: number): readonly Ranked[] {
   const doing: Line = [span(`${formatElapsed(forMs).padStart(8)}  `, 'dim'), span(activity)];
   const seed: Line = run === undefined ? [] : [span(`seed ${run.seed}`, 'dim')];
   return [
-    { line: withRight(name, placeInWords(place), columns), rank: ranks.title },
+    { line: withRight(name, describePlace(place), columns), rank: ranks.title },
     { line: withRight(doing, seed, columns), rank: ranks.activity },
     ...(notice === undefined ? [] : [{ line: [span(`! ${notice}`, 'bad')], rank: ranks.notice }]),
   ];
@@ -38,17 +38,17 @@ function heading(state: LiveState, columns: number): readonly Ranked[] {
 
 /** These lines come and go, so they are the last. The state has its own, because it is long. */
 const waitLines = ({ wait }: LiveState): readonly Ranked[] =>
-  (wait?.split(/; (?=last state)/) ?? []).map((words) => ({
-    line: [span(`…  ${words}`, 'dim')],
+  (wait?.split(/; (?=last state)/) ?? []).map((text) => ({
+    line: [span(`…  ${text}`, 'dim')],
     rank: ranks.wait,
   }));
 
-function placeInWords({ scenario, scenarios, trial, trials }: Place): Line {
-  const words = [
+function describePlace({ scenario, scenarios, trial, trials }: Place): Line {
+  const parts = [
     ...(scenarios > 1 ? [`scenario ${scenario} of ${scenarios}`] : []),
     ...(trials > 1 ? [`trial ${trial} of ${trials}`] : []),
   ];
-  return words.length === 0 ? [] : [span(words.join(', '), 'strong')];
+  return parts.length === 0 ? [] : [span(parts.join(', '), 'strong')];
 }
 
 function body(run: RunState, columns: number): readonly Ranked[] {
@@ -77,9 +77,9 @@ function phaseSpans({ phase, stage, forMs }: PhaseState): readonly Span[] {
 }
 
 function harnessLine({ lateMs, worstMs, toleratedMs }: HarnessState): Line {
-  const words = `harness late by at most ${round(lateMs)} ms in the last second, ${round(worstMs)} ms in the run`;
-  if (worstMs <= toleratedMs) return [span('●  ', 'dim'), span(words, 'dim')];
-  return [span('!  ', 'attention'), span(`${words}: this reduces accuracy`, 'attention')];
+  const text = `harness late by at most ${round(lateMs)} ms in the last second, ${round(worstMs)} ms in the run`;
+  if (worstMs <= toleratedMs) return [span('●  ', 'dim'), span(text, 'dim')];
+  return [span('!  ', 'attention'), span(`${text}: this reduces accuracy`, 'attention')];
 }
 
 const round = (ms: number): string => ms.toFixed(ms < 10 ? 1 : 0);

@@ -105,7 +105,7 @@ export interface FaultState {
   /**
    * The affected machines or services; until they are known, the target as the scenario names it.
    */
-  readonly whom: string;
+  readonly targets: string;
   /** Set if it hit links, which are then named instead: `from a to b`. */
   readonly links?: string | undefined;
   readonly machines: readonly string[];

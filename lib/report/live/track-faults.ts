@@ -67,7 +67,14 @@ export function trackFaults(planned: readonly Planned[]): FaultsTrack {
           ? { is: 'withheld' }
           : stageToCome(planned, beganAt, t);
         return [
-          { number: `${index + 1}`, fault, whom: target, machines: [], stage, proven: 'not yet' },
+          {
+            number: `${index + 1}`,
+            fault,
+            targets: target,
+            machines: [],
+            stage,
+            proven: 'not yet',
+          },
         ];
       }),
   };
@@ -98,7 +105,7 @@ function stateOf(tracked: TrackedInjection, { lastsMs }: Planned, t: number): Fa
   return {
     number: step === undefined ? `${index + 1}` : `${index + 1}.${step + 1}`,
     fault,
-    whom: names.join(', '),
+    targets: names.join(', '),
     ...(links !== undefined && { links }),
     machines,
     stage: stageOf(tracked, lastsMs, t),

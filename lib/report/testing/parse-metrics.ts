@@ -21,11 +21,11 @@ export function parseMetrics(text: string): ReadonlyMap<string, ReadFamily> {
   const families = new Map<string, ReadFamily & { readonly samples: Map<string, number> }>();
   let current = '';
   for (const line of text.slice(0, -'# EOF\n'.length).split('\n').slice(0, -1)) {
-    const [, keyword, of = '', words = ''] = metadata.exec(line) ?? [];
+    const [, keyword, of = '', text = ''] = metadata.exec(line) ?? [];
     if (keyword === 'HELP') {
       if (families.has(of)) throw new Error(`expected one block of ${of}, found another`);
-      if (/["\\]/.test(words)) throw new Error(`expected help without escapes: ${line}`);
-      families.set(of, { unit: undefined, help: words, samples: new Map() });
+      if (/["\\]/.test(text)) throw new Error(`expected help without escapes: ${line}`);
+      families.set(of, { unit: undefined, help: text, samples: new Map() });
       current = of;
       continue;
     }
@@ -33,10 +33,10 @@ export function parseMetrics(text: string): ReadonlyMap<string, ReadFamily> {
     const family = families.get(name);
     if (family === undefined || name !== current) throw new Error(`unexpected line: ${line}`);
     if (keyword === 'TYPE') {
-      if (words !== 'gauge') throw new Error(`expected a type that both formats know: ${line}`);
+      if (text !== 'gauge') throw new Error(`expected a type that both formats know: ${line}`);
     } else if (keyword === 'UNIT') {
-      if (!name.endsWith(`_${words}`)) throw new Error(`expected a name that ends in it: ${line}`);
-      families.set(name, { ...family, unit: words });
+      if (!name.endsWith(`_${text}`)) throw new Error(`expected a name that ends in it: ${line}`);
+      families.set(name, { ...family, unit: text });
     } else {
       if (family.samples.has(labels)) throw new Error(`expected each sample once: ${line}`);
       family.samples.set(labels, Number(value));

@@ -54,14 +54,14 @@ const ERROR_LENGTH = 160;
 function errorsOf({ errors, failed }: ClientImpact): string {
   const first = errors.find(({ code }) => !WITHOUT_CAUSE.has(code)) ?? errors[0];
   if (first === undefined) return '';
-  if (first.count === failed) return ` (${errorWords(first)})`;
+  if (first.count === failed) return ` (${describeErrors(first)})`;
   const shown = [first, ...errors.filter((one) => one !== first).slice(0, 1)];
   const rest = shown.reduce((left, { count }) => left - count, failed);
   const others = rest === 0 ? '' : `; ${number(rest)} other${rest === 1 ? '' : 's'}`;
-  return ` (${shown.map((one) => `${number(one.count)} × ${errorWords(one)}`).join('; ')}${others})`;
+  return ` (${shown.map((one) => `${number(one.count)} × ${describeErrors(one)}`).join('; ')}${others})`;
 }
 
-function errorWords({ code, message, isExample }: CountedError): string {
+function describeErrors({ code, message, isExample }: CountedError): string {
   const line = (text: string): string =>
     shortLine(text.replaceAll(/\s+/g, ' ').trim(), ERROR_LENGTH);
   if (isExample) return `${line(code)}, such as "${line(message)}"`;

@@ -6,7 +6,7 @@ import type { Report } from '../../core/verdict/report.ts';
 import { clientImpactOf } from '../../judge/measures/availability/client-impact.ts';
 import { findingsOf, limitOf, shownFinding } from '../facts/findings.ts';
 import { impactClauses } from './client-impact.ts';
-import { listed, operationWords } from './wording.ts';
+import { describeOperation, listed } from './wording.ts';
 
 /** What the clients of a run had, and when they had recovered, as sentences without a full stop. */
 export function downtimeSentences(report: Report): readonly string[] {
@@ -69,7 +69,7 @@ function downtimeOf(report: Report, workload: WorkloadFacts): Downtime {
 
 function oneService(service: Downtime): readonly string[] {
   const { workload, findings, worst } = service;
-  const what = operationWords(workload.vocabulary);
+  const what = describeOperation(workload.vocabulary);
   const account = accountOf(service);
   const reasons = findings.flatMap((one) => (one.status === 'unknown' ? one.reason : []));
   if (!isUnknown(service)) return account.length > 0 ? account : [`${what} had no downtime`];

@@ -33,12 +33,12 @@ function line(history: History, position: number): readonly string[] {
   const event = history.events.at(position);
   if (event === undefined) return [];
   return [
-    `${formatTime(event.t)}  ${describeEvent(event, history.events)}${targetWords(history, event)}`,
+    `${formatTime(event.t)}  ${describeEvent(event, history.events)}${describeTargets(history, event)}`,
   ];
 }
 
 /** The kind and the extent of an injected fault. */
-function targetWords({ events }: History, event: HistoryEvent): string {
+function describeTargets({ events }: History, event: HistoryEvent): string {
   if (event.type !== 'injected') return '';
   const injection = events
     .of('injection')

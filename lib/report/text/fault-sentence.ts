@@ -1,7 +1,7 @@
 import { entryName, isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import type { FaultFacts } from '../facts/faults.ts';
-import { faultWords } from './wording.ts';
+import { faultPhrases } from './wording.ts';
 
 /** More faults and steps than this are counted, and the console lists them below. */
 export const ENTRIES_NAMED = 3;
@@ -23,7 +23,7 @@ export function faultsSentence(injected: readonly FaultFacts[]): string {
     const ran = `${steps} ${steps === 1 ? 'step' : 'steps'} ran`;
     return faults.length === 0 ? ran : `${faultsSentence(faults)}. ${ran}`;
   }
-  const kinds = Map.groupBy(injected, ({ fault }) => faultWords(fault).noun);
+  const kinds = Map.groupBy(injected, ({ fault }) => faultPhrases(fault).noun);
   const counted = [...kinds].map(([noun, same]) => `${same.length} × ${noun}`);
   const what = kinds.size > KINDS_NAMED ? `of ${kinds.size} kinds` : counted.join(', ');
   return `${injected.length} faults were injected (${what})`;
@@ -31,7 +31,7 @@ export function faultsSentence(injected: readonly FaultFacts[]): string {
 
 /** `edge-1/haproxy was stopped`, or `Traffic from a to b was cut`. */
 export function whatWasDone({ fault, extent: { names, links } }: FaultFacts): string {
-  if (links === undefined) return faultWords(fault).done(names);
+  if (links === undefined) return faultPhrases(fault).done(names);
   return `Traffic ${links} was ${fault === 'degrade' ? 'degraded' : 'cut'}`;
 }
 

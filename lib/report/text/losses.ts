@@ -3,7 +3,7 @@ import { amountOf, type Finding } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { runCheck } from '../../judge/measures/data-models/index.ts';
 import { findingsOf, worstOf } from '../facts/findings.ts';
-import { listed, operationWords } from './wording.ts';
+import { describeOperation, listed } from './wording.ts';
 
 /**
  * The acknowledged writes that were lost, summed over all workloads, as sentences without a full
@@ -46,7 +46,7 @@ function nounOf(checks: ReturnType<typeof runCheck>): string {
   const nouns = checks.map(
     ({ workload, count }) =>
       count.noun ??
-      `acknowledged ${models.size > 1 ? 'writes' : operationWords(workload.vocabulary)}`,
+      `acknowledged ${models.size > 1 ? 'writes' : describeOperation(workload.vocabulary)}`,
   );
   return listed([...new Set(nouns)]);
 }

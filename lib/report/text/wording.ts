@@ -1,5 +1,5 @@
 /** The words for a kind of fault. */
-export interface FaultWords {
+export interface FaultPhrases {
   readonly noun: string;
   /** Turns `galera-2` into `galera-2 was killed`. */
   readonly done: (names: readonly string[]) => string;
@@ -9,17 +9,17 @@ const were = (names: readonly string[]): string => (names.length > 1 ? 'were' : 
 const their = (names: readonly string[]): string => (names.length > 1 ? 'their' : 'its');
 
 const passive =
-  (participle: string): FaultWords['done'] =>
+  (participle: string): FaultPhrases['done'] =>
   (names) =>
     `${listed(names)} ${were(names)} ${participle}`;
 
 /** Turns `galera-2` and `disk filled` into `galera-2 had its disk filled`. */
 const had =
-  (what: string): FaultWords['done'] =>
+  (what: string): FaultPhrases['done'] =>
   (names) =>
     `${listed(names)} had ${their(names)} ${what}`;
 
-const faults: Readonly<Record<string, FaultWords>> = {
+const faults: Readonly<Record<string, FaultPhrases>> = {
   kill: { noun: 'kill', done: passive('killed') },
   crash: {
     noun: 'crash',
@@ -66,7 +66,7 @@ const faults: Readonly<Record<string, FaultWords>> = {
 };
 
 /** The words for a fault. An unknown kind is called by its name. */
-export function faultWords(fault: string): FaultWords {
+export function faultPhrases(fault: string): FaultPhrases {
   return faults[fault] ?? { noun: fault, done: passive(`hit by ${fault}`) };
 }
 
@@ -90,7 +90,7 @@ const dataModels: Readonly<Record<string, string>> = {
 };
 
 /** The plural noun for the operations of a data model. */
-export function operationWords(dataModel: string): string {
+export function describeOperation(dataModel: string): string {
   return dataModels[dataModel] ?? `${dataModel} operations`;
 }
 

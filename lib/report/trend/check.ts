@@ -13,7 +13,7 @@ export interface TrendCheck {
 
 export function checkTrend({ rows }: Trend): TrendCheck {
   const own = rows.filter(({ isOfNight }) => isOfNight);
-  const worse = own.flatMap((row) => worseIn(row).map((words) => `${row.scenario}: ${words}`));
+  const worse = own.flatMap((row) => worseIn(row).map((text) => `${row.scenario}: ${text}`));
   const unknown = own
     .filter(({ rates: { latest, earlier } }) => latest.n === 0 && earlier.n > 0)
     .map(

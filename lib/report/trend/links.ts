@@ -12,12 +12,12 @@ export interface PageContext {
 /** A link to a run's report, or plain text if its folder was removed. */
 export function linkToRun(
   { folder }: StoredRun,
-  words: Html | string,
+  text: Html | string,
   { hasPage }: PageContext,
 ): Html {
   return hasPage(folder)
-    ? html`<a href="${hrefOf(folder)}">${words}</a>`
-    : html`<span class="gone" title="its folder was removed">${words}</span>`;
+    ? html`<a href="${hrefOf(folder)}">${text}</a>`
+    : html`<span class="gone" title="its folder was removed">${text}</span>`;
 }
 
 /** A URL relative to the page. The folder name is encoded, so it cannot introduce a URL scheme. */

@@ -50,7 +50,7 @@ const reasonsToShow = ({ kind, inconclusiveReasons }: Verdict): readonly string[
   kind === 'error' || kind === 'skipped' ? [] : inconclusiveReasons;
 
 function findingLines(history: History, { measure, finding, verdict }: Judgement): string[] {
-  const found = [formatFinding(measure, finding), finding.note].filter((words) => words !== '');
+  const found = [formatFinding(measure, finding), finding.note].filter((text) => text !== '');
   const subject = formatSubject(finding.subject, history);
   return [
     `${symbols[verdict]} ${measure.name}${subject === '' ? '' : ` of ${subject}`}: ${found.join('; ')}`,

@@ -120,8 +120,8 @@ function judgeAssertion(
   assertion: Assertion,
   isMeant: (subject: Subject) => boolean = () => true,
 ): Verdict {
-  const meant = measurements.filter(({ measure }) => measure.name === assertion.measure);
-  const measures = meant.map(({ measure, findings }) => ({
+  const matching = measurements.filter(({ measure }) => measure.name === assertion.measure);
+  const measures = matching.map(({ measure, findings }) => ({
     ...measure,
     of: () => findings.filter(({ subject }) => isMeant(subject)),
   }));

@@ -61,7 +61,7 @@ export function startObserver(options: ObserverOptions): Observer {
   const downSince = new Map<string, number>();
   const startedAt = clock.now();
   const stopping = new AbortController();
-  let reported: (Redundancy & { readonly since: number; readonly saidAt: number }) | undefined;
+  let reported: (Redundancy & { readonly since: number; readonly reportedAt: number }) | undefined;
 
   const report = (): void => {
     if (latest.size < machines.length) return;
@@ -69,7 +69,7 @@ export function startObserver(options: ObserverOptions): Observer {
     const observations = inOrder(machines, latest);
     const { full, detail, known } = namingUnanswered(system.redundancy(observations), observations);
     const changed = reported?.full !== full || reported.detail !== detail;
-    if (reported !== undefined && !changed && now - reported.saidAt < REPEAT_MS) return;
+    if (reported !== undefined && !changed && now - reported.reportedAt < REPEAT_MS) return;
     if (known !== false) {
       recorder.record({
         t: timeline.at(now),
@@ -80,7 +80,7 @@ export function startObserver(options: ObserverOptions): Observer {
       });
     }
     const since = reported?.full === full ? reported.since : now;
-    reported = { full, detail, since, saidAt: now };
+    reported = { full, detail, since, reportedAt: now };
   };
 
   let pause: Promise<unknown> | undefined;
@@ -130,7 +130,8 @@ export function startObserver(options: ObserverOptions): Observer {
       // With infrequent polls, count only confirmed time, so that the recording does not end before
       // a poll has shown it.
       return (
-        (system.minPollIntervalMs === undefined ? clock.now() : reported.saidAt) - reported.since
+        (system.minPollIntervalMs === undefined ? clock.now() : reported.reportedAt) -
+        reported.since
       );
     },
     detail: () => reported?.detail,

@@ -17,10 +17,10 @@ function before(name: string, systems: readonly PlacedSystem[]): readonly string
   const names = systems.map(({ system }) => system.name);
   const earlier = names.slice(0, names.indexOf(name));
   const after = systems[earlier.length]?.system.after ?? earlier;
-  const strange = after.find((other) => !earlier.includes(other));
-  if (strange === undefined) return after;
+  const misplaced = after.find((other) => !earlier.includes(other));
+  if (misplaced === undefined) return after;
   throw new RangeError(
-    `${name} comes after ${strange}, which the topology does not name before it`,
+    `${name} comes after ${misplaced}, which the topology does not name before it`,
   );
 }
 

@@ -46,11 +46,11 @@ export function pruneRuns(
     .filter(({ folder }) => folder !== latest)
     .map(({ folder }) => ({ folder, bytes: sizeOf(join(reports, folder)) }));
   if (mode === 'remove') for (const { folder } of removed) remove(join(reports, folder));
-  const strange = candidates.filter(({ startedAt }) => startedAt === undefined);
+  const undated = candidates.filter(({ startedAt }) => startedAt === undefined);
   return {
     removed,
     left: [
-      ...strange.map(({ folder }) => ({
+      ...undated.map(({ folder }) => ({
         folder,
         why: 'it has no valid results.json: the run is still going, or it crashed',
       })),

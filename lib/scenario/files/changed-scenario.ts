@@ -31,10 +31,10 @@ export function changedScenario(
 ): ChangedScenario {
   const before = encodeDocument(inFile(scenario), folder);
   const names = before.workloads.map(chosenName);
-  const strange = Object.keys(workloads).find((name) => !names.includes(name));
-  if (strange !== undefined) {
+  const unknownName = Object.keys(workloads).find((name) => !names.includes(name));
+  if (unknownName !== undefined) {
     throw new UsageError(
-      `${scenario.name}: expected one of the workloads ${names.join(', ')}, found '${strange}'`,
+      `${scenario.name}: expected one of the workloads ${names.join(', ')}, found '${unknownName}'`,
       {
         hint: 'Use the workload names that the scenario file uses.',
       },

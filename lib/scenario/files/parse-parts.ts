@@ -49,9 +49,9 @@ export function parseFaultAndTarget(
   const { fault, target } = reported;
   const [kind = ''] = typeof fault === 'string' ? [fault] : Object.keys(fault ?? {});
   const entry = { at: 0, [isStep(kind) ? 'step' : 'fault']: fault, target };
-  const words = checked(scheduleEntrySchema, entry);
+  const fields = checked(scheduleEntrySchema, entry);
   const problems: Problem[] = [];
-  const injection = faultAt(words, ['schedule', 0], topology, (...found) =>
+  const injection = faultAt(fields, ['schedule', 0], topology, (...found) =>
     problems.push(...found),
   );
   if (injection === undefined || problems.length > 0) throw refusal(problems);

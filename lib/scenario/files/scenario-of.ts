@@ -67,31 +67,31 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
 }
 
 /**
- * Builds the parts and reports inconsistencies. `meant` is the topology, even if its settings are
+ * Builds the parts and reports inconsistencies. `topologyEntry` is the topology, even if its settings are
  * invalid.
  */
-export function buildParts(parts: Parts, meant: Named | undefined, report: Report) {
+export function buildParts(parts: Parts, topologyEntry: Named | undefined, report: Report) {
   const topology =
     parts.topology === undefined
       ? undefined
       : make(parts.topology, topologies, ['topology'], report);
-  const systems = (topology ?? defaultTopology(meant))?.systems;
+  const systems = (topology ?? defaultTopology(topologyEntry))?.systems;
   const load = loadOf(parts, { topology, systems }, report);
-  const schedule = parts.schedule.map((words, index) =>
-    words === undefined ? undefined : faultAt(words, ['schedule', index], topology, report),
+  const schedule = parts.schedule.map((entry, index) =>
+    entry === undefined ? undefined : faultAt(entry, ['schedule', index], topology, report),
   );
   const setup = (parts.setup ?? []).map(
-    (words, index) =>
-      words && faultAt({ ...words, at: AFTER_PREVIOUS }, ['setup', index], topology, report),
+    (entry, index) =>
+      entry && faultAt({ ...entry, at: AFTER_PREVIOUS }, ['setup', index], topology, report),
   );
   const known: Known = {
     faultCount: schedule.length,
     workloads: load.every(isThere) ? load.map(({ name }) => name) : undefined,
     systems: systems?.map(({ name }) => name),
   };
-  const expect = parts.expect.map((words, index) => {
-    if (words === undefined) return undefined;
-    const assertion = assertionOf(words);
+  const expect = parts.expect.map((entry, index) => {
+    if (entry === undefined) return undefined;
+    const assertion = assertionOf(entry);
     const path = ['expect', index];
     if (typeof assertion === 'string') report({ path: [...path, 'atMost'], message: assertion });
     else report(...assertionProblems(assertion, known, path));
@@ -135,20 +135,20 @@ function loadOf(
 
 /** Builds one fault or step, and reports its problems. */
 export function faultAt(
-  words: ScheduleEntry,
+  entry: ScheduleEntry,
   path: Path,
   topology: Topology | undefined,
   report: Report,
 ): Injection | undefined {
-  const target = targetOf(words.target);
-  const key = words.step === undefined ? 'fault' : 'step';
+  const target = targetOf(entry.target);
+  const key = entry.step === undefined ? 'fault' : 'step';
   const specs = faultsAndSteps.map(({ recipe }) => recipe);
-  const spec = make(words[key] ?? '', specs, [...path, key], report);
+  const spec = make(entry[key] ?? '', specs, [...path, key], report);
   if (topology !== undefined)
     report(...targetProblems({ target, fault: spec }, topology, [...path, 'target']));
   if (spec === undefined) return undefined;
   report(...refusedSettings(spec, [...path, key]));
-  return injectionOfEntry(words, spec, target);
+  return injectionOfEntry(entry, spec, target);
 }
 
 const isThere = <T>(value: T | undefined): value is T => value !== undefined;

@@ -177,5 +177,5 @@ export function changesOf(found: Copies, { size, minSize }: Copies): readonly Co
 type Command = Readonly<Record<string, string | boolean>>;
 
 /** Sends a command to the monitors. Throws if they reject it. */
-const command = (gateway: Machine, words: Command) =>
-  requestOnce(gateway, { do: 'command', command: words }, z.unknown(), COMMAND_WITHIN_MS);
+const command = (gateway: Machine, request: Command) =>
+  requestOnce(gateway, { do: 'command', command: request }, z.unknown(), COMMAND_WITHIN_MS);

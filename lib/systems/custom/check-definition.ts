@@ -103,6 +103,6 @@ export function checkDefinition(definition: Definition): void {
 function suggestionFor(issue: z.core.$ZodIssue): string {
   if (issue.code !== 'unrecognized_keys') return '';
   const known = keysAt(schema, issue.path.map(String));
-  const meant = issue.keys.flatMap((key) => nearest(key, known) ?? []);
-  return meant.length === 0 ? '' : `; did you mean ${meant.join(', ')}?`;
+  const suggested = issue.keys.flatMap((key) => nearest(key, known) ?? []);
+  return suggested.length === 0 ? '' : `; did you mean ${suggested.join(', ')}?`;
 }

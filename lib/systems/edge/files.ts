@@ -101,9 +101,8 @@ const keepalived: FileKind = {
   translate: (text, own, _, other) => translateKeepalived(text, own, other),
   owned: ({ section, name, value }) => {
     const [, list] = /\b(unicast_peer|virtual_ipaddress)$/.exec(section) ?? [];
-    const words = `${name} ${value}`.trim();
-    if (list !== undefined)
-      return words === SPARE_ADDRESS ? undefined : { key: list, value: words };
+    const text = `${name} ${value}`.trim();
+    if (list !== undefined) return text === SPARE_ADDRESS ? undefined : { key: list, value: text };
     return /^(unicast_src_ip|interface)$/.test(name) ? { key: name, value } : undefined;
   },
   required: [

@@ -108,8 +108,8 @@ const checksOf = (machines: readonly Machine[]): readonly Service[] =>
 
 /** Redundancy of the data nodes only, because arbitrators start after them. */
 function nodesInSync(observations: ReadonlyMap<string, Observation>): Redundancy {
-  const words = [...observations].map(([name, { reachable, state }]) =>
+  const parts = [...observations].map(([name, { reachable, state }]) =>
     reachable ? `${name}: ${state['state']}, cluster of ${state['size']}` : `${name}: no answer`,
   );
-  return { full: areSynced(observations), detail: words.join('; ') };
+  return { full: areSynced(observations), detail: parts.join('; ') };
 }

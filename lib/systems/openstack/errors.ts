@@ -22,11 +22,11 @@ const DEFINITE = [400, 401, 403];
 export function requestErrorOf(api: string, { status, headers, body }: HttpResponse): RequestError {
   const wasNotPassedOn = status === 503 && headers['x-openstack-request-id'] === undefined;
   const type = wasNotPassedOn || DEFINITE.includes(status) ? 'fail' : 'info';
-  const words = shortLine(
+  const text = shortLine(
     body
       .replaceAll(/<[^>]*>|\s+/g, ' ')
       .replaceAll(/ +/g, ' ')
       .trim(),
   );
-  return new RequestError(type, `HTTP_${status}`, `${api} returned ${status}: ${words}`);
+  return new RequestError(type, `HTTP_${status}`, `${api} returned ${status}: ${text}`);
 }

@@ -50,7 +50,7 @@ export function attachCommand(): Command {
       }
       console.log(`attached to ${project.project} as ${asked.name}`);
       if (!steady) console.log(`  warning: not all containers are running: ${detail}`);
-      for (const words of nextSteps(project)) console.log(`  ${words}`);
+      for (const text of nextSteps(project)) console.log(`  ${text}`);
     });
 }
 

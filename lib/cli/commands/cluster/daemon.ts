@@ -6,7 +6,7 @@ import { stampsFromNow } from '../../terminal/plain-lines.ts';
 /** `blackstart keeper`: the daemon of a cluster. Internal: `up` and `attach` start it. */
 export function daemonCommand(): Command {
   return new Command('keeper').argument('<place>').action(async (place: string) => {
-    using interruption = onInterruption((words) => console.error(words));
+    using interruption = onInterruption((text) => console.error(text));
     const stamp = stampsFromNow();
     let last = '';
     await runDaemon(place, {

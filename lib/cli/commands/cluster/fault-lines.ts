@@ -1,5 +1,5 @@
 import type { Proof } from '../../../core/history/format/fault-events.ts';
-import { cutIn, linkWords } from '../../../core/history/links.ts';
+import { cutIn, describeLinks } from '../../../core/history/links.ts';
 import { UNTIL_HEALED_MS } from '../../../core/model/fault.ts';
 import { daemonNames } from '../../../core/stored-names.ts';
 import { formatMs } from '../../../core/text/duration.ts';
@@ -18,7 +18,7 @@ export function faultLines(injection: Injection): readonly string[] {
         ? `, until: blackstart heal ${number}`
         : `, for ${formatMs(lastsMs)}`;
   return [
-    `${number}: ${fault} ${cut.length > 0 ? linkWords(cut) : `on ${whom}`}${until}`,
+    `${number}: ${fault} ${cut.length > 0 ? describeLinks(cut) : `on ${whom}`}${until}`,
     ...(note === undefined ? [] : [`  note: ${note}`]),
     ...proofs.map(proofLine),
   ];

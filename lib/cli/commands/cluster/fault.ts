@@ -42,10 +42,10 @@ export function faultCommand(exit: (code: number) => void): Command {
     .addOption(nameOption())
     .option('--json', 'print the injected fault as JSON')
     .addHelpText('after', EXAMPLES)
-    .action(async (kind: string, words: readonly string[], flags: FaultFlags) => {
+    .action(async (kind: string, args: readonly string[], flags: FaultFlags) => {
       const cluster = runningCluster(flags.name, process.env);
       const names = (cluster.spec.project?.machines ?? []).map(({ name }) => name);
-      const { fault, target } = parseFaultArguments([kind, ...words], flags, names);
+      const { fault, target } = parseFaultArguments([kind, ...args], flags, names);
       const injected = await withReminders(`injecting ${kind}`, (progress) =>
         sendRequest(
           cluster,

@@ -29,9 +29,9 @@ function startCommand(): Command {
     .addOption(nameOption())
     .option('--json', 'print the started workloads as JSON')
     .addHelpText('after', EXAMPLES)
-    .action(async (workload: string | undefined, words: readonly string[], flags: LoadFlags) => {
+    .action(async (workload: string | undefined, args: readonly string[], flags: LoadFlags) => {
       const cluster = runningCluster(flags.name, process.env);
-      const settings = settingsIn(words);
+      const settings = settingsIn(args);
       const named = Object.keys(settings).length === 0 ? workload : { [workload ?? '']: settings };
       const begun = await withReminders('starting the load', (progress) =>
         sendRequest(

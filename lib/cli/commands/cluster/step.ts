@@ -35,26 +35,27 @@ export function stepCommand(exit: (code: number) => void, argv: readonly string[
     .action(async (kind: string, given: readonly string[], flags: StepFlags) => {
       // Commander drops the `--` itself.
       const command = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
-      const words = [kind, ...given].slice(0, 1 + given.length - command.length);
+      const args = [kind, ...given].slice(0, 1 + given.length - command.length);
       const cluster = runningCluster(flags.name, process.env);
       const names = (cluster.spec.project?.machines ?? []).map(({ name }) => name);
-      const { fault, target } = parseStepArguments({ words, command }, flags, names);
+      const { fault, target } = parseStepArguments({ args, command }, flags, names);
+      // The daemon schedules and records a step like a fault, so both use the same request.
       const request = { order: 'fault', fault: fault as Json, target: target as Json } as const;
-      const ended = await withReminders(`running ${kind}`, (progress) =>
+      const reply = await withReminders(`running ${kind}`, (progress) =>
         sendRequest(cluster, request, progress),
       );
-      const { number, whom, results = [] } = ended;
-      const lines = [`${number}: ${kind} on ${whom}`, ...results.flatMap(resultLines)];
-      console.log(flags.json === true ? JSON.stringify(ended, null, 2) : lines.join('\n'));
-      exit(isProven(ended) ? (anyFailed(results) ? FAILED : 0) : NOT_RUN);
+      const { number, whom: targets, results = [] } = reply;
+      const lines = [`${number}: ${kind} on ${targets}`, ...results.flatMap(resultLines)];
+      console.log(flags.json === true ? JSON.stringify(reply, null, 2) : lines.join('\n'));
+      exit(isProven(reply) ? (anyFailed(results) ? FAILED : 0) : NOT_RUN);
     });
 }
 
 function resultLines(result: StepResult): readonly string[] {
   const { failure, exitCode } = result;
-  const words = failure ?? (exitCode === undefined ? 'done' : `exit code ${exitCode}`);
+  const text = failure ?? (exitCode === undefined ? 'done' : `exit code ${exitCode}`);
   return [
-    `  ${failure === undefined ? '✓' : '✗'} ${placeOfResult(result)}: ${words}`,
+    `  ${failure === undefined ? '✓' : '✗'} ${placeOfResult(result)}: ${text}`,
     ...outputLines(result).map((line) => `    | ${line.replaceAll(/(?!\t)\p{Cc}/gu, ' ')}`),
   ];
 }

@@ -42,7 +42,7 @@ export function upCommand(): Command {
     .option('--reports <folder>', 'write the report into this folder', 'reports')
     .option('--json', 'print the cluster’s name, machines and health as JSON')
     .addHelpText('after', EXAMPLES)
-    .action(async (what: string, words: readonly string[], flags: UpFlags) => {
+    .action(async (what: string, args: readonly string[], flags: UpFlags) => {
       const { name, config, profile, seed, reports, json } = flags;
       const { asked, scenario } = planCluster({
         what,
@@ -51,7 +51,7 @@ export function upCommand(): Command {
         profile,
         seed,
         reports,
-        settings: settingsIn(words),
+        settings: settingsIn(args),
         load: flags.load ? 'usual' : 'none',
         clock: flags.skewableClock === true ? 'skewable' : 'plain',
       });

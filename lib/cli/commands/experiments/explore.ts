@@ -130,7 +130,7 @@ async function exploration(
 ): Promise<ExplorationReport> {
   const { seed = newSeed(), config, profile } = flags;
   const limit = flags.beyond === true ? 'beyond' : 'promised';
-  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using interruption = onInterruption((text) => console.error(`\n${text}`));
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;

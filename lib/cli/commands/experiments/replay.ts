@@ -39,10 +39,10 @@ export function replayCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (wanted: string, flags: ReplayFlags) => {
       const stored = await readStoredRun(findRun(wanted, flags.reports));
-      const outlook = outlookOf(stored);
-      if (flags.dryRun === true) return print(outlook, flags);
-      console.error(replayOutlook(outlook));
-      const { report, code } = await replay(stored, outlook, flags);
+      const preview = outlookOf(stored);
+      if (flags.dryRun === true) return print(preview, flags);
+      console.error(replayOutlook(preview));
+      const { report, code } = await replay(stored, preview, flags);
       print(report, flags);
       exit(code);
     });
@@ -78,11 +78,11 @@ function outlookOf(stored: StoredRun): ReplayReport {
 
 async function replay(
   stored: StoredRun,
-  outlook: ReplayReport,
+  preview: ReplayReport,
   { live, reports }: ReplayFlags,
 ): Promise<{ readonly report: ReplayReport; readonly code: number }> {
   const { scenario, seed, asked } = stored;
-  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using interruption = onInterruption((text) => console.error(`\n${text}`));
   const place = { scenario: 1, scenarios: 1, trial: 1, trials: 1 };
   await using trial = showTrial(scenario, { place, as: live ? 'live' : 'plain' });
   const { progress, confirm, watch } = trial;
@@ -100,7 +100,7 @@ async function replay(
   });
   const { header } = report.history;
   const compared: ReplayReport = {
-    ...outlook,
+    ...preview,
     is: { run: header.run, folder: relative(process.cwd(), folder) || folder },
     differences: differencesOf(stored.report.history.header, header),
     comparison: compareRuns(stored.report, report),

@@ -120,7 +120,7 @@ async function shrunk(subject: Subject, flags: ShrinkFlags): Promise<ShrinkRepor
       hint: 'There is nothing to drop or to shorten.',
     });
   }
-  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using interruption = onInterruption((text) => console.error(`\n${text}`));
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;

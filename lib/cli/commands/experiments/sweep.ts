@@ -115,7 +115,7 @@ async function runAndReport(
   { config, profile, suites }: SweepFlags,
 ): Promise<SweepReport> {
   makeFolder(folder);
-  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using interruption = onInterruption((text) => console.error(`\n${text}`));
   using activity = showActivity();
   const { progress, warn: note, confirm } = activity;
   const { signal } = interruption;

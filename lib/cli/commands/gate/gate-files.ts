@@ -131,11 +131,11 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
       console.error(`fail: the files alone show a regression:\n  ${regressions.join('\n  ')}`);
       return gateExitCodes.fail;
     }
-    const strange = versionSpecificProblems(outlook);
+    const versionSpecific = versionSpecificProblems(outlook);
     const unknown =
-      strange.length === 0
+      versionSpecific.length === 0
         ? describeNotJudged(outlook.differences)
-        : `these settings belong to another version, or are misspelt:\n  ${strange.join('\n  ')}`;
+        : `these settings belong to another version, or are misspelt:\n  ${versionSpecific.join('\n  ')}`;
     if (unknown === undefined) return gateExitCodes.pass;
     console.error(`unknown: ${unknown}\n  next: ${RUN_IT_AS_IT_IS}`);
     return gateExitCodes.unknown;

@@ -109,7 +109,7 @@ const infinityAsNever = (_: string, value: unknown): unknown =>
 
 /** Shows the progress of a step, and lets Ctrl-C end it. */
 export async function withProgress<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
-  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using interruption = onInterruption((text) => console.error(`\n${text}`));
   using activity = showActivity();
   const { signal } = interruption;
   const result = await step({ ...activity, signal });
@@ -151,12 +151,12 @@ export function repeatCommand(flags: CandidateFlags, seed: number): string {
 }
 
 /** Prints what is known before the first run. With another format than the console's, it goes to standard error. */
-export function printPreview(outlook: GatePreview, { format, dryRun }: CandidateFlags): void {
-  const text = previewReport(outlook, { colour: useColour(process.stdout) });
+export function printPreview(preview: GatePreview, { format, dryRun }: CandidateFlags): void {
+  const text = previewReport(preview, { colour: useColour(process.stdout) });
   if (dryRun === true && format === 'json') {
     console.log(
       JSON.stringify(
-        { ...gateNames.toStored(outlook), expectedMs: expectedMs(outlook.plan) },
+        { ...gateNames.toStored(preview), expectedMs: expectedMs(preview.plan) },
         infinityAsNever,
         2,
       ),

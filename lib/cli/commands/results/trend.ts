@@ -113,8 +113,8 @@ function writing<T>(reports: string, write: () => T): T {
 }
 
 function printCheck({ verdict, worse, unknown }: TrendCheck): void {
-  for (const words of worse) console.log(`${symbols.fail} worse: ${words}`);
-  for (const words of unknown) console.log(`${symbols.unknown} unknown: ${words}`);
+  for (const text of worse) console.log(`${symbols.fail} worse: ${text}`);
+  for (const text of unknown) console.log(`${symbols.unknown} unknown: ${text}`);
   if (verdict === 'pass')
     console.log(
       `${symbols.pass} nothing became worse in the latest nightly run than in earlier ones`,

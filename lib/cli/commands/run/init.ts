@@ -116,7 +116,7 @@ async function inspect(
   read: ReadProject,
   script: PlannedScript | undefined,
 ): Promise<Findings | string> {
-  using interruption = onInterruption((words) => console.error(`\n${words}`));
+  using interruption = onInterruption((text) => console.error(`\n${text}`));
   using activity = showActivity();
   const { signal } = interruption;
   try {

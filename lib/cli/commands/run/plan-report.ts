@@ -70,7 +70,7 @@ function countsOf(entries: readonly FaultPlan[]): string {
 }
 
 function settingsText(settings: Readonly<Record<string, Fact>>): string {
-  const words = Object.entries(settings)
+  const parts = Object.entries(settings)
     .filter(([, value]) => value !== null && value !== '')
     .map(
       ([name, value]) =>
@@ -80,7 +80,7 @@ function settingsText(settings: Readonly<Record<string, Fact>>): string {
             .replaceAll(/\s*\n\s*/g, ' ⏎ '),
         )}`,
     );
-  return words.length === 0 ? '' : ` (${words.join(', ')})`;
+  return parts.length === 0 ? '' : ` (${parts.join(', ')})`;
 }
 
 function faultLines({

@@ -127,8 +127,8 @@ interface TrialRunner extends Disposable {
 function trialRunner(flags: RunFlags): TrialRunner {
   const { seed, keep, suites, config, profile } = flags;
   let shown: ShownTrial | undefined;
-  const interruption = onInterruption((words) =>
-    shown === undefined ? console.error(`\n${words}`) : shown.note(words),
+  const interruption = onInterruption((text) =>
+    shown === undefined ? console.error(`\n${text}`) : shown.note(text),
   );
   const { signal } = interruption;
   return {

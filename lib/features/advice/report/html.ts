@@ -23,7 +23,7 @@ export function adviceHtml(report: AdviceReport, folder: string): string {
   return documentOf({
     style: readAssets().style,
     title: `advice: ${report.scenario}`,
-    body: html`<section><h1>${adviceSummary(report)}</h1>${inconclusiveLines(report).map((words) => html`<p>${words}</p>`)}
+    body: html`<section><h1>${adviceSummary(report)}</h1>${inconclusiveLines(report).map((text) => html`<p>${text}</p>`)}
 <p class="soft">${report.scenario}, run <a href="report.html">${report.run}</a></p></section>
 ${keptAdvice(report).map(section(''))}${rejectedAdvice(report).map(section('Rejected: '))}`,
   });

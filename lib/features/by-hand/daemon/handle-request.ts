@@ -49,8 +49,8 @@ async function startLoad(
     });
   }
   const begun: string[] = [];
-  for (const words of defaultLoad(topology))
-    begun.push(await begin(words as Json, control, topology));
+  for (const entry of defaultLoad(topology))
+    begun.push(await begin(entry as Json, control, topology));
   return begun;
 }
 

@@ -114,8 +114,8 @@ function startSession(
   };
   const [workloads, idle] =
     spec.load === 'none' ? [[], scenario.workloads] : [scenario.workloads, []];
-  const broadcast: Progress = (words) => {
-    for (const listener of listeners) listener(words);
+  const broadcast: Progress = (text) => {
+    for (const listener of listeners) listener(text);
   };
   const run = async (): Promise<RunResult> => {
     const common = {

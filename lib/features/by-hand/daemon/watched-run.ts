@@ -24,8 +24,8 @@ export function watchedRun(name: string, title: string): WatchedRun {
     runAt?.().phases.some(({ phase, stage }) => phase === 'chaos' && stage === 'under way') ===
     true;
   return {
-    progress: (words) => {
-      activity = words;
+    progress: (text) => {
+      activity = text;
     },
     watch: (header) => {
       const run = liveRun(header);

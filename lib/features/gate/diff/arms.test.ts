@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } fr
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { differenceWords } from '../../../configuration/changes/difference.ts';
+import { describeDifference } from '../../../configuration/changes/difference.ts';
 import { readLayer } from '../../../configuration/read/read-layer.ts';
 import { chaos } from '../../../core/model/chaos.ts';
 import type { Topology } from '../../../core/model/topology.ts';
@@ -111,7 +111,7 @@ const notJudgedWith = (words: string) =>
   expect.objectContaining({
     verdict: 'unknown',
     differences: expect.arrayContaining([
-      expect.toSatisfy((one) => differenceWords(one).includes(words)),
+      expect.toSatisfy((one) => describeDifference(one).includes(words)),
     ]),
   });
 

@@ -66,7 +66,7 @@ export function armsOfScenarios(
       const own = ownFiles(withBaselineProfile(scenario, baseline));
       const {
         files,
-        whole: _,
+        completeConfigs: _,
         changed,
         ...details
       } = stackWithVisibleChanges(own, { candidate, layer });
@@ -82,7 +82,7 @@ export const withBaselineProfile = (scenario: Scenario, baseline: Baseline): Sce
   baseline.kind === 'profile' ? withProfile(scenario, baseline.name) : scenario;
 
 interface Stacked extends Pick<Arms, 'files' | 'kept' | 'gone' | 'translations'> {
-  readonly whole: readonly LayerFile[];
+  readonly completeConfigs: readonly LayerFile[];
 }
 
 /** The baseline's files on top of a scenario's, and the candidate's on top of those. */
@@ -96,9 +96,12 @@ function stackFiles(
   if ('problem' in older || 'problem' in newer) throw problemsOf([older, newer]);
   const theirs = layer === undefined ? [] : ofScenario(own, layer).files;
   const given = ofScenario(own, candidate).files;
-  const whole = [...(older.value?.whole ?? []), ...newer.value.whole];
-  const known = older.value && { ...older.value, whole: completeFiles(whole, theirs) };
-  const wanted = { ...newer.value, whole: completeFiles(whole, given) };
+  const completeConfigs = [...(older.value?.completeConfigs ?? []), ...newer.value.completeConfigs];
+  const known = older.value && {
+    ...older.value,
+    completeConfigs: completeFiles(completeConfigs, theirs),
+  };
+  const wanted = { ...newer.value, completeConfigs: completeFiles(completeConfigs, given) };
   const bottom: Stack = { files: own, places: new Map() };
   const before =
     known === undefined ? bottom : put(known, { below: bottom, order: inReadingOrder(theirs) });
@@ -112,7 +115,7 @@ function stackFiles(
     kept: stay.map(pathOf).filter((path) => after.files.get(after.places.get(path) ?? '') !== ''),
     gone: gone.map(pathOf),
     translations: wanted.translations,
-    whole: wanted.whole,
+    completeConfigs: wanted.completeConfigs,
   };
 }
 
@@ -121,12 +124,13 @@ function stackFiles(
  * so that one more host-specific line, such as a port, does not change how a file is treated.
  */
 const completeFiles = (
-  whole: readonly LayerFile[],
+  completeConfigs: readonly LayerFile[],
   files: readonly LayerFile[],
 ): readonly LayerFile[] =>
   files.filter(
     ({ system, name, kind, text }) =>
-      whole.some((one) => one.system === system && one.name === name) && kind.isWhole?.(name, text),
+      completeConfigs.some((one) => one.system === system && one.name === name) &&
+      kind.isWhole?.(name, text),
   );
 
 const translatedFor = (
@@ -145,9 +149,9 @@ export function assertUsable(what: string, layer: Layer, scenarios: readonly Sce
 }
 
 const put = (
-  { layer: { files }, whole }: Translated,
+  { layer: { files }, completeConfigs }: Translated,
   { below, order }: { readonly below: Stack; readonly order: readonly LayerFile[] },
-): Stack => overlay({ files, whole, order }, below);
+): Stack => overlay({ files, completeConfigs, order }, below);
 
 /**
  * Stacks the files of both arms. If the scenario's own overrides would hide a setting that the
@@ -158,12 +162,12 @@ function stackWithVisibleChanges(
   layers: Parameters<typeof stackFiles>[1],
 ): Stacked & { readonly changed: readonly ChangedSetting[] } {
   const withChanges = (one: Stacked) => ({ ...one, changed: changedBetween(one.files) });
-  const asItIs = withChanges(stackFiles(own, layers));
-  const plain = withoutVariants(own, asItIs.whole);
-  if (isDeepStrictEqual(plain, own)) return asItIs;
+  const unchanged = withChanges(stackFiles(own, layers));
+  const plain = withoutVariants(own, unchanged.completeConfigs);
+  if (isDeepStrictEqual(plain, own)) return unchanged;
   const freed = withChanges(stackFiles(plain, layers));
-  const shown = asItIs.changed.map(({ where }) => where);
-  return freed.changed.some(({ where }) => !shown.includes(where)) ? freed : asItIs;
+  const shown = unchanged.changed.map(({ where }) => where);
+  return freed.changed.some(({ where }) => !shown.includes(where)) ? freed : unchanged;
 }
 
 const changedBetween = ({ baseline, candidate }: Arms['files']): readonly ChangedSetting[] =>

@@ -3,7 +3,7 @@ import {
   HARMLESS,
   isHarmless,
 } from '../../../configuration/changes/difference.ts';
-import { changeWords } from '../../../configuration/changes/format-change.ts';
+import { describeChange } from '../../../configuration/changes/format-change.ts';
 import {
   type ChangedSetting,
   changedSettings,
@@ -58,7 +58,7 @@ export function settingDifferences(
     const judged = judge(setting, kind, names);
     if (isNotUnderstood(setting))
       return { ...place, change: 'a line that cannot be parsed', ...judged };
-    return { ...place, setting: rest.join(': '), change: changeWords(shown), ...judged };
+    return { ...place, setting: rest.join(': '), change: describeChange(shown), ...judged };
   });
 }
 

@@ -1,7 +1,7 @@
 import {
   type Difference,
   type DifferenceStatus,
-  differenceWords,
+  describeDifference,
 } from '../../../configuration/changes/difference.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 
@@ -29,8 +29,8 @@ export function describeNotJudged(differences: readonly Difference[]): string | 
   const [first, ...more] = notJudged(differences);
   if (first === undefined) return undefined;
   return more.length === 0
-    ? `a difference is not judged: ${differenceWords(first)}`
-    : `${more.length + 1} differences are not judged; the first is ${differenceWords(first)}`;
+    ? `a difference is not judged: ${describeDifference(first)}`
+    : `${more.length + 1} differences are not judged; the first is ${describeDifference(first)}`;
 }
 
 /** A suffix for the verdict that lists what the user accepted; empty if nothing was accepted. */

@@ -59,12 +59,12 @@ export function writtenOnScenario(candidate: Layer, own: Files): WrittenPair {
  * A scenario's files with its own overrides emptied, for each kind of file for which the user gave
  * a complete configuration.
  */
-export const withoutVariants = (own: Files, whole: readonly LayerFile[]): Files =>
+export const withoutVariants = (own: Files, completeConfigs: readonly LayerFile[]): Files =>
   new Map(
     [...own].map(([path, text]) => {
       const [system = '', ...rest] = path.split('/');
       const name = rest.join('/');
-      const isVariant = whole.some(
+      const isVariant = completeConfigs.some(
         ({ kind }) =>
           kind.system === system && kind.inFolder.test(name) && !kind.isWhole?.(name, text),
       );
@@ -91,7 +91,7 @@ function stack(
   folderOf: (file: LayerFile) => string,
 ): Written {
   const { files, places } = overlay(
-    { files: order, whole: [], order },
+    { files: order, completeConfigs: [], order },
     { files: below, places: new Map() },
   );
   return {

@@ -50,8 +50,8 @@ export function regressionInFiles(
   differences: readonly Difference[],
 ): VerdictWithoutRuns | undefined {
   const stops = caveats.filter((one) => one.stops);
-  const words = `the files have a problem that no run would show:${linesOf(stops)}`;
-  return stops.length === 0 ? undefined : new VerdictWithoutRuns('fail', words, differences);
+  const text = `the files have a problem that no run would show:${linesOf(stops)}`;
+  return stops.length === 0 ? undefined : new VerdictWithoutRuns('fail', text, differences);
 }
 
 /**
@@ -63,8 +63,8 @@ export function refusedSyntax(
   differences: readonly Difference[],
 ): VerdictWithoutRuns | undefined {
   const lines = syntaxLines(syntax.filter(({ status }) => status === 'refused'));
-  const words = ['a product rejects the candidate’s files:', ...lines].join('\n  ');
-  return lines.length === 0 ? undefined : new VerdictWithoutRuns('fail', words, differences);
+  const text = ['a product rejects the candidate’s files:', ...lines].join('\n  ');
+  return lines.length === 0 ? undefined : new VerdictWithoutRuns('fail', text, differences);
 }
 
 const linesOf = (caveats: readonly FoundCaveat[]): string =>

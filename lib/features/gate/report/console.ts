@@ -47,7 +47,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ...(watched === 0 ? [] : [`  without a limit, shown only in the report: ${watched} more`]),
     ...surprises.map((one) => `  slower than predicted: ${formatExceededPrediction(one)}`),
     ...(kind === 'unknown' ? unshown.map(({ why }) => `  missing evidence: ${why}`) : []),
-    ...faults.map((words) => `  the baseline itself fails: ${words}`),
+    ...faults.map((text) => `  the baseline itself fails: ${text}`),
     ...report.caveats.map((one) => `  found in the files: ${formatCaveat(one)}`),
     ...report.differences.map((one) => `  ${differenceLine(one)}`),
     ...syntaxLines(report.syntax).map((line) => `  ${line}`),
@@ -56,17 +56,17 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
       ({ trial }) =>
         `  run:    ${trial.replay}${trial.folder ? `\n          ${trial.folder}` : ''}`,
     ),
-    ...formatRepeatedPairs(report.setAside).map((words) => `  repeated: ${words}`),
+    ...formatRepeatedPairs(report.setAside).map((text) => `  repeated: ${text}`),
     `  next:   ${next}`,
     `  repeat: ${again}  (${trials.length} runs, ${formatMs(report.durationMs)})`,
   ].join('\n');
 }
 
 function paint(kind: GateVerdict, colour: ConsoleOptions['colour']): string {
-  const words = `${gateSymbols[kind]} ${kind}`;
+  const text = `${gateSymbols[kind]} ${kind}`;
   return colour === 'yes'
-    ? styleText([colours[kind], 'bold'], words, { validateStream: false })
-    : words;
+    ? styleText([colours[kind], 'bold'], text, { validateStream: false })
+    : text;
 }
 
 function comparisonRow(comparison: Comparison, report: GateReport): string[] {

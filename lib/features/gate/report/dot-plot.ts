@@ -20,8 +20,8 @@ export function dotPlot({ spans, of }: Comparison, margin: Margin): Html {
   const x = (ms: number) => LEFT + (Math.min(ms, most) / most) * (WIDTH - LEFT - RIGHT);
   const row = (y: number, own: readonly Span[], name: string) =>
     own.map((span) => mark(span, x, y, name));
-  const words = `baseline ${of.baseline.length} samples, candidate ${of.candidate.length} samples, 0 to ${formatMs(most)}`;
-  return html`<svg class="dots" viewBox="0 0 ${WIDTH} 46" width="${WIDTH}" height="46" role="img" aria-label="${words}">
+  const text = `baseline ${of.baseline.length} samples, candidate ${of.candidate.length} samples, 0 to ${formatMs(most)}`;
+  return html`<svg class="dots" viewBox="0 0 ${WIDTH} 46" width="${WIDTH}" height="46" role="img" aria-label="${text}">
 <line class="axis" x1="${LEFT}" y1="38" x2="${WIDTH - RIGHT}" y2="38"/>
 ${Number.isFinite(limit) ? html`<line class="limit" x1="${x(limit).toFixed(1)}" y1="2" x2="${x(limit).toFixed(1)}" y2="38"/>` : undefined}
 ${row(11, spans.baseline, 'baseline')}

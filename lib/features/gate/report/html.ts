@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { translationWords } from '../../../configuration/apply/translate.ts';
+import { describeTranslation } from '../../../configuration/apply/translate.ts';
 import { differenceLine } from '../../../configuration/changes/difference.ts';
 import { documentOf } from '../../../report/html/document.ts';
 import { type Html, html } from '../../../report/html/markup.ts';
@@ -50,7 +50,7 @@ function summary(report: GateReport): Html {
 ${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
 <p><b>Next:</b> ${next}</p>
 ${kind === 'unknown' && unshown.length > 0 ? html`<ul>${unshown.map(({ why }) => html`<li>${why}</li>`)}</ul>` : undefined}
-${faults.length > 0 ? html`<p>The baseline itself fails:</p><ul>${faults.map((words) => html`<li>${words}</li>`)}</ul>` : undefined}
+${faults.length > 0 ? html`<p>The baseline itself fails:</p><ul>${faults.map((text) => html`<li>${text}</li>`)}</ul>` : undefined}
 ${evidence.length > 0 ? html`<p class="soft">${evidence.length === 1 ? 'The run that shows it:' : 'The runs that show it:'}</p>` : undefined}
 ${evidence.map(({ trial }) => html`<pre>${trial.replay}</pre>`)}
 <p class="soft">${trials.length} runs, started at ${startedAt}. To rerun the gate:</p>
@@ -68,7 +68,7 @@ const differences = ({
 <h2>Differences</h2>
 <ul>${all.map((one) => html`<li>${differenceLine(one)}</li>`)}${syntaxLines(syntax).map((line) => html`<li>${line}</li>`)}</ul>
 ${durability.map((one) => html`<p><b>Durability:</b> ${formatDurabilityChange(one)}</p>`)}
-${translations.length === 0 ? undefined : html`<p>Host-specific settings, which the runs do not test:</p><ul>${translations.map((one) => html`<li>${translationWords(one)}</li>`)}</ul>`}
+${translations.length === 0 ? undefined : html`<p>Host-specific settings, which the runs do not test:</p><ul>${translations.map((one) => html`<li>${describeTranslation(one)}</li>`)}</ul>`}
 ${changes.map(({ patch }) => html`<pre class="patch">${patchLines(patch).map(patchLine)}</pre>`)}
 </section>`;
 
@@ -140,7 +140,7 @@ function rates({ judgement }: GateReport): Html | undefined {
 
 const runs = ({ trials, setAside }: GateReport): Html => html`<section>
 <h2>Runs, in order</h2>
-${setAside.length === 0 ? undefined : html`<p>Repeated with one run at a time:</p><ul>${formatRepeatedPairs(setAside).map((words) => html`<li>${words}</li>`)}</ul>`}
+${setAside.length === 0 ? undefined : html`<p>Repeated with one run at a time:</p><ul>${formatRepeatedPairs(setAside).map((text) => html`<li>${text}</li>`)}</ul>`}
 <div class="wide"><table>
 <thead><tr><th>Pair</th><th>Scenario</th><th>Arm</th><th>Samples</th><th>Verdict</th><th>Rerun</th></tr></thead>
 <tbody>${trials.map(

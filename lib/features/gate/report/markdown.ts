@@ -1,4 +1,4 @@
-import { translationWords } from '../../../configuration/apply/translate.ts';
+import { describeTranslation } from '../../../configuration/apply/translate.ts';
 import { differenceLine } from '../../../configuration/changes/difference.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { escapeMarkdown, fenced } from '../../../report/text/escape-markdown.ts';
@@ -55,7 +55,7 @@ export function gateMarkdown(report: GateReport): string {
     ...listed('Differences', report.differences.map(differenceLine)),
     ...listed('Syntax', syntaxLines(report.syntax)),
     ...listed('Durability', report.durability.map(formatDurabilityChange)),
-    ...listed('Host-specific settings, not tested', report.translations.map(translationWords)),
+    ...listed('Host-specific settings, not tested', report.translations.map(describeTranslation)),
     ...listed('Kept from the baseline', report.kept),
     ...listed('Removed (the candidate has the product’s main file, but not these)', report.gone),
     ...evidenceOf(report),
@@ -83,10 +83,10 @@ function comparisonTable(report: GateReport): readonly string[] {
 
 function cell(one: Comparison, arm: 'baseline' | 'candidate', report: GateReport): string {
   const predicted = predictedFor(one, report);
-  const words = formatArm(one, arm);
+  const text = formatArm(one, arm);
   return predicted === undefined
-    ? words
-    : `${words}; predicted ${formatPrediction(predicted.of[arm])}`;
+    ? text
+    : `${text}; predicted ${formatPrediction(predicted.of[arm])}`;
 }
 
 function rateTable({ judgement }: GateReport): readonly string[] {

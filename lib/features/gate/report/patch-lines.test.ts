@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changeWords } from '../../../configuration/changes/format-change.ts';
+import { describeChange } from '../../../configuration/changes/format-change.ts';
 import { patchWriter } from '../diff/patches.ts';
 import { literalGate } from '../testing/literal-gate.ts';
 import { gateHtml } from './html.ts';
@@ -29,7 +29,7 @@ test('every report shows the changes in a long line, and no secret beside them',
 });
 
 test('a long value of a setting is shortened to what changed', () => {
-  const words = changeWords({
+  const words = describeChange({
     where: 'options',
     before: options('PT5S', 'x'),
     after: options('PT30S', 'x'),

@@ -10,23 +10,24 @@ export function previewSummary({
   predictions,
   caveats,
   added = [],
-  plan: { margin, outOfSight = [] },
+  plan: { margin, outOfSight: blindSpots = [] },
 }: Pick<GatePreview, 'predictions' | 'caveats' | 'plan' | 'added'>): readonly string[] {
   if (!canPredict(caveats)) return [];
-  const slower = predictions.filter(({ of }) => {
-    const [before, after] = [timeOf(of.baseline), timeOf(of.candidate)];
+  const slower = predictions.filter(({ of: { baseline, candidate } }) => {
+    const [before, after] = [timeOf(baseline), timeOf(candidate)];
     if (before === undefined || after === undefined) return false;
-    // Another timer may determine the worst case in both arms.
-    const isLaterAtBest =
+    // A longer timer may slow only the best case, if another timer determines the worst case in both arms.
+    const isBestCaseSlower =
       after.minMs > withMargin(margin, before.minMs) && after.maxMs >= before.maxMs;
-    return isLaterAtBest || isSlower(before, after, margin);
+    return isBestCaseSlower || isSlower(before, after, margin);
   });
-  const more = outOfSight.length > 1 ? ` (and ${outOfSight.length - 1} more)` : '';
+  // A blind spot is a possible regression that no run can show.
+  const more = blindSpots.length > 1 ? ` (and ${blindSpots.length - 1} more)` : '';
   return [
     ...(slower.length === 0 ? [] : [`predicted to be slower: ${formatFaults(slower)}`]),
     ...added.map((one) => `scenario added to test it: ${one}`),
-    ...(outOfSight.length === 0
+    ...(blindSpots.length === 0
       ? []
-      : [`this change cannot pass, whatever the runs show: ${outOfSight[0]}${more}`]),
+      : [`this change cannot pass, whatever the runs show: ${blindSpots[0]}${more}`]),
   ];
 }

@@ -1,6 +1,6 @@
 import { styleText } from 'node:util';
 import Table from 'cli-table3';
-import { type Translation, translationWords } from '../../../configuration/apply/translate.ts';
+import { describeTranslation, type Translation } from '../../../configuration/apply/translate.ts';
 import { differenceLine } from '../../../configuration/changes/difference.ts';
 import { type ChangedSetting, isNotUnderstood } from '../../../configuration/changes/settings.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
@@ -37,8 +37,8 @@ const LONGEST = 1_000;
 /**
  * What a gate prints before the first run: the differences, their predicted effect, and the plan.
  */
-export function previewReport(outlook: GatePreview, { colour }: ConsoleOptions): string {
-  const { baseline, candidate, changes, settings, caveats, plan, budgetMs, versions } = outlook;
+export function previewReport(preview: GatePreview, { colour }: ConsoleOptions): string {
+  const { baseline, candidate, changes, settings, caveats, plan, budgetMs, versions } = preview;
   const patches = (): readonly string[] =>
     changes
       .map(({ patch }) => shortPatchLines(patch).join('\n'))
@@ -52,7 +52,7 @@ export function previewReport(outlook: GatePreview, { colour }: ConsoleOptions):
   );
   const isBeyond = areUntestable(read);
   const lacksBaseline =
-    baseline === describeBaseline({ kind: 'own' }) && outlook.translations.length > 0;
+    baseline === describeBaseline({ kind: 'own' }) && preview.translations.length > 0;
   return [
     versions === undefined
       ? `candidate ${candidate} against ${baseline}`
@@ -63,36 +63,36 @@ export function previewReport(outlook: GatePreview, { colour }: ConsoleOptions):
     ...(versions === undefined || versions.baseline === versions.candidate
       ? []
       : [`  version: ${versions.baseline} → ${versions.candidate}`]),
-    ...outlook.differences.map((one) => `  ${differenceLine(one)}`),
+    ...preview.differences.map((one) => `  ${differenceLine(one)}`),
     ...(isMostlyDropped(read, caveats) && shrinksExistingFile(changes) ? [REPLACES_FILE_HINT] : []),
-    ...syntaxLines(outlook.syntax),
+    ...syntaxLines(preview.syntax),
     '',
     ...caveats.map((one) => `found in the files: ${shortLine(formatCaveat(one), LONGEST)}`),
     ...(caveats.length === 0 ? [] : ['']),
     ...(canPredict(caveats)
       ? [
-          predictionTable(outlook.predictions, isBeyond),
-          ...(isBeyond || outlook.notPredicted.length === 0 || outlook.predictions.length === 0
+          predictionTable(preview.predictions, isBeyond),
+          ...(isBeyond || preview.notPredicted.length === 0 || preview.predictions.length === 0
             ? []
             : [
-                `no prediction for some or all workloads, so runs will measure: ${formatFaults(outlook.notPredicted)}`,
+                `no prediction for some or all workloads, so runs will measure: ${formatFaults(preview.notPredicted)}`,
               ]),
-          ...outlook.durability.map(lineOfDurability),
+          ...preview.durability.map(lineOfDurability),
         ]
       : []),
-    ...hostSpecificLines(outlook.translations).map(
+    ...hostSpecificLines(preview.translations).map(
       (line) => `host-specific: ${shortLine(line, LONGEST)}`,
     ),
-    ...namesIn('kept from the baseline, because the candidate has no such file', outlook.kept),
+    ...namesIn('kept from the baseline, because the candidate has no such file', preview.kept),
     ...namesIn(
       'removed, because the candidate has the product’s main file but not these',
-      outlook.gone,
+      preview.gone,
     ),
     ...(lacksBaseline ? [NO_BASELINE] : []),
     '',
-    ...previewSummary(outlook).map((line) => shortLine(line, LONGEST)),
+    ...previewSummary(preview).map((line) => shortLine(line, LONGEST)),
     `up to ${plan.pairs} ${plan.pairs === 1 ? 'sample' : 'samples'} of each fault of ${plan.scenarios.join(', ')}${limit}; a regression is a recovery that is slower by more than ${describeMargin(plan.margin)}`,
-    formatExpectedTime(outlook),
+    formatExpectedTime(preview),
   ].join('\n');
 }
 
@@ -105,7 +105,7 @@ export function hostSpecificLines(translations: readonly Translation[]): readonl
   return [...files].flatMap(([file, own]) => {
     const left = new Set(own.flatMap((one) => (isLeft(one) ? one.setting : [])));
     return [
-      ...own.filter((one) => !isLeft(one)).map(translationWords),
+      ...own.filter((one) => !isLeft(one)).map(describeTranslation),
       ...(left.size === 0 ? [] : [`${file}: ${[...left].join(', ')} -> left to the harness`]),
     ];
   });
@@ -146,10 +146,10 @@ function isMostlyDropped(
   settings: readonly ChangedSetting[],
   caveats: GatePreview['caveats'],
 ): boolean {
-  const meant = new Set(caveats.map((one) => one.meant));
+  const suggested = new Set(caveats.map((one) => one.meant));
   const dropped = settings.filter(
     ({ where, after, byDefault }) =>
-      (after === undefined || byDefault === 'after') && !meant.has(where.split(': ').at(-1)),
+      (after === undefined || byDefault === 'after') && !suggested.has(where.split(': ').at(-1)),
   );
   return dropped.length > 2 && dropped.length > settings.length / 2;
 }

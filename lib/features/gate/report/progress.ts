@@ -12,7 +12,7 @@ import { formatTimeDifference } from './format-difference.ts';
 export interface Display {
   readonly progress: Progress;
   /** Prints a line that must stay visible. Defaults to `progress`. */
-  readonly warn?: (words: string) => void;
+  readonly warn?: (text: string) => void;
   /** Lines that a terminal keeps up to date below the progress. */
   readonly board?: (lines: readonly string[]) => void;
 }
@@ -26,8 +26,8 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
   let line = '';
   const draw = (): void =>
     progress(line, [...doing].map(([arm, activity]) => `${arm}: ${activity}`).join('; '));
-  const say = (words: string): void => {
-    line = `${doneOf(plan, judgement)}  ${words}`;
+  const say = (text: string): void => {
+    line = `${doneOf(plan, judgement)}  ${text}`;
     board?.((judgement?.comparisons ?? []).filter(isWorthARow).map(rowOf));
     draw();
   };

@@ -7,8 +7,8 @@ type About = Pick<TrialFinding, 'measure' | 'subject'>;
 
 /** The subject as a prefix for a sentence; empty for a whole run. */
 export function subjectPrefix({ subject }: { readonly subject: Subject }): string {
-  const words = formatSubject(subject);
-  return words === '' ? '' : `${words}: `;
+  const text = formatSubject(subject);
+  return text === '' ? '' : `${text}: `;
 }
 
 /** Whether two results have the same measure and subject. */

@@ -75,16 +75,16 @@ function ofOtherVersion(trials: readonly GateTrial[]): Conclusion | undefined {
   return undefined;
 }
 
-const unknownSettingIn = (words: string): string | undefined =>
-  products.flatMap(({ unknownSetting }) => unknownSetting?.exec(words)?.[1] ?? [])[0];
+const unknownSettingIn = (text: string): string | undefined =>
+  products.flatMap(({ unknownSetting }) => unknownSetting?.exec(text)?.[1] ?? [])[0];
 
 function candidateFails(
   trials: readonly GateTrial[],
   regressions: readonly Regression[],
 ): Conclusion | undefined {
   for (const trial of trials.filter(({ arm }) => arm === 'candidate')) {
-    const words = refusal(trial, trials);
-    if (words !== undefined) return failed(`${trial.scenario}: ${words}`, [trial]);
+    const text = refusal(trial, trials);
+    if (text !== undefined) return failed(`${trial.scenario}: ${text}`, [trial]);
   }
   const sure = regressions.find(({ isSure }) => isSure);
   if (sure !== undefined) return failed(sure.words, runsOf(sure.outcomes, trials));
@@ -115,13 +115,13 @@ function badBaseline(trials: readonly GateTrial[]): Conclusion | undefined {
   const own = trials.filter(({ arm }) => arm === 'baseline');
   const broken = own.find(({ error }) => error !== undefined);
   if (broken !== undefined) {
-    const words = broken.error?.message ?? broken.because;
-    return noBaseline(`the baseline itself does not run: ${broken.scenario}: ${words}`, [broken]);
+    const text = broken.error?.message ?? broken.because;
+    return noBaseline(`the baseline itself does not run: ${broken.scenario}: ${text}`, [broken]);
   }
   const unsteady = own.find(({ pair, steady }) => pair === 0 && steady !== 'yes');
   if (unsteady === undefined) return undefined;
-  const words = `the baseline is not steady before the first fault: ${unsteady.scenario}`;
-  return noBaseline(`${words}: ${unsteady.because}`, [unsteady]);
+  const text = `the baseline is not steady before the first fault: ${unsteady.scenario}`;
+  return noBaseline(`${text}: ${unsteady.because}`, [unsteady]);
 }
 
 const noBaseline = (because: string, runs: readonly GateTrial[]): Conclusion => ({

@@ -1,4 +1,5 @@
 import type { Subject } from '../../../core/verdict/measure.ts';
+import type { Span } from '../../../judge/statistics/sample.ts';
 import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { PlannedFault, PlannedScenario } from '../plan/plan.ts';

@@ -62,10 +62,10 @@ export function missingEvidenceIn(
     const held = results.filter(isShown).length;
     if (held >= MIN_SAMPLES) return [];
     const why = results.find((result) => !isShown(result))?.because;
-    const words = `${subjectPrefix(assertion)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
+    const text = `${subjectPrefix(assertion)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
     return [
       unshown(
-        words,
+        text,
         assertion.subject.faultIndex === undefined ? 'sample' : takesOf(assertion.measure.name),
       ),
     ];

@@ -25,7 +25,7 @@ export function unrecoveredRuns(trials: readonly GateTrial[]): UnrecoveredRuns |
     return { all: all.length, unrecovered: all.filter((trial) => trial.unrecovered !== undefined) };
   };
   const [before, after] = [of('baseline'), of('candidate')];
-  // A slow host may be the cause, so such a run counts neither for nor against the candidate.
+  // A slow host may be the cause, so such a run is left out of the comparison.
   const countOnHealthyHost = (runs: readonly GateTrial[]) =>
     runs.filter((run) => !run.onSlowHost).length;
   if (after.unrecovered.length <= countOnHealthyHost(before.unrecovered)) return undefined;

@@ -34,7 +34,7 @@ export function failedUnder(arm: Arm, outcomes: readonly Outcome[]): readonly Vi
     all.slice(0, 1).map(({ assertion, outcome }) => ({
       assertion,
       count: all.length,
-      words: wordsOf(outcome, assertion),
+      words: describe(outcome, assertion),
     })),
   );
 }
@@ -50,7 +50,7 @@ export function hasFailed(outcome: Outcome, assertion: AssertionResult): boolean
   return verdict === 'unknown' ? undefined : verdict === 'fail';
 }
 
-function wordsOf({ findings }: Outcome, assertion: AssertionResult): string {
+function describe({ findings }: Outcome, assertion: AssertionResult): string {
   const note = findings.find((one) => isSame(one, assertion))?.finding.note;
   return `${subjectPrefix(assertion)}${assertion.because}${note ? ` (${note})` : ''}`;
 }

@@ -106,8 +106,8 @@ export const combineGates: Combine<ShardGate> = (shards, options) => {
   );
   const kind = worst(decided.map(({ verdict }) => verdict));
   const deciding = decided.find(({ verdict }) => verdict === kind);
-  const outlook = sampled[0]?.results?.outlook;
-  if (outlook !== undefined && kind !== 'fail') return ofSamples(outlook, sampled, options);
+  const preview = sampled[0]?.results?.outlook;
+  if (preview !== undefined && kind !== 'fail') return ofSamples(preview, sampled, options);
   return deciding === undefined ? nothingToCombine(options) : withoutRuns(deciding, options);
 };
 
@@ -142,11 +142,11 @@ const gateKindOf = (kind: VerdictKind): Exclude<VerdictKind, 'skipped'> =>
   kind === 'skipped' ? 'unknown' : kind;
 
 function ofSamples(
-  outlook: GatePreview,
+  preview: GatePreview,
   shards: readonly StoredShard<SampledGate>[],
   { folder, conclude }: CombineOptions,
 ): Combined {
-  const { plan, predictions } = outlook;
+  const { plan, predictions } = preview;
   for (const shard of shards) {
     const gates = readdirSync(shard.folder).filter((name) => name.startsWith('gate-'));
     linkRuns(
@@ -167,7 +167,7 @@ function ofSamples(
       ? advised.next
       : 'See the shards that are named here. Run those without a verdict, and merge again.';
   const report = gateReportOf(
-    outlook,
+    preview,
     {
       trials,
       setAside: [],

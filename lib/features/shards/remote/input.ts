@@ -23,8 +23,8 @@ const NOT_SENT = ['.git', 'node_modules'];
  *
  * @throws UsageError if an argument is a path outside the folder, or if the folder is too large
  */
-export function inputFor(words: readonly string[], reports: string): Input {
-  const paths = words
+export function inputFor(args: readonly string[], reports: string): Input {
+  const paths = args
     .flatMap((word) => [word, word.replace(/^.*=/, '').replace(/#[^/]*$/, '')])
     .filter((path) => existsSync(path));
   const outside = paths.find(

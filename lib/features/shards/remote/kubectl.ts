@@ -14,10 +14,10 @@ export interface KubectlOptions {
 
 /** Runs kubectl with the user's kubeconfig, context and namespace, and returns its output. */
 export async function kubectl(
-  words: readonly string[],
+  args: readonly string[],
   { outputFile, timeoutMs = 60_000, ...input }: KubectlOptions = {},
 ): Promise<string> {
-  const result = await runProgram('kubectl', words, {
+  const result = await runProgram('kubectl', args, {
     ...input,
     reject: false,
     timeout: timeoutMs,
@@ -36,7 +36,7 @@ export async function kubectl(
   const why = result.timedOut
     ? `no answer within ${timeoutMs / 1_000} s`
     : String(result.stderr).trim().split('\n').at(-1);
-  throw new HarnessError('KUBERNETES', `kubectl ${words[0]}: ${why}`, {
+  throw new HarnessError('KUBERNETES', `kubectl ${args[0]}: ${why}`, {
     hint: 'Check `kubectl config current-context`. docs/shards.md lists the permissions that are needed.',
   });
 }
@@ -48,8 +48,8 @@ export async function withPodSpec(manifest: object, path: string): Promise<objec
     if ('spec' in spec || 'kind' in spec)
       throw new RangeError('found a whole object, not the keys below its `spec`');
     const patch = JSON.stringify({ spec: { template: { spec } } });
-    const words = ['patch', '--local', '--filename=-', `--patch=${patch}`, '--output=json'];
-    return JSON.parse(await kubectl(words, { input: JSON.stringify(manifest) }));
+    const args = ['patch', '--local', '--filename=-', `--patch=${patch}`, '--output=json'];
+    return JSON.parse(await kubectl(args, { input: JSON.stringify(manifest) }));
   } catch (cause) {
     if (cause instanceof HarnessError && cause.code !== 'KUBERNETES') throw cause;
     const why = cause instanceof z.ZodError ? 'found no mapping' : messageOf(cause).split('\n')[0];

@@ -24,7 +24,7 @@ export interface RemoteJob {
 
 export interface RemoteOptions {
   readonly progress: Progress;
-  readonly warn: (words: string) => void;
+  readonly warn: (text: string) => void;
   readonly signal: AbortSignal;
 }
 

@@ -97,7 +97,7 @@ async function usableHosts(
       },
     );
   }
-  for (const words of unusable) warn(`not used: ${words}`);
+  for (const reason of unusable) warn(`not used: ${reason}`);
   return answers.filter(({ found }) => found !== undefined).map(({ host }) => host);
 }
 
@@ -110,7 +110,7 @@ interface ParallelOptions {
 async function parallel(
   { folder }: RemoteJob,
   { hosts, signal, input = '' }: ParallelOptions,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<{ readonly stdout: string; readonly stderr: string }> {
   // `1/` is the number of CPUs that parallel assumes. Two runs on one host would distort each other's times.
   writeFileSync(join(folder, 'hosts'), hosts.map((host) => `1/${host}\n`).join(''));
@@ -127,8 +127,8 @@ async function parallel(
       '--sshloginfile',
       join(folder, 'hosts'),
       '--jobs',
-      words.includes('--nonall') ? '50' : '1',
-      ...words,
+      args.includes('--nonall') ? '50' : '1',
+      ...args,
     ],
     {
       cwd: folder,

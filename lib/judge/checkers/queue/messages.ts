@@ -21,10 +21,10 @@ export function messagesOf({ sends, deliveries, drained }: QueueHistory): readon
   const sent = Map.groupBy(sends.toSorted(bestFirst), ({ value }) => value);
   const delivered = Map.groupBy(deliveries.toSorted(byTime), ({ value }) => value);
   const left = Map.groupBy(drained, (value) => value);
-  const strange = [...new Set([...delivered.keys(), ...left.keys()])]
+  const neverSent = [...new Set([...delivered.keys(), ...left.keys()])]
     .filter((value) => !sent.has(value))
     .sort((one, other) => one - other);
-  return [...sent.keys(), ...strange].map((value) => ({
+  return [...sent.keys(), ...neverSent].map((value) => ({
     value,
     ...attemptsOf(sent.get(value) ?? []),
     deliveries: delivered.get(value) ?? [],

@@ -27,9 +27,9 @@ export function wordOf(bits: Bits, word: number): number {
 export function combine(
   one: Bits,
   other: Bits,
-  words: (one: number, other: number) => number,
+  operation: (one: number, other: number) => number,
 ): Bits {
-  return one.map((word, position) => words(word, wordOf(other, position)));
+  return one.map((word, position) => operation(word, wordOf(other, position)));
 }
 
 /** Population count of a 32-bit word; Warren, Hacker's Delight, section 5-1. */

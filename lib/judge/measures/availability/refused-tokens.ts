@@ -29,8 +29,8 @@ export const refusedTokens: Measure = {
   of: (history) => checkDataModel(history, 'held-tokens', showSchema, check),
 };
 
-function check(spoken: readonly ParsedOperation<z.infer<typeof showSchema>>[]): CheckResult {
-  const shown = spoken.flatMap(({ probe: { id }, operation: { answer } }) =>
+function check(parsed: readonly ParsedOperation<z.infer<typeof showSchema>>[]): CheckResult {
+  const shown = parsed.flatMap(({ probe: { id }, operation: { answer } }) =>
     answer === undefined ? [] : [{ ...answer, id }],
   );
   if (shown.length === 0) {

@@ -35,7 +35,7 @@ export const bankErrors: Measure = {
   kind: 'safety',
   meaning: 'reads that return a wrong total, a negative balance, or missing or unknown accounts',
   of: (history) =>
-    checkDataModel(history, 'bank', bankSchema, (spoken, workload) => {
+    checkDataModel(history, 'bank', bankSchema, (parsed, workload) => {
       const settings = settingsSchema.safeParse(workload.settings).data;
       if (settings === undefined) {
         return { status: 'unknown', reason: 'the workload does not record its accounts and total' };
@@ -45,7 +45,7 @@ export const bankErrors: Measure = {
       const reads = [...atEnd.beforeRebuild, ...atEnd.reads];
       const { findings, explanation } = checkBank({
         ...settings,
-        reads: spoken.flatMap(({ probe: { id, settledAt, outcome }, operation }) =>
+        reads: parsed.flatMap(({ probe: { id, settledAt, outcome }, operation }) =>
           operation.f === 'read' && outcome === 'ok'
             ? [{ id, settledAt, balances: operation.answer?.map((held) => held ?? Number.NaN) }]
             : [],

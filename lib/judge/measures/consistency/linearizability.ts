@@ -34,8 +34,8 @@ export const linearizability: Measure = {
   kind: 'safety',
   meaning: 'registers (keys) whose history is not linearizable',
   of: (history) =>
-    checkDataModel(history, 'register', registerSchema, (spoken) => {
-      const operations = spoken.map(operationOf);
+    checkDataModel(history, 'register', registerSchema, (parsed) => {
+      const operations = parsed.map(operationOf);
       const { keys, undecided } = checkRegister(operations, { caps: CAPS, clock: monotonicClock });
       const ids = keys.flatMap(({ stuck, concurrent }) => [stuck, ...concurrent]);
       const note = keys.map(({ explanation }) => explanation).join(' ');

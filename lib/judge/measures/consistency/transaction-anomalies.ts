@@ -34,9 +34,9 @@ export const transactionAnomalies: Measure = {
   kind: 'safety',
   meaning: 'transaction anomalies that the expected isolation level forbids (Adya, Elle)',
   of: (history) =>
-    checkDataModel(history, 'list-append', listAppendSchema, (spoken, { settings = {} }) => {
+    checkDataModel(history, 'list-append', listAppendSchema, (parsed, { settings = {} }) => {
       const level = levelSchema.parse(settings['isolation']);
-      const { anomalies, counts } = checkListAppend(spoken.map(transactionOf), { level });
+      const { anomalies, counts } = checkListAppend(parsed.map(transactionOf), { level });
       const violations = anomalies.filter(({ violation }) => violation);
       const types = new Set(violations.map(({ type }) => type));
       return {

@@ -73,15 +73,15 @@ export const cache = defineChecks<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = parseOperations(history, workload, cacheSchema);
-  if (typeof spoken === 'string') return spoken;
-  const silent = findMissingResult(spoken.filter(({ operation }) => operation.f === 'fetch'));
+  const parsed = parseOperations(history, workload, cacheSchema);
+  if (typeof parsed === 'string') return parsed;
+  const silent = findMissingResult(parsed.filter(({ operation }) => operation.f === 'fetch'));
   if (silent !== undefined) return silent;
-  const stores = new Map(spoken.flatMap(storeIn));
+  const stores = new Map(parsed.flatMap(storeIn));
   const acknowledged = [...stores.values()].filter(({ storedAt }) => storedAt < Infinity);
   const ofEach = Map.groupBy(acknowledged, ({ key }) => key);
   return {
-    fetches: spoken.flatMap(fetchIn),
+    fetches: parsed.flatMap(fetchIn),
     stores,
     updates: new Map([...ofEach].map(([key, own]) => [key, latestOf(own)])),
     firstStored: new Map(
@@ -141,13 +141,13 @@ function phantomsOf({ fetches, stores }: Records): Count {
 }
 
 /** Only cache hits are evidence about stale and phantom entries. Misses are not. */
-function judged(fetches: readonly Fetch[], bad: readonly Fetch[], words: string): Count {
+function judged(fetches: readonly Fetch[], bad: readonly Fetch[], text: string): Count {
   const hits = fetches.filter(({ found }) => found !== null).length;
   return {
     value: bad.length,
     evidence: bad.map(({ position }) => position),
     note: [
-      `of ${hits} cache hits, ${bad.length} ${words}`,
+      `of ${hits} cache hits, ${bad.length} ${text}`,
       ...bad.slice(0, 3).map(({ id, key, found }) => `#${id} found ${found} in entry ${key}`),
     ].join('; '),
     missing: hits === 0 ? 'there were no cache hits to check' : undefined,

@@ -65,13 +65,13 @@ export function parseObjects(
   workload: WorkloadFacts,
   schema: z.ZodType<Operation> = objectsSchema,
 ): ObjectsRecords | string {
-  const spoken = parseOperations(history, workload, schema);
-  if (typeof spoken === 'string') return spoken;
-  const silent = findMissingResult(spoken.filter(({ operation: { f } }) => f === 'read'));
+  const parsed = parseOperations(history, workload, schema);
+  if (typeof parsed === 'string') return parsed;
+  const silent = findMissingResult(parsed.filter(({ operation: { f } }) => f === 'read'));
   if (silent !== undefined) return silent;
   const finals = finalReads(history, workload, isElement);
-  const writes = spoken.flatMap(writeIn);
-  const reads = spoken.flatMap(readIn);
+  const writes = parsed.flatMap(writeIn);
+  const reads = parsed.flatMap(readIn);
   const names = new Set(writes.map((write) => write.name));
   const finalObjects = finals.reads.flatMap((read) => objectsIn(read, names));
   return {
@@ -79,7 +79,7 @@ export function parseObjects(
     writes,
     answered: reads.length,
     judged: judgeObjects({ writes, reads, finalReads: finalObjects }),
-    positions: new Map(spoken.map(({ probe: { id, settled } }) => [id, settled])),
+    positions: new Map(parsed.map(({ probe: { id, settled } }) => [id, settled])),
   };
 }
 

@@ -40,11 +40,11 @@ export const orders = defineChecks<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = parseOperations(history, workload, ordersSchema);
-  if (typeof spoken === 'string') return spoken;
+  const parsed = parseOperations(history, workload, ordersSchema);
+  if (typeof parsed === 'string') return parsed;
   return {
     ...finalReads(history, workload, isListed),
-    orders: spoken.map(({ probe, operation: { value: number, answer } }) => ({
+    orders: parsed.map(({ probe, operation: { value: number, answer } }) => ({
       ...probe,
       number,
       acceptedAt: answer && probe.invokedAt + answer.acceptedAfterMs,
@@ -105,10 +105,10 @@ function phantomsOf({ orders: all, reads, missing }: Records): Count {
   const possible = new Set(
     all.filter(({ outcome }) => outcome !== 'fail').map((one) => one.number),
   );
-  const strange = reads.flatMap(({ elements }) =>
+  const unexpected = reads.flatMap(({ elements }) =>
     elements.filter(([number, state]) => state === DONE && !possible.has(number)),
   );
-  return counted(strange, { reads, missing });
+  return counted(unexpected, { reads, missing });
 }
 
 /**

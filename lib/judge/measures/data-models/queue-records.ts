@@ -46,12 +46,12 @@ type Received = ParsedOperation<Extract<z.infer<typeof queueSchema>, { readonly 
 
 /** Parses the history of a queue. */
 export function parseQueue(history: History, workload: WorkloadFacts): QueueRecords | string {
-  const spoken = parseOperations(history, workload, queueSchema);
-  if (typeof spoken === 'string') return spoken;
-  const sends = spoken.flatMap(({ probe, operation }) =>
+  const parsed = parseOperations(history, workload, queueSchema);
+  if (typeof parsed === 'string') return parsed;
+  const sends = parsed.flatMap(({ probe, operation }) =>
     operation.f === 'send' ? [{ ...probe, value: operation.value }] : [],
   );
-  const receives = spoken.flatMap(({ probe, operation }) =>
+  const receives = parsed.flatMap(({ probe, operation }) =>
     operation.f === 'receive' ? [{ probe, operation }] : [],
   );
   const silent = findMissingResult(receives);

@@ -41,14 +41,14 @@ export const requests = defineChecks<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = parseOperations(history, workload, requestsSchema);
-  if (typeof spoken === 'string') return spoken;
-  const all = spoken.map(requestOf);
+  const parsed = parseOperations(history, workload, requestsSchema);
+  if (typeof parsed === 'string') return parsed;
+  const all = parsed.map(requestOf);
   return {
     requests: all,
     backends: workload.machines,
     result: checkRequests({ requests: all }),
-    positions: new Map(spoken.map(({ probe: { id, settled } }) => [id, settled])),
+    positions: new Map(parsed.map(({ probe: { id, settled } }) => [id, settled])),
   };
 }
 
@@ -70,7 +70,7 @@ function requestOf({ probe, operation }: ParsedOperation<z.infer<typeof requests
 function failedOf({ requests: all, result, positions }: Records): Count {
   const failed = all.filter(({ outcome }) => outcome === 'fail');
   const statuses = Map.groupBy(failed, ({ status }) => status);
-  const words = [...statuses]
+  const parts = [...statuses]
     .toSorted(([one = 0], [other = 0]) => one - other)
     .map(([status, { length }]) => `${status ?? 'without a status'}: ${length}`);
   return {
@@ -78,7 +78,7 @@ function failedOf({ requests: all, result, positions }: Records): Count {
     evidence: failed.flatMap(({ id }) => positions.get(id) ?? []),
     note: [
       `of ${all.length} requests`,
-      ...words,
+      ...parts,
       ...(result.indeterminate.count > 0 ? [`unknown outcome: ${result.indeterminate.count}`] : []),
     ].join('; '),
     missing: all.length === 0 ? 'the workload sent no requests' : undefined,

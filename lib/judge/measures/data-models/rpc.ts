@@ -49,9 +49,9 @@ export const rpc = defineChecks<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = parseOperations(history, workload, rpcSchema);
-  if (typeof spoken === 'string') return spoken;
-  const all = spoken.map(({ probe, operation }) => ({ ...probe, number: operation.value }));
+  const parsed = parseOperations(history, workload, rpcSchema);
+  if (typeof parsed === 'string') return parsed;
+  const all = parsed.map(({ probe, operation }) => ({ ...probe, number: operation.value }));
   const found = finalReads(history, workload, isNumber);
   const last = new Map(found.reads.map((read) => [read.machine, read]));
   return {
@@ -171,13 +171,13 @@ function phantomsOf(records: Records): Count {
   const possible = new Set(
     asked.filter(({ outcome }) => outcome !== 'fail').map(({ number }) => number),
   );
-  const strange = new Set(
+  const unexpected = new Set(
     records.done.flatMap(({ times }) => [...times.keys()].filter((one) => !possible.has(one))),
   );
   return {
-    value: strange.size,
-    evidence: strange.size === 0 ? [] : records.done.map(({ read }) => read.evidence),
-    note: [...strange].slice(0, 5).join(', '),
+    value: unexpected.size,
+    evidence: unexpected.size === 0 ? [] : records.done.map(({ read }) => read.evidence),
+    note: [...unexpected].slice(0, 5).join(', '),
     missing: records.missing,
   };
 }

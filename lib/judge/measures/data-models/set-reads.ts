@@ -9,7 +9,7 @@ export interface SetRecords {
   /** The number of reads during the run that returned a set. */
   readonly reads: number;
   /** The number of reads that returned something else. */
-  readonly strange: number;
+  readonly malformed: number;
   /** Why the final reads are incomplete, if they are. */
   readonly missing: string | undefined;
   /** The position in the history of each operation, by id. */
@@ -63,12 +63,12 @@ export function staleReadsOf(records: SetRecords): Count {
   };
 }
 
-function unread({ reads, strange }: SetRecords): string | undefined {
-  return reads + strange === 0 ? 'the set was not read during the run' : undefined;
+function unread({ reads, malformed }: SetRecords): string | undefined {
+  return reads + malformed === 0 ? 'the set was not read during the run' : undefined;
 }
 
-function unreadable({ strange }: SetRecords): string | undefined {
-  return strange > 0 ? `${strange} reads did not return a set` : undefined;
+function unreadable({ malformed }: SetRecords): string | undefined {
+  return malformed > 0 ? `${malformed} reads did not return a set` : undefined;
 }
 
 function positionsOf(ids: readonly number[], { positions }: SetRecords): readonly number[] {

@@ -40,14 +40,14 @@ export const set = defineChecks<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = parseOperations(history, workload, setSchema);
-  if (typeof spoken === 'string') return spoken;
+  const parsed = parseOperations(history, workload, setSchema);
+  if (typeof parsed === 'string') return parsed;
   const atEnd = finalReads(history, workload, isNumber);
   const { reads: finals, missing } = atEnd;
-  const adds = spoken.flatMap(({ probe, operation }) =>
+  const adds = parsed.flatMap(({ probe, operation }) =>
     operation.f === 'add' ? [{ ...probe, value: operation.value }] : [],
   );
-  const answered = spoken.filter(({ probe: { f, outcome } }) => f === 'read' && outcome === 'ok');
+  const answered = parsed.filter(({ probe: { f, outcome } }) => f === 'read' && outcome === 'ok');
   const reads = answered.flatMap(({ probe }) => {
     const elements = elementsSchema.safeParse(probe.answer);
     return elements.success ? [{ ...probe, elements: elements.data }] : [];
@@ -58,9 +58,9 @@ function open(history: History, workload: WorkloadFacts): Records | string {
     rebuilt: rebuiltNodes(adds, atEnd),
     missing,
     reads: reads.length,
-    strange: answered.length - reads.length,
+    malformed: answered.length - reads.length,
     result: checkSet({ adds, reads, finalReads: finals }),
-    positions: new Map(spoken.map(({ probe: { id, settled } }) => [id, settled])),
+    positions: new Map(parsed.map(({ probe: { id, settled } }) => [id, settled])),
   };
 }
 

@@ -29,14 +29,14 @@ export const tcp = defineChecks<Records>({
 });
 
 function open(history: History, workload: WorkloadFacts): Records | string {
-  const spoken = parseOperations(history, workload, tcpSchema);
-  if (typeof spoken === 'string') return spoken;
-  const refused = spoken.filter(({ probe }) => probe.outcome === 'fail');
-  const good = spoken.filter(({ probe }) => probe.outcome === 'ok');
+  const parsed = parseOperations(history, workload, tcpSchema);
+  if (typeof parsed === 'string') return parsed;
+  const refused = parsed.filter(({ probe }) => probe.outcome === 'fail');
+  const good = parsed.filter(({ probe }) => probe.outcome === 'ok');
   return {
-    attempts: spoken.length,
+    attempts: parsed.length,
     refused: refused.map(({ probe }) => probe.settled),
-    indeterminate: spoken.length - refused.length - good.length,
+    indeterminate: parsed.length - refused.length - good.length,
   };
 }
 

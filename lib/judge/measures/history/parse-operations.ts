@@ -32,25 +32,25 @@ export function parseOperations<Operation>(
   workload: WorkloadFacts,
   schema: ZodType<Operation>,
 ): readonly ParsedOperation<Operation>[] | string {
-  const spoken: ParsedOperation<Operation>[] = [];
+  const parsed: ParsedOperation<Operation>[] = [];
   for (const probe of probesOf(history, workload)) {
     const { id, f, value, answer } = probe;
     const operation = schema.safeParse({ f, value, answer });
     if (operation.success) {
-      spoken.push({ probe, operation: operation.data });
+      parsed.push({ probe, operation: operation.data });
       continue;
     }
-    const words = `${f} ${JSON.stringify(value)}, result ${JSON.stringify(answer)}`;
-    return `operation ${id} does not fit the data model ${workload.vocabulary}: ${words}`;
+    const text = `${f} ${JSON.stringify(value)}, result ${JSON.stringify(answer)}`;
+    return `operation ${id} does not fit the data model ${workload.vocabulary}: ${text}`;
   }
-  return spoken;
+  return parsed;
 }
 
 /** Describes the first successful operation that lacks its result, if there is one. */
 export function findMissingResult(
-  spoken: readonly ParsedOperation<{ readonly f: string; readonly answer?: unknown }>[],
+  parsed: readonly ParsedOperation<{ readonly f: string; readonly answer?: unknown }>[],
 ): string | undefined {
-  const silent = spoken.find(
+  const silent = parsed.find(
     ({ probe, operation }) => probe.outcome === 'ok' && operation.answer === undefined,
   );
   return silent && `${silent.operation.f} ${silent.probe.id} succeeded, but has no recorded result`;
@@ -64,16 +64,16 @@ export function checkDataModel<Operation>(
   history: History,
   name: string,
   schema: ZodType<Operation>,
-  check: (spoken: readonly ParsedOperation<Operation>[], workload: WorkloadFacts) => CheckResult,
+  check: (parsed: readonly ParsedOperation<Operation>[], workload: WorkloadFacts) => CheckResult,
 ): readonly Finding[] {
   return history.header.workloads
     .filter(({ vocabulary: dataModel }) => dataModel === name)
     .map((workload) => {
-      const spoken = parseOperations(history, workload, schema);
+      const parsed = parseOperations(history, workload, schema);
       const checked: CheckResult =
-        typeof spoken === 'string'
-          ? { status: 'unknown', reason: spoken }
-          : check(spoken, workload);
+        typeof parsed === 'string'
+          ? { status: 'unknown', reason: parsed }
+          : check(parsed, workload);
       return finding(workload, probesOf(history, workload), checked);
     });
 }

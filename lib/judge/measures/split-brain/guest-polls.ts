@@ -26,8 +26,8 @@ export const checkGuestPolls = (
   history: History,
   check: (visits: readonly GuestPoll[]) => CheckResult,
 ): readonly Finding[] =>
-  checkDataModel(history, 'guests', visitSchema, (spoken) => {
-    const visits = spoken.flatMap(({ probe: { id, due, settledAt }, operation: { answer } }) =>
+  checkDataModel(history, 'guests', visitSchema, (parsed) => {
+    const visits = parsed.flatMap(({ probe: { id, due, settledAt }, operation: { answer } }) =>
       answer === undefined ? [] : [{ ...answer, id, due, settledAt }],
     );
     return visits.some(({ running }) => running.length > 0)

@@ -28,12 +28,12 @@ export async function startClientProcess(options: ClientProcessOptions): Promise
     onLine,
     onLog,
   } = options;
-  const words = [
+  const args = [
     ...(entrypoint?.map(unescaped) ?? image.entrypoint),
     // As in Docker, another entry point also drops the image's command.
     ...(command?.map(unescaped) ?? (entrypoint ? [] : image.command)),
   ];
-  const { stream } = await startIn(container, words, monotonicClock, { input: 'open' });
+  const { stream } = await startIn(container, args, monotonicClock, { input: 'open' });
   const outputs = demultiplex(docker, stream).map((input, index) => {
     const lines = createInterface({ input }).on('line', (line) => {
       if (index > 0 || !onLine(line)) onLog(line);

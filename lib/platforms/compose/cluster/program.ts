@@ -20,13 +20,13 @@ const LAST_LINES = 15;
 
 /** Runs a Compose command. Resolves to the end of its output, masked, if it fails. */
 export async function runCompose(
-  words: readonly string[],
+  args: readonly string[],
   { plan, project, name, signal }: ComposeCall,
 ): Promise<string | undefined> {
   const [program, ...start] = composeCommand(plan.source);
   const { failed, stdout, stderr, message } = await runProgram(
     program,
-    [...start, '--progress', 'plain', '-p', name, '-f', '-', ...words],
+    [...start, '--progress', 'plain', '-p', name, '-f', '-', ...args],
     {
       ...composeSurroundings(plan.source),
       input: composeInput(project),

@@ -8,7 +8,7 @@ export const TOOLS = '/.blackstart';
 export const BUSYBOX = `${TOOLS}/busybox`;
 
 /** Replaces the programs that faults run. `date` is linked dynamically, so that clock skew affects it. */
-export const withOurTools = ([program = '', ...words]: readonly string[]): readonly string[] =>
+export const withOurTools = ([program = '', ...args]: readonly string[]): readonly string[] =>
   program === 'sh'
-    ? [BUSYBOX, program, ...words]
-    : [program === 'date' ? `${TOOLS}/date` : program, ...words];
+    ? [BUSYBOX, program, ...args]
+    : [program === 'date' ? `${TOOLS}/date` : program, ...args];

@@ -20,11 +20,11 @@ export interface DockerCliOptions {
  * @throws Error with the last line of its output, if it fails
  */
 export async function runDockerCli(
-  words: readonly string[],
+  args: readonly string[],
   { onLine, env = {}, signal }: DockerCliOptions,
 ): Promise<void> {
   const { execa } = await import('execa');
-  const running = execa('docker', words, {
+  const running = execa('docker', args, {
     env,
     all: true,
     reject: false,

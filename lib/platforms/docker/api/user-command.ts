@@ -36,7 +36,7 @@ export async function runUserCommand(
   let streams: ReturnType<typeof demultiplex>;
   try {
     process = await container.exec({
-      Cmd: [...wordsOf(command, shell)],
+      Cmd: [...argumentsOf(command, shell)],
       AttachStdout: true,
       AttachStderr: true,
       ...(user !== undefined && { User: user }),
@@ -72,7 +72,7 @@ const AS_FILE =
 /** The image's own shell comes first: ours would prefer its built-in programs to those of the image. */
 const IN_SHELL = '[ -x /bin/sh ] && exec /bin/sh -ec "$0"; set -e; eval "$0"';
 
-function wordsOf(command: UserCommand, shell: readonly string[]): readonly string[] {
+function argumentsOf(command: UserCommand, shell: readonly string[]): readonly string[] {
   if ('argv' in command) return command.argv;
   return [...shell, '-c', command.script.startsWith('#!') ? AS_FILE : IN_SHELL, command.script];
 }
@@ -87,6 +87,6 @@ async function kill(
   const { Pid: pid, Running: running } = await process.inspect();
   const inside = /^NSpid:.*\s(\d+)$/m.exec(readIfThere(`/proc/${pid}/status`) ?? '')?.[1];
   if (!running || inside === undefined) return;
-  const words = [...shell, '-c', 'kill -9 -"$0" || kill -9 "$0"', inside];
-  await exec(docker, container, words, { user: '0' }).catch(() => 'the container has exited');
+  const args = [...shell, '-c', 'kill -9 -"$0" || kill -9 "$0"', inside];
+  await exec(docker, container, args, { user: '0' }).catch(() => 'the container has exited');
 }

@@ -57,7 +57,7 @@ export interface BesideOptions {
 export async function runBeside(options: BesideOptions): Promise<number> {
   const {
     docker,
-    command: [script, ...words],
+    command: [script, ...args],
     paths,
     hasOwnModules = false,
     progress,
@@ -94,7 +94,7 @@ export async function runBeside(options: BesideOptions): Promise<number> {
   await onTerminal(container, {
     name,
     folder: there(process.cwd()),
-    command: ['node', `${own}/${script}`, ...words],
+    command: ['node', `${own}/${script}`, ...args],
   });
   return finish(container, name, root);
 }
@@ -150,7 +150,7 @@ async function onTerminal(
     'GIT_CONFIG_VALUE_0=*',
   ];
   const isTerminal = [process.stdin, process.stdout, process.stderr].every(({ isTTY }) => isTTY);
-  const words = [
+  const args = [
     'exec',
     '--interactive',
     ...(isTerminal ? ['--tty'] : []),
@@ -164,7 +164,7 @@ async function onTerminal(
     ...command,
   ];
   // A signal must end the command, and not `docker`, which would leave it running.
-  const child = spawn('docker', words, {
+  const child = spawn('docker', args, {
     stdio: [process.stdin.isTTY && !isTerminal ? 'ignore' : 'inherit', 'inherit', 'inherit'],
     detached: !isTerminal && process.platform !== 'win32',
     env: { ...process.env, ...variables },

@@ -23,9 +23,9 @@ export interface Agent extends Disposable {
   /** Applies nftables commands in one transaction, not before the given clock time. */
   nft(commands: string, options?: { readonly notBefore?: number | undefined }): Promise<Instant>;
   /** Runs a program until it exits. The words must not contain spaces. */
-  exec(words: readonly string[]): Promise<ProgramResult>;
+  exec(args: readonly string[]): Promise<ProgramResult>;
   /** Starts a program under a name, and resolves when it has printed `ready`. */
-  spawn(name: string, words: readonly string[]): Promise<void>;
+  spawn(name: string, args: readonly string[]): Promise<void>;
   /** Stops the program that was spawned under this name. The exit code is 0 if there is none. */
   end(name: string): Promise<ProgramResult>;
   /** Makes a reflink copy of a file. */
@@ -33,7 +33,7 @@ export interface Agent extends Disposable {
   /** Writes a text without line breaks in one write(). */
   write(path: string, text: string): Promise<void>;
   /** Sends any other command and returns the raw response. */
-  order(verb: string, ...words: readonly (string | number)[]): Promise<unknown>;
+  order(verb: string, ...args: readonly (string | number)[]): Promise<unknown>;
 }
 
 const spanSchema = z.object({ from: z.number(), to: z.number() });
@@ -57,18 +57,13 @@ export async function startAgent(
   container: Docker.Container,
   { hearingPort, finally: script }: AgentOptions = {},
 ): Promise<Agent> {
-  const words = ['agent', ...(hearingPort === undefined ? [] : ['--hear', String(hearingPort)])];
-  const command = script === undefined ? words : ['sh', '-c', `${words.join(' ')}\n${script}`];
+  const args = ['agent', ...(hearingPort === undefined ? [] : ['--hear', String(hearingPort)])];
+  const command = script === undefined ? args : ['sh', '-c', `${args.join(' ')}\n${script}`];
   const stream = await openStream(container, command);
   const orders = openCommandChannel(docker, stream);
   await withTimeout(monotonicClock, orders.ready, START_WITHIN_MS, 'the agent to be ready');
-  const order = (verb: string, ...words: readonly (string | number)[]) =>
-    withTimeout(
-      monotonicClock,
-      orders.give(verb, words),
-      RESPONSE_WITHIN_MS,
-      `the agent's ${verb}`,
-    );
+  const order = (verb: string, ...args: readonly (string | number)[]) =>
+    withTimeout(monotonicClock, orders.give(verb, args), RESPONSE_WITHIN_MS, `the agent's ${verb}`);
   const span = async (answer: Promise<unknown>): Promise<Instant> => {
     const { from, to } = spanSchema.parse(await answer);
     return between(clockTime(from), clockTime(to));
@@ -77,9 +72,9 @@ export async function startAgent(
     order,
     nft: (commands, { notBefore = 0 } = {}) =>
       span(order('nft', Math.round(notBefore * 1e6), commands.replaceAll('\n', ' '))),
-    exec: async (words) => resultSchema.parse(await order('exec', ...words)),
-    spawn: async (name, words) => {
-      await order('spawn', name, ...words);
+    exec: async (args) => resultSchema.parse(await order('exec', ...args)),
+    spawn: async (name, args) => {
+      await order('spawn', name, ...args);
     },
     end: async (name) => resultSchema.parse(await order('end', name)),
     clone: (from, to) => span(order('clone', from, to)),
@@ -93,7 +88,7 @@ export async function startAgent(
 /** An agent that passes each command to the current one, for a machine that can be replaced. */
 export const currentAgent = (current: () => Agent): Agent => ({
   nft: (...given) => current().nft(...given),
-  exec: (words) => current().exec(words),
+  exec: (args) => current().exec(args),
   spawn: (...given) => current().spawn(...given),
   end: (name) => current().end(name),
   clone: (...given) => current().clone(...given),
@@ -103,17 +98,17 @@ export const currentAgent = (current: () => Agent): Agent => ({
 });
 
 /** Runs a network tool and returns its output. Rejects if it fails. */
-export async function runOrThrow(agent: Agent, words: readonly string[]): Promise<string> {
-  const { exitCode, output } = await agent.exec(words);
+export async function runOrThrow(agent: Agent, args: readonly string[]): Promise<string> {
+  const { exitCode, output } = await agent.exec(args);
   if (exitCode === 0) return output;
-  throw new HarnessError('NETWORK', `${words.join(' ')}: ${output.trim()}`, {
+  throw new HarnessError('NETWORK', `${args.join(' ')}: ${output.trim()}`, {
     hint: 'Run `blackstart doctor`.',
   });
 }
 
-async function openStream(container: Docker.Container, words: readonly string[]): Promise<Duplex> {
+async function openStream(container: Docker.Container, args: readonly string[]): Promise<Duplex> {
   const process = await container.exec({
-    Cmd: [...words],
+    Cmd: [...args],
     AttachStdin: true,
     AttachStdout: true,
     AttachStderr: true,
@@ -123,7 +118,7 @@ async function openStream(container: Docker.Container, words: readonly string[])
 
 interface CommandChannel {
   readonly ready: Promise<void>;
-  give(verb: string, words: readonly (string | number)[]): Promise<unknown>;
+  give(verb: string, args: readonly (string | number)[]): Promise<unknown>;
 }
 
 /** Numbers commands and matches responses to them. Pending commands fail when the stream ends. */
@@ -163,7 +158,7 @@ function openCommandChannel(docker: Docker, stream: Duplex): CommandChannel {
   }
   return {
     ready: ready.promise,
-    give: (verb, words) => {
+    give: (verb, args) => {
       if (ended !== undefined) return Promise.reject(ended);
       number += 1;
       const answer = Promise.withResolvers<unknown>();
@@ -171,7 +166,7 @@ function openCommandChannel(docker: Docker, stream: Duplex): CommandChannel {
       // Commands that are issued together are sent to Docker in one write.
       stream.cork();
       process.nextTick(() => stream.uncork());
-      stream.write(`${[number, verb, ...words].join(' ')}\n`);
+      stream.write(`${[number, verb, ...args].join(' ')}\n`);
       return answer.promise;
     },
   };

@@ -30,8 +30,8 @@ export async function setSkew(agent: Agent, skew: Skew | undefined): Promise<Ins
   }
   if (skew !== undefined) {
     const { jumpMs, drift } = skew;
-    const words = [Math.round(jumpMs * 1_000), Math.round(drift * 1e6)].map(String);
-    await agent.spawn(NAME, ['skew', ...words]);
+    const args = [Math.round(jumpMs * 1_000), Math.round(drift * 1e6)].map(String);
+    await agent.spawn(NAME, ['skew', ...args]);
   }
   return between(from, monotonicClock.now());
 }

@@ -13,7 +13,7 @@ export function linkControl(agent: Agent, devices: readonly string[]): LinkContr
   const faults = new Set<string>();
   /** The kernel deletes the routes of an interface that goes down, and restores only those of its subnet. */
   let routes: readonly string[] = [];
-  const ip = (words: string): Promise<string> => runOrThrow(agent, ['ip', ...words.split(/\s+/)]);
+  const ip = (text: string): Promise<string> => runOrThrow(agent, ['ip', ...text.split(/\s+/)]);
   const setAll = async (state: 'up' | 'down'): Promise<Instant> => {
     const from = monotonicClock.now();
     for (const device of devices) await ip(`link set dev ${device} ${state}`);

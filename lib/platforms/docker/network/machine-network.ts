@@ -81,8 +81,8 @@ export function machineNetwork(options: MachineNetworkOptions): MachineNetwork &
       for (const device of devices) {
         links += 1;
         const tap = `${tapPrefix}${links}`;
-        const words = ['wire', '--out', device, '--tap', tap, '--mark', String(markOf(stage))];
-        await agent.spawn(wireName(name, device), [...words, ...wireWords(rule.quality)]);
+        const args = ['wire', '--out', device, '--tap', tap, '--mark', String(markOf(stage))];
+        await agent.spawn(wireName(name, device), [...args, ...wireArguments(rule.quality)]);
         via.set(device, tap);
       }
       return agent.nft(nftCommands(table, rule, addresses, { devices, via, stage }), { notBefore });
@@ -134,9 +134,9 @@ const cannotDegrade = (machine: string): HarnessError =>
   });
 
 /** The options of wire.c. */
-function wireWords(quality: LinkQuality): readonly string[] {
+function wireArguments(quality: LinkQuality): readonly string[] {
   const { delayMs, jitterMs, loss, duplicate, reorder, corrupt, kbitPerSecond } = quality;
-  const words = [
+  const args = [
     ['--delay-us', Math.round(delayMs * 1_000)],
     ['--jitter-us', Math.round(jitterMs * 1_000)],
     ['--loss', loss],
@@ -145,5 +145,5 @@ function wireWords(quality: LinkQuality): readonly string[] {
     ['--corrupt', corrupt],
     ['--rate-kbit', kbitPerSecond ?? 0],
   ] as const;
-  return words.flatMap(([option, value]) => (value === 0 ? [] : [option, String(value)]));
+  return args.flatMap(([option, value]) => (value === 0 ? [] : [option, String(value)]));
 }

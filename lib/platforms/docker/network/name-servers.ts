@@ -145,9 +145,9 @@ function startScript({ address, ttlSeconds }: NameServersOptions): string {
 async function runScript(
   docker: Docker,
   { machine, container }: Resolver,
-  words: readonly string[],
+  args: readonly string[],
 ): Promise<void> {
-  const { exitCode, output } = await exec(docker, container, ['sh', '-ec', ...words]);
+  const { exitCode, output } = await exec(docker, container, ['sh', '-ec', ...args]);
   if (exitCode === 0) return;
   throw new HarnessError('NETWORK', `the name server of ${machine} failed: ${output.trim()}`, {
     hint: 'Run `blackstart doctor`.',

@@ -3,7 +3,7 @@
  * latest with the harness. It needs `-Z`, because Debian's build switches to the user `tcpdump`,
  * which the image lacks.
  */
-export const tcpdump = (words: readonly string[]): readonly string[] => [
+export const tcpdump = (args: readonly string[]): readonly string[] => [
   'sh',
   '-c',
   '"$0" "$@" & cat > /dev/null; kill -INT $!; wait',
@@ -11,5 +11,5 @@ export const tcpdump = (words: readonly string[]): readonly string[] => [
   '-Z',
   'nobody',
   '--immediate-mode',
-  ...words,
+  ...args,
 ];

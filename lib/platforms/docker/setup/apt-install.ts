@@ -19,7 +19,7 @@ export async function aptInstall(
   why: string,
   progress: Progress,
 ): Promise<void> {
-  const report: Progress = (words) => progress(`${why}: ${words}`);
+  const report: Progress = (text) => progress(`${why}: ${text}`);
   const hint = `Install them by hand: apt-get install ${packages.join(' ')}`;
   try {
     if (index === 'old') {

@@ -40,7 +40,7 @@ export async function ensureCompose({
   return { words: [PACKAGE] };
 }
 
-async function runs([program = '', ...words]: readonly string[]): Promise<boolean> {
-  const { exitCode } = await execa(program, [...words, 'version'], { reject: false });
+async function runs([program = '', ...args]: readonly string[]): Promise<boolean> {
+  const { exitCode } = await execa(program, [...args, 'version'], { reject: false });
   return exitCode === 0;
 }

@@ -54,8 +54,8 @@ function measureCells(
 function found(measure: Measure, finding: Finding): Html {
   const isUnknown = finding.status === 'unknown';
   const number = isUnknown ? 'unknown' : formatFinding(measure, finding);
-  const words = [isUnknown ? finding.reason : '', finding.note].filter((text) => text !== '');
-  return html`<b>${number}</b>${words.map((text) => html`<span class="meaning">${text}</span>`)}`;
+  const parts = [isUnknown ? finding.reason : '', finding.note].filter((text) => text !== '');
+  return html`<b>${number}</b>${parts.map((text) => html`<span class="meaning">${text}</span>`)}`;
 }
 
 /** A duration as a bar, with a line across it at the limit. */

@@ -22,13 +22,13 @@ ${header.workloads.map((workload) =>
   }),
 )}
 ${list('Settings', { seed: header.seed, 'recovery must last': formatMs(header.stabilityMs), 'machines polled every': formatMs(header.observeEveryMs), 'history format': header.version })}
-${reported.length === 0 ? undefined : list('Configured settings, as each system reported them', Object.fromEntries(reported.map((one) => [one.system, settingsWords(one)])))}
+${reported.length === 0 ? undefined : list('Configured settings, as each system reported them', Object.fromEntries(reported.map((one) => [one.system, describeSettings(one)])))}
 ${list('Versions', header.versions)}
 ${list('Harness delays', harnessDelays(report))}
 </div></section>`;
 }
 
-function settingsWords({ asInFiles, untold, others }: EffectiveSettings): string {
+function describeSettings({ asInFiles, untold, others }: EffectiveSettings): string {
   return [
     ...(untold === undefined ? [] : [`not available: ${untold}`]),
     ...(asInFiles === undefined ? [] : [`${asInFiles} in effect`]),

@@ -7,7 +7,7 @@ import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
 import { type FenceFacts, fencesOf } from '../../facts/fences.ts';
 import { whatWasDone } from '../../text/fault-sentence.ts';
 import { formatTime } from '../../text/format.ts';
-import { faultWords } from '../../text/wording.ts';
+import { faultPhrases } from '../../text/wording.ts';
 import { type Html, html } from '../markup.ts';
 import { heldWord } from '../verdict-words.ts';
 import { formatLogs, selectLogs } from './logs.ts';
@@ -32,10 +32,10 @@ ${formatLogs(selectLogs(report, injection))}
 function setupArticles({ history: { header, events } }: Report): readonly Html[] {
   const results = events.of('phase').flatMap(({ setup = [] }) => setup);
   return (header.setup ?? []).map(({ fault, settings, target }, index) => {
-    const words = [`step ${fault}`, `target ${target}`, ...settingWords(settings)];
+    const parts = [`step ${fault}`, `target ${target}`, ...settingTexts(settings)];
     return html`<article class="fault">
 <h3>Setup step ${index + 1}</h3>
-<p class="soft">${words.join(' · ')}</p>
+<p class="soft">${parts.join(' · ')}</p>
 ${results[index]?.map(resultOf)}
 </article>`;
   });
@@ -44,13 +44,13 @@ ${results[index]?.map(resultOf)}
 /** The output is folded, unless the step failed. */
 function resultOf(result: StepResult): Html {
   const { failure, exitCode, output } = result;
-  const words = failure ?? (exitCode === undefined ? 'done' : `exit code ${exitCode}`);
-  const line = html`${placeOfResult(result)}: ${failure === undefined ? words : html`<strong>failed: ${words}</strong>`}`;
+  const text = failure ?? (exitCode === undefined ? 'done' : `exit code ${exitCode}`);
+  const line = html`${placeOfResult(result)}: ${failure === undefined ? text : html`<strong>failed: ${text}</strong>`}`;
   if (output === undefined) return html`<p>${line}</p>`;
   return html`<details${failure === undefined ? undefined : html` open`}><summary><span>${line}</span> <span class="soft">output</span></summary><pre tabindex="0">${output}</pre></details>`;
 }
 
-const settingWords = (settings: FaultFacts['settings']): readonly string[] =>
+const settingTexts = (settings: FaultFacts['settings']): readonly string[] =>
   Object.entries(settings).map(([name, fact]) => `${name} ${fact}`);
 
 function fenceArticle(fence: FenceFacts): Html {
@@ -67,7 +67,7 @@ ${proofTable(fence)}
 function heading(injection: FaultFacts): string {
   const { fault, target, from } = injection;
   return from === undefined
-    ? `${faultWords(fault).noun} on ${target}: not injected, or not observed`
+    ? `${faultPhrases(fault).noun} on ${target}: not injected, or not observed`
     : whatWasDone(injection);
 }
 
@@ -75,15 +75,15 @@ function facts({ target, fault, settings, lastsMs, from, to }: FaultFacts): stri
   const [what, began, ended] = isStep(fault)
     ? ['step', 'started', 'ended']
     : ['fault', 'injected', 'healed'];
-  const words = [
+  const parts = [
     `${what} ${fault}`,
     `target ${target}`,
-    ...settingWords(settings),
+    ...settingTexts(settings),
     from === undefined ? undefined : `${began} at ${formatTime(from)}`,
     isStep(fault) ? undefined : `planned for ${formatMs(lastsMs)}`,
     from === undefined || to === undefined ? undefined : `${ended} ${formatMs(to - from)} later`,
   ];
-  return words.filter((word) => word !== undefined).join(' · ');
+  return parts.filter((word) => word !== undefined).join(' · ');
 }
 
 /** The proofs are folded if all of them hold, and open otherwise. */

@@ -5,15 +5,15 @@ import { formatSubject } from '../../../core/verdict/format-subject.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import type { SplitOutage, SplitPhase } from '../../../judge/measures/recovery/outage-phases.ts';
 import {
+  describeOwner,
+  describeRange,
   explainedOutages,
   mainCause,
   overrun,
-  ownerWords,
   PHASE_NAMES,
   partsOf,
   phaseProof,
   predictsOtherPath,
-  rangeWords,
   seenPhases,
   spanName,
 } from '../../facts/phases.ts';
@@ -56,7 +56,7 @@ function phaseRow(outage: SplitOutage, one: SplitPhase, history: History): Html 
   const parts = partsOf(outage, one);
   const predicted =
     parts.length > 0
-      ? html`<b>${rangeWords(parts)}</b>${parts.map((part) => html`<span class="meaning">${rangeWords([part])}: ${ownerWords(part)}</span>`)}`
+      ? html`<b>${describeRange(parts)}</b>${parts.map((part) => html`<span class="meaning">${describeRange([part])}: ${describeOwner(part)}</span>`)}`
       : html`<span class="soft">${whyNotPredicted(outage)}</span>`;
   return html`<tr><td>${PHASE_NAMES[one.phase]}</td><td data-head="measured"><b>${formatMs(one.ms)}</b> <small class="give">± ${formatMs(one.resolutionMs)}</small></td><td data-head="predicted">${predicted}</td><td data-head="ended by" class="line">${phaseProof(history, one)}</td></tr>`;
 }
@@ -65,6 +65,6 @@ function whyNotPredicted(outage: SplitOutage): string {
   const { predicted } = outage;
   if (predicted === undefined) return 'no formula is known';
   return predictsOtherPath(outage)
-    ? `${rangeWords([predicted])} in total, for ${predicted.way}`
+    ? `${describeRange([predicted])} in total, for ${predicted.way}`
     : 'included in the previous phase';
 }

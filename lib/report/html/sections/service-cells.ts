@@ -39,7 +39,7 @@ export function figureOf({ measure, worst, findings, verdict, fault }: ServiceCe
 }
 
 /** Why the value is unknown, for how many faults, and the worst value of the other faults. */
-export function unknownWords({
+export function describeUnknown({
   measure,
   worst,
   findings,
@@ -52,7 +52,7 @@ export function unknownWords({
 }
 
 /** The limit as text; empty if there is no assertion. */
-export function limitWords({ measure, limit }: ServiceCell): string {
+export function describeLimit({ measure, limit }: ServiceCell): string {
   if (limit === undefined) return '';
   return limit === 0 ? 'none allowed' : `limit ${formatValue(measure, limit)}`;
 }

@@ -9,7 +9,14 @@ import {
 } from '../../facts/services.ts';
 import { formatFinding } from '../../text/format.ts';
 import { type Html, html } from '../markup.ts';
-import { clockBar, figureOf, lengthOf, limitWords, markOf, unknownWords } from './service-cells.ts';
+import {
+  clockBar,
+  describeLimit,
+  describeUnknown,
+  figureOf,
+  lengthOf,
+  markOf,
+} from './service-cells.ts';
 
 /** One row for each service: its RTO and limit, its RPO, its lost writes, and its other assertions. */
 export function servicesSection(report: Report): Html | undefined {
@@ -74,7 +81,7 @@ export function recoverySection(report: Report): Html | undefined {
   const cellsOf = ({ cells }: ServiceRow): readonly Html[] =>
     cells.map(
       (cell, column) =>
-        html`<td data-head="${titles[column]}">${valueCell(cell, { end: ends[column], remark: cell && limitWords(cell) })}</td>`,
+        html`<td data-head="${titles[column]}">${valueCell(cell, { end: ends[column], remark: cell && describeLimit(cell) })}</td>`,
     );
   return html`<section id="recovery"><h2>Other recovery times</h2>
 <table class="services">
@@ -109,6 +116,6 @@ function valueCell(cell: ServiceCell | undefined, { end, remark }: CellOptions =
   if (cell === undefined) return html`<span class="soft">not measured</span>`;
   if (cell.worst.notApplicable !== undefined) return html`<span class="soft">not applicable</span>`;
   const bar = end === undefined ? undefined : clockBar(cell, end);
-  const words = cell.worst.status === 'unknown' ? unknownWords(cell) : remark;
-  return html`${markOf(cell.verdict)}${figureOf(cell)}${bar}${words ? html`<span class="meaning">${words}</span>` : undefined}`;
+  const text = cell.worst.status === 'unknown' ? describeUnknown(cell) : remark;
+  return html`${markOf(cell.verdict)}${figureOf(cell)}${bar}${text ? html`<span class="meaning">${text}</span>` : undefined}`;
 }

@@ -3,7 +3,7 @@ import { serviceOn } from '../../../core/history/fault-extent.ts';
 import { isStep } from '../../../core/model/step.ts';
 import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
 import { fencesOf } from '../../facts/fences.ts';
-import { faultWords } from '../../text/wording.ts';
+import { faultPhrases } from '../../text/wording.ts';
 import type { Span } from './spans.ts';
 
 /** A machine with the faults that hit it. Outside the spans it had power and no fault. */
@@ -51,7 +51,8 @@ function spansOf(
 ): readonly Span[] {
   if (from === undefined) return [];
   const part = extent.links ?? serviceOn(machine, extent);
-  const label = POWER[fault] ?? `${faultWords(fault).noun}${part === undefined ? '' : ` ${part}`}`;
+  const label =
+    POWER[fault] ?? `${faultPhrases(fault).noun}${part === undefined ? '' : ` ${part}`}`;
   const until = to ?? endMs;
   if (isStep(fault))
     return [{ from, to: until, look: fault === 'wait' ? 'healing' : 'fault', label }];

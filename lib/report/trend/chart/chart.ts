@@ -109,6 +109,6 @@ function bandOf({ from, to, summary: { median, interval } }: Band, { x, y, mostM
 function limitLine(limit: number, { y, mostMs }: Scale): Html {
   const isBeyond = limit > mostMs;
   const at = isBeyond ? 3 : y(limit);
-  const words = `limit ${formatMs(limit)}${isBeyond ? ', above the chart' : ''}`;
-  return html`<line class="bound${isBeyond ? ' beyond' : ''}" x1="${size.left}" x2="${size.width}" y1="${at}" y2="${at}"><title>${words}</title></line>`;
+  const text = `limit ${formatMs(limit)}${isBeyond ? ', above the chart' : ''}`;
+  return html`<line class="bound${isBeyond ? ' beyond' : ''}" x1="${size.left}" x2="${size.width}" y1="${at}" y2="${at}"><title>${text}</title></line>`;
 }

@@ -24,9 +24,9 @@ export function pointOf(point: Point, index: number, { x, y }: Scale): Html {
   const shape = shapeOf(point);
   const isStated = verdict === shape ? undefined : verdict;
   const found = formatFinding({ unit: 'ms' }, finding);
-  const words = [found, isStated, inconclusiveReason].filter(Boolean).join('; ');
+  const text = [found, isStated, inconclusiveReason].filter(Boolean).join('; ');
   const faded = isComparable ? '' : ' other';
-  return html`<path class="p-${shape}${faded}" d="M${x(index)} ${y(heightOf(finding) ?? 0)}${SHAPES[shape]}" data-at="${index}"><title>${run.results.startedAt.slice(5, 16).replace('T', ' ')}: ${words}</title></path>`;
+  return html`<path class="p-${shape}${faded}" d="M${x(index)} ${y(heightOf(finding) ?? 0)}${SHAPES[shape]}" data-at="${index}"><title>${run.results.startedAt.slice(5, 16).replace('T', ' ')}: ${text}</title></path>`;
 }
 
 function shapeOf({ finding, inconclusiveReason, verdict }: Point): Shape {

@@ -61,18 +61,18 @@ ${runTable({ runs: drawn.slice(-rules.flakyRuns), columns: 'without', changesAt:
 /** With one run in each night, a rate for each night says nothing. */
 function rateRow(rates: Rates): Html | undefined {
   if (rates.nights.every(({ failed }) => failed.n <= 1)) return undefined;
-  const words = `latest night: ${formatRateInterval(rates.latest)}; the ${rules.earlierNights} nights before: ${formatRateInterval(rates.earlier)}`;
-  return html`<div class="series"><div><b class="name">failure rate</b> by night, with its confidence interval<span class="meaning">${words}</span></div>${rateChart(rates)}</div>`;
+  const text = `latest night: ${formatRateInterval(rates.latest)}; the ${rules.earlierNights} nights before: ${formatRateInterval(rates.earlier)}`;
+  return html`<div class="series"><div><b class="name">failure rate</b> by night, with its confidence interval<span class="meaning">${text}</span></div>${rateChart(rates)}</div>`;
 }
 
 function seriesRow(series: SeriesWithDrift, drawing: ChartRuns): Html {
   const { measure, subject, summary, drift, points } = series;
-  const words =
+  const text =
     drift === undefined
       ? formatTrialSummary(summary)
       : `${formatTrialSummary(summary)}; ${describeDrift(drift)}`;
   const drawn = points.some(isWorthDrawing) ? chartOf(series, drawing) : undefined;
-  return html`<div class="series"><div><b class="name">${measure}</b> ${subject}<span class="meaning">${words}</span></div>${drawn}</div>
+  return html`<div class="series"><div><b class="name">${measure}</b> ${subject}<span class="meaning">${text}</span></div>${drawn}</div>
 `;
 }
 

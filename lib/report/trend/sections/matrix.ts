@@ -76,8 +76,8 @@ function cellOf(cell: Cell, system: string): Html {
   const { kind, reading, isInconclusive } = cell;
   const number = reading === undefined ? '' : shortFinding(reading);
   const sign = kind === undefined ? '·' : symbols[kind];
-  const words = `${system}: ${kind ?? 'no assertion'}${isInconclusive ? ', inconclusive' : ''}`;
-  return html`<td class="cell ${kind ?? 'nothing'}" data-head="${system}"><span class="found"><span class="sign" role="img" aria-label="${words}" title="${words}">${sign}</span> <span class="number">${number}${isInconclusive && number !== '' ? '?' : ''}</span></span>${markBadges(marksOf(cell))}</td>`;
+  const text = `${system}: ${kind ?? 'no assertion'}${isInconclusive ? ', inconclusive' : ''}`;
+  return html`<td class="cell ${kind ?? 'nothing'}" data-head="${system}"><span class="found"><span class="sign" role="img" aria-label="${text}" title="${text}">${sign}</span> <span class="number">${number}${isInconclusive && number !== '' ? '?' : ''}</span></span>${markBadges(marksOf(cell))}</td>`;
 }
 
 /**
@@ -86,8 +86,8 @@ function cellOf(cell: Cell, system: string): Html {
  */
 function square(run: StoredRun, { hasPage }: PageContext): Html {
   const { verdict } = run.results;
-  const words = describeRun(run);
+  const text = describeRun(run);
   return hasPage(run.folder)
-    ? html`<a class="square ${verdict}" tabindex="-1" href="${hrefOf(run.folder)}" title="${words}">${symbols[verdict]}</a>`
-    : html`<span class="square ${verdict}" title="${words} (its folder was removed)">${symbols[verdict]}</span>`;
+    ? html`<a class="square ${verdict}" tabindex="-1" href="${hrefOf(run.folder)}" title="${text}">${symbols[verdict]}</a>`
+    : html`<span class="square ${verdict}" title="${text} (its folder was removed)">${symbols[verdict]}</span>`;
 }

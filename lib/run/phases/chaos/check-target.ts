@@ -65,13 +65,13 @@ function assertExists({ selection, service }: Target, { machines }: Topology, en
       { hint: 'Use one of the names in parentheses. Machines are numbered from 1.' },
     );
   };
-  const strange =
+  const unknownName =
     selection.select === 'named'
       ? selection.names.find(
           (name) => !names.includes(name) && !names.includes(parseReference(name)?.machine ?? name),
         )
       : undefined;
-  if (strange !== undefined) refuse('a machine', names, strange);
+  if (unknownName !== undefined) refuse('a machine', names, unknownName);
   if (selection.select === 'machine' && names[selection.number - 1] === undefined) {
     refuse('the number of a machine', names, selection.number);
   }

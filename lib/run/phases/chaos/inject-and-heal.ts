@@ -86,7 +86,7 @@ export async function injectAndHeal(
     scope.service === undefined
       ? { ...found, services: found.machines.flatMap(({ services }) => services) }
       : found;
-  const meant = all.services.map(nameOf);
+  const serviceNames = all.services.map(nameOf);
   await using ticking =
     injection.tick && (await untilTick({ ...injection.tick, ...scope }, all, options));
   const entry: EventOf<'injection'> = {
@@ -97,7 +97,7 @@ export async function injectAndHeal(
     settings: recordedSettings(spec),
     target: describeTarget(target),
     machines: all.machines.map(({ name }) => name),
-    ...(scope.service === undefined ? {} : { services: meant }),
+    ...(scope.service === undefined ? {} : { services: serviceNames }),
     ...(scope.note === undefined ? {} : { note: scope.note }),
     // The load moves from one step to the next.
     ...(step === undefined && recordedServing(options.serving)),
@@ -124,7 +124,7 @@ export async function injectAndHeal(
     return;
   }
   progress(`${name}: ${planned}`);
-  await cluster.journal.begin({ id, fault: spec, machines: chosen, services: meant });
+  await cluster.journal.begin({ id, fault: spec, machines: chosen, services: serviceNames });
   const heal = undo.defer(planned, async () => {
     await fault.heal(context);
     await cluster.journal.finish(id);

@@ -121,12 +121,12 @@ function cutNow(
 ): Cut {
   const names = (some: readonly Machine[]) => some.map(({ name }) => name);
   const placeOf = (name: string) => observers.find((observer) => observer.name === name);
-  const meant = (name: string) =>
+  const resolved = (name: string) =>
     placeOf(name) === undefined ? (resolveReference(name, reportedState) ?? name) : name;
   const rest = others.filter(({ outOfBand }) => !outOfBand);
   const wanted = cutOf(settings, names(machines), names(rest)).map(({ from, to }) => ({
-    from: meant(from),
-    to: meant(to),
+    from: resolved(from),
+    to: resolved(to),
   }));
   const cut = wanted.filter(({ from, to }) => {
     const [one, other] = [placeOf(from), placeOf(to)];

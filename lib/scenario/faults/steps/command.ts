@@ -56,8 +56,8 @@ export function settingsOfCommand({
   if (command !== undefined && script !== undefined)
     throw new UsageError('expected command or script, found both', { hint: 'Remove one of them.' });
   const given = script === undefined ? command : readScript(script);
-  const words = [given ?? []].flat();
-  if (words.some((word) => word.includes('\0') || Buffer.byteLength(word) > MAX_SCRIPT_BYTES))
+  const args = [given ?? []].flat();
+  if (args.some((word) => word.includes('\0') || Buffer.byteLength(word) > MAX_SCRIPT_BYTES))
     throw notAScript(script === undefined ? 'command' : 'script');
   return {
     ...(typeof given === 'string' && { command: given }),

@@ -21,12 +21,12 @@ export const startService = recipe({
       .exactOptional()
       .describe('Added to the variables of the service, for this start only. Default: nothing.'),
   }),
-  make: ({ arguments: words = [], environment = {} }): FaultSpec => {
+  make: ({ arguments: args = [], environment = {} }): FaultSpec => {
     const variables = Object.entries(environment).map((pair) => pair.join('='));
     return {
       kind: 'start-service',
       settings: {
-        ...(words.length > 0 && { arguments: JSON.stringify(words) }),
+        ...(args.length > 0 && { arguments: JSON.stringify(args) }),
         ...(variables.length > 0 && { environment: JSON.stringify(variables) }),
       },
       lastsMs: 0,
@@ -57,9 +57,9 @@ export const startServiceStep = fault({
 
 const hasChanges = (settings: Settings): boolean => Object.keys(settings).length > 0;
 
-function changesOf({ arguments: words = '[]', environment = '[]' }: Settings): StartChanges {
+function changesOf({ arguments: args = '[]', environment = '[]' }: Settings): StartChanges {
   const variables = (JSON.parse(environment) as string[]).map((one) => one.split(/=(.*)/s));
-  return { arguments: JSON.parse(words), environment: Object.fromEntries(variables) };
+  return { arguments: JSON.parse(args), environment: Object.fromEntries(variables) };
 }
 
 async function start(

@@ -44,8 +44,8 @@ export function checkMeasures(scenario: Scenario): void {
   for (const assertion of scenario.expect) {
     const measure = measures.find(({ name }) => name === assertion.measure);
     if (measure === undefined) continue;
-    const meant = scenario.workloads.filter(({ name }) => name === (assertion.workload ?? name));
-    const [subject] = subjectsOf(measure, meant);
+    const matching = scenario.workloads.filter(({ name }) => name === (assertion.workload ?? name));
+    const [subject] = subjectsOf(measure, matching);
     if (subject !== undefined) {
       assertScope(assertion, subject);
       continue;
@@ -53,8 +53,8 @@ export function checkMeasures(scenario: Scenario): void {
     const producers = recipes.filter(({ make }) => subjectsOf(measure, [make({})]).length > 0);
     // Such a measure comes from the polls of the nodes.
     if (producers.length === 0) continue;
-    const produced = measures.filter((one) => subjectsOf(one, meant).length > 0);
-    const found = meant.length === 0 ? 'none' : namesOf(meant);
+    const produced = measures.filter((one) => subjectsOf(one, matching).length > 0);
+    const found = matching.length === 0 ? 'none' : namesOf(matching);
     throw new UsageError(
       `${measure.name} cannot be measured: expected a workload that produces it (${producers.map(({ word }) => word).join(', ')}), found ${found}`,
       {

@@ -113,11 +113,11 @@ function ofUnion(
   const depth = (issues: readonly Issue[]) => Math.max(...issues.map((one) => one.path.length));
   const isInside = (one: Issue) =>
     one.path.length > 0 || one.code === 'unrecognized_keys' || one.code === 'custom';
-  const [meant] = issue.errors
+  const [closest] = issue.errors
     .filter((issues) => issues.some(isInside))
     .toSorted((one, other) => depth(other) - depth(one));
-  if (meant !== undefined) {
-    return relevantIssues(meant).flatMap((one) =>
+  if (closest !== undefined) {
+    return relevantIssues(closest).flatMap((one) =>
       problemsOf(one, [...path, ...(one.path as Path)], context),
     );
   }

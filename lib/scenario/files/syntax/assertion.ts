@@ -99,15 +99,15 @@ export type AssertionEntry = z.output<typeof assertionSchema>;
  * Parses an assertion. Returns an error message if it is invalid, such as a limit in the wrong
  * unit.
  */
-export function assertionOf(words: AssertionEntry): Assertion | string {
-  if (typeof words === 'string') {
-    return namedAssertions.get(words) ?? `there is no assertion named '${words}'`;
+export function assertionOf(entry: AssertionEntry): Assertion | string {
+  if (typeof entry === 'string') {
+    return namedAssertions.get(entry) ?? `there is no assertion named '${entry}'`;
   }
   const { measure, ofFault, ofWorkload, ofSystem, violatedInAtMost, confidence } = withCurrentNames(
-    words,
+    entry,
     ALIASES.assertion,
   );
-  const atMost = limitOf(words);
+  const atMost = limitOf(entry);
   if (typeof atMost === 'string') return atMost;
   if (violatedInAtMost === undefined && confidence !== undefined)
     return 'expected violatedInAtMost together with confidence';

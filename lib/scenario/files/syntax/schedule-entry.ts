@@ -8,11 +8,11 @@ import { targetEntryOf } from './target.ts';
 
 /** Builds a scheduled fault from its entry in a scenario file. */
 export function injectionOfEntry(
-  words: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick' | 'until'>,
+  entry: Pick<ScheduleEntry, 'at' | 'withinMs' | 'jitterMs' | 'tick' | 'until'>,
   fault: FaultSpec,
   target: Target,
 ): Injection {
-  const { at: when, withinMs, jitterMs, tick, until } = words;
+  const { at: when, withinMs, jitterMs, tick, until } = entry;
   const moment = { tick, until, ...(jitterMs === undefined ? {} : { jitterMs }) };
   if (typeof when === 'number') return at(when, fault, target, moment);
   const delayMs = delayOf(when);

@@ -58,11 +58,11 @@ const selectorsIn = (found: object): readonly string[] =>
   SELECTORS.filter((name) => name in found && found[name as keyof typeof found] !== undefined);
 
 /** Parses a target. */
-export function targetOf(words: TargetEntry): Target {
-  if (typeof words === 'string') return { selection: groupNamed(words), order: together };
-  const { of, service, order } = words;
+export function targetOf(entry: TargetEntry): Target {
+  if (typeof entry === 'string') return { selection: groupNamed(entry), order: together };
+  const { of, service, order } = entry;
   return {
-    selection: selectionOf(words),
+    selection: selectionOf(entry),
     order: orderOf(order),
     ...(service === undefined ? {} : { service }),
     ...(of === undefined ? {} : { system: of }),

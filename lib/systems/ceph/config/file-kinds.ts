@@ -138,8 +138,9 @@ export function unreadSections(settings: readonly ParsedSetting[]): readonly Cav
   return [...Map.groupBy(unread, ({ section }) => section)].flatMap(([section, [setting]]) => {
     if (setting === undefined) return [];
     const [kind = '', ...id] = section.split('.');
-    const meant = nearest(kind.toLowerCase(), KINDS);
-    const ending = meant === undefined ? '' : `; did you mean [${[meant, ...id].join('.')}]?`;
+    const suggested = nearest(kind.toLowerCase(), KINDS);
+    const ending =
+      suggested === undefined ? '' : `; did you mean [${[suggested, ...id].join('.')}]?`;
     return [{ setting, words: `no ceph daemon or client reads the section [${section}]${ending}` }];
   });
 }

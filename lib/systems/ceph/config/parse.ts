@@ -31,7 +31,7 @@ export function readCephConf(texts: ConfigTexts, file = 'ceph.conf'): ParsedConf
     if (written === '') return refuse('expected a line like name = value');
     if (section === undefined) return refuse('a setting below an invalid [section] line');
     const name = written.trim().replaceAll(/[\s-]+/g, '_');
-    const meant = normalizeValue(name, unquoted(value));
+    const normalized = normalizeValue(name, unquoted(value));
     const place = correctSections(section, name);
     // The setting has no effect in this section. It gets a different name, so that no other code
     // treats it as effective.
@@ -43,7 +43,7 @@ export function readCephConf(texts: ConfigTexts, file = 'ceph.conf'): ParsedConf
         section,
         written: `${written.trim()}${misplaced}`,
         name: `${name}${misplaced}`,
-        value: meant,
+        value: normalized,
       },
     ];
   });

@@ -14,7 +14,7 @@ export function withEffectiveMinSize({ settings, ...rest }: ParsedConfig): Parse
     settings.findLast(
       (one) => one.section === section && one.name === name && isValidValue(name, one.value),
     )?.value;
-  const meant = (section: string, own = '0') => {
+  const minSizeOf = (section: string, own = '0') => {
     const size = reported(section, SIZE) ?? reported('global', SIZE) ?? '3';
     return isValidValue(MIN_SIZE, own) ? `${effectiveMinSize(Number(size), Number(own))}` : own;
   };
@@ -22,9 +22,9 @@ export function withEffectiveMinSize({ settings, ...rest }: ParsedConfig): Parse
     ...rest,
     settings: settings.flatMap((one): readonly ParsedSetting[] => {
       const { section, name, value } = one;
-      if (name === MIN_SIZE) return [{ ...one, value: meant(section, value) }];
+      if (name === MIN_SIZE) return [{ ...one, value: minSizeOf(section, value) }];
       if (name !== SIZE || reported(section, MIN_SIZE) !== undefined) return [one];
-      return [one, { ...one, written: MIN_SIZE, name: MIN_SIZE, value: meant(section) }];
+      return [one, { ...one, written: MIN_SIZE, name: MIN_SIZE, value: minSizeOf(section) }];
     }),
   };
 }

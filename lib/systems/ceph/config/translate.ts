@@ -23,10 +23,10 @@ export function translateConf(given: string): TranslatedFile {
     const name = /^\s*\[([^\]]+)\]/.exec(line)?.[1]?.trim();
     return name === undefined ? [] : [{ name, index }];
   });
-  const strange = heads
+  const hostSpecific = heads
     .map((head, at) => ({ ...head, end: heads[at + 1]?.index ?? lines.length }))
     .filter(({ name }) => !USED_SECTIONS.test(name));
-  for (const { index, end } of strange) lines.fill('', index, end);
+  for (const { index, end } of hostSpecific) lines.fill('', index, end);
   const dropped = settings.filter(
     (one) => USED_SECTIONS.test(one.section) && !isKnownOption(one.name),
   );
@@ -34,7 +34,7 @@ export function translateConf(given: string): TranslatedFile {
   return {
     text: lines.join('\n'),
     changed: [
-      ...strange.map(({ name, index }) => ({
+      ...hostSpecific.map(({ name, index }) => ({
         line: index + 1,
         key: `[${name}]`,
         value: 'all of it',

@@ -41,8 +41,8 @@ export const serverLines = (
   );
 
 /** Appends words to a line, before its comment. */
-export const withWords = (line: string, words: string): string =>
-  line.replace(/(\s+#.*|\s*)$/, ` ${words}$1`);
+export const withWords = (line: string, text: string): string =>
+  line.replace(/(\s+#.*|\s*)$/, ` ${text}$1`);
 
 /** Adds an option to every server that has checks enabled. */
 export const addToChecked =

@@ -111,7 +111,7 @@ function defaultsOf(own: readonly ParsedSetting[], service: Service): readonly N
     .map((one) => ({
       line: one.line,
       key: one.name,
-      value: partsOf(one, own).map(wordsOf).join(' '),
+      value: partsOf(one, own).map(settingText).join(' '),
       becomes: [`    default-server${optionsOf(one, own, service)}`],
     }));
 }
@@ -124,7 +124,7 @@ interface Option {
 /** Whether an option refers to something that exists only in the user's deployment. */
 const isDeploymentOnly = ({ name }: Option): boolean => isHostSpecific(name) || isNotInRun(name);
 
-const wordsOf = ({ name, value }: Option): string => `${name} ${value}`.trim();
+const settingText = ({ name, value }: Option): string => `${name} ${value}`.trim();
 
 /** The options on a server or default-server line. */
 const partsOf = ({ line, name }: ParsedSetting, own: readonly ParsedSetting[]): readonly Option[] =>
@@ -142,7 +142,7 @@ function optionsOf(
   const port = asksElsewhere ? [`port ${checkPort}`] : [];
   const isKept = (one: Option): boolean =>
     !isDeploymentOnly(one) || (resolves && /^(resolve\S+|init-addr)$/.test(one.name));
-  return [...parts.filter(isKept).map(wordsOf), ...port].map((words) => ` ${words}`).join('');
+  return [...parts.filter(isKept).map(settingText), ...port].map((words) => ` ${words}`).join('');
 }
 
 /**

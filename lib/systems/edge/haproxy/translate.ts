@@ -33,15 +33,15 @@ function translateActive(
   before: string | undefined,
 ): TranslatedFile {
   const given = readHaproxy(new Map([[FILE, text]]));
-  const meant = readHaproxy(own);
-  const known = new Set(meant.settings.flatMap(addressesIn));
+  const builtIn = readHaproxy(own);
+  const known = new Set(builtIn.settings.flatMap(addressesIn));
   const places = given.settings.flatMap(addressesIn);
   const isOurs = places.includes(STATUS_PAGE) && places.every((place) => known.has(place));
   if (isOurs) return { text, changed: [], missing: [] };
 
   const other = before === undefined ? undefined : readHaproxy(new Map([[FILE, before]]));
-  const ours = listenersIn(meant);
-  const nameServer = meant.settings.find(isNameServer);
+  const ours = listenersIn(builtIn);
+  const nameServer = builtIn.settings.find(isNameServer);
   const pairs = counterparts(ours, listenersIn(given), other && listenersIn(other));
   const kept = new Set(
     [...pairs.values()].flatMap(({ section, backends }) => [section, ...backends]),
@@ -62,9 +62,9 @@ function translateActive(
   );
   const ownText = own.get(FILE) ?? '';
   const lines = text.split('\n');
-  const services = [...pairs].map(([to, from]) => ({ from, to: serviceOf(to, meant, ownText) }));
+  const services = [...pairs].map(([to, from]) => ({ from, to: serviceOf(to, builtIn, ownText) }));
   const news = [
-    ...logsOf(given, meant),
+    ...logsOf(given, builtIn),
     ...(nameServer === undefined ? [] : nameServersOf(given, nameServer)),
     ...filesOf(given),
     ...limitsOf(given),
@@ -74,7 +74,7 @@ function translateActive(
   for (const { line, becomes } of news) lines[line - 1] = becomes.join('\n');
   // Whether HAProxy logs at all is host-specific too.
   const global = given.begins.get('global');
-  const [log] = logsIn(meant);
+  const [log] = logsIn(builtIn);
   if (global !== undefined && log !== undefined && logsIn(given).length === 0) {
     lines[global - 1] += `\n    ${log.name} ${log.value}`;
   }
@@ -85,7 +85,7 @@ function translateActive(
   }
   const added = ours.filter((one) => !pairs.has(one));
   return {
-    text: [...lines, ...added.flatMap((one) => textOf(one, meant, ownText))].join('\n'),
+    text: [...lines, ...added.flatMap((one) => textOf(one, builtIn, ownText))].join('\n'),
     changed: [...news.flatMap(changeOf), ...dropped.map(droppedOf)].toSorted(
       (one, other) => one.line - other.line,
     ),
@@ -141,8 +141,8 @@ const logsIn = ({ settings }: HaproxyReading): readonly ParsedSetting[] =>
   settings.filter(({ section, name }) => section === 'global' && name.startsWith('log '));
 
 /** Replaces the log destination, which is host-specific. */
-function logsOf(given: HaproxyReading, meant: HaproxyReading): readonly NewLine[] {
-  const [ours] = logsIn(meant);
+function logsOf(given: HaproxyReading, builtIn: HaproxyReading): readonly NewLine[] {
+  const [ours] = logsIn(builtIn);
   return logsIn(given).map(({ line, name, value }, index) => ({
     line,
     key: 'log',

@@ -24,8 +24,8 @@ export function misspeltAsOne(settings: Settings): Settings {
   });
 }
 
-const isKnownIn = (blocks: readonly string[], words: string): boolean =>
-  isKnownToKeepalived({ section: blocks.join(' / '), name: words.split(' ')[0] ?? '' });
+const isKnownIn = (blocks: readonly string[], text: string): boolean =>
+  isKnownToKeepalived({ section: blocks.join(' / '), name: text.split(' ')[0] ?? '' });
 
 /** Warnings about the consequences of a misspelled block. */
 export const blockCaveats = (settings: Settings): readonly Caveat[] => {
@@ -59,7 +59,7 @@ export const blockCaveats = (settings: Settings): readonly Caveat[] => {
  */
 export function withoutMisspelt(text: string): string {
   const open: string[] = [];
-  let isAstray = false;
+  let isMisplaced = false;
   /** The keyword before a brace. The brace may be on the next line. */
   let name = '';
   const taken = text.split('\n').map((line) => {
@@ -69,20 +69,20 @@ export function withoutMisspelt(text: string): string {
       const isFirst = index === 0 || /^[{}]$/.test(words[index - 1] ?? '');
       if (word === '{') {
         const isKnown = isKnownIn(open, name);
-        isAstray ||= !isKnown;
+        isMisplaced ||= !isKnown;
         if (isKnown) open.push(name);
         if (isKnown) kept.push(word);
         else kept.splice(kept.findLastIndex((one) => /^[{}]$/.test(one)) + 1);
       } else if (word === '}') {
-        if (open.pop() !== undefined || !isAstray) kept.push(word);
+        if (open.pop() !== undefined || !isMisplaced) kept.push(word);
       } else {
         if (isFirst) name = word;
-        if (!isAstray || isKnownIn(open, name)) kept.push(word);
+        if (!isMisplaced || isKnownIn(open, name)) kept.push(word);
       }
     }
     return kept.length === words.length ? line : kept.map(quoted).join(' ');
   });
-  return isAstray ? taken.join('\n') : text;
+  return isMisplaced ? taken.join('\n') : text;
 }
 
 const quoted = (word: string): string => (/\s/.test(word) ? `"${word}"` : word);

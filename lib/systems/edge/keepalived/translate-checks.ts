@@ -18,9 +18,9 @@ const MANAGERS = /^(?:\/usr)?(?:\/s?bin\/)?(?:systemctl|service|rc-service)$/;
 export function sharedChecksIn(
   settings: readonly ParsedSetting[],
   others: readonly ParsedSetting[],
-  meant: readonly ParsedSetting[],
+  builtIn: readonly ParsedSetting[],
 ): readonly ChangedLine[] {
-  const own = checksIn(residentAsScript(meant))[0];
+  const own = checksIn(residentAsScript(builtIn))[0];
   if (own === undefined) return [];
   const shared = checksIn(others).map(({ value }) => value);
   return checksIn(settings)

@@ -31,8 +31,8 @@ const addressesOf = (instances: readonly Instance[]): readonly string[] =>
  * The notify line of an instance. It writes the state to the page of each scenario instance that it
  * replaces. The page of a spare instance is never read.
  */
-export function notifyOf(meant: readonly Instance[]): string {
-  const pages = meant.length === 0 ? ['spare'] : meant.flatMap(pagesOf);
+export function notifyOf(builtIn: readonly Instance[]): string {
+  const pages = builtIn.length === 0 ? ['spare'] : builtIn.flatMap(pagesOf);
   return `notify "${['/usr/local/bin/edge-state', ...pages].join(' ')}"`;
 }
 
@@ -45,7 +45,7 @@ const pagesOf = (instance: Instance): readonly string[] =>
 /** The replacements for an instance's per-machine and host-specific lines. */
 export function changesIn(
   instance: Instance,
-  meant: readonly Instance[],
+  builtIn: readonly Instance[],
   priority: string,
 ): readonly ChangedLine[] {
   const first = new Set<string>();
@@ -53,7 +53,7 @@ export function changesIn(
     const block = blockOf(setting);
     const lists: Readonly<Record<string, string>> = {
       unicast_peer: '$PEERS',
-      virtual_ipaddress: addressesOf(meant).join('\n        '),
+      virtual_ipaddress: addressesOf(builtIn).join('\n        '),
       // keepalived always tracks the instance's own interface.
       track_interface: '',
       virtual_ipaddress_excluded: '',
@@ -73,7 +73,7 @@ export function changesIn(
       mcast_src_ip: '',
       priority,
       state: 'state BACKUP',
-      notify: notifyOf(meant),
+      notify: notifyOf(builtIn),
       notify_master: '',
       notify_backup: '',
       notify_fault: '',

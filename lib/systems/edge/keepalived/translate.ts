@@ -27,8 +27,8 @@ export const translateKeepalived = (text: string, own: ConfigTexts, other = ''):
 function translatePlain(text: string, own: ConfigTexts, other: string): TranslatedFile {
   const { settings, notUnderstood } = readKeepalived(new Map([[FILE, text]]));
   const instances = instancesIn(settings);
-  const meant = readKeepalived(own).settings;
-  const theirs = instancesIn(meant);
+  const builtIn = readKeepalived(own).settings;
+  const theirs = instancesIn(builtIn);
   const others = readKeepalived(new Map([[FILE, other]])).settings;
   // If only one of two configurations has a weight, the weight should be the only difference.
   const isClose = isWeighted(settings) || isWeighted(others);
@@ -42,13 +42,13 @@ function translatePlain(text: string, own: ConfigTexts, other: string): Translat
   const changed = instances.flatMap((instance, index) =>
     changesIn(instance, heldBy(index), priority),
   );
-  const programs = programsBeside(meant);
+  const programs = programsBeside(builtIn);
   const users = [
     ...usersIn(settings),
     ...groupsIn(settings),
     ...namesIn(settings),
     ...externalChecksIn(settings, programs),
-    ...sharedChecksIn(settings, others, meant),
+    ...sharedChecksIn(settings, others, builtIn),
     ...routerIdsIn(instances, theirs),
   ];
   const lines = withoutMails(text).split('\n');
@@ -195,14 +195,14 @@ const SPARE = 200;
  */
 function routerIdsIn(
   instances: readonly (readonly ParsedSetting[])[],
-  meant: readonly (readonly ParsedSetting[])[],
+  builtIn: readonly (readonly ParsedSetting[])[],
 ): readonly ChangedLine[] {
   const idOf = (all: readonly ParsedSetting[] = []) => all.findLast(({ name }) => name === NAME);
   const ids = instances.flatMap((one) => idOf(one) ?? []);
   if (new Set(ids.map(({ value }) => value)).size < ids.length) return [];
   return instances.flatMap((one, index) => {
     const own = idOf(one);
-    const value = idOf(meant[index])?.value ?? `${SPARE + index}`;
+    const value = idOf(builtIn[index])?.value ?? `${SPARE + index}`;
     if (own === undefined || own.value === value) return [];
     const line = { line: own.line, key: NAME, value: `${NAME} ${own.value}` };
     return [{ ...line, becomes: `${NAME} ${value}` }];

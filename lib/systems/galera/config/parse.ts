@@ -76,8 +76,8 @@ function parseOption(
 ): Omit<ParsedSetting, 'file' | 'line' | 'section'> {
   const text = withoutComment(line);
   const [, written = '', value] = /^([^=]*?)\s*(?:=(.*))?$/s.exec(text) ?? [];
-  const meant = resolveOption(section, written, value === undefined ? undefined : unquoted(value));
-  return { written, ...meant, ...(CUMULATIVE.test(meant.name) ? { adds: true } : {}) };
+  const option = resolveOption(section, written, value === undefined ? undefined : unquoted(value));
+  return { written, ...option, ...(CUMULATIVE.test(option.name) ? { adds: true } : {}) };
 }
 
 /** Removes a comment, which starts at a # outside quotes. Inside quotes a backslash escapes. */
@@ -127,8 +127,8 @@ function resolveOption(
   if (verb === 'enable') return { name, value: value === '0' ? '0' : '1' };
   // The highest value that a client may set.
   if (verb === 'maximum') return { name: `maximum_${name}`, value: canonical(value ?? '1') };
-  const inWords = isNumber(name) ? inBytes : canonical;
-  return { name, value: normalizeKeywords(name, inWords(value ?? '1')) };
+  const normalize = isNumber(name) ? inBytes : canonical;
+  return { name, value: normalizeKeywords(name, normalize(value ?? '1')) };
 }
 
 const SIZES = 'KMGTPE';

@@ -36,7 +36,7 @@ export const inlineCommentWarnings = (settings: readonly ParsedSetting[]): reado
  */
 export const misspeltSections = (settings: readonly ParsedSetting[]): readonly Caveat[] =>
   [...Map.groupBy(settings, ({ section }) => section)].flatMap(([section, [setting]]) => {
-    const meant = SECTIONS.includes(section) ? undefined : nearest(section, SECTIONS);
-    if (setting === undefined || meant === undefined) return [];
-    return [{ setting, words: `keystone ignores [${section}]; did you mean [${meant}]?` }];
+    const suggested = SECTIONS.includes(section) ? undefined : nearest(section, SECTIONS);
+    if (setting === undefined || suggested === undefined) return [];
+    return [{ setting, words: `keystone ignores [${section}]; did you mean [${suggested}]?` }];
   });

@@ -13,7 +13,7 @@ export function translateOptions(
   hostSpecific: FileKind['owned'],
 ): TranslatedFile {
   const { settings } = readMemcachedFiles(new Map([['memcached.conf', text]]));
-  const meant = new Map(
+  const builtIn = new Map(
     readMemcachedFiles(own).settings.map(
       (setting) => [hostSpecific(setting)?.key, setting] as const,
     ),
@@ -21,7 +21,7 @@ export function translateOptions(
   const changed: ChangedLine[] = [];
   const translated = (setting: ParsedSetting): readonly string[] => {
     const owned = hostSpecific(setting);
-    const ours = owned && meant.get(owned.key);
+    const ours = owned && builtIn.get(owned.key);
     if (owned === undefined || ours?.value === owned.value) return [optionWords(setting)];
     changed.push({ ...owned, line: setting.line, ...(ours && { becomes: ours.value }) });
     return ours === undefined ? [] : [optionWords(ours)];

@@ -83,7 +83,7 @@ export const strayValueWarnings = (
     const [, option] = STRAY.exec(line) ?? [];
     if (option === undefined || option !== setting.name) return [];
     const other = option.toLowerCase();
-    const meant = other !== option && TAKES_VALUE.test(other) ? `; did you mean ${other}?` : '';
-    const words = `memcached ignores the word after ${option}, which takes no value${meant}`;
+    const hint = other !== option && TAKES_VALUE.test(other) ? `; did you mean ${other}?` : '';
+    const words = `memcached ignores the word after ${option}, which takes no value${hint}`;
     return [{ setting, words }];
   });

@@ -37,7 +37,7 @@ export async function firstOrder(name: string, kind: ResourceKind, user: User): 
     throw new Error(state);
   } catch (cause) {
     if (cause instanceof HarnessError) throw cause;
-    const words = `${kind.api.name} failed to create ${name} before any fault was injected: ${messageOf(cause)}`;
-    throw new HarnessError('NOT_SERVED', words, { hint, cause });
+    const text = `${kind.api.name} failed to create ${name} before any fault was injected: ${messageOf(cause)}`;
+    throw new HarnessError('NOT_SERVED', text, { hint, cause });
   }
 }

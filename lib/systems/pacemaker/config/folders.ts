@@ -19,18 +19,18 @@ export function configFolders(folder: string): readonly string[] {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
     refuse(folder, ['it is not a folder']);
   const all = readdirSync(folder, { recursive: true, encoding: 'utf8' }).toSorted();
-  const meant = all.filter(
+  const relevant = all.filter(
     (path) => MAY_BE_MEANT.test(basename(path)) && statSync(join(folder, path)).isFile(),
   );
-  assertFolderSize(folder, meant);
+  assertFolderSize(folder, relevant);
   const read = [
-    ...meant.filter((path) => isRead(basename(path))),
+    ...relevant.filter((path) => isRead(basename(path))),
     ...all.filter((path) => path === 'ocf'),
   ];
   const folders = [...new Set(read.map((path) => join(folder, dirname(path))))];
   const texts = clusterTexts(folders);
   const problems = [
-    ...meant.flatMap((path) => whyUnread(path, readFolderFile(join(folder, path)), texts)),
+    ...relevant.flatMap((path) => whyUnread(path, readFolderFile(join(folder, path)), texts)),
     ...badLines(texts),
     ...refused(texts),
   ];

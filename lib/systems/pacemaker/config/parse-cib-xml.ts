@@ -88,7 +88,7 @@ function settingsIn(element: Element, around: string): readonly CibSetting[] {
     return [...own.map(({ name, value }) => ({ section, line, name, value })), ...below(section)];
   }
   const section = `${around} ${tag.replace(/^rsc_/, '')} ${of('id')}`.trim();
-  return [{ section, line, name: 'says', value: inWords(element) }];
+  return [{ section, line, name: 'says', value: formatted(element) }];
 }
 
 const childrenOf = ({ childNodes }: Element): readonly Element[] =>
@@ -98,10 +98,10 @@ const childrenOf = ({ childNodes }: Element): readonly Element[] =>
 const attributesOf = ({ attributes, tagName }: Element) =>
   [...attributes].filter(({ name }) => name !== 'id' || tagName.endsWith('_ref'));
 
-const inWords = (element: Element): string =>
+const formatted = (element: Element): string =>
   [
     ...attributesOf(element)
       .map(({ name, value }) => `${name}=${value}`)
       .toSorted(),
-    ...childrenOf(element).map((child) => `${child.tagName} (${inWords(child)})`),
+    ...childrenOf(element).map((child) => `${child.tagName} (${formatted(child)})`),
   ].join(' ');

@@ -17,8 +17,8 @@ export function translateNodes(
   const known = new Map(
     operatorNodes.map((node, index) => [node, here[index % here.length] ?? node]),
   );
-  const translated = (words: string) =>
-    words.replaceAll(NODE, (node: string) => known.get(node) ?? node);
+  const translated = (text: string) =>
+    text.replaceAll(NODE, (node: string) => known.get(node) ?? node);
   const found = isTerms(text) ? readTerms('', text, () => undefined) : linesOf(text);
   const changed = found
     .filter((one) => owned(one) === undefined && translated(one.value) !== one.value)

@@ -86,6 +86,6 @@ export function shortTableWait(settings: readonly ParsedSetting[]): readonly Cav
 function blockedMessage({ written, value }: ParsedSetting): string {
   // A fraction cannot have a missing unit.
   const bytes = /^[\d.]+$/.test(value) ? 0 : (bytesOf(value) ?? 0);
-  const meant = bytes > 0 && bytes < 1_000_000 ? `; did you mean ${bytes}MB?` : '';
-  return `rabbitmq itself needs more memory than ${written} allows (${bytes} bytes), so all publishers are blocked permanently${meant}`;
+  const hint = bytes > 0 && bytes < 1_000_000 ? `; did you mean ${bytes}MB?` : '';
+  return `rabbitmq itself needs more memory than ${written} allows (${bytes} bytes), so all publishers are blocked permanently${hint}`;
 }

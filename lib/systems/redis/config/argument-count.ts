@@ -19,7 +19,7 @@ export function argumentCountError({ name, written, words }: Line): string | und
   if (count === undefined) return undefined;
   const isRemarked = words.slice(1).some((word) => word.startsWith('#') && !HASH.test(word));
   if (fits(words.length, count) && !(isRemarked && /[*+]$/.test(count))) return undefined;
-  const reported = `${written} takes ${inWords(count)}, found ${words.length}`;
+  const reported = `${written} takes ${formatted(count)}, found ${words.length}`;
   return isRemarked ? `a # after a value does not start a comment: ${reported}` : reported;
 }
 
@@ -34,7 +34,7 @@ function fits(found: number, count: string): boolean {
   return found >= Number(least) && (sign === '+' || found <= Number(most));
 }
 
-function inWords(count: string): string {
+function formatted(count: string): string {
   if (count === '2*') return 'pairs of arguments';
   if (count.endsWith('*')) return `arguments in groups of ${count.slice(0, -1)}`;
   if (count.endsWith('+')) return 'every word as a value';

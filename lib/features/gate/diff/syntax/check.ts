@@ -156,8 +156,8 @@ async function errorsOf(
   const errors = [...new Set(checker.errors(result.output, files))];
   const last = result.output.trim().split('\n').at(-1) ?? '';
   if (errors.length > 0 || (checker.failsOnNotices && last !== '')) return errors;
-  const [words] = withoutSecretsOf([...files.texts.values()], [last]);
-  throw new NotRun(`it ended with exit code ${result.exitCode} but reported no error: ${words}`);
+  const [message] = withoutSecretsOf([...files.texts.values()], [last]);
+  throw new NotRun(`it ended with exit code ${result.exitCode} but reported no error: ${message}`);
 }
 
 /** Removes line numbers, so that an error is still recognised if its line has moved. */

@@ -37,7 +37,7 @@ export function mutationsConsole(table: MutationTable, { colour }: ConsoleOption
       ({ mutation, outcome, result }) =>
         `  ${outcomeLabel(outcome)}: ${mutation.name}: ${result?.because}`,
     ),
-    ...formatTallies(table).map((words) => `  ${words}`),
+    ...formatTallies(table).map((text) => `  ${text}`),
   ].join('\n');
 }
 
@@ -50,6 +50,6 @@ const cells = (row: MutationRow, colour: ConsoleOptions['colour']): string[] => 
 ];
 
 function paint(outcome: Outcome, colour: ConsoleOptions['colour']): string {
-  const words = `${outcomeSymbols[outcome]} ${outcomeLabel(outcome)}`;
-  return colour === 'yes' ? styleText(colours[outcome], words, { validateStream: false }) : words;
+  const text = `${outcomeSymbols[outcome]} ${outcomeLabel(outcome)}`;
+  return colour === 'yes' ? styleText(colours[outcome], text, { validateStream: false }) : text;
 }

@@ -18,11 +18,11 @@ export const outcomeLabel = (outcome: Outcome): string =>
 /** The measures that should catch a mutation, and the measures that did. */
 export function formatMeasures({ mutation, result, outcome }: MutationRow): string {
   if (mutation.effect === 'harmless') return outcome === 'mistaken' ? found(result?.against) : '';
-  const meant = mutation.caughtBy.join(' or ');
+  const expected = mutation.caughtBy.join(' or ');
   const others = result?.against.filter((one) => !mutation.caughtBy.includes(one)) ?? [];
   const own = result?.against.filter((one) => mutation.caughtBy.includes(one)) ?? [];
   if (own.length === 0)
-    return `${meant} (not found${others.length > 0 ? `; found ${others.join(', ')} instead` : ''})`;
+    return `${expected} (not found${others.length > 0 ? `; found ${others.join(', ')} instead` : ''})`;
   return others.length === 0 ? own.join(', ') : `${own.join(', ')} (and ${others.join(', ')})`;
 }
 

@@ -16,7 +16,7 @@ export function mutationsMarkdown(table: MutationTable): string {
   const of = (effect: MutationRow['mutation']['effect']) =>
     table.rows.filter(({ mutation }) => mutation.effect === effect);
   return [
-    ...formatTallies(table).map((words) => `- ${words}`),
+    ...formatTallies(table).map((text) => `- ${text}`),
     '',
     '## Harmful',
     '',

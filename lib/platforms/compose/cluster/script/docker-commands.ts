@@ -26,7 +26,7 @@ type Answer =
 
 /** Executes the arguments of a `docker` command. Rejects if it is none that a script may use. */
 export type DockerCommands = (
-  words: readonly string[],
+  args: readonly string[],
   input: Buffer | undefined,
 ) => Promise<Answer>;
 
@@ -42,10 +42,10 @@ const DONE_BEFORE = ['down', 'rm', 'pull', 'build', 'up'];
 /** The `docker` and `docker compose` of a user's script. They know only the containers of one run. */
 export function dockerCommands(context: Context): DockerCommands {
   let hasActed = false;
-  return async (words, input) => {
-    const isCompose = words[0] === 'compose';
+  return async (args, input) => {
+    const isCompose = args[0] === 'compose';
     const [verb = 'version', ...rest] = split(
-      words.slice(isCompose || words[0] === 'container' ? 1 : 0),
+      args.slice(isCompose || args[0] === 'container' ? 1 : 0),
     ).words;
     const {
       values,
@@ -177,8 +177,8 @@ async function execute(
   }
 }
 
-async function realDocker(words: readonly string[]): Promise<Answer> {
-  const { exitCode = 1, stdout, stderr } = await runProgram('docker', words, { reject: false });
+async function realDocker(args: readonly string[]): Promise<Answer> {
+  const { exitCode = 1, stdout, stderr } = await runProgram('docker', args, { reject: false });
   const lines = (text: unknown) => (text ? `${text}\n` : '');
   return { exitCode, output: lines(stdout), errors: lines(stderr) };
 }

@@ -126,8 +126,8 @@ function archiveOf({ path: own, paths }: PlannedScript): Promise<Buffer> {
 
 /** Requests and answers are lines of base64 fields. A request is repeated with its input, if that is asked for. */
 async function answer(request: string, commands: DockerCommands): Promise<string> {
-  const [words = '', input] = request.split(':').map((field) => Buffer.from(field, 'base64'));
-  const result = await commands(words.toString().split('\0').slice(0, -1), input);
+  const [args = '', input] = request.split(':').map((field) => Buffer.from(field, 'base64'));
+  const result = await commands(args.toString().split('\0').slice(0, -1), input);
   const encoded = (text: string | Buffer = '') => Buffer.from(text).toString('base64');
   return 'needsInput' in result
     ? `input:${encoded(result.needsInput)}`

@@ -32,10 +32,10 @@ export function unitlessTimes(
     const { digits, unit } = writtenIn(setting, texts);
     if (digits === undefined || unit !== '' || Number(digits) === 0) return [];
     const was = earlier.find((one) => one.section === section && one.name === name);
-    const meant = before && was && unitMeant(digits, writtenIn(was, before));
+    const likelyUnit = before && was && unitMeant(digits, writtenIn(was, before));
     const isLittle = Number(digits) < (IDLE.test(name) ? MIN_PLAUSIBLE_IDLE_MS : MIN_PLAUSIBLE_MS);
-    if (meant === undefined && !isLittle) return [];
-    const words = `haproxy interprets ${name} ${digits} as ${digits} ms; did you mean ${digits}${meant ?? 's'}?`;
+    if (likelyUnit === undefined && !isLittle) return [];
+    const words = `haproxy interprets ${name} ${digits} as ${digits} ms; did you mean ${digits}${likelyUnit ?? 's'}?`;
     return [{ setting, words }];
   });
   // A line in `defaults` applies to many proxies; report it once.

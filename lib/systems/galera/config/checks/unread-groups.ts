@@ -25,12 +25,12 @@ export function unreadGroups(texts: ConfigTexts): readonly Caveat[] {
     if (setting === undefined) return [];
     const { section, written } = setting;
     const others = more.length === 0 ? '' : ` (and ${more.length} more there)`;
-    const meant =
+    const expected =
       nearest(section.toLowerCase(), ['mysqld', 'mariadb', 'galera', 'server']) ?? 'mysqld';
     return [
       {
         setting,
-        words: `the server does not read ${written} in [${section}]${others}: expected in [${meant}]`,
+        words: `the server does not read ${written} in [${section}]${others}: expected in [${expected}]`,
       },
     ];
   });
