@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
 import { COMPOSE } from './deployment/topology.ts';
+import { serverKinds } from './protocols/index.ts';
 import { products } from './systems/index.ts';
 import { LEDGER } from './systems/ledger/topology.ts';
 
@@ -79,19 +80,19 @@ const subLayers: Readonly<Record<string, readonly string[]>> = {
   'features/gate': ['diff', 'plan', 'verdict', 'run', 'report', 'prepare', 'mutations', 'testing'],
 };
 
-/** Packages that only one folder may import. */
-const owners: Readonly<Record<string, string>> = {
-  dockerode: 'platforms',
-  testcontainers: 'platforms',
-  execa: 'platforms',
-  commander: 'cli',
-  ora: 'cli',
-  'restore-cursor': 'cli',
-  amqplib: 'systems',
-  ioredis: 'systems',
-  mongodb: 'systems',
-  mysql2: 'systems',
-  uplot: 'report',
+/** Packages that only these folders may import. */
+const owners: Readonly<Record<string, readonly string[]>> = {
+  dockerode: ['platforms'],
+  testcontainers: ['platforms'],
+  execa: ['platforms'],
+  commander: ['cli'],
+  ora: ['cli'],
+  'restore-cursor': ['cli'],
+  amqplib: ['protocols', 'systems'],
+  ioredis: ['protocols', 'systems'],
+  mongodb: ['systems'],
+  mysql2: ['protocols', 'systems'],
+  uplot: ['report'],
 };
 
 /** These folders may import the types of a package that they do not own. */
@@ -230,7 +231,9 @@ test('a feature imports no other feature, except that the shards divide their wo
 test('a package is imported only by its owner', () => {
   const wrong = imports.filter(({ folder, from, isType }) => {
     const owner = owners[from.split('/')[0] ?? ''];
-    return owner !== undefined && owner !== folder && !(isType && typesOnly.includes(folder));
+    return (
+      owner !== undefined && !owner.includes(folder) && !(isType && typesOnly.includes(folder))
+    );
   });
   expect(named(wrong)).toEqual([]);
 });
@@ -276,6 +279,27 @@ test('outside lib/systems, only the default system of a workload names a product
     return literal.test(read(file)) || own.test(read(file));
   });
   expect(wrong).toEqual([]);
+});
+
+test('deployments, platforms and features know protocols only through their list', () => {
+  const names = serverKinds.map(({ spoken }) => spoken).join('|');
+  const literal = new RegExp(
+    `^(?! *(?://|\\*|/\\*)).*(?:'(?:${names})'|\\b(?:${names}): ).*`,
+    'gm',
+  );
+  const own = sources.filter((file) => /^(?:deployment|platforms|features)\//.test(file));
+  const fromFolder = imports.filter(
+    ({ file, target = '' }) => own.includes(file) && /^protocols\/.+\//.test(target),
+  );
+  const naming = own
+    .filter((file) => namesProducts[file] === undefined)
+    // Beside `https`, `http` is the scheme of a URL.
+    .filter((file) =>
+      read(file)
+        .match(literal)
+        ?.some((line) => !line.includes("'https'")),
+    );
+  expect([...named(fromFolder), ...naming]).toEqual([]);
 });
 
 test('suites import only the public entry point of lib', () => {

@@ -1,12 +1,12 @@
 import { monotonicClock } from '../core/async/clock.ts';
 import type { Host } from '../core/cluster/machine.ts';
 import type { FormOptions } from '../core/model/system.ts';
-import type { Endpoint } from './endpoint.ts';
-import { connectTo } from './endpoint.ts';
+import { connectTo, type Endpoint } from './endpoint.ts';
 import type { Line } from './line.ts';
 import type { Members } from './members.ts';
 import type { TlsOptions } from './options.ts';
 import type { Server } from './servers.ts';
+
 /** How `init` finds the members and the settings of a system that is running. */
 export interface Discovery {
   /** A first message that needs no login, and changes nothing. Empty if the server speaks first. */
@@ -72,7 +72,7 @@ export interface LoadSearch extends Pick<FormOptions, 'clock' | 'signal'> {
 /** Makes a request so large that `init` can follow its packets through a proxy. */
 export const PADDING = 'x'.repeat(2_000);
 
-/** Each user without a password, and with each of these. Undefined stands for the protocol's default user. */
+/** Each user without a password, and with each of these. Undefined is the protocol's default user. */
 export const loginsOf = (
   users: readonly (string | undefined)[],
   passwords: readonly string[],

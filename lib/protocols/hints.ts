@@ -1,6 +1,6 @@
-import type { Line } from './line.ts';
-import { missingPassword, portLines } from './line.ts';
+import { type Line, missingPassword, portLines } from './line.ts';
 import type { Reference } from './options.ts';
+
 /** How `init` guesses a system from the files of a project. */
 export interface Hints {
   /** Match the commands of the product's clients and of its servers, which often share an image. */

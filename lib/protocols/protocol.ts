@@ -5,6 +5,7 @@ import type { Line } from './line.ts';
 import type { Members, ProtocolSystem } from './members.ts';
 import type { Ports, Reference, SystemOptions } from './options.ts';
 import type { Server } from './servers.ts';
+
 /** A way to test a user's cluster: a built-in protocol, or the user's own client. */
 export interface Protocol<Options extends SystemOptions = SystemOptions> {
   readonly name: Options['protocol'];

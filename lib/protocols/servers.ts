@@ -1,5 +1,6 @@
 import type { Host } from '../core/cluster/machine.ts';
 import type { Endpoint } from './endpoint.ts';
+
 /** A server in a project, as its peers and clients know it. */
 export interface Server {
   readonly machine: string;

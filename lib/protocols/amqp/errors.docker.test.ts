@@ -1,8 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { silent } from '../../core/async/progress.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
-import { serviceOf } from '../../core/cluster/machine.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Client } from '../../core/model/system.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUpFor } from '../../run/preflight/set-up-docker.ts';

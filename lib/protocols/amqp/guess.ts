@@ -1,11 +1,13 @@
 import { z } from 'zod';
-import type { Guess, ServiceFiles, SystemFiles } from '../hints.ts';
 import {
   credentialLines,
+  type Guess,
   mentions,
   NO_PASSWORD,
   optionIn,
   portInFiles,
+  type ServiceFiles,
+  type SystemFiles,
   variableOf,
 } from '../hints.ts';
 import type { Line } from '../line.ts';

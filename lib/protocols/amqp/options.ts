@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { loginOptions, port, reference, wireOptions } from '../options.ts';
+
 export const amqpOptions = z.strictObject({
   protocol: z.literal('amqp'),
   ...wireOptions,

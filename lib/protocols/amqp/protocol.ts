@@ -1,17 +1,15 @@
 import { z } from 'zod';
-import type { Access } from '../discovery.ts';
-import { loginsOf } from '../discovery.ts';
-import { requestJson } from '../http/request.ts';
-import type { Line } from '../line.ts';
-import { portLines } from '../line.ts';
+import { type Access, loginsOf } from '../discovery.ts';
+import { basicAuth, requestJson } from '../http/request.ts';
+import { type Line, portLines } from '../line.ts';
 import { CONNECT_WITHIN_MS } from '../members.ts';
 import type { WireProtocol } from '../protocol.ts';
 import { firstOf } from '../servers.ts';
 import { AMQP_PORT, AMQP_TLS_PORT, MANAGEMENT_PORT } from './constants.ts';
 import { guessAmqp } from './guess.ts';
-import type { AmqpOptions } from './options.ts';
-import { amqpOptions } from './options.ts';
+import { type AmqpOptions, amqpOptions } from './options.ts';
 import { amqpSystem } from './system.ts';
+
 export const amqp = {
   name: 'amqp',
   options: amqpOptions,
@@ -66,9 +64,7 @@ async function queueChoices(
   ports: readonly Access[],
 ): Promise<readonly (readonly Line[])[]> {
   const { user = 'guest', password = 'guest', vhost = '/' } = firstOf(all).login;
-  const headers = {
-    authorization: `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`,
-  };
+  const headers = basicAuth({ user, password });
   const get = <T>(api: Access, kind: string, schema: z.ZodType<T>) =>
     requestJson(
       { ...api.endpoint, path: `/api/${kind}/${encodeURIComponent(vhost)}`, headers },

@@ -3,12 +3,10 @@ import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { DataModel, Observation, Redundancy } from '../../core/model/system.ts';
 import { type Endpoint, EndpointAgent } from '../endpoint.ts';
 import { openFailoverClient } from '../failover-client.ts';
-import { requestHttp } from '../http/request.ts';
-import type { Members, ProtocolSystem } from '../members.ts';
-import { CONNECT_WITHIN_MS, LoginRefused } from '../members.ts';
+import { basicAuth, requestHttp } from '../http/request.ts';
+import { CONNECT_WITHIN_MS, LoginRefused, type Members, type ProtocolSystem } from '../members.ts';
 import { allUp, pollOver } from '../polling.ts';
-import type { Server } from '../servers.ts';
-import { firstOf, rotated, serverAt, serverOn } from '../servers.ts';
+import { firstOf, rotated, type Server, serverAt, serverOn } from '../servers.ts';
 import { type Amqp, type AmqpLogin, connectAmqp } from './connection.ts';
 import { MANAGEMENT_PORT } from './constants.ts';
 import { type ManagementApi, REQUEST_TIMEOUT_MS } from './node-status.ts';
@@ -145,9 +143,7 @@ function managementAt(
   nodes: readonly Server[],
 ): ManagementApi {
   const agent = new EndpointAgent(endpoint, IDLE_MS);
-  const headers = {
-    authorization: `Basic ${Buffer.from(`${account.user}:${account.password}`).toString('base64')}`,
-  };
+  const headers = basicAuth(account);
   return {
     get: async (path) => {
       const { status, body } = await requestHttp(

@@ -1,25 +1,15 @@
 import { z } from 'zod';
-import { codeOf, messageOf } from '../../core/errors/errors.ts';
-import type { Outcome } from '../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../failover-client.ts';
+import type { Host } from '../../core/cluster/machine.ts';
 import { portInFiles } from '../hints.ts';
-import type { Members, ProtocolSystem } from '../members.ts';
-import { CONNECT_WITHIN_MS } from '../members.ts';
+import { CONNECT_WITHIN_MS, type Members, type ProtocolSystem } from '../members.ts';
 import { loginOptions, reference, wireOptions } from '../options.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../polling.ts';
 import type { WireProtocol } from '../protocol.ts';
-import type { Server } from '../servers.ts';
-import { firstOf, rotated } from '../servers.ts';
-import { connectHttp, type HttpConnection } from './connection.ts';
+import { firstOf, rotated, type Server } from '../servers.ts';
+import { type HttpTarget, openHttpClient, outcomeByStatus } from './client.ts';
+import { connectHttp } from './connection.ts';
+import { basicAuth } from './request.ts';
 import { findWebLoad, httpRequest, largeRequest } from './web-load.ts';
-
-const BACK_OFF_MS = 50;
-
-/** Retry sooner than the kernel, which retransmits a SYN after one second. */
-const RECONNECT_WITHIN_MS = 500;
-
-/** Long enough for the client to time out first. */
-const ANSWER_WITHIN_MS = 60_000;
 
 const httpOptions = z.strictObject({
   protocol: z.literal('http'),
@@ -72,11 +62,21 @@ export const http = {
 /** GET requests. A status below 400 is a success, so a wrong path or password is no pass. */
 function httpSystem(members: Members, { user, password, vhost }: HttpOptions): ProtocolSystem {
   const { name, nodes, entries, endpointOf, credential } = members;
-  const login =
-    user === undefined ? undefined : `${credential(user)}:${credential(password ?? '')}`;
   const headers = {
-    ...(login !== undefined && { authorization: `Basic ${Buffer.from(login).toString('base64')}` }),
+    ...(user !== undefined &&
+      basicAuth({ user: credential(user), password: credential(password ?? '') })),
     ...(vhost !== undefined && { host: credential(vhost) }),
+  };
+  const targetAt = (server: Server, inRun: Host): HttpTarget => {
+    const { machine, host, port } = server;
+    return {
+      endpoint: endpointOf(server, inRun),
+      headers: { host: port === 80 || port === 443 ? host : `${host}:${port}`, ...headers },
+      outcomeOf: ({ status }) => {
+        const message = `the server answers with status ${status}`;
+        return outcomeByStatus(status, { machine, goodBelow: 400, message });
+      },
+    };
   };
   return {
     logIn: async (server, inRun) =>
@@ -88,57 +88,13 @@ function httpSystem(members: Members, { user, password, vhost }: HttpOptions): P
     dataModels: {
       requests: {
         prepare: async () => undefined,
-        open: (machines, { clock, clientIndex, timeoutMs }) =>
-          openFailoverClient({
-            clock,
-            timeoutMs,
-            backOffMs: BACK_OFF_MS,
-            machines: rotated(entries.length > 0 ? entries : nodes, clientIndex),
-            connect: async (server, withinMs) => {
-              const endpoint = endpointOf(server, firstOf(machines));
-              return sessionOn(
-                await connectHttp(endpoint, Math.min(withinMs, RECONNECT_WITHIN_MS)),
-                server,
-                headers,
-              );
-            },
-          }),
+        open: (machines, options) =>
+          openHttpClient(
+            rotated(entries.length > 0 ? entries : nodes, options.clientIndex),
+            options,
+            (server) => targetAt(server, firstOf(machines)),
+          ),
       },
     },
   };
 }
-
-const sessionOn = (
-  connection: HttpConnection,
-  { machine, host, port }: Server,
-  given: Readonly<Record<string, string>>,
-): Session => ({
-  get broken() {
-    return connection.closed;
-  },
-  destroy: connection.destroy,
-  execute: async ({ value: path }): Promise<Outcome> => {
-    const headers = { host: port === 80 || port === 443 ? host : `${host}:${port}`, ...given };
-    try {
-      const { status } = await connection.ask(
-        { path: String(path ?? '/'), headers },
-        ANSWER_WITHIN_MS,
-      );
-      const value = { backend: null, status };
-      if (status < 400) return { type: 'ok', machine, value };
-      return {
-        type: 'info',
-        machine,
-        value,
-        error: { code: `HTTP_${status}`, message: `the server answers with status ${status}` },
-      };
-    } catch (thrown) {
-      connection.destroy();
-      return {
-        type: 'info',
-        error: { code: codeOf(thrown), message: messageOf(thrown) },
-        value: { backend: null, status: null },
-      };
-    }
-  },
-});

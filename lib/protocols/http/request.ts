@@ -43,6 +43,11 @@ export async function requestJson<T>(
   throw Object.assign(new Error(message), { code: `HTTP_${status}` });
 }
 
+/** The header for a login. */
+export const basicAuth = ({ user, password }: Readonly<Record<'user' | 'password', string>>) => ({
+  authorization: `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}`,
+});
+
 /** An agent with one connection, which stays open until the server closes it. */
 export const keepAliveAgent = (): Agent => new Agent({ keepAlive: true, maxSockets: 1 });
 

@@ -1,6 +1,5 @@
 import { monotonicClock } from '../../core/async/clock.ts';
-import type { Access, FoundLoad, LoadSearch } from '../discovery.ts';
-import { exchange, PADDING } from '../discovery.ts';
+import { type Access, exchange, type FoundLoad, type LoadSearch, PADDING } from '../discovery.ts';
 import { firstOf } from '../servers.ts';
 
 /** A page of an application costs far more than an insert. The second rate is for a slow or rate-limited one. */

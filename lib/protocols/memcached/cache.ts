@@ -1,8 +1,7 @@
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModel, Operation, WorkloadSettings } from '../../core/model/system.ts';
 import { cacheEntry, cacheKey, cacheTask } from '../cache-entries.ts';
-import type { LineConnection } from '../line-connection.ts';
-import { connectLines } from '../line-connection.ts';
+import { connectLines, type LineConnection } from '../line-connection.ts';
 import { openCacheClient, type Task } from './client.ts';
 import { get, MEMCACHED_PORT, set } from './commands.ts';
 import type { Server } from './connections.ts';

@@ -2,6 +2,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Observation, Watcher } from '../../core/model/system.ts';
 import { connectLines, type LineConnection } from '../line-connection.ts';
+import { unreachable } from '../polling.ts';
 import { MEMCACHED_PORT, stats } from './commands.ts';
 import type { Server } from './connections.ts';
 
@@ -30,7 +31,7 @@ export function watchMemcached(machine: Server): Watcher {
       );
       if (answer !== 'late') return observationOf(machine.name, answer.value);
       drop();
-      return { reachable: false, role: 'none', members: [], state: {} };
+      return unreachable;
     },
     [Symbol.asyncDispose]: async () => drop(),
   };

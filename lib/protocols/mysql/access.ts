@@ -1,7 +1,4 @@
-import { monotonicClock } from '../../core/async/clock.ts';
-import { eventually } from '../../core/async/eventually.ts';
-import { within } from '../../core/async/within.ts';
-import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { Machine } from '../../core/cluster/machine.ts';
 import type { Json } from '../../core/history/format/values.ts';
 import type {
   Client,
@@ -9,15 +6,14 @@ import type {
   Operation,
   WorkloadClientOptions,
 } from '../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../failover-client.ts';
-import { account, connectSql, type Login, type Sql, type SqlConnection } from './connection.ts';
+import type { Session } from '../failover-client.ts';
+import type { Sql } from './connection.ts';
 import { classify } from './errors.ts';
 
-const BACK_OFF_MS = 100;
-const READ_WITHIN_MS = 10_000;
+export const BACK_OFF_MS = 100;
 
 /** Galera itself waits up to repl.causal_read_timeout (30 s) until a node has caught up. */
-const WORK_WITHIN_MS = 60_000;
+export const WORK_WITHIN_MS = 60_000;
 
 /** Makes reads wait until a Galera node has applied everything that the cluster has committed. */
 export const CAUGHT_UP = 'SET SESSION wsrep_sync_wait = 15';
@@ -54,41 +50,6 @@ export const finalReadsBy = (
   };
 };
 
-export interface SqlClientOptions extends ClientOptions {
-  /** Behind a proxy or a virtual IP: the query for the name of the machine that responds. */
-  readonly nameQuery?: string;
-}
-
-/** Opens a client. Each client prefers a different host, so that all of them receive writes. */
-export function openSqlClient(
-  hosts: readonly Host[],
-  { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
-  options: SqlClientOptions,
-): Client {
-  const first = clientIndex % hosts.length;
-  return openFailoverClient<Host>({
-    clock,
-    timeoutMs,
-    backOffMs: BACK_OFF_MS,
-    machines: [...hosts.slice(first), ...hosts.slice(0, first)],
-    connect: async (host, withinMs) => {
-      const sql = await connectSql(host, withinMs);
-      const greeted = await within(clock, withinMs, greet(sql, host, options)).catch(
-        () => 'late' as const,
-      );
-      if (greeted !== 'late') return greeted.value;
-      sql.destroy();
-      throw new Error(`${host.name}: no response after the login`);
-    },
-  });
-}
-
-async function greet(sql: Sql, host: Host, options: SqlClientOptions): Promise<Session> {
-  const { nameQuery } = options;
-  const machine = nameQuery === undefined ? host.name : (await sql.query(nameQuery))[0]?.[0];
-  return sessionOn(sql, String(machine), options);
-}
-
 /** A client's session on an open connection to the node on `machine`. */
 export async function sessionOn(
   sql: Sql,
@@ -118,34 +79,3 @@ export async function sessionOn(
     },
   };
 }
-
-/** Runs `work` on a connection of its own. */
-export async function onConnection<T>(
-  host: Host,
-  work: (sql: SqlConnection) => Promise<T>,
-  login: Login = account,
-): Promise<T> {
-  const sql = await connectSql(host, READ_WITHIN_MS, login);
-  try {
-    const answer = await within(monotonicClock, WORK_WITHIN_MS, work(sql));
-    if (answer !== 'late') return answer.value;
-    throw new Error(`${host.name}: no response within ${WORK_WITHIN_MS / 1_000} s`);
-  } finally {
-    sql.destroy();
-  }
-}
-
-/**
- * Like `onConnection`, but retries errors. A node may refuse queries during a view change, and the
- * goal here is to read its data, not to test its availability.
- */
-export const readFrom = <T>(
-  host: Host,
-  work: (sql: SqlConnection) => Promise<T>,
-  login: Login = account,
-): Promise<T> =>
-  eventually(
-    `${host.name} returns its data`,
-    async () => ({ done: await onConnection(host, work, login) }),
-    { clock: monotonicClock, withinMs: READ_WITHIN_MS },
-  );

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { loginOptions, reference, wireOptions } from '../options.ts';
+
 export const mysqlOptions = z.strictObject({
   protocol: z.literal('mysql'),
   ...wireOptions,

@@ -1,14 +1,18 @@
-import type { Access } from '../discovery.ts';
-import { loginsOf, PADDING } from '../discovery.ts';
-import type { ServiceFiles } from '../hints.ts';
-import { credentialLines, NO_PASSWORD, portInFiles, variableOf } from '../hints.ts';
+import { type Access, loginsOf, PADDING } from '../discovery.ts';
+import {
+  credentialLines,
+  NO_PASSWORD,
+  portInFiles,
+  type ServiceFiles,
+  variableOf,
+} from '../hints.ts';
 import type { Line } from '../line.ts';
 import type { WireProtocol } from '../protocol.ts';
 import { firstOf } from '../servers.ts';
 import { SQL_PORT } from './connection.ts';
-import type { MysqlOptions } from './options.ts';
-import { mysqlOptions } from './options.ts';
+import { type MysqlOptions, mysqlOptions } from './options.ts';
 import { mysqlSystem, sqlAccountOf } from './system.ts';
+
 export const mysql = {
   name: 'mysql',
   options: mysqlOptions,

@@ -6,23 +6,17 @@ import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
 import { openFailoverClient } from '../failover-client.ts';
-import type { Members, ProtocolSystem } from '../members.ts';
-import { CONNECT_WITHIN_MS, LoginRefused } from '../members.ts';
+import { CONNECT_WITHIN_MS, LoginRefused, type Members, type ProtocolSystem } from '../members.ts';
 import { pollOver } from '../polling.ts';
-import type { Server } from '../servers.ts';
-import { firstOf, rotated, serverAt, serverOn } from '../servers.ts';
-import { CAUGHT_UP, type SqlAccess, sessionOn } from './access.ts';
+import { firstOf, rotated, type Server, serverAt, serverOn } from '../servers.ts';
+import { BACK_OFF_MS, CAUGHT_UP, type SqlAccess, sessionOn, WORK_WITHIN_MS } from './access.ts';
 import { connectSql, type Sql, type SqlConnection } from './connection.ts';
 import { sqlDataModels } from './data-models.ts';
 import type { MysqlOptions } from './options.ts';
 import { fetchSqlStatus, isWriter, type SqlStatus, sqlView } from './status.ts';
 
 const OUR_DATABASE = 'blackstart';
-const BACK_OFF_MS = 100;
 const CATCHES_UP_WITHIN_MS = 10_000;
-
-/** Galera itself waits up to 30 s until a node has caught up. */
-const WORK_WITHIN_MS = 60_000;
 
 /** MySQL and MariaDB, with Galera or with replication from a primary. */
 export function mysqlSystem(members: Members, options: MysqlOptions): ProtocolSystem {

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { loginOptions, names, password, ports, wireOptions } from '../options.ts';
+
 export const redisOptions = z.strictObject({
   protocol: z.literal('redis'),
   ...wireOptions,

@@ -1,13 +1,19 @@
-import type { Access } from '../discovery.ts';
-import { loginsOf, PADDING } from '../discovery.ts';
-import type { Guess, ServiceFiles, SystemFiles } from '../hints.ts';
-import { credentialLines, mentions, optionIn, portInFiles, variableOf } from '../hints.ts';
+import { type Access, loginsOf, PADDING } from '../discovery.ts';
+import {
+  credentialLines,
+  type Guess,
+  mentions,
+  optionIn,
+  portInFiles,
+  type ServiceFiles,
+  type SystemFiles,
+  variableOf,
+} from '../hints.ts';
 import type { Line } from '../line.ts';
 import { CONNECT_WITHIN_MS } from '../members.ts';
 import type { Monitors, WireProtocol } from '../protocol.ts';
 import { serverAt } from '../servers.ts';
-import type { RedisOptions } from './options.ts';
-import { redisOptions } from './options.ts';
+import { type RedisOptions, redisOptions } from './options.ts';
 import { REDIS_PORT, SENTINEL_PORT } from './ports.ts';
 import { listOf } from './sentinel-status.ts';
 import { orDestroy, redisAccountOf, redisSystem } from './system.ts';

@@ -3,6 +3,7 @@ import type { Client, Operation, Outcome, WorkloadClientOptions } from '../../co
 import type { Session } from '../failover-client.ts';
 import type { Connection } from './connection.ts';
 import { classify } from './errors.ts';
+
 /** Runs one operation of a data model. Rejects with the driver's errors. */
 export type Execute = (
   connection: Connection,

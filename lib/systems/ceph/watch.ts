@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
-import { hasPower } from '../../core/cluster/machine.ts';
+import { hasPower, type Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { unreachable } from '../../protocols/polling.ts';
 import { requestGateway } from '../clients/gateway.ts';
 import { connectJsonLines, type JsonConnection } from '../clients/json-lines-connection.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT, hasMonitor, MON_STATUS_PORT } from './constants.ts';
@@ -78,8 +78,6 @@ function watcher(
     [Symbol.asyncDispose]: async () => drop(),
   };
 }
-
-const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
 /**
  * Converts mon_status to an observation. A monitor outside a quorum (probing, electing …) has no

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { classifyError, classifyStatus } from './errors.ts';
+import { classifyStatus } from './errors.ts';
 
 test('a 503 from HAProxy itself means that the request was not served', () => {
   expect(classifyStatus(503, null)).toMatchObject({ type: 'fail', error: { code: 'HTTP_503' } });
@@ -17,13 +17,4 @@ test('a 503 from a backend is indeterminate', () => {
     type: 'info',
     error: { code: 'HTTP_503', message: 'returned by edge-1' },
   });
-});
-
-test('after any error on an open connection, the request may have been served', () => {
-  const reset = Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
-  expect(classifyError(reset)).toEqual({
-    type: 'info',
-    error: { code: 'ECONNRESET', message: 'socket hang up' },
-  });
-  expect(classifyError('what').error.code).toBe('UNKNOWN');
 });

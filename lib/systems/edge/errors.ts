@@ -1,4 +1,3 @@
-import { codeOf, messageOf } from '../../core/errors/errors.ts';
 import type { OperationError } from '../../core/history/format/values.ts';
 
 /**
@@ -24,13 +23,4 @@ export const classifyStatus = (status: number, backend: string | null): Classifi
         ? (definite.get(status) ?? 'error response from HAProxy')
         : `returned by ${backend}`,
   },
-});
-
-/**
- * Classifies an error on an open connection as indeterminate: the request may have been sent and
- * served. The client itself handles failed connection attempts, where nothing was sent.
- */
-export const classifyError = (thrown: unknown): Classified => ({
-  type: 'info',
-  error: { code: codeOf(thrown), message: messageOf(thrown) },
 });

@@ -7,14 +7,9 @@ import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
-import {
-  CAUGHT_UP,
-  onConnection,
-  openSqlClient,
-  readFrom,
-  type SqlAccess,
-} from '../../protocols/mysql/access.ts';
+import { CAUGHT_UP, type SqlAccess } from '../../protocols/mysql/access.ts';
 import { sqlDataModels } from '../../protocols/mysql/data-models.ts';
+import { onConnection, openSqlClient, readFrom } from '../clients/sql.ts';
 import { arbitrator, arbitratorPlan } from './arbitrator.ts';
 import { ARBITRATOR, CHECK_PORT, CLUSTERCHECK, GALERA } from './constants.ts';
 import { formGalera, stopGalera } from './form.ts';

@@ -1,6 +1,6 @@
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
-import { watchSql } from '../clients/sql/watch.ts';
+import { watchSql } from '../clients/sql.ts';
 
 const statusVariables = [
   'wsrep_ready',

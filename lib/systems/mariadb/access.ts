@@ -1,11 +1,7 @@
 import type { Host } from '../../core/cluster/machine.ts';
-import {
-  onConnection,
-  openSqlClient,
-  readFrom,
-  type SqlAccess,
-} from '../../protocols/mysql/access.ts';
+import type { SqlAccess } from '../../protocols/mysql/access.ts';
 import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
+import { onConnection, openSqlClient, readFrom } from '../clients/sql.ts';
 import { NAME_QUERY, serversOf, virtualIpOf } from './names.ts';
 import type { Deployment } from './options.ts';
 

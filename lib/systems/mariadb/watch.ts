@@ -4,7 +4,7 @@ import type { Observation, Redundancy, Watcher } from '../../core/model/system.t
 import { FALLEN_BACK, SEMI_SYNC } from '../../judge/measures/durability/async-fallback.ts';
 import { keepAliveAgent, requestHttp } from '../../protocols/http/request.ts';
 import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
-import { watchSql } from '../clients/sql/watch.ts';
+import { watchSql } from '../clients/sql.ts';
 import { BINLOG_SERVER, isServer, MANAGER, STATUS_PORT } from './names.ts';
 import type { Deployment } from './options.ts';
 

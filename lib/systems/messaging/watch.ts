@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { unreachable } from '../../protocols/polling.ts';
 import { type GatewayConnection, openGatewayConnection } from '../clients/gateway-connection.ts';
 import { CALLERS, LINES_PORT } from './names.ts';
 
@@ -48,8 +49,6 @@ export function watchMessaging(machine: Machine, all: readonly Machine[]): Watch
     },
   };
 }
-
-const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
 const reachable = ({ name }: Host): Observation => ({
   reachable: true,

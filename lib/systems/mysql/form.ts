@@ -9,8 +9,8 @@ import {
   whileRunning,
 } from '../../core/model/forming.ts';
 import type { FormOptions, Observation } from '../../core/model/system.ts';
-import { onConnection } from '../../protocols/mysql/access.ts';
 import { admin, connectSql } from '../../protocols/mysql/connection.ts';
+import { onConnection } from '../clients/sql.ts';
 import { MYSQL, membersOf, proxyOf } from './names.ts';
 import { groupRedundancy, observe, watchGroup } from './watch.ts';
 

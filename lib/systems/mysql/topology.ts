@@ -5,14 +5,10 @@ import { settingsOf } from '../../core/model/topology-settings.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
-import {
-  onConnection,
-  openSqlClient,
-  readFrom,
-  type SqlAccess,
-} from '../../protocols/mysql/access.ts';
+import type { SqlAccess } from '../../protocols/mysql/access.ts';
 import { admin, SQL_PORT } from '../../protocols/mysql/connection.ts';
 import { sqlDataModels } from '../../protocols/mysql/data-models.ts';
+import { onConnection, openSqlClient, readFrom } from '../clients/sql.ts';
 import { formGroup, stopGroup } from './form.ts';
 import { isMember, MYSQL, membersOf, PROXY, proxyOf } from './names.ts';
 import { aPrimaryOf, groupRedundancy, ownStateOf, watchGroup } from './watch.ts';

@@ -1,7 +1,7 @@
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { admin, type Sql } from '../../protocols/mysql/connection.ts';
-import { watchSql } from '../clients/sql/watch.ts';
+import { watchSql } from '../clients/sql.ts';
 import { isMember, MYSQL, PROXY } from './names.ts';
 
 /** HAProxy's status page. A connection to its MySQL port would be passed on to a member. */

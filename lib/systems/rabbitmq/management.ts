@@ -2,13 +2,10 @@ import { Agent } from 'node:http';
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Watcher } from '../../core/model/system.ts';
 import { account, MANAGEMENT_PORT, QUEUE } from '../../protocols/amqp/constants.ts';
-import type { ManagementApi } from '../../protocols/amqp/node-status.ts';
-import { REQUEST_TIMEOUT_MS } from '../../protocols/amqp/node-status.ts';
+import { type ManagementApi, REQUEST_TIMEOUT_MS } from '../../protocols/amqp/node-status.ts';
 import { watchNode } from '../../protocols/amqp/watch.ts';
-import { requestHttp } from '../../protocols/http/request.ts';
+import { basicAuth, requestHttp } from '../../protocols/http/request.ts';
 import { nodeHost, nodeName } from './constants.ts';
-
-const authorization = `Basic ${Buffer.from(`${account.user}:${account.password}`).toString('base64')}`;
 
 /**
  * Closes idle connections before the node does (after 5 s), so that no request uses a closing
@@ -34,7 +31,7 @@ export async function managementRequest(
       port: MANAGEMENT_PORT,
       path: `/api/${path}`,
       method,
-      headers: { authorization, 'content-type': 'application/json' },
+      headers: { ...basicAuth(account), 'content-type': 'application/json' },
       ...(body && { body: JSON.stringify(body) }),
     },
     { agent, withinMs },

@@ -5,8 +5,13 @@ import { openFailoverClient } from '../../protocols/failover-client.ts';
 import { type Connection, connectRedis, connectServer } from '../../protocols/redis/connection.ts';
 import { hostAt } from '../../protocols/redis/info.ts';
 import { REDIS_PORT, SENTINEL_PORT } from '../../protocols/redis/ports.ts';
-import type { Execute, RedisAccess } from '../../protocols/redis/session.ts';
-import { BACK_OFF_MS, SILENT_MS, sessionOn } from '../../protocols/redis/session.ts';
+import {
+  BACK_OFF_MS,
+  type Execute,
+  type RedisAccess,
+  SILENT_MS,
+  sessionOn,
+} from '../../protocols/redis/session.ts';
 import { rotated } from '../../protocols/servers.ts';
 import { MASTER, SENTINEL } from './constants.ts';
 

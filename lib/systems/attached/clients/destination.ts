@@ -9,6 +9,8 @@ import type {
   WorkloadClientOptions,
   WorkloadSettings,
 } from '../../../core/model/system.ts';
+import type { Endpoint } from '../../../protocols/endpoint.ts';
+import { rotated } from '../../../protocols/servers.ts';
 
 /** What a client of an attached project connects to. */
 export interface Destination {
@@ -101,13 +103,6 @@ export const dataModelAt = <Asked extends object>(
   },
 });
 
-/** The current address and port of one machine. */
-export interface Endpoint {
-  readonly name: string;
-  readonly address: string;
-  readonly port: number;
-}
-
 /**
  * The endpoints of a destination, in the order in which a client tries them. Clients start with
  * different machines.
@@ -118,16 +113,12 @@ export function endpointsOf(
   client: number,
 ): readonly Endpoint[] {
   const own = machines.filter(({ name }) => names.includes(name));
-  return own.map((_, index) => {
-    const machine = own[(client + index) % own.length];
-    if (machine === undefined) throw new RangeError('a destination has machines');
-    return {
-      name: machine.name,
-      // Read the address on each connect, because it can change.
-      get address() {
-        return address ?? machine.address;
-      },
-      port,
-    };
-  });
+  return rotated(own, client).map((machine) => ({
+    name: machine.name,
+    // Read the address on each connect, because it can change.
+    get address() {
+      return address ?? machine.address;
+    },
+    port,
+  }));
 }

@@ -1,31 +1,16 @@
 import type { Host, Machine } from '../../../core/cluster/machine.ts';
-import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Outcome, WorkloadSettings } from '../../../core/model/system.ts';
 import type { Endpoint } from '../../../protocols/endpoint.ts';
-import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
-import { connectHttp } from '../../../protocols/http/connection.ts';
+import { openHttpClient } from '../../../protocols/http/client.ts';
 import type { HttpResponse } from '../../../protocols/http/request.ts';
-import { type Classified, classifyError, classifyStatus } from '../errors.ts';
+import { type Classified, classifyStatus } from '../errors.ts';
 import { BACKEND_PORT, PUBLIC_PORT, virtualAddress } from '../names.ts';
 
 /** How clients reach the service: a workload's setting `to`. */
 export type RequestsTo = 'virtual-address' | 'each-machine' | 'each-backend';
 
-const BACK_OFF_MS = 50;
-
 /**
- * A client retries an unanswered connection after this time, instead of waiting a second for the
- * kernel to retransmit the SYN.
- */
-const CONNECT_WITHIN_MS = 500;
-
-/** Long enough for the client to time out first. */
-const ANSWER_WITHIN_MS = 60_000;
-
-/**
- * GET requests over one persistent connection per client, as in a connection pool. A broken
- * connection is reopened. A result's machine is the one whose HAProxy forwarded the request, and
- * its value names the backend.
+ * GET requests. A result's machine is the one whose HAProxy forwarded the request, and its value names the backend.
  */
 export const edgeRequests: DataModel = {
   refuses: ({ url, address }) => {
@@ -35,15 +20,16 @@ export const edgeRequests: DataModel = {
       : 'expected a path, found a url: that is for attached projects';
   },
   prepare: async () => undefined,
-  open: (machines, { clock, clientIndex, timeoutMs, settings }) =>
-    openFailoverClient({
-      clock,
-      timeoutMs,
-      machines: endpointsOf(machines, clientIndex, settings),
-      backOffMs: BACK_OFF_MS,
-      connect: (endpoint, withinMs) =>
-        openSession(endpoint, machines, Math.min(withinMs, CONNECT_WITHIN_MS)),
-    }),
+  open: (machines, options) =>
+    openHttpClient(
+      endpointsOf(machines, options.clientIndex, options.settings),
+      options,
+      (destination) => ({
+        endpoint: destination,
+        expected: destination.expected,
+        outcomeOf: (response) => outcomeOf(response, { machines, destination }),
+      }),
+    ),
 };
 
 interface Destination extends Endpoint {
@@ -75,33 +61,6 @@ function endpointsOf(
       );
   }
 }
-
-async function openSession(
-  destination: Destination,
-  machines: readonly Host[],
-  withinMs: number,
-): Promise<Session> {
-  const connection = await connectHttp(destination, withinMs);
-  const { expected } = destination;
-  return {
-    get broken() {
-      return connection.closed;
-    },
-    destroy: connection.destroy,
-    execute: async ({ value: path }) => {
-      try {
-        const answer = await connection.ask({ path: pathOf(path) }, ANSWER_WITHIN_MS);
-        return outcomeOf(answer, { machines, destination });
-      } catch (thrown) {
-        connection.destroy();
-        const value = { backend: null, status: null, expected: [...expected] };
-        return { ...classifyError(thrown), value };
-      }
-    },
-  };
-}
-
-const pathOf = (value: Json): string => (typeof value === 'string' ? value : '/');
 
 interface Route {
   readonly machines: readonly Host[];

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { fixtureFolder } from '../../../core/package-folder.ts';
+import { fixtureFolder } from '../core/package-folder.ts';
 
 // A later file wins, so a built-in file that sorted later would silently undo the user's change.
 test.for(['mariadb', 'mysql'])(

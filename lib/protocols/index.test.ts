@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { workloads } from '../scenario/workloads/index.ts';
+import { protocols, serverKinds } from './index.ts';
+
+/** The first bytes with which each kind of server answers its `hello`. */
+const answers: Readonly<Record<string, string>> = {
+  mysql: 'Z\0\0\0\n11.4.2-MariaDB',
+  amqp: '\x01\0\0\0\0\x02\0\0\n\0\n',
+  redis: '-NOAUTH Authentication required.\r\n',
+  sentinel: "-ERR unknown command 'GET'",
+  memcached: 'END\r\n',
+  http: 'HTTP/1.1 404 Not Found\r\n',
+};
+
+test.for(serverKinds)('$spoken is the first kind that matches its answer', ({ spoken }) => {
+  const found = serverKinds.find(({ signature }) => signature.answers(answers[spoken] ?? ''));
+  expect(found?.spoken).toBe(spoken);
+});
+
+test.for(protocols)('the workload of $name exists', ({ workload }) => {
+  expect(workloads.map(({ word }) => word)).toContain(workload);
+});
+
+test('init gives the system of each protocol another name', () => {
+  expect(new Set(protocols.map(({ systemName }) => systemName)).size).toBe(protocols.length);
+});

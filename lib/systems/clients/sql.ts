@@ -1,0 +1,124 @@
+import { monotonicClock } from '../../core/async/clock.ts';
+import { eventually } from '../../core/async/eventually.ts';
+import { within } from '../../core/async/within.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import type {
+  Client,
+  Observation,
+  Watcher,
+  WorkloadClientOptions,
+} from '../../core/model/system.ts';
+import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
+import {
+  BACK_OFF_MS,
+  type ClientOptions,
+  sessionOn,
+  WORK_WITHIN_MS,
+} from '../../protocols/mysql/access.ts';
+import {
+  account,
+  connectSql,
+  type Login,
+  type Sql,
+  type SqlConnection,
+} from '../../protocols/mysql/connection.ts';
+import { unreachable } from '../../protocols/polling.ts';
+import { rotated } from '../../protocols/servers.ts';
+
+/** A server that does not report its status within this time counts as unreachable. */
+const POLL_TIMEOUT_MS = 500;
+
+const READ_WITHIN_MS = 10_000;
+
+/** Polls a server over a connection of its own, which is replaced after any failure. */
+export function watchSql(
+  host: Host,
+  observe: (sql: SqlConnection) => Promise<Observation>,
+  login: Login = account,
+): Watcher {
+  let sql: SqlConnection | undefined;
+  const drop = () => {
+    sql?.destroy();
+    sql = undefined;
+  };
+  const ask = async (): Promise<Observation> => {
+    if (sql === undefined || sql.lost) sql = await connectSql(host, POLL_TIMEOUT_MS, login);
+    return observe(sql);
+  };
+  return {
+    observe: async () => {
+      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
+        () => 'late' as const,
+      );
+      if (answer !== 'late') return answer.value;
+      drop();
+      return unreachable;
+    },
+    [Symbol.asyncDispose]: async () => drop(),
+  };
+}
+
+export interface SqlClientOptions extends ClientOptions {
+  /** Behind a proxy or a virtual IP: the query for the name of the machine that responds. */
+  readonly nameQuery?: string;
+}
+
+/** Opens a client. Each client prefers a different host, so that all of them receive writes. */
+export function openSqlClient(
+  hosts: readonly Host[],
+  { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
+  options: SqlClientOptions,
+): Client {
+  return openFailoverClient<Host>({
+    clock,
+    timeoutMs,
+    backOffMs: BACK_OFF_MS,
+    machines: rotated(hosts, clientIndex),
+    connect: async (host, withinMs) => {
+      const sql = await connectSql(host, withinMs);
+      const greeted = await within(clock, withinMs, greet(sql, host, options)).catch(
+        () => 'late' as const,
+      );
+      if (greeted !== 'late') return greeted.value;
+      sql.destroy();
+      throw new Error(`${host.name}: no response after the login`);
+    },
+  });
+}
+
+async function greet(sql: Sql, host: Host, options: SqlClientOptions): Promise<Session> {
+  const { nameQuery } = options;
+  const machine = nameQuery === undefined ? host.name : (await sql.query(nameQuery))[0]?.[0];
+  return sessionOn(sql, String(machine), options);
+}
+
+/** Runs `work` on a connection of its own. */
+export async function onConnection<T>(
+  host: Host,
+  work: (sql: SqlConnection) => Promise<T>,
+  login: Login = account,
+): Promise<T> {
+  const sql = await connectSql(host, READ_WITHIN_MS, login);
+  try {
+    const answer = await within(monotonicClock, WORK_WITHIN_MS, work(sql));
+    if (answer !== 'late') return answer.value;
+    throw new Error(`${host.name}: no response within ${WORK_WITHIN_MS / 1_000} s`);
+  } finally {
+    sql.destroy();
+  }
+}
+
+/**
+ * Like `onConnection`, but retries errors. A node may refuse queries during a view change, and the
+ * goal here is to read its data, not to test its availability.
+ */
+export const readFrom = <T>(
+  host: Host,
+  work: (sql: SqlConnection) => Promise<T>,
+  login: Login = account,
+): Promise<T> =>
+  eventually(
+    `${host.name} returns its data`,
+    async () => ({ done: await onConnection(host, work, login) }),
+    { clock: monotonicClock, withinMs: READ_WITHIN_MS },
+  );
