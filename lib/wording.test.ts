@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { parseAst } from 'vitest/node';
 import { packageFolder } from './core/package-folder.ts';
 
 /** Words that this project once used in a private sense, each with the word of the field. */
@@ -38,7 +39,7 @@ const RETIRED: readonly (readonly [pattern: string, instead: string])[] = [
   ['(?:some|no|any|every)body', 'the node, the client or the process'],
 ];
 
-/** Names, options and stored fields keep their old words. They are in code spans, or joined to others. */
+/** Options and stored fields keep their old words. They are in code spans, or joined to others. */
 function retiredIn(text: string): readonly string[] {
   const prose = text.replaceAll(/`[^`\n]*`/g, '`').replaceAll(/\s+/g, ' ');
   return RETIRED.flatMap(([pattern, instead]) => {
@@ -102,4 +103,69 @@ test.for([
   ["events.of('blow'); // The stored field `lane` has an upper bound.", 0],
 ] as const)('the check finds the retired words in %j', ([source, count]) => {
   expect(retiredIn(proseOf(source))).toHaveLength(count);
+});
+
+const RETIRED_IN_NAMES =
+  'blows?|vocabular(?:y|ies)|claim(?:s|ed)?|lanes?|vantages?|cure[sd]?|doubts?|expectations?|foretold|' +
+  'harms?|keepers?|holders?|racks?|scatter|away|tells?|told|pace|processors?';
+
+/** The files that state a stored or released name, and the tests of what is stored. */
+const BOUNDARY = [
+  'lib/core/history/{history.ts,outage-records.ts,format/*}',
+  'lib/report/{results-schema,trend/stored-run}.ts',
+  'lib/features/{by-hand/daemon/protocol,gate/mutations/result}.ts',
+  'lib/{index,core/aliases,core/model/workload,cli/command-list,cli/commands/setup/doctor}.ts',
+  'lib/{scenario/files/syntax/assertion,report/vitest/select-recovery}.ts',
+  'lib/released/*',
+  'lib/{cli/cli,cli/commands/cluster/fault-scope,core/stored-names,core/history/parse,report/json}.test.ts',
+  'lib/features/{gate/report/reports,shards/remote/remote.docker}.test.ts',
+];
+
+/**
+ * Fields of a scenario: `blow` of an assertion, and the others of a workload. Users' programs write,
+ * spread and read these objects, which the harness then uses as they are, and stored digests are made of
+ * them. Any file may use the fields, but none may name a variable or a member of a type after them.
+ */
+const KEPT_FIELDS = ['blow', 'lanes', 'vocabulary'];
+
+const retiredName = new RegExp(`(?<![a-z])(?:${RETIRED_IN_NAMES})(?![a-z])`, 'i');
+const hasRetired = (text: string) => retiredName.test(text.replaceAll(/([a-z])([A-Z])/g, '$1 $2'));
+
+/** The identifiers in a syntax tree, except for uses of the kept fields. */
+function namesIn(node: unknown, place = ''): readonly string[] {
+  if (typeof node !== 'object' || node === null) return [];
+  const { type, name } = Object(node);
+  const isField = place === 'Property.key' || place === 'MemberExpression.property';
+  const own = typeof name === 'string' && !(isField && KEPT_FIELDS.includes(name)) ? [name] : [];
+  return [
+    ...own,
+    ...Object.entries(node).flatMap(([key, child]) => namesIn(child, `${type}.${key}`)),
+  ];
+}
+
+const retiredNamesIn = (source: string): readonly string[] =>
+  hasRetired(source)
+    ? [...new Set(namesIn(parseAst(source, { lang: 'ts' })))].filter(hasRetired)
+    : [];
+
+test('only the files at the boundary have a retired word in an identifier', () => {
+  const found = globSync('{examples,lib,suites}/**/*.{ts,js}', { cwd: packageFolder }).flatMap(
+    (file) =>
+      retiredNamesIn(readFileSync(join(packageFolder, file), 'utf8')).map((name) => ({
+        file,
+        name,
+      })),
+  );
+  const boundary = globSync(BOUNDARY, { cwd: packageFolder });
+  expect(found).toContainEqual({ file: 'lib/index.ts', name: 'ofBlow' });
+  expect(found.filter(({ file }) => !boundary.includes(file))).toEqual([]);
+}, 30_000);
+
+test.for([
+  ['const nextBlow = verdict.doubts;', ['nextBlow', 'doubts']],
+  ['const { lanes } = workload;', ['lanes']],
+  ['interface Mine { blow: number }', ['blow']],
+  ["const { lanes: count } = controlPlane(one.vocabulary, 'claim');", []],
+] as const)('the check finds the retired names in %j', ([source, names]) => {
+  expect(retiredNamesIn(source)).toEqual(names);
 });

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { fixtureFolder } from '../core/package-folder.ts';
+import { runNames } from '../core/stored-names.ts';
 import { reportOf } from '../core/verdict/report.ts';
 import { gateJson } from '../features/gate/report/json.ts';
 import { literalGate } from '../features/gate/testing/literal-gate.ts';
@@ -102,7 +103,7 @@ describe.each(releases)('%s', (name) => {
     const lines = readFileSync(join(release, 'runs.jsonl'), 'utf8').trim().split('\n');
     const stored = lines.map((line) => JSON.parse(withoutNpx(line)));
     expect(store).toMatchObject({ damage: [], added: [] });
-    expect(stored).toMatchObject(store.runs);
+    expect(stored).toMatchObject(runNames.toStored(store.runs));
     const { trend, html } = writeTrend(reports, store);
     expect(trendJson(trend)).toMatchObject({ runs: stored.length });
     for (const { results } of stored) {

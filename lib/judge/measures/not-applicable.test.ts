@@ -3,6 +3,7 @@ import { historyOf } from '../../core/history/event-log.ts';
 import type { History } from '../../core/history/events.ts';
 import type { Assertion } from '../../core/history/format/assertion.ts';
 import type { EventOf, HistoryEvent } from '../../core/history/history.ts';
+import { runNames } from '../../core/stored-names.ts';
 import { type Report, reportOf } from '../../core/verdict/report.ts';
 import { runInMemory } from '../../platforms/simulated/run-in-memory.ts';
 import { consoleReport } from '../../report/console/run.ts';
@@ -154,7 +155,9 @@ test.each([
 
 test('results.json lists it separately from the other assertions', () => {
   const results = resultsSchema.parse(jsonReport(mixed));
-  expect(results.expectations.map(({ measure }) => measure)).toEqual(['lost-writes']);
+  expect(runNames.fromStored(results).assertions.map(({ measure }) => measure)).toEqual([
+    'lost-writes',
+  ]);
   expect(results.notApplicable).toMatchObject([
     { measure: 'two-primaries', subject: { system: 'toy' } },
   ]);

@@ -116,7 +116,9 @@ describe('the lines of a store', () => {
 
   test('are ordered by start time, and the last of two about the same run wins', () => {
     const again = { ...first, results: { ...first.results, verdict: 'fail' } };
-    const { runs } = storeOf([...lines.toReversed(), JSON.stringify(again)].join('\n'));
+    const { runs } = storeOf(
+      [...lines.toReversed(), JSON.stringify(runNames.toStored(again))].join('\n'),
+    );
     expect(runs).toEqual([again, second, third]);
   });
 

@@ -42,7 +42,7 @@ expect: []
 }
 
 const planned = async (fault: string, target: string) =>
-  JSON.parse(await dryRun(fault, target, '--json'))[0].faults[0];
+  JSON.parse(await dryRun(fault, target, '--json'))[0].blows[0];
 
 describe('a dry run with a service in the target', () => {
   const haproxy = 'machine: 1, service: haproxy';

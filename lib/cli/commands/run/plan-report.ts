@@ -152,11 +152,7 @@ function describeTargets(targets: FaultPlan['whom']): string {
   }
 }
 
-type Limit = Pick<Assertion, 'measure' | 'atMost' | 'workload' | 'system'> & {
-  readonly blow?: number | undefined;
-};
-
-function describeLimit({ measure, atMost, blow: faultIndex, workload, system }: Limit): string {
+function describeLimit({ measure, atMost, blow: faultIndex, workload, system }: Assertion): string {
   const found = measures.find(({ name }) => name === measure);
   const value = found === undefined ? String(atMost) : formatValue(found, atMost);
   const most = atMost === 0 ? 'none' : `at most ${value}`;

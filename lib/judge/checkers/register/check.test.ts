@@ -2,20 +2,20 @@ import { describe, expect, test } from 'vitest';
 import { checkRegister } from './check.ts';
 import type { RegisterOperation } from './operation.ts';
 
-type Claim =
+type Action =
   | { f: 'read'; output?: number | null }
   | { f: 'write'; value: number }
   | { f: 'cas'; value: readonly [number | null, number]; output?: 'mismatch' };
 
 type Outcome = RegisterOperation['outcome'];
 
-const write = (value: number): Claim => ({ f: 'write', value });
-const read = (output: number | null): Claim => ({ f: 'read', output });
-const cas = (expected: number | null, next: number): Claim => ({
+const write = (value: number): Action => ({ f: 'write', value });
+const read = (output: number | null): Action => ({ f: 'read', output });
+const cas = (expected: number | null, next: number): Action => ({
   f: 'cas',
   value: [expected, next],
 });
-const mismatch = (expected: number, next: number): Claim => ({
+const mismatch = (expected: number, next: number): Action => ({
   ...cas(expected, next),
   f: 'cas',
   value: [expected, next],
@@ -24,7 +24,7 @@ const mismatch = (expected: number, next: number): Claim => ({
 
 /** Each entry is: start, end, operation, outcome. Ids are positions in the list. */
 const history = (
-  ...rows: readonly (readonly [number, number, Claim, Outcome?])[]
+  ...rows: readonly (readonly [number, number, Action, Outcome?])[]
 ): readonly RegisterOperation[] =>
   rows.map(([invokedAt, settledAt, action, outcome = 'ok'], id) => ({
     ...action,

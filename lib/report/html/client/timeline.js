@@ -91,7 +91,7 @@ export function startTimeline(host, data, moved) {
     draw();
     if (isHeld && cursorMs >= frame.view.min && cursorMs <= frame.view.max) pointAt(cursorMs);
     else release();
-    tell();
+    announce();
   }
 
   /** @param {number} factor @param {number} ms  the time that stays in place */
@@ -111,7 +111,7 @@ export function startTimeline(host, data, moved) {
   function select(name) {
     service = data.workloads.some((workload) => workload.name === name) ? name : undefined;
     build();
-    tell();
+    announce();
   }
 
   /** Shows the state at a time that was not chosen with the pointer. @param {number} ms */
@@ -138,7 +138,7 @@ export function startTimeline(host, data, moved) {
   function hold() {
     isHeld = !isHeld && !cursor.isHidden();
     host.classList.toggle('held', isHeld);
-    tell();
+    announce();
   }
 
   function release() {
@@ -147,7 +147,7 @@ export function startTimeline(host, data, moved) {
     cursor.hide();
   }
 
-  function tell() {
+  function announce() {
     const isFirst = frame.view.min === first && frame.view.max === last;
     moved({
       from: isFirst ? undefined : frame.view.min,
@@ -204,7 +204,7 @@ export function startTimeline(host, data, moved) {
     hold,
     release: () => {
       release();
-      tell();
+      announce();
     },
     jump,
   });
