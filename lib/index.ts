@@ -30,8 +30,6 @@ export { milliseconds, seconds } from './core/text/duration.ts';
 export type { PublicReport as Report } from './core/verdict/public-report.ts';
 export { violatedInAtMost } from './core/verdict/rate.ts';
 export { ofFault, ofSystem, ofWorkload } from './core/verdict/scoped-assertions.ts';
-export type { ComposeOptions } from './deployment/options.ts';
-export { compose } from './deployment/topology.ts';
 export {
   asyncFallback,
   availability,
@@ -72,6 +70,8 @@ export {
   memcachePool,
 } from './protocols/memcached/settings.ts';
 export {
+  type ComposeOptions,
+  compose,
   consoleReport,
   heldUpByHost,
   judgeFile,

@@ -5,8 +5,8 @@ import { parse } from 'yaml';
 import { yamlExamples } from './cli/testing/manual-examples.ts';
 import { runInProcess } from './cli/testing/run-in-process.ts';
 import { fixtureFolder, packageFolder } from './core/package-folder.ts';
+import { temporaryFolder } from './core/testing/temporary-folder.ts';
 import { controlPlane } from './index.ts';
-import { temporaryFolder } from './platforms/compose/testing/temporary-folder.ts';
 import { needsOf } from './platforms/docker/setup/preflight.ts';
 
 const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };

@@ -2,8 +2,8 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
-import { COMPOSE } from './deployment/topology.ts';
 import { serverKinds } from './protocols/index.ts';
+import { deploymentPlatforms } from './platforms/index.ts';
 import { products } from './systems/index.ts';
 import { LEDGER } from './systems/ledger/topology.ts';
 
@@ -72,6 +72,7 @@ const subLayers: Readonly<Record<string, readonly string[]>> = {
     'user-files',
     'history',
     'cluster',
+    'deployment',
     'model',
     'product',
     'verdict',
@@ -267,7 +268,7 @@ const namesProducts: Readonly<Record<string, string>> = {
 test('outside lib/systems, only the default system of a workload names a product', () => {
   const names = products
     .map(({ name }) => name)
-    .filter((name) => name !== LEDGER && name !== COMPOSE);
+    .filter((name) => name !== LEDGER && !deploymentPlatforms.some((one) => one.name === name));
   const literal = new RegExp(`^(?! *(?://|\\*|/\\*)).*'(?:${names.join('|')})'`, 'm');
   const own = /from '[^']*\/systems\/(?!index\.ts|attached\/|ledger\/)/;
   const wrong = sources.filter((file) => {

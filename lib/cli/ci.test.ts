@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { packageFolder } from '../core/package-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { gateExitCodes } from '../features/gate/report/json.ts';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
 import {
   githubCompose,
   githubJob,

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import { USERS_PACKAGE } from '../core/pages.ts';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { citedPages } from './testing/cited-pages.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { judgeFile } from '../run/store/judge-file.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { runInProcess } from './testing/run-in-process.ts';

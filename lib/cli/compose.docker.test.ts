@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import type { Ready } from '../platforms/docker/setup/set-up.ts';
 import { judgeFile } from '../run/store/judge-file.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';

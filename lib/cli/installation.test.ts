@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { installedFrom, shareableUrl } from './installed-from.ts';
 import { GIT, inShell, outputOf } from './testing/user-project.ts';
 

@@ -2,7 +2,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { differences } from '../../suites/support/outcome.ts';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { judgeFile } from '../run/store/judge-file.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { yamlExamples } from './testing/manual-examples.ts';

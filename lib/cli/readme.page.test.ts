@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { commandsOf } from './testing/executable-page.ts';
 import {

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import type { Ready } from '../platforms/docker/setup/set-up.ts';
 import { judgeFile } from '../run/store/judge-file.ts';
 import { setUpCompose } from './testing/compose-examples.ts';

@@ -2,15 +2,14 @@ import { readFileSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
 import { resolve } from 'node:path';
 import { type ConnectionOptions, checkServerIdentity } from 'node:tls';
-import type { ComposePlan, PlannedContainer } from '../core/cluster/compose-plan.ts';
+import { harnessAddress } from '../core/cluster/addresses.ts';
+import type { CommonPlan, PlannedContainer } from '../core/deployment/plan.ts';
+import { replicasNamed } from '../core/deployment/plan.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
-import { harnessAddress } from '../platforms/compose/project/addresses.ts';
-import { replicasNamed } from '../platforms/compose/project/placement.ts';
-import { projectFolder } from '../platforms/compose/project/program.ts';
 import type { TlsOptions } from '../protocols/options.ts';
 import type { EndpointOf, Server } from '../protocols/servers.ts';
 
-type Addressed = Pick<ComposePlan, 'containers' | 'namespaces'>;
+export type Addressed = Pick<CommonPlan, 'containers' | 'namespaces' | 'wording'>;
 
 /**
  * The containers of these services as servers.
@@ -22,8 +21,9 @@ export function serversOf(
   services: readonly string[],
   portOf: (service: string) => number,
 ): readonly Server[] {
+  const { hints } = plan.wording;
   const servers = services
-    .flatMap((name) => replicasNamed(plan.containers, name))
+    .flatMap((name) => replicasNamed(plan.containers, name, hints.unknownService))
     .map((one) => serverOf(plan, one, portOf(one.service)));
   const twice = servers.find(
     ({ machine }, index) => servers.findIndex((other) => other.machine === machine) !== index,
@@ -31,14 +31,12 @@ export function serversOf(
   if (twice === undefined) return servers;
   throw new UsageError(
     `expected each of ${services.join(', ')} on a machine of its own, found several on ${twice.machine}`,
-    {
-      hint: 'Place them with `machines`; see docs/compose.md.',
-    },
+    { hint: hints.sharedMachine },
   );
 }
 
 function serverOf(
-  { namespaces }: Addressed,
+  { namespaces, wording }: Addressed,
   { id, service, machine, namespace }: PlannedContainer,
   port: number,
 ): Server {
@@ -46,7 +44,7 @@ function serverOf(
   const [first] = interfaces;
   if (first === undefined) {
     throw new UsageError(`expected a network for ${id}, found none`, {
-      hint: 'Clients cannot reach a service with network_mode: none.',
+      hint: wording.hints.noNetwork,
     });
   }
   const addresses = interfaces.map(({ address }) => address);
@@ -72,7 +70,7 @@ function serverOf(
 
 /**
  * The servers behind `host:port`: the containers of a service, or a virtual IP. A virtual IP may be
- * given by a name from `extra_hosts`.
+ * given by a name from /etc/hosts.
  */
 export function entriesOf(plan: Addressed, through: string): readonly Server[] {
   const [host = '', port = ''] = through.split(':');
@@ -80,7 +78,9 @@ export function entriesOf(plan: Addressed, through: string): readonly Server[] {
     ? host
     : plan.namespaces.flatMap(({ hosts }) => hosts).find(([name]) => name === host)?.[1];
   if (address === undefined || plan.containers.some(({ service }) => service === host)) {
-    return replicasNamed(plan.containers, host).map((one) => serverOf(plan, one, Number(port)));
+    return replicasNamed(plan.containers, host, plan.wording.hints.unknownService).map((one) =>
+      serverOf(plan, one, Number(port)),
+    );
   }
   return [{ machine: host, id: host, host, address, aliases: [], port: Number(port) }];
 }
@@ -90,11 +90,11 @@ export function entriesOf(plan: Addressed, through: string): readonly Server[] {
  * @throws UsageError if a TLS file cannot be read
  */
 export function endpoints(
-  plan: ComposePlan,
+  plan: CommonPlan,
   tls: TlsOptions | undefined,
   named: readonly Server[],
 ): EndpointOf {
-  const files = tls && tlsFiles(tls, projectFolder(plan.source));
+  const files = tls && tlsFiles(tls, plan);
   const optionsFor = (server: Server): ConnectionOptions => {
     const name = tls?.serverName ?? server.host;
     return {
@@ -113,7 +113,10 @@ export function endpoints(
   });
 }
 
-function tlsFiles(tls: TlsOptions, folder: string): Pick<ConnectionOptions, 'ca' | 'cert' | 'key'> {
+function tlsFiles(
+  tls: TlsOptions,
+  { folder, wording }: CommonPlan,
+): Pick<ConnectionOptions, 'ca' | 'cert' | 'key'> {
   try {
     return Object.fromEntries(
       (['ca', 'cert', 'key'] as const).flatMap((kind) => {
@@ -123,7 +126,7 @@ function tlsFiles(tls: TlsOptions, folder: string): Pick<ConnectionOptions, 'ca'
     );
   } catch (cause) {
     throw new UsageError(`tls: expected a readable file: ${messageOf(cause)}`, {
-      hint: 'The path is relative to the folder of the Compose file.',
+      hint: wording.hints.relativePath,
       cause,
     });
   }

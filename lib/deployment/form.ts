@@ -24,7 +24,7 @@ interface Forming {
   readonly system: ProtocolSystem;
 }
 
-/** Waits until a cluster that Compose has started accepts the credentials, is redundant, and is reachable for clients. */
+/** Waits until a cluster that the platform has started accepts the credentials, is redundant, and is reachable for clients. */
 export const formOf =
   ({ members, protocol, system }: Forming, withinMs: number): System['form'] =>
   async (machines, options) => {

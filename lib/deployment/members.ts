@@ -1,19 +1,16 @@
-import type { ComposePlan } from '../core/cluster/compose-plan.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { protocols } from '../protocols/index.ts';
 import type { Members } from '../protocols/members.ts';
 import type { Ports, SystemOptions } from '../protocols/options.ts';
 import type { Protocol } from '../protocols/protocol.ts';
 import { ownClient } from './client/protocol.ts';
+import type { Addressed } from './directory.ts';
 import { entriesOf, serversOf } from './directory.ts';
 
 export type SystemServers = Pick<Members, 'nodes' | 'monitors' | 'entries'>;
 
 /** The servers that the options of a system name. */
-export function serversOfSystem(
-  plan: Pick<ComposePlan, 'containers' | 'namespaces'>,
-  options: SystemOptions,
-): SystemServers {
+export function serversOfSystem(plan: Addressed, options: SystemOptions): SystemServers {
   if (options.nodes.length === 0)
     throw new UsageError('expected at least one service in nodes, found none', {
       hint: 'List the services of the cluster.',

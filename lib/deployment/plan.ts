@@ -1,64 +1,49 @@
 import { resolve } from 'node:path';
-import type { ComposePlan } from '../core/cluster/compose-plan.ts';
+import { isHostIn, subnetsOf, toAddress } from '../core/cluster/addresses.ts';
 import type { Machine } from '../core/cluster/machine.ts';
-import { allParts } from '../core/cluster/parts.ts';
+import type { DeploymentPlan, Wording } from '../core/deployment/plan.ts';
+import { replicasNamed } from '../core/deployment/plan.ts';
+import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { maskerOf } from '../core/text/masker.ts';
-import { isHostIn, toAddress } from '../platforms/compose/project/addresses.ts';
-import { secretsOf } from '../platforms/compose/project/masking.ts';
-import { planNamespaces } from '../platforms/compose/project/namespaces.ts';
-import {
-  placeContainers,
-  refuseUpgrade,
-  replicasNamed,
-} from '../platforms/compose/project/placement.ts';
-import { readProject } from '../platforms/compose/project/read.ts';
-import { credentialOf, type Reference } from '../platforms/compose/project/secrets.ts';
 import type { Members } from '../protocols/members.ts';
-import type { SystemOptions } from '../protocols/options.ts';
+import type { Reference, SystemOptions } from '../protocols/options.ts';
 import type { Server } from '../protocols/servers.ts';
+import { credentialOf } from './credentials.ts';
 import { endpoints } from './directory.ts';
 import { protocolOf, type SystemServers, serversOfSystem } from './members.ts';
-import { type ComposeOptions, whyNoReference } from './options.ts';
+import type { CommonOptions } from './options.ts';
+import { whyNoReference } from './options.ts';
 import { planScript } from './script.ts';
 
 export const START_WITHIN_MS = 120_000;
 
 /** A project on machines, and its systems. */
 export interface PlannedProject {
-  readonly plan: ComposePlan;
+  readonly plan: DeploymentPlan;
   readonly systems: readonly { readonly members: Members; readonly options: SystemOptions }[];
 }
 
 /**
- * Lets Compose resolve a project, and places it on machines.
+ * Places a project on machines, and finds the servers and passwords of its systems.
  *
+ * @param seen the services that were seen running
  * @throws UsageError for any input with which it could not start
  */
-export function planProject(options: ComposeOptions): PlannedProject {
-  const {
-    files,
-    envFiles = [],
-    profiles = [],
-    machines = {},
-    startWithin = START_WITHIN_MS,
-    afterUp,
-    operatorStarts = [],
-  } = options;
-  const source = {
-    files: files.map((path) => resolve(path)),
-    envFiles: envFiles.map((path) => resolve(path)),
-    profiles,
-  };
-  const read = readProject(source);
+export function planProject(
+  read: UserProject,
+  options: CommonOptions,
+  seen: readonly string[] = [],
+): PlannedProject {
+  const { startWithin = START_WITHIN_MS, afterUp, operatorStarts = [] } = options;
+  const { folder, wording } = read;
   const clients = Object.values(options.systems).flatMap((one) =>
     one.protocol === 'client' ? one.client : [],
   );
-  const placed = placeContainers(read.project, { machines, clients }).map((one) => ({
-    ...one,
-    dataFolders: [],
-  }));
-  const { pools, namespaces } = planNamespaces(read.project, placed, machines);
+  const named = [...seen, ...operatorStarts, ...Object.values(options.systems).flatMap(namesIn)];
+  const placed = read.place({ clients, named }).map((one) => ({ ...one, dataFolders: [] }));
+  const { networks, namespaces } = read.connect(placed);
+  const subnets = subnetsOf(networks);
   const credential = (reference: Reference, servers: readonly Server[]): string => {
     const services = placed
       .filter(({ id }) => servers.some((one) => one.id === id))
@@ -67,42 +52,33 @@ export function planProject(options: ComposeOptions): PlannedProject {
   };
   const systems = Object.entries(options.systems).map(([name, own]) =>
     naming(name, () => {
-      const servers = serversOfSystem({ containers: placed, namespaces }, own);
+      const servers = serversOfSystem({ containers: placed, namespaces, wording }, own);
       const stray = servers.entries.find(
-        ({ address }) => ![...pools.values()].some(({ subnet }) => isHostIn(subnet, address)),
+        ({ address }) => !subnets.some((subnet) => isHostIn(subnet, address)),
       );
       if (stray !== undefined) {
-        const subnets = [...pools.values()].map(
-          ({ subnet }) => `${toAddress(subnet.first)}/${subnet.prefixLength}`,
-        );
+        const all = subnets.map((one) => `${toAddress(one.first)}/${one.prefixLength}`);
         throw new UsageError(
-          `expected an address in the project's networks (${subnets.join(', ')}), found ${stray.address}`,
-          {
-            hint: 'With host networking, give each machine its `address`.',
-          },
+          `expected an address in the project's networks (${all.join(', ')}), found ${stray.address}`,
+          { hint: wording.hints.strayAddress },
         );
       }
       return {
         name,
         own,
         servers,
-        secrets: passwordsOf(own, servers).map(([reference, of]) => credential(reference, of)),
+        secrets: passwordsOf(own, servers, wording).map(([reference, of]) =>
+          credential(reference, of),
+        ),
       };
     }),
   );
   const firstAddresses = namespaces.flatMap(({ interfaces }) => interfaces[0]?.address ?? []);
-  const secrets = secretsOf(
-    read,
-    systems.flatMap((system) => system.secrets),
-  );
-  const plan: ComposePlan = {
-    name: 'compose',
-    parts: { has: allParts },
-    images: [],
-    startsServices: true,
-    refuseUpgrade: (step) => refuseUpgrade(step, placed),
-    source,
-    project: read.project,
+  const secrets = read.secrets(systems.flatMap((system) => system.secrets));
+  const plan = read.complete({
+    folder,
+    wording,
+    networks,
     namespaces,
     startWithinMs: startWithin,
     containers: placed.map((one) => ({
@@ -111,7 +87,6 @@ export function planProject(options: ComposeOptions): PlannedProject {
         .filter(({ servers }) => servers.nodes.some(({ id }) => id === one.id))
         .flatMap(({ own }) => own.data ?? []),
     })),
-    networks: [...pools.values()].map(({ subnet: _, next: __, ...network }) => network),
     reachable: [
       ...new Set([
         ...firstAddresses,
@@ -121,14 +96,14 @@ export function planProject(options: ComposeOptions): PlannedProject {
     storesData: systems
       .filter(({ own }) => protocolOf(own).storesData)
       .flatMap(({ servers }) => servers.nodes.map(({ id }) => id)),
-    afterUp: afterUp === undefined ? undefined : planScript(resolve(afterUp), source),
+    afterUp: afterUp === undefined ? undefined : planScript(resolve(afterUp), read),
     operatorStarts: operatorStarts
-      .flatMap((name) => replicasNamed(placed, name))
+      .flatMap((name) => replicasNamed(placed, name, wording.hints.unknownService))
       .map(({ id }) => id),
     passwords: new Map(systems.map((system) => [system.name, system.secrets])),
     secrets,
     mask: maskerOf(secrets),
-  };
+  });
   return {
     plan,
     systems: systems.map(({ name, own, servers: planned }) => {
@@ -145,10 +120,10 @@ export function planProject(options: ComposeOptions): PlannedProject {
         nodes: planned.nodes.map(followed),
         monitors: planned.monitors.map(followed),
       };
-      const named =
+      const fronts =
         servers.entries.length > 0 ? servers.entries : [...servers.nodes, ...servers.monitors];
       const endpointOf = naming(name, () =>
-        endpoints(plan, 'tls' in own ? own.tls : undefined, named),
+        endpoints(plan, 'tls' in own ? own.tls : undefined, fronts),
       );
       const members: Members = {
         name,
@@ -166,10 +141,17 @@ export function planProject(options: ComposeOptions): PlannedProject {
   };
 }
 
+const namesIn = (options: SystemOptions): readonly string[] => [
+  ...options.nodes,
+  ...(protocolOf(options).monitors?.given(options).services ?? []),
+  ...(options.through?.split(':', 1) ?? []),
+];
+
 /** The references to a system's passwords, each with the servers whose environment may have it. */
 function passwordsOf(
   options: SystemOptions,
   { nodes, monitors }: SystemServers,
+  { page }: Wording,
 ): readonly (readonly [Reference, readonly Server[]])[] {
   const all = [
     [options.password, nodes],
@@ -178,7 +160,7 @@ function passwordsOf(
   return all.flatMap(([reference, of]) => {
     const why = whyNoReference(reference);
     if (why !== undefined)
-      throw new UsageError(why, { hint: 'docs/compose.md shows how to refer to credentials.' });
+      throw new UsageError(why, { hint: `${page} shows how to refer to credentials.` });
     return reference === undefined ? [] : [[reference, of] as const];
   });
 }

@@ -1,9 +1,9 @@
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ComposeSource, PlannedScript } from '../core/cluster/compose-plan.ts';
+import type { PlannedScript } from '../core/deployment/plan.ts';
+import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
-import { filesBelow, textOf } from '../platforms/compose/project/mounted-files.ts';
-import { workingFolder } from '../platforms/compose/project/program.ts';
+import { filesBelow, smallTextAt } from '../core/user-files/mounted-files.ts';
 
 /**
  * The script of `afterUp`, with the files and folders that it names. A run copies only these, so the gate
@@ -11,22 +11,20 @@ import { workingFolder } from '../platforms/compose/project/program.ts';
  *
  * @throws UsageError if it is no text file, or names too much
  */
-export function planScript(path: string, source: ComposeSource): PlannedScript {
-  if (textAt(path) === undefined) {
+export function planScript(path: string, { workingFolder, wording }: UserProject): PlannedScript {
+  if (smallTextAt(path) === undefined) {
     throw new UsageError(
       `afterUp: expected a shell script of at most 256 KiB, found none at ${path}`,
-      {
-        hint: 'Name the script that you run after `docker compose up`.',
-      },
+      { hint: `Name the script that you run after \`${wording.start}\`.` },
     );
   }
-  const entries = [...new Set([workingFolder(source), dirname(path)])].flatMap((folder) =>
+  const entries = [...new Set([workingFolder, dirname(path)])].flatMap((folder) =>
     readdirSync(folder, { withFileTypes: true }),
   );
   const paths = new Set([path]);
   // The loop also visits what it adds, because one script may call another.
   for (const one of paths) {
-    const text = one === path || one.endsWith('.sh') ? (textAt(one) ?? '') : '';
+    const text = one === path || one.endsWith('.sh') ? (smallTextAt(one) ?? '') : '';
     for (const entry of entries) {
       const name = RegExp.escape(entry.name);
       // A folder often has the name of a service, so it counts only as a part of a path.
@@ -37,9 +35,4 @@ export function planScript(path: string, source: ComposeSource): PlannedScript {
   }
   filesBelow([...paths]);
   return { path, paths: [...paths] };
-}
-
-function textAt(path: string): string | undefined {
-  const stats = statSync(path, { throwIfNoEntry: false });
-  return stats && textOf({ path, stats });
 }

@@ -1,16 +1,11 @@
 import { expect, test } from 'vitest';
-import { products } from '../systems/index.ts';
-import { compose, RESERVED_NAMES } from './topology.ts';
+import { compose } from '../index.ts';
 
-test('no system of a project can take the name of a built-in product', () => {
-  expect(RESERVED_NAMES).toEqual(
-    expect.arrayContaining(
-      products
-        .filter(({ definedAt, yieldsName }) => !definedAt && !yieldsName)
-        .map(({ name }) => name),
-    ),
-  );
+const RESERVED =
+  'compose project ceph control-plane edge galera keystone ledger memcached messaging pacemaker rabbitmq redis';
+
+test.for(RESERVED.split(' '))('no system of a project can take the built-in name %s', (name) => {
   expect(() =>
-    compose({ files: ['compose.yaml'], systems: { redis: { protocol: 'redis', nodes: ['a'] } } }),
-  ).toThrow("found 'redis', which is a built-in system");
+    compose({ files: ['compose.yaml'], systems: { [name]: { protocol: 'redis', nodes: ['a'] } } }),
+  ).toThrow(`found '${name}', which is a built-in system`);
 });

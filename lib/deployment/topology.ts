@@ -1,49 +1,49 @@
 import { basename } from 'node:path';
+import type { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../core/cluster/attached-project.ts';
-import type { PlannedContainer } from '../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../core/cluster/network.ts';
+import type { PlannedContainer } from '../core/deployment/plan.ts';
+import type { DeploymentPlatform, OwnOptions } from '../core/deployment/platform.ts';
+import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import type { System } from '../core/model/system.ts';
 import type { ServicePlan, Topology } from '../core/model/topology.ts';
+import type { Builder } from '../core/schema/recipe.ts';
 import { recipe } from '../core/schema/recipe.ts';
-import { notesOn } from '../platforms/compose/project/notes.ts';
-import { projectOf, serviceIn } from '../platforms/compose/project/project.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
 import type { Server } from '../protocols/servers.ts';
 import { formOf } from './form.ts';
 import { protocolOf } from './members.ts';
-import { type ComposeOptions, optionsSchema } from './options.ts';
+import type { CommonOptions } from './options.ts';
+import { commonOptions } from './options.ts';
 import { type PlannedProject, planProject } from './plan.ts';
 import { trafficOf, virtualTraffic } from './traffic.ts';
-
-/** The name of the topology. */
-export const COMPOSE = 'compose';
 
 /** The system of all containers that no other system names, such as proxies. */
 export const OTHERS = ATTACHED_SYSTEM;
 
-/** Predictions and reports would take a system with one of these names for our own cluster. */
-export const RESERVED_NAMES: readonly string[] = [
-  COMPOSE,
-  OTHERS,
-  'ceph',
-  'control-plane',
-  'edge',
-  'galera',
-  'keystone',
-  'ledger',
-  'memcached',
-  'messaging',
-  'pacemaker',
-  'rabbitmq',
-  'redis',
-];
+/** The topology of a user's own deployment on a platform. */
+export const deploymentTopology = <Own extends OwnOptions>(
+  platform: DeploymentPlatform<Own>,
+  isBuiltIn: (system: string) => boolean = () => false,
+): Builder<Own & CommonOptions, Topology> => {
+  const all: z.ZodType = platform.options.extend(commonOptions(platform.wording).shape);
+  // Zod cannot infer the type of an extended object whose keys it does not know.
+  const options = all as z.ZodType<Own & CommonOptions>;
+  return recipe({
+    word: platform.name,
+    options,
+    make: (given) => topologyOn(platform, given, isBuiltIn),
+  });
+};
 
-/** A user's own Compose project, started as it is on machines that can lose power. */
-export const compose = recipe({ word: COMPOSE, options: optionsSchema, make: composeTopology });
-
-function composeTopology(options: ComposeOptions): Topology {
-  const reserved = Object.keys(options.systems).find((name) => RESERVED_NAMES.includes(name));
+function topologyOn(
+  platform: DeploymentPlatform,
+  options: CommonOptions,
+  isBuiltIn: (system: string) => boolean,
+): Topology {
+  // Predictions and reports would take such a system for our own cluster.
+  const reserved = Object.keys(options.systems).find((name) => name === OTHERS || isBuiltIn(name));
   if (reserved !== undefined) {
     throw new UsageError(
       `expected systems with names of your own, found '${reserved}', which is a built-in system`,
@@ -52,13 +52,13 @@ function composeTopology(options: ComposeOptions): Topology {
       },
     );
   }
-  const planned = planProject(options);
+  const project = platform.read(options);
+  const planned = planProject(project, options);
   const { plan } = planned;
   const onMachines = plan.containers.filter(({ machine }) => machine !== CLIENTS);
-  const notes = notesOn(plan);
   const others: System = {
     name: OTHERS,
-    // Compose has started them.
+    // The platform has started them.
     form: async () => undefined,
     stop: async () => undefined,
     watch: watchContainers(OTHERS, 'none'),
@@ -70,7 +70,7 @@ function composeTopology(options: ComposeOptions): Topology {
   };
   const machines = [...Map.groupBy(onMachines, ({ machine }) => machine)].map(([name, own]) => ({
     name,
-    services: own.map((container) => serviceOf(container, planned)),
+    services: own.map((container) => serviceOf(container, planned, project)),
   }));
   const hasOthers = machines.some(({ services }) =>
     services.some(({ system }) => system === OTHERS),
@@ -87,14 +87,13 @@ function composeTopology(options: ComposeOptions): Topology {
       parts: { nodes: idsOf(members.nodes), proxies: idsOf(members.entries) },
       traffic: trafficOf(members),
       form: formOf({ members, protocol, system }, plan.startWithinMs),
-      notes: () => [...(index === 0 ? notes : []), ...(system.notes?.() ?? [])],
+      notes: () => [...(index === 0 ? plan.notes : []), ...(system.notes?.() ?? [])],
     };
   });
   return {
-    name: COMPOSE,
+    name: platform.name,
     settings: {
-      files: plan.source.files.map((path) => basename(path)).join(', '),
-      ...(plan.source.profiles.length > 0 && { profiles: plan.source.profiles.join(', ') }),
+      ...project.settings,
       ...(plan.afterUp && { afterUp: basename(plan.afterUp.path) }),
       ...Object.fromEntries(
         planned.systems.map(({ members, options: own }) => [members.name, describe(own)]),
@@ -119,16 +118,14 @@ const describe = (options: PlannedProject['systems'][number]['options']): string
 /** For a container that reserves no memory: what a small server needs, with its helper container. */
 const USUAL_MEMORY_MIB = 150;
 
-/** Compose starts the container. The plan names it, for targets and for the check of this host's memory. */
+/** The platform starts the service. The plan names it, for targets and for the check of this host's memory. */
 function serviceOf(
   { id, service }: PlannedContainer,
-  { plan, systems }: PlannedProject,
+  { systems }: PlannedProject,
+  { services }: UserProject,
 ): ServicePlan {
-  const {
-    image = service,
-    mem_reservation: reserved,
-    deploy,
-  } = serviceIn(projectOf(plan), service);
+  const { image = service, reservedBytes = 0 } =
+    services.find(({ name }) => name === service) ?? {};
   const owners = systems.flatMap(({ members: { name, nodes, monitors } }) =>
     [...nodes, ...monitors]
       .filter((server) => server.id === id)
@@ -146,7 +143,6 @@ function serviceOf(
   const entry = systems
     .flatMap(({ members }) => members.entries)
     .find((server) => server.id === id);
-  const bytes = Number(deploy?.resources?.reservations?.memory ?? reserved ?? 0);
   return {
     name: id,
     system: owner?.name ?? OTHERS,
@@ -156,6 +152,6 @@ function serviceOf(
     arguments: () => [],
     // Its image's volumes are not known yet, so any container may have data.
     data: ['/'],
-    memoryMiB: Math.ceil(bytes / 2 ** 20) || USUAL_MEMORY_MIB,
+    memoryMiB: Math.ceil(reservedBytes / 2 ** 20) || USUAL_MEMORY_MIB,
   };
 }

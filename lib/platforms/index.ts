@@ -1,4 +1,7 @@
+import type { DeploymentPlan } from '../core/deployment/plan.ts';
+import type { DeploymentPlatform } from '../core/deployment/platform.ts';
 import { platformPlanOf, type Topology } from '../core/model/topology.ts';
+import { composeDeployment } from './compose/deployment/index.ts';
 import type { PlatformDriver, PreparedPlatform, PrepareOptions } from './docker/driver.ts';
 
 /** A source of machines. A topology names one in its `platform`. */
@@ -6,11 +9,13 @@ export interface PlatformEntry {
   readonly name: string;
   /** Most commands create no machine, and Docker's libraries are the slowest to load. */
   load(): Promise<PlatformDriver>;
+  /** Set if it starts a user's own deployment. */
+  readonly deployment?: DeploymentPlatform;
 }
 
 export const platforms: readonly PlatformEntry[] = [
   { name: 'built-in', load: () => import('./built-in/platform.ts') },
-  { name: 'compose', load: () => import('./compose/platform.ts') },
+  { name: 'compose', load: () => import('./compose/platform.ts'), deployment: composeDeployment },
   { name: 'attached', load: () => import('./attached/platform.ts') },
 ];
 
@@ -27,4 +32,28 @@ export async function preparePlatform(
 ): Promise<PreparedPlatform> {
   const driver = await platformNamed(platformPlanOf(topology).name).load();
   return driver.prepare(topology, options);
+}
+
+/** With the types of its options, for the public `compose()`. */
+export { composeDeployment };
+
+export const deploymentPlatforms = platforms.flatMap(({ deployment }) => deployment ?? []);
+
+export interface Deployment {
+  readonly platform: DeploymentPlatform;
+  readonly plan: DeploymentPlan;
+}
+
+/** The user's deployment that a topology starts, if it starts one. */
+export function deploymentOf({ platform: plan }: Topology): Deployment | undefined {
+  const platform = deploymentPlatforms.find(({ name }) => name === plan?.name);
+  // Such a platform makes no other plans.
+  return platform && { platform, plan: plan as DeploymentPlan };
+}
+
+/** The same for a topology that is known to start one. */
+export function deploymentIn(topology: Topology): Deployment {
+  const deployment = deploymentOf(topology);
+  if (deployment === undefined) throw new RangeError(`${topology.name} is no user's deployment`);
+  return deployment;
 }

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { EXAMPLES, setUpCompose } from '../cli/testing/compose-examples.ts';
 import { runInProcess } from '../cli/testing/run-in-process.ts';
 import { fixtureFolder } from '../core/package-folder.ts';
-import { temporaryFolder } from '../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 
 const released = join(fixtureFolder('released'), 'f013e36', 'compose');
 

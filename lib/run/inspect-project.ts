@@ -1,12 +1,10 @@
 import type { Progress } from '../core/async/progress.ts';
-import type { PlannedScript } from '../core/cluster/compose-plan.ts';
-import { composePlanOf } from '../core/cluster/compose-plan.ts';
+import type { PlannedScript } from '../core/deployment/plan.ts';
 import { HarnessError } from '../core/errors/errors.ts';
-import type { Findings } from '../deployment/init/findings.ts';
-import { machinesFor } from '../deployment/init/machines.ts';
+import type { Findings, Proposed } from '../deployment/init/findings.ts';
 import { discover } from '../deployment/init/running/discover.ts';
-import { compose } from '../deployment/topology.ts';
-import type { ReadProject } from '../platforms/compose/project/secrets.ts';
+import { planProject } from '../deployment/plan.ts';
+import { deploymentTopology } from '../deployment/topology.ts';
 import { helperRun } from '../platforms/docker/api/labels.ts';
 import { type PrepareOptions, prepareRun } from './prepare-run.ts';
 
@@ -24,17 +22,11 @@ const SLOW_START_MS = 300_000;
  * @throws HarnessError if it cannot be started
  */
 export async function inspectProject(
-  read: ReadProject,
+  { platform: own, project: read, options }: Proposed,
   { script, ...how }: InspectOptions,
 ): Promise<Findings> {
   const { progress, signal } = how;
-  const options = {
-    ...read.source,
-    machines: machinesFor(read.project),
-    systems: {},
-    startWithin: SLOW_START_MS,
-  };
-  const topology = compose(options);
+  const topology = deploymentTopology(own)({ ...options, systems: {}, startWithin: SLOW_START_MS });
   const scenario = { name: 'init', title: '', topology, workloads: [], schedule: [], expect: [] };
   const { platform: prepared, medium, needs, skipped } = await prepareRun(scenario, how);
   if (skipped !== undefined) throw new HarnessError(skipped.code, skipped.message, skipped);
@@ -52,12 +44,13 @@ export async function inspectProject(
     onLog: () => undefined,
   });
   const { machines, inspector } = cluster;
-  const plan = composePlanOf(topology);
-  if (inspector === undefined || plan === undefined)
-    throw new RangeError('expected a Compose project');
+  if (inspector === undefined) throw new RangeError(`${own.name} has no inspector`);
+  const running = machines.flatMap(({ services }) => services.map(({ name }) => name));
+  const { plan } = planProject(read, { systems: {} }, running);
   const findings = await discover(
-    { read, options, plan, machines, inspector, startedAt, clock, progress, signal, isHostBusy },
+    { read, plan, machines, inspector, startedAt, clock, progress, signal, isHostBusy },
     script,
+    own.init,
   );
   progress('removing the containers');
   return findings;

@@ -10,8 +10,12 @@ import {
   toPublicReport,
 } from '../core/verdict/public-report.ts';
 import * as slowHost from '../core/verdict/slow-host.ts';
+import type { CommonOptions } from '../deployment/options.ts';
+import { deploymentTopology } from '../deployment/topology.ts';
 import * as trials from '../judge/statistics/judge-trials.ts';
+import { composeDeployment } from '../platforms/index.ts';
 import * as terminal from '../report/console/run.ts';
+import { isBuiltIn } from '../systems/index.ts';
 import * as run from './run-scenario.ts';
 import * as store from './store/judge-file.ts';
 
@@ -64,3 +68,8 @@ export const judgeTrials = (
 /** Why a run did not pass, or did not fail by the measures `mustFail`, if a slow host is the only cause. */
 export const heldUpByHost = (report: AnyReport, mustFail?: readonly string[]): string | undefined =>
   slowHost.heldUpByHost(fromPublicReport(report), mustFail);
+
+/** A user's own Compose project, started as it is on machines that can lose power. */
+export const compose = deploymentTopology(composeDeployment, isBuiltIn);
+
+export type ComposeOptions = Parameters<typeof composeDeployment.read>[0] & CommonOptions;

@@ -2,7 +2,7 @@ import { UsageError } from '../core/errors/errors.ts';
 import type { Topology } from '../core/model/topology.ts';
 import type { CpuNeeds, Product } from '../core/product/product.ts';
 import type { Recipe } from '../core/schema/recipe.ts';
-import { composeProduct } from '../deployment/product.ts';
+import { deploymentProducts } from '../deployment/product.ts';
 import { cephProduct } from './ceph/product.ts';
 import { controlPlaneProduct } from './control-plane/product.ts';
 import { edgeProduct } from './edge/product.ts';
@@ -28,7 +28,7 @@ export { defaultsOf } from './defaults.ts';
 /** The registry of all products. `defineProduct` adds to it. */
 export let products: readonly Product[] = [
   cephProduct,
-  composeProduct,
+  ...deploymentProducts(isBuiltIn),
   controlPlaneProduct,
   edgeProduct,
   galeraProduct,
@@ -73,6 +73,11 @@ const recipesOf = (all: readonly Product[]): readonly Recipe<Topology>[] =>
 export let topologies: readonly Recipe<Topology>[] = recipesOf(products);
 
 const ours = new Set(products);
+
+/** Whether a built-in product has this name, and does not yield it to a user's system. */
+export function isBuiltIn(system: string): boolean {
+  return [...ours].some(({ name, yieldsName }) => name === system && !yieldsName);
+}
 
 /**
  * Registers a product. A module may be loaded twice, by a suite and by a test, so a second definition from the

@@ -1,12 +1,11 @@
 import { join } from 'node:path';
 import { EXAMPLES, setUpCompose } from '../../lib/cli/testing/compose-examples.ts';
 import { silent } from '../../lib/core/async/progress.ts';
-import type { ComposePlan } from '../../lib/core/cluster/compose-plan.ts';
-import { composePlanOf } from '../../lib/core/cluster/compose-plan.ts';
 import { type ProjectImages, projectImages } from '../../lib/platforms/compose/cluster/images.ts';
 import { runCompose } from '../../lib/platforms/compose/cluster/program.ts';
 import { prepare } from '../../lib/platforms/compose/platform.ts';
-import { projectOf } from '../../lib/platforms/compose/project/project.ts';
+import type { ComposePlan } from '../../lib/platforms/compose/project/plan.ts';
+import { composePlanOf } from '../../lib/platforms/compose/project/plan.ts';
 import { helperRun } from '../../lib/platforms/docker/api/labels.ts';
 import { removeRun } from '../../lib/platforms/docker/cleanup/leftovers.ts';
 import type { Ready } from '../../lib/platforms/docker/setup/set-up.ts';
@@ -63,7 +62,7 @@ async function plainUp(
   { docker }: Ready,
 ): Promise<number> {
   const { run, labels } = helperRun('bench');
-  const { services, volumes } = projectOf(plan);
+  const { services, volumes } = plan.project;
   const project = {
     services: Object.fromEntries(
       Object.entries(services).map(([name, { build: _, ...service }]) => [

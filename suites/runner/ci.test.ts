@@ -3,7 +3,7 @@ import { chmodSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../lib/core/package-folder.ts';
-import { temporaryFolder } from '../../lib/platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../lib/core/testing/temporary-folder.ts';
 
 /** Runs .ci/run with an npm that only prints its arguments. */
 function ci(shard = '') {

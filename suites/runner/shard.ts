@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { digest } from '../../lib/core/text/digest.ts';
+import { filesBelow, filesDigest } from '../../lib/core/user-files/digests.ts';
 import type { ShardTests } from '../../lib/features/shards/commands/tests.ts';
 import { jobOf } from '../../lib/features/shards/job.ts';
 import { linkRuns } from '../../lib/features/shards/link-runs.ts';
 import { openShard } from '../../lib/features/shards/open-shard.ts';
-import { filesBelow, filesDigest } from '../../lib/platforms/compose/project/digests/files.ts';
 import { RUN_LIST } from '../../lib/run/store/announce.ts';
 import type { Selection } from './selection.ts';
 

@@ -1,8 +1,9 @@
 import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
+import type { Difference } from '../../core/user-files/difference.ts';
 import { textsLike } from '../apply/reading-order.ts';
 import { originOf } from '../line-location.ts';
 import type { Layer, LayerFile } from '../read/layer.ts';
-import { type Difference, HARMLESS, isHarmless } from './difference.ts';
+import { HARMLESS, isHarmless } from './difference.ts';
 import { describeValue } from './format-change.ts';
 import { keyOf, maskedSettings } from './settings.ts';
 

@@ -32,3 +32,10 @@ export function ownImageOf(image: string): string | undefined {
   const [, version] = partsOf(image);
   return version?.startsWith(OWN_IMAGE) ? version.slice(OWN_IMAGE.length) : undefined;
 }
+
+/** Equal for the spellings of one image, such as `redis` and `docker.io/library/redis:latest`. */
+export const fullName = (image: string): string =>
+  `${image.replace(/^(index\.)?docker\.io\//, '').replace(/^library\//, '')}${/:[^/]*$/.test(image) ? '' : ':latest'}`;
+
+/** Resolves to a text that is equal for equal images. With `never`, an image that this host lacks is not pulled. */
+export type IdentifyImage = (name: string, pull?: string | undefined) => Promise<string>;

@@ -1,6 +1,5 @@
 import type { Proof } from '../history/format/fault-events.ts';
 import type { Instant, TickSource } from '../history/instant.ts';
-import type { StartClient } from './compose-plan.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
 import type {
   ImposeOptions,
@@ -162,3 +161,19 @@ export function machineNamed(machines: readonly Machine[], name: string): Machin
   if (machine === undefined) throw new RangeError(`the topology has no machine ${name}`);
   return machine;
 }
+
+/** A running process of the user's own client. */
+export interface ClientProcess {
+  /** Writes a line to its standard input. */
+  send(line: string): void;
+  /** Resolves when it has exited. */
+  readonly ended: Promise<void>;
+  /** Closes its standard input. */
+  close(): void;
+}
+
+/** Starts a process in a client container. `onLine` returns false for a line that is no answer. */
+export type StartClient = (
+  service: string,
+  onLine: (line: string) => boolean,
+) => Promise<ClientProcess>;

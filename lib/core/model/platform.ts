@@ -1,9 +1,9 @@
 import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
 import type { Capability } from '../cluster/capability.ts';
-import type { Inspector } from '../cluster/inspector.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
+import type { Inspector } from '../deployment/inspector.ts';
 import type { HarnessError } from '../errors/errors.ts';
 import type { CpuUse } from '../history/format/run-events.ts';
 import type { Journal } from './journal.ts';

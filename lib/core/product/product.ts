@@ -59,6 +59,8 @@ export interface Product {
   readonly promiseOf?: (topology: Topology) => Omit<SurvivalPromise, 'topology' | 'workloads'>;
   /** Search, for a product without `promise`: a sentence on what its author must add. */
   readonly promiseLacks?: string;
+  /** The hint for a mistake in its topology's options, if another page describes them. */
+  readonly settingsHint?: string;
   /**
    * Benchmark, for a product that cannot run alone: the product that includes it and its
    * dependencies.

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Clock } from '../../core/async/clock.ts';
 import { FifoLock } from '../../core/async/fifo-lock.ts';
 import { within } from '../../core/async/within.ts';
-import type { ClientProcess, StartClient } from '../../core/cluster/compose-plan.ts';
+import type { ClientProcess, StartClient } from '../../core/cluster/machine.ts';
 import type { Json } from '../../core/history/format/values.ts';
 
 /** A request to the user's client, without its id. See docs/compose-client.md. */

@@ -1,3 +1,4 @@
+import type { DeploymentPlatform, Proposal } from '../../core/deployment/platform.ts';
 import type { FoundLoad } from '../../protocols/discovery.ts';
 import type { Guess } from '../../protocols/hints.ts';
 import type { Line } from '../../protocols/line.ts';
@@ -40,3 +41,6 @@ export function monitorsOf(cluster: FoundCluster): readonly string[] {
   const { monitors } = cluster.protocol;
   return monitors === undefined ? [] : valuesOf(cluster, monitors.keys.services);
 }
+
+/** The user's files, with the platform that they are for. */
+export type Proposed = Proposal & { readonly platform: DeploymentPlatform };

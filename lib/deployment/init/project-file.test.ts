@@ -1,20 +1,25 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
+import { composeDeployment } from '../../platforms/compose/deployment/index.ts';
+import { proposalFor } from '../../platforms/compose/deployment/init.ts';
 import { literalProject, literalRead } from '../../platforms/compose/testing/literal-project.ts';
-import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
-import { optionsSchema } from '../options.ts';
+import { systemsSchema } from '../options.ts';
 import { findInFiles } from './files/clusters.ts';
 import { projectFileFor } from './project-file.ts';
 
 function init(services: Parameters<typeof literalProject>[0], folder = '/srv/shop') {
-  const read = literalRead(literalProject(services), folder);
-  const { text, found } = projectFileFor(read, findInFiles(read), folder);
+  const proposal = proposalFor(literalRead(literalProject(services), folder));
+  const { text, found } = projectFileFor(
+    { ...proposal, platform: composeDeployment },
+    findInFiles(proposal.project),
+  );
   const { topology, scenarios } = parse(text);
   return {
     text,
     found,
     scenarios,
-    systems: optionsSchema.shape.systems.parse(topology.compose.systems),
+    systems: systemsSchema.parse(topology.compose.systems),
   };
 }
 

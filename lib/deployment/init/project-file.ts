@@ -1,57 +1,63 @@
-import { relative } from 'node:path';
-import {
-  placeContainers,
-  replicasNamed,
-  replicasOf,
-} from '../../platforms/compose/project/placement.ts';
-import { type Project, serviceIn } from '../../platforms/compose/project/project.ts';
-import type { ReadProject } from '../../platforms/compose/project/secrets.ts';
+import { inline, MARK } from '../../core/deployment/line.ts';
+import type { Replica } from '../../core/deployment/plan.ts';
+import { replicasNamed } from '../../core/deployment/plan.ts';
 import { protocols } from '../../protocols/index.ts';
 import type { Line } from '../../protocols/line.ts';
 import { ownClient } from '../client/protocol.ts';
+import type { Proposed } from './findings.ts';
 import { type Findings, type FoundCluster, monitorsOf, valuesOf } from './findings.ts';
-import { formatLine, inline } from './line.ts';
-import { machineLines, machinesFor } from './machines.ts';
 import { scenarioLines } from './scenarios.ts';
 
-/** The text of blackstart.yaml in a folder, and lines about what was found. */
+/** The text of blackstart.yaml, and lines about what was found. */
 export function projectFileFor(
-  read: ReadProject,
+  { platform, project, sourceLines, machineLines }: Proposed,
   findings: Findings,
-  folder: string,
 ): { readonly text: string; readonly found: readonly string[] } {
-  const { files, envFiles, profiles } = read.source;
-  const { clusters } = findings;
-  const machines = machinesFor(read.project);
+  const { clusters, jobs } = findings;
+  const { hints, project: title } = platform.wording;
+  const named = clusters.flatMap((one) => [
+    ...one.nodes,
+    ...one.proxies,
+    ...monitorsOf(one),
+    ...valuesOf(one, 'client'),
+  ]);
+  const placed = project.place({ clients: [], named });
   const targetsOf = (names: readonly string[]): readonly string[] =>
     names
-      .flatMap((name) => replicasNamed(replicasOf(read.project), name))
-      .map(({ id }) => inline(targetOf(id, read, machines)));
-  const paths = (some: readonly string[]) => inline(some.map((path) => relative(folder, path)));
-  const manual = withoutRestartPolicy(read, findings);
+      .flatMap((name) => replicasNamed(placed, name, hints.unknownService))
+      .map(({ id, machine }) => {
+        const isShared = placed.some((one) => one.machine === machine && one.id !== id);
+        return inline({ named: [machine], ...(isShared && { service: id }) });
+      });
+  const others = placed.filter(
+    ({ id, service }) => !named.includes(id) && !named.includes(service),
+  );
+  const manual = project.services
+    .filter(
+      ({ name, replicas, startsAtBoot }) => replicas > 0 && !startsAtBoot && !jobs.includes(name),
+    )
+    .map(({ name }) => name);
   const operatorStarts: Line = {
     key: 'operatorStarts',
     value: manual,
     comment: 'they have no restart policy; without this line they stay down after a power cut',
   };
   const topology = [
-    `files: ${paths(files)}`,
-    ...(envFiles.length > 0 ? [`envFiles: ${paths(envFiles)}`] : []),
-    ...(profiles.length > 0 ? [`profiles: ${inline(profiles)}`] : []),
+    ...sourceLines,
     ...[...findings.lines, ...(manual.length > 0 ? [operatorStarts] : [])].map(formatLine),
-    ...machineLines(machines),
+    ...machineLines,
     'systems:',
     ...indented(clusters.flatMap(systemLines)),
   ];
   const lines = [
-    '# Chaos tests for this Compose project. `blackstart init --help` names the page that explains the settings.',
+    `# Chaos tests for this ${title}. \`blackstart init --help\` names the page that explains the settings.`,
     '#   blackstart run                           runs every scenario',
     '#   blackstart gate --baseline origin/main   compares the work tree with a revision',
     ...(findings.isFromFiles
       ? ['# The systems were guessed from the files of the project, and have not been tried.']
       : []),
     'topology:',
-    '  compose:',
+    `  ${platform.name}:`,
     ...indented(indented(topology)),
     '',
     'scenarios:',
@@ -59,44 +65,18 @@ export function projectFileFor(
   ];
   const warning = [
     `warning: these services have no restart policy, so they would stay down after a power cut: ${manual.join(', ')}`,
-    '  With `operatorStarts`, runs start them as an operator would. To need no operator, give them `restart: always`.',
+    `  With \`operatorStarts\`, runs start them as an operator would. ${hints.downAfterBoot}`,
   ];
   return {
     text: `${lines.join('\n').trimEnd()}\n`,
     found: [
       ...clusters.map((one) => describeCluster(one, findings)),
       ...describeApart(clusters),
-      ...describeLeftOut(read, findings),
+      ...describeLeftOut(others, findings),
       ...(manual.length > 0 ? warning : []),
     ],
   };
 }
-
-function targetOf(
-  id: string,
-  { project }: ReadProject,
-  machines: ReturnType<typeof machinesFor>,
-): object {
-  const placed = placeContainers(project, { machines, clients: [] });
-  const machine = placed.find((one) => one.id === id)?.machine ?? id;
-  return placed.filter((one) => one.machine === machine).length > 1
-    ? { named: [machine], service: id }
-    : { named: [machine] };
-}
-
-const withoutRestartPolicy = ({ project }: ReadProject, { jobs }: Findings): readonly string[] =>
-  startedServices(project).filter((name) => {
-    const { restart = 'no', deploy } = serviceIn(project, name);
-    const policy = deploy?.['restart_policy'];
-    return (
-      !jobs.includes(name) &&
-      (policy === undefined ? restart === 'no' : Object(policy).condition === 'none')
-    );
-  });
-
-const startedServices = (project: Project): readonly string[] => [
-  ...new Set(replicasOf(project).map(({ service }) => service)),
-];
 
 function describeCluster(cluster: FoundCluster, { isFromFiles }: Findings): string {
   const { name, protocol, nodes, problem } = cluster;
@@ -119,19 +99,7 @@ const describeApart = (clusters: readonly FoundCluster[]): readonly string[] =>
       : `these systems do not replicate with each other: ${alike.map(({ name }) => name).join(', ')}`;
   });
 
-function describeLeftOut(
-  { project }: ReadProject,
-  { clusters, whyLeftOut }: Findings,
-): readonly string[] {
-  const used = clusters.flatMap((one) => [
-    ...one.nodes,
-    ...one.proxies,
-    ...monitorsOf(one),
-    ...valuesOf(one, 'client'),
-  ]);
-  const others = replicasOf(project).filter(
-    ({ id, service }) => !used.includes(id) && !used.includes(service),
-  );
+function describeLeftOut(others: readonly Replica[], { whyLeftOut }: Findings): readonly string[] {
   return [
     ...Map.groupBy(new Set(others.map(({ service }) => service)), (service) => whyLeftOut(service)),
   ].map(([why, services]) => `left out ${services.join(', ')}: ${why}`);
@@ -154,3 +122,10 @@ const systemLines = ({
     ...lines.map(formatLine),
   ]),
 ];
+
+function formatLine({ key, value, todo, comment, isExample }: Line): string {
+  const after = todo === undefined ? comment : `${MARK}: ${todo}`;
+  // It may quote a server, or the name of a file.
+  const plain = after?.replaceAll(/\p{Cc}/gu, ' ');
+  return `${isExample ? '# ' : ''}${key}: ${inline(value)}${plain === undefined ? '' : `   # ${plain}`}`;
+}

@@ -1,6 +1,6 @@
 import { isIPv4 } from 'node:net';
+import { inline } from '../../core/deployment/line.ts';
 import { type FoundCluster, monitorsOf, throughHost } from './findings.ts';
-import { inline } from './line.ts';
 
 /** A target for each container of these services, as YAML. */
 type TargetsOf = (services: readonly string[]) => readonly string[];

@@ -1,4 +1,3 @@
-import { composePlanOf } from '../../core/cluster/compose-plan.ts';
 import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { type BuildCluster, dockerPlatform } from '../docker/docker-platform.ts';
@@ -8,6 +7,7 @@ import { startProject } from './cluster/cluster.ts';
 import { projectImages } from './cluster/images.ts';
 import { tagBuildsToSave } from './cluster/saved-builds.ts';
 import { buildsOf } from './project/builds.ts';
+import { composePlanOf } from './project/plan.ts';
 
 /** Builds or pulls the images of a user's Compose project. */
 export async function prepare(
@@ -34,6 +34,7 @@ export async function prepare(
         `${name} ${id.slice(7, 19)}`,
       ]),
     ),
+    imageIds: new Map([...images].map(([service, { id }]) => [service, id.slice(7, 19)])),
     tags: [...images.values()].map(({ tag }) => tag),
     tagsToSave: (cleanUp) => tagBuildsToSave(buildsOf(plan).builds, options, cleanUp),
   };

@@ -1,9 +1,7 @@
 import { join } from 'node:path';
-import type { ComposePlan } from '../../core/cluster/compose-plan.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { imagesOf } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
-import { type ProjectImages, projectImages } from '../../platforms/compose/cluster/images.ts';
 import { ensureDocker } from '../../platforms/docker/setup/ensure-docker.ts';
 import { type Ready, type SetUpOptions, setUp } from '../../platforms/docker/setup/set-up.ts';
 import { checkOwnImage, ownImagesIn } from './product-versions.ts';
@@ -19,13 +17,4 @@ export async function setUpFor(
   }
   const images = [...new Set(['machine', ...topologies.flatMap(imagesOf)])];
   return setUp({ images, folder: join(packageFolder, 'images'), ...surroundings });
-}
-
-/** Sets up Docker, and builds or pulls the images of a user's Compose project. */
-export async function setUpProject(
-  plan: ComposePlan,
-  surroundings: Omit<SetUpOptions, 'images' | 'folder'>,
-): Promise<ProjectImages> {
-  const { docker } = await setUpFor([], surroundings);
-  return projectImages(plan, { ...surroundings, docker });
 }

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { composePlanOf } from '../../core/cluster/compose-plan.ts';
 import { imageName } from '../../core/cluster/image-name.ts';
+import { projectDigest } from '../../core/deployment/versions.ts';
 import { configFiles } from '../../core/model/copied-files.ts';
 import { defaultTiming, type Scenario } from '../../core/model/scenario.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { digest } from '../../core/text/digest.ts';
-import { projectDigest } from '../../platforms/compose/project/fingerprint.ts';
+import { deploymentOf } from '../../platforms/index.ts';
 import { headerOf } from '../phases/header.ts';
 import { plannedServices } from '../preflight/planned-services.ts';
 
@@ -22,11 +22,12 @@ let code: string | undefined;
 export function setupVersions(scenario: Scenario): Readonly<Record<string, string>> {
   const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
   code ??= codeDigest();
-  const plan = composePlanOf(scenario.topology);
+  const own = deploymentOf(scenario.topology);
+  const project = own && projectDigest(own.plan, own.platform.fingerprint(own.plan));
   return {
     blackstart: `${version} ${code}`,
     configuration: configurationDigest(scenario),
-    ...(plan && { 'configuration of the project': `sha256 ${projectDigest(plan)}` }),
+    ...(project && { 'configuration of the project': `sha256 ${project}` }),
   };
 }
 

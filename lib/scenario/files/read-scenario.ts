@@ -2,6 +2,7 @@ import { dirname, resolve } from 'node:path';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { relativeTo } from '../../core/schema/folder.ts';
+import { products } from '../../systems/index.ts';
 import { checkValidParts } from './problems/check-valid-parts.ts';
 import { schemaProblems } from './problems/from-schema.ts';
 import type { Problem } from './problems/problem.ts';
@@ -12,8 +13,6 @@ import { readYamlFile } from './yaml-file.ts';
 
 const hint =
   'docs/scenarios.md shows a complete file; docs/scenario.schema.json enables completion in editors.';
-
-const PROJECT_HINT = 'docs/compose.md describes the settings of a Compose project.';
 
 /** Reads the first scenario of a file, or the one that `path#name` names. See `readScenarios`. */
 export function readScenario(reference: string): Scenario {
@@ -42,8 +41,7 @@ export function readScenarios(reference: string): readonly Scenario[] {
       problems.push(...built.map(locate));
       return [];
     });
-  if (problems.length > 0)
-    throw refuse(problems, problems.every(isOfProject) ? PROJECT_HINT : hint);
+  if (problems.length > 0) throw refuse(problems, hintFor(problems));
   if (wanted === undefined || scenarios[0]?.name === wanted) return scenarios;
   const names = entries.map(({ name }) => name ?? scenarios[0]?.name);
   throw new UsageError(
@@ -54,8 +52,10 @@ export function readScenarios(reference: string): readonly Scenario[] {
   );
 }
 
-const isOfProject = ({ path }: Problem): boolean =>
-  path[path.indexOf('topology') + 1] === 'compose';
+const hintFor = (problems: readonly Problem[]): string =>
+  products.find(({ name }) =>
+    problems.every(({ path }) => path[path.indexOf('topology') + 1] === name),
+  )?.settingsHint ?? hint;
 
 function build(document: unknown): Scenario | readonly Problem[] {
   const checked = documentSchema().safeParse(document);

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import { readScenarios } from './read-scenario.ts';
 
 const FILE = `topology: galera

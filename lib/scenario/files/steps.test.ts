@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import { documentOf } from './document-of.ts';
 import { readScenario } from './read-scenario.ts';
 import { encodeDocument, yamlOf } from './write-scenario.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { runInProcess } from '../../cli/testing/run-in-process.ts';
-import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 
 async function appendToPrimaries(settings: string) {
   const cwd = temporaryFolder({

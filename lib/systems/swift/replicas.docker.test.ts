@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import {
   afterPrevious,
   at,
@@ -11,7 +12,6 @@ import {
   service,
   swift,
 } from '../../index.ts';
-import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
 import { runScenario } from '../../run/run-scenario.ts';
 
 test('objects that are on the disk of a node, but that its server cannot find, are lost', async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import type { Verdict } from '../../core/verdict/verdict.ts';
 import { at, cache, chaos, kill, machine, noStaleReads, twemproxy } from '../../index.ts';
-import { temporaryFolder } from '../../platforms/compose/testing/temporary-folder.ts';
 import { runScenario } from '../../run/run-scenario.ts';
 
 /** Runs the default workload through a pool with twemproxy's default hash. The first server has this weight. */

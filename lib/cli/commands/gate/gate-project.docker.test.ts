@@ -1,10 +1,9 @@
-// Dry runs, which build images and start no cluster.
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Difference } from '../../../configuration/changes/difference.ts';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 

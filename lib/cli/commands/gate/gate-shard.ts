@@ -1,6 +1,7 @@
 import type { Layer } from '../../../configuration/read/layer.ts';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { digest } from '../../../core/text/digest.ts';
+import { fileParts, filesBelow } from '../../../core/user-files/digests.ts';
 import { formatMargin } from '../../../features/gate/plan/margin.ts';
 import { gateScenarios } from '../../../features/gate/plan/scenario-sets.ts';
 import type { ScenarioArms } from '../../../features/gate/prepare/project-scenarios.ts';
@@ -10,7 +11,6 @@ import { dockerImages } from '../../../features/shards/inputs/images.ts';
 import { scenarioParts, suffixed } from '../../../features/shards/inputs/scenarios.ts';
 import { type Job, jobOf } from '../../../features/shards/job.ts';
 import { openShard } from '../../../features/shards/open-shard.ts';
-import { fileParts, filesBelow } from '../../../platforms/compose/project/digests/files.ts';
 import { type CandidateFlags, foldersOptions, givenVersions } from './gate-output.ts';
 
 /** With `--shard`: opens the shard, and makes the gate write into its folder. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 
 const TIMEOUT = { timeout: 600_000 };

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 

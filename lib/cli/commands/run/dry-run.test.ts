@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { fixtureFolder } from '../../../core/package-folder.ts';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { refusalOf } from '../../../run/preflight/check-scenario.ts';
 import { loadScenarios, scenariosOfSuite } from '../../../run/selection/suites.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';

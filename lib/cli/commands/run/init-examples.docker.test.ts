@@ -2,7 +2,7 @@ import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { EXAMPLES, setUpCompose } from '../../testing/compose-examples.ts';
 import { initIn } from '../../testing/init-project.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import type { Ready } from '../../../platforms/docker/setup/set-up.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
 import { built, initIn } from '../../testing/init-project.ts';

@@ -1,10 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { planProject } from '../../../deployment/plan.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { projectImages } from '../../../platforms/compose/cluster/images.ts';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { composePlanOf } from '../../../platforms/compose/project/plan.ts';
 import { inspectImage } from '../../../platforms/docker/api/inspect-image.ts';
+import { compose } from '../../../run/public-api.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 
@@ -39,7 +40,8 @@ test('after prepare --load, a project in any folder builds only the images whose
   onTestFinished(removeImages, 120_000);
   const builtWith = async (changes: Readonly<Record<string, string>>): Promise<string> => {
     const files = [join(temporaryFolder({ ...FILES, ...changes }), 'compose.yaml')];
-    const { plan } = planProject({ files, systems: {} });
+    const plan = composePlanOf(compose({ files, systems: {} }));
+    if (plan === undefined) throw new Error('expected a Compose project');
     const lines: string[] = [];
     const found = await projectImages(plan, { docker, progress: (line) => void lines.push(line) });
     for (const { tag } of found.values()) made.add(tag);

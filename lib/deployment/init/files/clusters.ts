@@ -1,10 +1,7 @@
 import { isIPv4 } from 'node:net';
 import { relative } from 'node:path';
-import { textOf } from '../../../platforms/compose/project/mounted-files.ts';
-import { replicasOf } from '../../../platforms/compose/project/placement.ts';
-import { projectFolder } from '../../../platforms/compose/project/program.ts';
-import { isAwaitedJob } from '../../../platforms/compose/project/project.ts';
-import type { ReadProject } from '../../../platforms/compose/project/secrets.ts';
+import type { UserProject } from '../../../core/deployment/project.ts';
+import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { protocols } from '../../../protocols/index.ts';
 import type { Line } from '../../../protocols/line.ts';
 import type { WireProtocol } from '../../../protocols/protocol.ts';
@@ -18,14 +15,13 @@ interface GuessedCluster extends Pick<FoundCluster, 'name' | 'protocol' | 'lines
 }
 
 /** Guesses the clusters of a project that is not running, from its names and files. */
-export function findInFiles(read: ReadProject): Findings {
-  const started = replicasOf(read.project).map(({ service }) => service);
-  const all = recognise(read).filter(({ name }) => started.includes(name));
+export function findInFiles(read: UserProject): Findings {
+  const all = recognise(read).filter(({ service }) => service.replicas > 0);
   return {
     clusters: clustersIn(all, read).map((one) => clusterOf(one, all)),
     whyLeftOut: () =>
       'the files do not show a server with a built-in protocol, or the proxy of one',
-    jobs: all.map(({ name }) => name).filter((name) => isAwaitedJob(read.project, name)),
+    jobs: all.filter(({ service }) => service.isJob).map(({ name }) => name),
     lines: [],
     isFromFiles: true,
   };
@@ -45,7 +41,7 @@ function clusterOf({ nodes, ...guess }: GuessedCluster, all: readonly Recognised
 }
 
 /** The clusters among the services. If it knows none, one for the user's own client. */
-function clustersIn(all: readonly Recognised[], read: ReadProject): readonly GuessedCluster[] {
+function clustersIn(all: readonly Recognised[], read: UserProject): readonly GuessedCluster[] {
   const found = protocols.flatMap((protocol) => guessesFor(protocol, all, read));
   const others = all.filter(({ kind }) => kind === 'database');
   if (found.length > 0 && countOf(others) < 2) return found;
@@ -55,7 +51,7 @@ function clustersIn(all: readonly Recognised[], read: ReadProject): readonly Gue
 function guessesFor(
   protocol: WireProtocol,
   all: readonly Recognised[],
-  read: ReadProject,
+  read: UserProject,
 ): readonly GuessedCluster[] {
   const { systemName: name, hints } = protocol;
   const own = all.filter(
@@ -77,9 +73,9 @@ function guessesFor(
 }
 
 const countOf = (nodes: readonly Recognised[]): number =>
-  nodes.reduce((sum, { service: { deploy, scale } }) => sum + (deploy?.replicas ?? scale ?? 1), 0);
+  nodes.reduce((sum, { service }) => sum + service.replicas, 0);
 
-function tlsLine({ files, source }: ReadProject): Line {
+function tlsLine({ files, folder }: UserProject): Line {
   const authority = files.find(
     (file) => /(^|[/_.-])ca[^/]*$/i.test(file.path) && textOf(file)?.includes('BEGIN CERTIFICATE'),
   );
@@ -89,7 +85,7 @@ function tlsLine({ files, source }: ReadProject): Line {
         value: { insecure: true },
         todo: 'give `ca` instead, so that clients check the certificate',
       }
-    : { key: 'tls', value: { ca: relative(projectFolder(source), authority.path) } };
+    : { key: 'tls', value: { ca: relative(folder, authority.path) } };
 }
 
 /** A store for locks and configuration is usually there for another database. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { userProject } from '../../../platforms/compose/deployment/read.ts';
 import { literalProject, literalRead } from '../../../platforms/compose/testing/literal-project.ts';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
 import { recognise } from './recognise.ts';
 
 test('of much mounted text, only a part is kept, and the configuration is in it', () => {
@@ -8,7 +9,9 @@ test('of much mounted text, only a part is kept, and the configuration is in it'
   const configuration = `${'# a comment\n'.repeat(10_000)}port 6380\n`;
   const folder = temporaryFolder({ ...Object.fromEntries(data), 'redis.conf': configuration });
   const volumes = [{ type: 'bind', source: folder, target: '/etc/redis' }];
-  const [{ texts = [] } = {}] = recognise(literalRead(literalProject({ redis: { volumes } })));
+  const [{ texts = [] } = {}] = recognise(
+    userProject(literalRead(literalProject({ redis: { volumes } }))),
+  );
   expect(texts.includes(configuration)).toBe(true);
   expect(texts.join('').length).toBeLessThan(3_000_000);
 });

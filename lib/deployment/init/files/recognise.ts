@@ -1,28 +1,17 @@
-import { statSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
-import { configurationTexts, textOf } from '../../../platforms/compose/project/mounted-files.ts';
-import {
-  type ComposeService,
-  declaredPorts,
-  isAwaitedJob,
-  unescaped,
-} from '../../../platforms/compose/project/project.ts';
-import {
-  filesOf,
-  inlineConfigsOf,
-  optionOf,
-  type ReadProject,
-} from '../../../platforms/compose/project/secrets.ts';
+import { basename } from 'node:path';
+import type { DescribedService, UserProject } from '../../../core/deployment/project.ts';
+import { configurationTexts } from '../../../core/user-files/mounted-files.ts';
 import type { ServiceFiles } from '../../../protocols/hints.ts';
 import type { ServerKind } from '../../../protocols/index.ts';
 import { isStateless, protocols, serverKinds } from '../../../protocols/index.ts';
 import type { Reference } from '../../../protocols/options.ts';
+import { optionOf } from '../../credentials.ts';
 
 /** What a service runs. `database` is a product for which the user must supply a client. */
 type Kind = ServerKind | 'proxy' | 'database' | 'other';
 
 export interface Recognised extends ServiceFiles {
-  readonly service: ComposeService;
+  readonly service: DescribedService;
   readonly kind: Kind;
 }
 
@@ -64,61 +53,44 @@ const JOB_NAME = /(^|[-_])(init|setup|config(ure|urator)?|migrat\w+|seed|cli|cli
 const CONFIGURATION_BYTES = 2 * 2 ** 20;
 
 /** Recognises each service by its command, its image, its name and its ports, in this order. */
-export function recognise(read: ReadProject): readonly Recognised[] {
-  const { project } = read;
-  return Object.entries(project.services).map(([name, service]) => {
-    const command = [...(service.entrypoint ?? []), ...(service.command ?? [])]
-      .map(unescaped)
-      .join(' ');
-    const built =
-      service.build ??
-      Object.values(project.services).find(
-        ({ image, build }) => build && image !== undefined && image === service.image,
-      )?.build;
-    const { base, copied } = dockerfileOf(built);
+export function recognise(read: UserProject): readonly Recognised[] {
+  return read.services.map((service) => {
+    const { name, baseImage: base } = service;
+    const command = service.command.join(' ');
     // A vendor's name, before the last slash, is also on its other products.
     const image = `${service.image ?? ''} ${base}`.replaceAll(/\S*\/|[:@]\S+/g, '').toLowerCase();
     const runs = (part: 'client' | 'server') => COMMANDS.some((one) => one[part].test(command));
     // A container that runs a client, and no server, sets the cluster up or is there for its operator.
     const isHelper =
-      isAwaitedJob(project, name) ||
+      service.isJob ||
       TOOL.test(`${image} ${name}`) ||
       ((runs('client') || JOB_NAME.test(name)) && !runs('server'));
-    const kind = isHelper ? 'other' : kindOf({ name, service, command, image });
+    const kind = isHelper ? 'other' : kindOf(service, command, image);
     const texts = [
-      ...configurationTexts(filesOf(service, read), CONFIGURATION_BYTES),
-      ...inlineConfigsOf(service, project),
-      ...copied,
+      ...configurationTexts(service.files, CONFIGURATION_BYTES),
+      ...service.inlineTexts,
+      ...service.builtTexts,
     ];
     return {
-      name,
+      ...service,
       service,
       kind,
       command,
       texts,
-      definition: JSON.stringify(service),
-      environment: service.environment ?? {},
-      ports: declaredPorts(service),
       variable: (names) => variableIn(service, names),
-      option: (option) => optionOf(option, service, read),
+      option: (option) => optionOf(option, service),
     };
   });
 }
 
-function kindOf({
-  name,
-  service,
-  command,
-  image,
-}: Pick<Recognised, 'name' | 'service' | 'command'> & { readonly image: string }): Kind {
+function kindOf({ name, ports, isBuilt }: DescribedService, command: string, image: string): Kind {
   const productIn = (text: string) => PRODUCTS.find(([, pattern]) => pattern.test(text))?.[0];
-  const ports = declaredPorts(service);
   const byPort = PORTS.find(([, port]) => ports.includes(port))?.[0];
   const program = basename(command.split(' ')[0] ?? '');
   const kind =
     productIn(program) ??
     productIn(image) ??
-    (service.build && productIn(name)) ??
+    (isBuilt ? productIn(name) : undefined) ??
     byPort ??
     'other';
   if (typeof kind === 'string' || kind.protocol.monitors === undefined) return kind;
@@ -130,38 +102,15 @@ function kindOf({
 }
 
 /** A reference to the first of these variables that a service has, also in its `_FILE` form. */
-function variableIn(service: ComposeService, names: RegExp): Reference | undefined {
-  for (const [name, value] of Object.entries(service.environment ?? {})) {
+function variableIn(service: DescribedService, names: RegExp): Reference | undefined {
+  for (const [name, value] of Object.entries(service.environment)) {
     if (!value) continue;
     if (names.test(name)) return `$${name}`;
     const isFile = name.endsWith('_FILE') && names.test(name.slice(0, -'_FILE'.length));
-    const secret = service.secrets?.find(
+    const secret = service.secrets.find(
       ({ source, target = source }) => basename(target) === basename(value),
     );
     if (isFile && secret !== undefined) return { secret: secret.source };
   }
   return undefined;
-}
-
-/** The last base image of a build, and the small files that it copies. */
-function dockerfileOf(build: ComposeService['build']): {
-  readonly base: string;
-  readonly copied: readonly string[];
-} {
-  const textAt = (path: string): string => {
-    const whole = resolve(unescaped(build?.context ?? ''), path);
-    try {
-      return (build && textOf({ path: whole, stats: statSync(whole) })) ?? '';
-    } catch {
-      // It does not exist.
-      return '';
-    }
-  };
-  const text = textAt(build?.dockerfile ?? 'Dockerfile');
-  return {
-    base: [...text.matchAll(/^FROM +(?:--\S+ +)*(\S+)/gim)].at(-1)?.[1] ?? '',
-    copied: [...text.matchAll(/^(?:COPY|ADD) +(?:--\S+ +)*(\S+\.(?:cfg|conf|cnf|json)) /gim)].map(
-      ([, path = '']) => textAt(path),
-    ),
-  };
 }

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { credentialOf } from '../../../platforms/compose/project/secrets.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { userProject } from '../../../platforms/compose/deployment/read.ts';
 import { literalProject, literalRead } from '../../../platforms/compose/testing/literal-project.ts';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { credentialOf } from '../../credentials.ts';
 import { candidatesIn } from './candidates.ts';
 
 test.for([
@@ -21,7 +22,9 @@ test.for([
   'a login in the file %s of a build is a candidate, with a reference that leads to it',
   ([name = '', text = '']) => {
     const context = temporaryFolder({ [name]: text });
-    const read = literalRead(literalProject({ node: { build: { context } } }), context);
+    const read = userProject(
+      literalRead(literalProject({ node: { build: { context } } }), context),
+    );
     const { user, password } = candidatesIn(read, []);
     const { reference = '' } = password.find(({ value }) => value === 's3cret!') ?? {};
     expect(credentialOf(reference, ['node'], read)).toBe('s3cret!');

@@ -1,18 +1,9 @@
-import { globSync, statSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
-import { filesBelow, textOf } from '../../../platforms/compose/project/mounted-files.ts';
-import { projectFolder } from '../../../platforms/compose/project/program.ts';
-import { unescaped } from '../../../platforms/compose/project/project.ts';
-import { referredFiles } from '../../../platforms/compose/project/referred-files.ts';
-import {
-  lookUp,
-  optionOf,
-  type ReadProject,
-  type Reference,
-  valueAfter,
-} from '../../../platforms/compose/project/secrets.ts';
-import { outsideVariables } from '../../../platforms/compose/project/variables.ts';
+import { basename, relative } from 'node:path';
+import type { UserProject } from '../../../core/deployment/project.ts';
+import { filesBelow, smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import { protocols } from '../../../protocols/index.ts';
+import type { Reference } from '../../../protocols/options.ts';
+import { lookUp, optionOf, valueAfter } from '../../credentials.ts';
 
 /** A value in a project that may be a part of a login, with the way to refer to it. */
 export interface Candidate {
@@ -41,18 +32,14 @@ const VHOST = /(?:vhost|server_?name|hdr\(host\)(?: -i)?)["']?[ \t:=]+["']?([\w.
  * The users and passwords that a project contains, the likely ones first. They need not be right, because
  * the servers decide.
  */
-export function candidatesIn(read: ReadProject, scriptPaths: readonly string[]): Candidates {
-  const { project, source } = read;
-  const services = Object.entries(project.services);
+export function candidatesIn(read: UserProject, scriptPaths: readonly string[]): Candidates {
+  const { services } = read;
+  const searched = read.searched();
   const variables = [
-    ...services.flatMap(([service, { environment = {} }]) =>
-      Object.entries(environment).map(([name, value]) => ({
-        name,
-        service,
-        value: unescaped(value ?? ''),
-      })),
+    ...services.flatMap(({ name: service, environment }) =>
+      Object.entries(environment).map(([name, value]) => ({ name, service, value })),
     ),
-    ...outsideVariables(source, project).map(([name, value]) => ({ name, value })),
+    ...searched.variables.map(([name, value]) => ({ name, value })),
   ]
     .filter(({ name }) => /^\w+$/.test(name) && !/_FILE$|^(OLD)?PWD$/.test(name))
     .toSorted((one, other) => Number(/ROOT/.test(other.name)) - Number(/ROOT/.test(one.name)));
@@ -61,19 +48,19 @@ export function candidatesIn(read: ReadProject, scriptPaths: readonly string[]):
       .filter(({ name }) => pattern.test(name))
       .map(({ name, ...one }) => ({ ...one, reference: `$${name}` }));
   const secrets = [
-    ...new Set(services.flatMap(([, one]) => (one.secrets ?? []).map((used) => used.source))),
+    ...new Set(services.flatMap((one) => one.secrets.map((used) => used.source))),
   ].map((secret) => ({
     reference: { secret },
     value: lookUp({ secret }, [], read) ?? '',
   }));
-  const options = services.flatMap(([service, definition]) =>
+  const options = services.flatMap((service) =>
     PASSWORD_OPTIONS.map((option) => ({
-      service,
+      service: service.name,
       reference: { option },
-      value: optionOf(option, definition, read) ?? '',
+      value: optionOf(option, service) ?? '',
     })),
   );
-  const files = textFilesOf(read, scriptPaths);
+  const files = textFilesOf(read, searched, scriptPaths);
   const inFiles = files.flatMap(({ file, text }) => [
     ...(PASSWORD_NAME.test(basename(file))
       ? [{ reference: { file }, value: text.split(/\r?\n/)[0] ?? '' }]
@@ -107,26 +94,20 @@ const MOST_FILES = 100;
 const CONFIGURATION =
   /\.(conf|config|cfg|cnf|acl|env|sh|sql|ya?ml|template)$|Dockerfile[^/]*$|(definitions|rabbit)[^/]*(\/[^/]*)?\.json$|(pass|secret)[^/]*$/i;
 
-/** The Compose files, and the configuration that the project mounts or builds into its images, without comments. */
+/** A project's definitions, and the configuration that its machines get, without comments. */
 function textFilesOf(
-  { source, project, files }: ReadProject,
+  { folder, files }: UserProject,
+  { definitions, others }: ReturnType<UserProject['searched']>,
   scriptPaths: readonly string[],
 ): readonly { readonly file: string; readonly text: string }[] {
-  const { texts, envFiles } = referredFiles(source);
-  const built = Object.values(project.services).flatMap(({ build }) => {
-    const cwd = unescaped(build?.context ?? '');
-    return cwd.startsWith('/')
-      ? globSync(['*', '*/*'], { cwd }).map((path) => join(cwd, path))
-      : [];
-  });
-  const others = [...[...filesBelow(scriptPaths), ...files].map(({ path }) => path), ...built]
+  const configuration = [
+    ...[...filesBelow(scriptPaths), ...files].map(({ path }) => path),
+    ...others,
+  ]
     .filter((path) => CONFIGURATION.test(path))
     .toSorted((one, other) => one.split('/').length - other.split('/').length);
-  return [...new Set([...texts.keys(), ...envFiles, ...others])]
-    .slice(0, MOST_FILES)
-    .flatMap((path) => {
-      const stats = statSync(path, { throwIfNoEntry: false });
-      const text = (stats && textOf({ path, stats }))?.replaceAll(/^[ \t]*(#|-- ).*/gm, '');
-      return text === undefined ? [] : { file: relative(projectFolder(source), path), text };
-    });
+  return [...new Set([...definitions, ...configuration])].slice(0, MOST_FILES).flatMap((path) => {
+    const text = smallTextAt(path)?.replaceAll(/^[ \t]*(#|-- ).*/gm, '');
+    return text === undefined ? [] : { file: relative(folder, path), text };
+  });
 }

@@ -1,7 +1,6 @@
 import { machineNamed } from '../../../core/cluster/machine.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
-import { serviceIn } from '../../../platforms/compose/project/project.ts';
 import type { LoadSearch, Login } from '../../../protocols/discovery.ts';
 import type { Line } from '../../../protocols/line.ts';
 import { missingPassword, portLines } from '../../../protocols/line.ts';
@@ -93,7 +92,7 @@ function loadSearchFor(
     clock,
     signal,
     front: accessTo(front, logins.get(front) ?? {}, options),
-    healthCheck: JSON.stringify(serviceIn(read.project, node.service)['healthcheck'] ?? ''),
+    healthCheck: read.services.find(({ name }) => name === node.service)?.healthCheck ?? '',
     reachesNodes: async (login) =>
       entry === undefined ||
       (await reachedFrom(entry, [], { ...options, logins: new Map([[entry, login]]) })).length > 0,

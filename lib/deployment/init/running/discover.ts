@@ -1,10 +1,11 @@
-import { globSync, statSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { PlannedScript } from '../../../core/cluster/compose-plan.ts';
 import { assertNoneExited, describeExit } from '../../../core/cluster/service-startup.ts';
+import type { PlannedScript } from '../../../core/deployment/plan.ts';
+import type { PlatformInit } from '../../../core/deployment/platform.ts';
+import type { UserProject } from '../../../core/deployment/project.ts';
 import { shortList } from '../../../core/text/short-list.ts';
-import { textOf } from '../../../platforms/compose/project/mounted-files.ts';
-import { workingFolder } from '../../../platforms/compose/project/program.ts';
+import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import type { Login } from '../../../protocols/discovery.ts';
 import { isStateless, serverKinds } from '../../../protocols/index.ts';
 import type { Line } from '../../../protocols/line.ts';
@@ -28,6 +29,7 @@ import { type Survey, survey } from './survey.ts';
 export async function discover(
   project: RunningProject,
   script: PlannedScript | undefined,
+  init: PlatformInit,
 ): Promise<Findings> {
   const { read, progress } = project;
   const guesses = recognise(read);
@@ -39,7 +41,7 @@ export async function discover(
     await project.inspector.runScript(script);
   }
   const state = await survey(project, { expected, until: 'joined' });
-  // On a slow host, a server that cannot start may still have been running when Compose returned.
+  // On a slow host, a server that cannot start may still have been running when the start ended.
   if (state.listeners.length === 0)
     await assertNoneExited(project.machines.flatMap(({ services }) => services));
   const search = {
@@ -72,9 +74,9 @@ export async function discover(
       .filter(({ id }) => some.some((one) => one.id === id))
       .map(({ service }) => service);
   const listening = servicesOf(state.containers.filter((one) => one.listeners.length > 0));
-  const jobs = Object.keys(read.project.services).filter(
-    (name) => !servicesOf(state.containers).includes(name),
-  );
+  const jobs = read.services
+    .map(({ name }) => name)
+    .filter((name) => !servicesOf(state.containers).includes(name));
   const mayBeUnformed = clusters.some(
     ({ name, protocol, problem }) => problem !== undefined || name !== protocol.systemName,
   );
@@ -90,7 +92,7 @@ export async function discover(
     whyLeftOut: (service) => options.reasons.get(service) ?? whyNoSystem(service, state, options),
     jobs,
     lines: [
-      ...(script === undefined && mayBeUnformed ? scriptLines(project) : []),
+      ...(script === undefined && mayBeUnformed ? scriptLines(read, init) : []),
       ...startWithinLines(state.changedAt - project.startedAt),
     ],
     isFromFiles: false,
@@ -180,14 +182,13 @@ const startWithinLines = (ms: number): readonly Line[] =>
     : [];
 
 /** Points to scripts that act on the containers. Only the user knows whether one forms a cluster, or breaks it. */
-function scriptLines({ read }: RunningProject): readonly Line[] {
-  const cwd = workingFolder(read.source);
+function scriptLines(
+  { workingFolder: cwd }: UserProject,
+  { script }: PlatformInit,
+): readonly Line[] {
   const scripts = globSync(['*.sh', '*/*.sh'], { cwd })
     .map((name) => join(cwd, name))
-    .filter((path) => {
-      const stats = statSync(path, { throwIfNoEntry: false });
-      return /(docker|compose).* exec /i.test((stats && textOf({ path, stats })) ?? '');
-    })
+    .filter((path) => script?.test(smallTextAt(path) ?? ''))
     .map((path) => relative(cwd, path))
     .toSorted();
   const [first, other] = scripts;

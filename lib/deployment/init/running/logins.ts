@@ -1,8 +1,8 @@
-import { lookUp } from '../../../platforms/compose/project/secrets.ts';
 import type { Access, Login } from '../../../protocols/discovery.ts';
 import type { Line } from '../../../protocols/line.ts';
 import type { Members, ProtocolSystem } from '../../../protocols/members.ts';
 import { firstOf } from '../../../protocols/servers.ts';
+import { lookUp } from '../../credentials.ts';
 import { endpoints } from '../../directory.ts';
 import type { Candidates } from './candidates.ts';
 import type { Listener, RunningProject } from './project.ts';

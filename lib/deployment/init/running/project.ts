@@ -1,21 +1,19 @@
-import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
-import type { Inspector } from '../../../core/cluster/inspector.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
+import type { Inspector } from '../../../core/deployment/inspector.ts';
+import type { CommonPlan } from '../../../core/deployment/plan.ts';
+import type { UserProject } from '../../../core/deployment/project.ts';
 import type { FormOptions } from '../../../core/model/system.ts';
-import type { ReadProject } from '../../../platforms/compose/project/secrets.ts';
 import type { Endpoint } from '../../../protocols/endpoint.ts';
 import type { TlsOptions } from '../../../protocols/options.ts';
 import type { Server } from '../../../protocols/servers.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import { endpoints } from '../../directory.ts';
-import type { ComposeOptions } from '../../options.ts';
 import type { Handshake } from './handshake.ts';
 
 /** A project that has been started without systems. */
 export interface RunningProject extends FormOptions {
-  readonly read: ReadProject;
-  readonly options: ComposeOptions;
-  readonly plan: ComposePlan;
+  readonly read: UserProject;
+  readonly plan: CommonPlan;
   readonly machines: readonly Machine[];
   readonly inspector: Inspector;
   /** The clock time at which its start began. */

@@ -1,6 +1,5 @@
 import { relative } from 'node:path';
-import { textOf } from '../../../platforms/compose/project/mounted-files.ts';
-import { projectFolder } from '../../../platforms/compose/project/program.ts';
+import { textOf } from '../../../core/user-files/mounted-files.ts';
 import type { Line } from '../../../protocols/line.ts';
 import { missingPassword, portLines } from '../../../protocols/line.ts';
 import { firstOf } from '../../../protocols/servers.ts';
@@ -30,12 +29,12 @@ export async function tlsLine(
   servers: readonly Listener[],
   project: RunningProject,
 ): Promise<Line> {
-  const { files, source } = project.read;
+  const { files, folder } = project.read;
   const certificates = files.filter(
     (file) => /\.(pem|crt|cert?)$/.test(file.path) && textOf(file)?.includes('BEGIN CERTIFICATE'),
   );
   for (const { path } of certificates.slice(0, 20)) {
-    const value = { ca: relative(projectFolder(source), path) };
+    const value = { ca: relative(folder, path) };
     const accepted = await Promise.all(
       servers.map((one) => acceptsTls(endpointAt(one, value, project))),
     );

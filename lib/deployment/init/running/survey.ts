@@ -1,6 +1,6 @@
-import type { ContainerView } from '../../../core/cluster/inspector.ts';
+import { isHostIn, subnetsOf } from '../../../core/cluster/addresses.ts';
+import type { ContainerView } from '../../../core/deployment/inspector.ts';
 import { shortList } from '../../../core/text/short-list.ts';
-import { isHostIn, parseSubnet } from '../../../platforms/compose/project/addresses.ts';
 import { isStateless, protocols } from '../../../protocols/index.ts';
 import { serversOf } from '../../directory.ts';
 import { type Handshake, handshake } from './handshake.ts';
@@ -113,9 +113,7 @@ function portsOf(
   const given = plan.namespaces.flatMap(({ interfaces }) =>
     interfaces.map(({ address }) => address),
   );
-  const subnets = plan.networks.flatMap(
-    ({ gateway, prefixLength }) => parseSubnet(`${gateway}/${prefixLength}`) ?? [],
-  );
+  const subnets = subnetsOf(plan.networks);
   const service = plan.containers.find((one) => one.id === id)?.service ?? id;
   return [...Map.groupBy(listeners, ({ port }) => port)]
     .filter(([port]) => !NEVER_ASKED.includes(port))

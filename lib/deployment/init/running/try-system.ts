@@ -5,7 +5,7 @@ import type { Workload } from '../../../core/model/workload.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import { workloads } from '../../../scenario/workloads/index.ts';
 import { formOf } from '../../form.ts';
-import { optionsSchema } from '../../options.ts';
+import { systemsSchema } from '../../options.ts';
 import { planProject } from '../../plan.ts';
 import type { FoundCluster } from '../findings.ts';
 import type { RunningProject } from './project.ts';
@@ -35,10 +35,10 @@ export async function trySystem(
   const reached = { hasFormed: false, hasRoles: false };
   let { mask } = project.plan;
   try {
-    const systems = optionsSchema.shape.systems.parse({
+    const systems = systemsSchema.parse({
       [name]: { protocol: protocol.name, nodes, ...Object.fromEntries(settings) },
     });
-    const planned = planProject({ ...project.options, systems });
+    const planned = planProject(project.read, { systems });
     const { members, options } = firstOf(planned.systems);
     mask = members.mask;
     await project.inspector.forward(planned.plan.reachable);

@@ -1,6 +1,7 @@
 import { matchesGlob } from 'node:path';
-import { type Difference, matchesPattern } from '../../../configuration/changes/difference.ts';
+import { matchesPattern } from '../../../configuration/changes/difference.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 
 /**
  * Accepts a `not judged` difference or a `shared` input if an `--accept` pattern matches it. The

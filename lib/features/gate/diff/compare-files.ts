@@ -3,7 +3,6 @@ import { missingFiles, withoutFiles } from '../../../configuration/apply/missing
 import { overlay, pathOf, type Stack } from '../../../configuration/apply/overlay.ts';
 import { inReadingOrder } from '../../../configuration/apply/reading-order.ts';
 import { type Translated, translated } from '../../../configuration/apply/translate.ts';
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import {
   type ChangedSetting,
   changedSettings,
@@ -17,6 +16,7 @@ import { withProfile } from '../../../configuration/text/profiles.ts';
 import { allOrProblems, problemsOf, tryCollecting } from '../../../core/errors/collect-problems.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import type { Arms, ArmsOptions } from './arms.ts';
 import type { Baseline } from './baseline.ts';
 import { differencesOf } from './differences.ts';

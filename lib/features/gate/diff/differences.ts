@@ -1,6 +1,6 @@
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import { type Files, systemsOf } from '../../../configuration/files.ts';
 import type { Layer } from '../../../configuration/read/layer.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import { withAccepted } from './accept.ts';
 import type { Arms, ArmsOptions } from './arms.ts';
 import { fileDifferences } from './file-differences.ts';

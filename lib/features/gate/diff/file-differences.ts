@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 import { missingFiles } from '../../../configuration/apply/missing-files.ts';
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import type { Files } from '../../../configuration/files.ts';
 import type { Layer } from '../../../configuration/read/layer.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import { type ChangedPath, changedPaths, pathKey } from './changed-paths.ts';
 import { copiesOf } from './user-files.ts';
 

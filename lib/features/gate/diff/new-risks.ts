@@ -1,9 +1,9 @@
 import { relative } from 'node:path';
 import { missingFiles } from '../../../configuration/apply/missing-files.ts';
 import { inReadingOrder, textsLike } from '../../../configuration/apply/reading-order.ts';
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import type { Layer, LayerFile } from '../../../configuration/read/layer.ts';
 import type { Risks } from '../../../core/product/file-kind.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 
 /**
  * New risks that runs cannot show even though they use the changed settings. These depend on

@@ -1,5 +1,5 @@
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import { tryCollecting } from '../../../core/errors/collect-problems.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import { namesSetting } from './accept.ts';
 import type { Arms } from './arms.ts';
 import { type DurabilityChange, durabilityChangesIn, mayLoseMore } from './durability-changes.ts';

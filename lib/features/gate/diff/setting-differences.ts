@@ -1,8 +1,4 @@
-import {
-  type Difference,
-  HARMLESS,
-  isHarmless,
-} from '../../../configuration/changes/difference.ts';
+import { HARMLESS, isHarmless } from '../../../configuration/changes/difference.ts';
 import { describeChange } from '../../../configuration/changes/format-change.ts';
 import {
   type ChangedSetting,
@@ -18,6 +14,7 @@ import { fileKinds, type KnownFile } from '../../../configuration/file-kinds.ts'
 import { type Files, filesOf, systemsOf } from '../../../configuration/files.ts';
 import type { ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import { shortList } from '../../../core/text/short-list.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import type { Arms } from './arms.ts';
 import { exercisedAmong, isOverriddenBy } from './exercised.ts';
 import { isReordered } from './line-order.ts';

@@ -1,9 +1,6 @@
-import {
-  type Difference,
-  type DifferenceStatus,
-  describeDifference,
-} from '../../../configuration/changes/difference.ts';
+import { describeDifference } from '../../../configuration/changes/difference.ts';
 import { shortList } from '../../../core/text/short-list.ts';
+import type { Difference, DifferenceStatus } from '../../../core/user-files/difference.ts';
 
 const ORDER: readonly DifferenceStatus[] = [
   'not judged',

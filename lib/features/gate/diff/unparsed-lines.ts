@@ -1,9 +1,9 @@
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import { fileKinds, type KnownFile } from '../../../configuration/file-kinds.ts';
 import { filesOf } from '../../../configuration/files.ts';
 import { knownNamesOf } from '../../../configuration/warnings/known-settings.ts';
 import type { ConfigTexts, ParsedConfig } from '../../../core/product/parsed-setting.ts';
 import { changedRuns } from '../../../core/text/changed-runs.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import { isOfKind } from './setting-differences.ts';
 import type { Written, WrittenPair } from './user-files.ts';
 

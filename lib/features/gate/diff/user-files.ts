@@ -2,11 +2,11 @@ import { relative } from 'node:path';
 import { missingFiles } from '../../../configuration/apply/missing-files.ts';
 import { overlay } from '../../../configuration/apply/overlay.ts';
 import { inReadingOrder } from '../../../configuration/apply/reading-order.ts';
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import type { Files } from '../../../configuration/files.ts';
 import { originOf } from '../../../configuration/line-location.ts';
 import type { Layer, LayerFile } from '../../../configuration/read/layer.ts';
 import { copyOnSameMachine } from '../../../configuration/warnings/per-machine.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 
 /** One configuration as the user wrote it, before any translation for the machines of a run. */
 export interface Written {

@@ -1,7 +1,7 @@
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import type { FoundCaveat } from '../../../configuration/warnings/warnings.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { shortList } from '../../../core/text/short-list.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import type { Arms, ArmsOptions } from './arms.ts';
 import { describeBaseline } from './baseline.ts';
 import { newCaveats } from './new-caveats.ts';

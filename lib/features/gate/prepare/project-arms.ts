@@ -1,17 +1,17 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import { composePlanOf } from '../../../core/cluster/compose-plan.ts';
+import type { ProjectFolders } from '../../../core/deployment/versions.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import { changedTree } from '../../../core/user-files/changed-tree.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
-import { checkOut } from '../../../platforms/compose/project/revision.ts';
+import { checkOut } from '../../../deployment/revision.ts';
+import { deploymentIn, deploymentOf } from '../../../platforms/index.ts';
 import { chooseScenarios } from '../../../run/selection/suites.ts';
 import { withTopologyOptions } from '../../../scenario/files/changed-scenario.ts';
 import { readScenarios } from '../../../scenario/files/read-scenario.ts';
-import { changedTree } from '../diff/project/changed-tree.ts';
-import type { ProjectFolders } from '../diff/project/folders.ts';
-import { exercised } from '../diff/project-differences.ts';
-import { type KeptScenarios, keptScenarios } from './project-scenarios.ts';
+import { exercised } from '../diff/project/differences.ts';
+import { type KeptScenarios, keptScenarios, optionsOf, pathsAt } from './project-scenarios.ts';
 
 /** The scenarios of a gate, the changes of blackstart.yaml, and where the two versions lie. */
 export interface ProjectArms extends KeptScenarios {
@@ -27,11 +27,11 @@ export interface ProjectArmsOptions {
   readonly scenario?: readonly string[] | undefined;
 }
 
-/** The scenarios of a folder's blackstart.yaml that start a Compose project. Empty if it has no such file. */
+/** The scenarios of a folder's blackstart.yaml that start a user's deployment. Empty if it has no such file. */
 export const projectScenariosIn = (folder: string): readonly Scenario[] =>
   existsSync(join(folder, PROJECT_FILE))
     ? readScenarios(join(folder, PROJECT_FILE)).filter(
-        ({ topology }) => composePlanOf(topology) !== undefined,
+        ({ topology }) => deploymentOf(topology) !== undefined,
       )
     : [];
 
@@ -80,13 +80,20 @@ export function projectArms(
   };
 }
 
-/** The scenario with the Compose files of another folder. The change may have added a file. */
+/** The scenario with the files of another folder. The change may have added a file. */
 function movedTo(folder: string, scenario: Scenario, from: string): Scenario {
-  const { files = [], envFiles = [] } = composePlanOf(scenario.topology)?.source ?? {};
-  const moved = (paths: readonly string[]) =>
-    paths.map((path) => join(folder, relative(from, path))).filter((path) => existsSync(path));
-  if (moved(files).length > 0)
-    return withTopologyOptions(scenario, { files: moved(files), envFiles: moved(envFiles) });
+  const { pathOptions } = deploymentIn(scenario.topology).platform;
+  const pathsOf = (key: string) => pathsAt(optionsOf(scenario), key) ?? [];
+  const moved = (key: string) =>
+    pathsOf(key)
+      .map((path) => join(folder, relative(from, path)))
+      .filter((path) => existsSync(path));
+  if (moved(pathOptions[0]).length > 0)
+    return withTopologyOptions(
+      scenario,
+      Object.fromEntries(pathOptions.map((key) => [key, moved(key)])),
+    );
+  const files = pathsOf(pathOptions[0]);
   throw new UsageError(
     `expected ${files.map((path) => relative(from, path)).join(' or ')}, found no such file`,
     {

@@ -1,23 +1,21 @@
 import { mkdirSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import type { Difference } from '../../../configuration/changes/difference.ts';
-import { composePlanOf } from '../../../core/cluster/compose-plan.ts';
-import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortList } from '../../../core/text/short-list.ts';
-import { optionsSchema } from '../../../deployment/options.ts';
-import { setUpProject } from '../../../run/preflight/set-up-docker.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
+import { deploymentIn, preparePlatform } from '../../../platforms/index.ts';
+import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 import { newRunId } from '../../../run/run-id.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { withAccepted } from '../diff/accept.ts';
-import { SHARED } from '../diff/project/shared-inputs.ts';
 import {
   exercised,
   type ProjectArm,
   type ProjectDifferences,
   projectDifferences,
-} from '../diff/project-differences.ts';
+} from '../diff/project/differences.ts';
+import { SHARED } from '../diff/project/shared-inputs.ts';
 import { describeAccepted, describeNotJudged, inOrder } from '../diff/summary.ts';
 import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import { planSampling } from '../plan/sampling.ts';
@@ -40,7 +38,7 @@ export interface ProjectGateOptions
   readonly run: TrialRunOptions;
 }
 
-/** Compares two versions of a Compose project, after building their images. Runs are needed if they would differ. */
+/** Compares two versions of a deployment, after building their images. Runs are needed if they would differ. */
 export async function prepareProjectGate(
   project: ProjectArms,
   options: ProjectGateOptions,
@@ -154,7 +152,7 @@ function withoutRuns(differences: readonly Difference[]): VerdictWithoutRuns {
   return new VerdictWithoutRuns('pass', `${because}${describeAccepted(differences)}`, differences);
 }
 
-/** The next step for a difference that no run of a Compose project can show. */
+/** The next step for a difference that no run of a deployment can show. */
 export const NEXT_NOT_JUDGED =
   'Review what is not judged, and add --accept. docs/compose-gate.md says what a run leaves out.';
 
@@ -166,17 +164,11 @@ async function compare(
   { arms, folders }: ProjectArms,
   { progress = () => {}, confirm, signal }: TrialRunOptions,
 ): Promise<ProjectDifferences | VerdictWithoutRuns> {
-  const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
-    const { name } = scenario.topology;
-    const plan = composePlanOf(scenario.topology);
-    if (plan === undefined) throw new RangeError(`${name} is no Compose project`);
-    const { machines = {} } = optionsSchema.parse(optionsOf(scenario));
-    const clients = plan.containers.filter(({ machine }) => machine === CLIENTS);
-    return {
-      plan,
-      placement: { machines, clients: clients.map(({ service }) => service) },
-      images: await setUpProject(plan, { env: process.env, progress, confirm, signal }),
-    };
+  const armOf = async ({ topology }: Scenario): Promise<ProjectArm> => {
+    const surroundings = { env: process.env, progress, confirm, signal };
+    const ready = await setUpFor([], surroundings);
+    const { imageIds = new Map() } = await preparePlatform(topology, { ...surroundings, ...ready });
+    return { ...deploymentIn(topology), images: imageIds };
   };
   const distinct = new Map(
     arms.map((one) => [JSON.stringify([one.baseline, one.candidate].map(optionsOf)), one]),

@@ -1,20 +1,21 @@
 import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import type { Difference } from '../../../configuration/changes/difference.ts';
-import type { Scenario } from '../../../core/model/scenario.ts';
-import { originOf } from '../../../core/schema/recipe.ts';
-import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
-import { documentOf } from '../../../scenario/files/document-of.ts';
-import { scenarioOf } from '../../../scenario/files/scenario-of.ts';
-import { documentSchema, type ScenarioDocument } from '../../../scenario/files/syntax/document.ts';
 import {
   type ChangedKey,
   changedKeys,
   describeKey,
   withValueAt,
-} from '../diff/project/changed-keys.ts';
-import { counterpart, type ProjectFolders } from '../diff/project/folders.ts';
+} from '../../../core/deployment/changed-keys.ts';
+import { counterpart, type ProjectFolders } from '../../../core/deployment/versions.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { originOf } from '../../../core/schema/recipe.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
+import { deploymentIn } from '../../../platforms/index.ts';
+import { documentOf } from '../../../scenario/files/document-of.ts';
+import { scenarioOf } from '../../../scenario/files/scenario-of.ts';
+import { documentSchema, type ScenarioDocument } from '../../../scenario/files/syntax/document.ts';
 
 /** One scenario on the two projects. */
 export interface ScenarioArms {
@@ -60,7 +61,7 @@ function keep(old: Scenario, { candidates, chosen, folders }: KeptScenariosOptio
   const same =
     namesake ?? candidates.find((one) => isChosen(one) && weakenedParts(old, one).length === 0);
   const now = optionsOf(same ?? candidates[0] ?? old);
-  const before = onCandidate(optionsOf(old), now, folders);
+  const before = onCandidate(old, now, folders);
   const keys = changedKeys(before, now, 3).filter((key) => !isTrusted(key));
   const parts =
     same === undefined ? [{ path: [], before: old, after: same }] : weakenedParts(old, same);
@@ -76,7 +77,10 @@ function keep(old: Scenario, { candidates, chosen, folders }: KeptScenariosOptio
     return { arms: [], differences: ofScenario({ status: 'not judged', reason }) };
   }
   const name = namesake === undefined ? old.name : `${old.name}-of-baseline`;
-  const { scenario, left } = withOldOptions({ ...documentIn(old), name }, { before, now, keys });
+  const { scenario, left } = withOldOptions(
+    { ...documentIn(old), name },
+    { topology: old.topology.name, before, now, keys },
+  );
   const isNeeded = scenario !== undefined && parts.length + keys.length > left.length;
   const impossible = {
     status: 'not judged',
@@ -119,20 +123,24 @@ export function optionsOf({ topology }: Scenario): Options {
   return { ...origin.given };
 }
 
+export const pathsAt = (options: Options, key: string): readonly string[] | undefined =>
+  z.array(z.string()).optional().parse(options[key]);
+
 /** The baseline's options with the candidate's files. A file that is gone is a change of the project. */
-function onCandidate(before: Options, now: Options, folders: ProjectFolders): Options {
+function onCandidate(old: Scenario, now: Options, folders: ProjectFolders): Options {
+  const before = optionsOf(old);
   const moved = (key: string) => {
-    const paths = z.array(z.string()).optional().parse(before[key]);
-    const own = paths?.map((path) => counterpart(path, folders.baseline, folders.candidate));
-    return own === undefined ? {} : { [key]: own.every(existsSync) ? own : now[key] };
+    const own = pathsAt(before, key)?.map((path) =>
+      counterpart(path, folders.baseline, folders.candidate),
+    );
+    return own === undefined ? [] : [[key, own.every(existsSync) ? own : now[key]]];
   };
   const { afterUp } = before;
   const script =
     typeof afterUp === 'string' && counterpart(afterUp, folders.baseline, folders.candidate);
   return {
     ...before,
-    ...moved('files'),
-    ...moved('envFiles'),
+    ...Object.fromEntries(deploymentIn(old.topology).platform.pathOptions.flatMap(moved)),
     ...(script && { afterUp: existsSync(script) ? script : (now['afterUp'] ?? afterUp) }),
   };
 }
@@ -154,6 +162,7 @@ function isTrusted({ path, before, after }: ChangedKey): boolean {
 }
 
 interface OptionChanges {
+  readonly topology: string;
   readonly before: Options;
   readonly now: Options;
   readonly keys: readonly ChangedKey[];
@@ -162,10 +171,10 @@ interface OptionChanges {
 /** A scenario on the candidate's project, with as many of the baseline's options as fit it. */
 function withOldOptions(
   document: ScenarioDocument,
-  { before, now, keys }: OptionChanges,
+  { topology, before, now, keys }: OptionChanges,
 ): { readonly scenario: Scenario | undefined; readonly left: readonly ChangedKey[] } {
   const build = (options: unknown): Scenario | undefined => {
-    const changed = { ...document, topology: { compose: Object(options) } };
+    const changed = { ...document, topology: { [topology]: Object(options) } };
     const built = z.safeEncode(documentSchema(), changed).success ? scenarioOf(changed) : [];
     return 'name' in built ? built : undefined;
   };

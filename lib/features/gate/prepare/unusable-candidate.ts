@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { REJECTED } from '../../../platforms/compose/project/resolve.ts';
-import { checkOut } from '../../../platforms/compose/project/revision.ts';
+import { checkOut } from '../../../deployment/revision.ts';
+import { deploymentPlatforms } from '../../../platforms/index.ts';
 import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import { ofBaseline, projectScenariosIn } from './project-arms.ts';
 
@@ -15,7 +15,7 @@ export function unusableCandidate(error: unknown): VerdictWithoutRuns {
   return new VerdictWithoutRuns('fail', `the candidate cannot start: ${error.message}`, []);
 }
 
-/** The candidate's scenarios, or the verdict if Compose rejects its project and accepts the baseline's. */
+/** The candidate's scenarios, or the verdict if the platform rejects its project and accepts the baseline's. */
 export function candidateScenarios(
   candidate: string,
   baseline: string | undefined,
@@ -23,7 +23,9 @@ export function candidateScenarios(
   try {
     return projectScenariosIn(candidate);
   } catch (error) {
-    const isRejected = error instanceof UsageError && error.message.includes(REJECTED);
+    const isRejected =
+      error instanceof UsageError &&
+      deploymentPlatforms.some(({ wording }) => error.message.includes(wording.rejected));
     if (!isRejected || baseline === undefined) throw error;
     const isFolder = statSync(baseline, { throwIfNoEntry: false })?.isDirectory() === true;
     const folder = isFolder ? baseline : checkOut(baseline, candidate).folder;

@@ -1,7 +1,7 @@
 import type { Translation } from '../../../configuration/apply/translate.ts';
-import type { Difference } from '../../../configuration/changes/difference.ts';
 import type { ChangedSetting } from '../../../configuration/changes/settings.ts';
 import type { FoundCaveat } from '../../../configuration/warnings/warnings.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import type { DurabilityChange } from '../diff/durability-changes.ts';
 import type { Change } from '../diff/patches.ts';
 import type { SyntaxCheck } from '../diff/syntax/result.ts';

@@ -1,19 +1,14 @@
-import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
-import { composePlanOf } from '../../../core/cluster/compose-plan.ts';
+import type { IdentifyImage } from '../../../core/cluster/image-name.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { originOf } from '../../../core/schema/recipe.ts';
 import { digest } from '../../../core/text/digest.ts';
-import {
-  fileParts,
-  filesBelow,
-  filesDigest,
-} from '../../../platforms/compose/project/digests/files.ts';
-import { fingerprintOf } from '../../../platforms/compose/project/fingerprint.ts';
-import { projectFolder } from '../../../platforms/compose/project/program.ts';
+import { filesBelow, filesDigest } from '../../../core/user-files/digests.ts';
+import type { Deployment } from '../../../platforms/index.ts';
+import { deploymentOf } from '../../../platforms/index.ts';
 import { configurationDigest } from '../../../run/recording/setup-versions.ts';
 import type { Job } from '../job.ts';
-import { dockerImages, type IdentifyImage, ownImageParts, projectImageParts } from './images.ts';
+import { dockerImages, ownImageParts } from './images.ts';
 
 export interface ScenarioPartsOptions {
   /** The folder with the user's scenarios in TypeScript. */
@@ -22,7 +17,7 @@ export interface ScenarioPartsOptions {
 }
 
 /**
- * The parts of a job that say which scenarios it has, and what each is made of: its files, its Compose project and its
+ * The parts of a job that say which scenarios it has, and what each is made of: its files, its deployment and its
  * images. They leave out where the files are and which user owns them, because that differs between hosts.
  */
 export async function scenarioParts(
@@ -36,13 +31,10 @@ export async function scenarioParts(
   const projects = new Map<string, Job>();
   for (const scenario of scenarios) {
     const { name, topology } = scenario;
-    const plan = composePlanOf(topology);
-    const key = JSON.stringify(plan?.source ?? null);
-    if (plan !== undefined && !projects.has(key)) {
-      const own = {
-        ...projectParts(plan),
-        ...(await projectImageParts(plan, identify)),
-      };
+    const deployment = deploymentOf(topology);
+    const key = JSON.stringify(deployment?.plan.source ?? null);
+    if (deployment !== undefined && !projects.has(key)) {
+      const own = await deployment.platform.shardParts(deployment.plan, identify);
       Object.assign(parts, projects.size === 0 ? own : suffixed(own, ` in ${name}`));
       projects.set(key, own);
     }
@@ -50,9 +42,9 @@ export async function scenarioParts(
     parts[`configuration of ${name}`] = digest([
       configurationDigest({
         ...scenario,
-        topology: { ...topology, settings: settingsOf(topology) },
+        topology: { ...topology, settings: deployment ? {} : settingsOf(topology) },
       }),
-      plan && [[...projects.keys()].indexOf(key), projectOptionsOf(topology)],
+      deployment && [[...projects.keys()].indexOf(key), projectOptionsOf(topology, deployment)],
     ]);
   }
   return parts;
@@ -61,33 +53,13 @@ export async function scenarioParts(
 export const suffixed = (parts: Job, suffix: string): Job =>
   Object.fromEntries(Object.entries(parts).map(([name, value]) => [`${name}${suffix}`, value]));
 
-function projectParts(plan: ComposePlan): Job {
-  const { project, files } = fingerprintOf(plan);
-  const folder = projectFolder(plan.source);
-  const withoutPlace = (key: string, value: unknown): unknown => {
-    if (key === 'additional_contexts') return Object.keys(Object(value));
-    return typeof value === 'string' ? value.replaceAll(folder, '.') : value;
-  };
-  const definitions = Object.entries(project).flatMap(([section, all]) =>
-    Object.entries(all).map(([name, definition]) => [
-      `definition of ${section}.${name}`,
-      digest(JSON.parse(JSON.stringify(definition, withoutPlace))),
-    ]),
-  );
-  return { ...Object.fromEntries(definitions), ...fileParts([...files]) };
-}
-
 /** The others have paths. */
-const settingsOf = ({ settings, platform }: Topology): Topology['settings'] =>
-  Object.fromEntries(
-    Object.entries(platform === undefined ? settings : {}).filter(
-      ([name]) => !name.startsWith('config of '),
-    ),
-  );
+const settingsOf = ({ settings }: Topology): Topology['settings'] =>
+  Object.fromEntries(Object.entries(settings).filter(([name]) => !name.startsWith('config of ')));
 
 /** How a project is tested: its systems, their proxies, and its machines. */
-function projectOptionsOf(topology: Topology): unknown {
+function projectOptionsOf(topology: Topology, { platform }: Deployment): unknown {
   const origin = originOf(topology);
-  const { files: _, envFiles: __, ...options } = Object('given' in origin ? origin.given : {});
-  return options;
+  const all = Object.entries('given' in origin ? origin.given : {});
+  return Object.fromEntries(all.filter(([key]) => !platform.pathOptions.includes(key)));
 }

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
-import type { ClientProcess } from '../../../core/cluster/compose-plan.ts';
+import type { ClientProcess } from '../../../core/cluster/machine.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import { startIn } from '../../docker/api/exec.ts';
 import { type ComposeService, unescaped } from '../project/project.ts';

@@ -6,14 +6,14 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
 import { leftBehind } from '../../../cli/testing/left-behind.ts';
 import { silent } from '../../../core/async/progress.ts';
-import { compose } from '../../../deployment/topology.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { compose } from '../../../run/public-api.ts';
 import { runScenario } from '../../../run/run-scenario.ts';
 import { faults } from '../../../scenario/faults/index.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { helperRun } from '../../docker/api/labels.ts';
 import type { Ready } from '../../docker/setup/set-up.ts';
 import { prepare } from '../platform.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
 
 let ready: Ready;
 beforeAll(async () => {

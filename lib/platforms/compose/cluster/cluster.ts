@@ -1,17 +1,18 @@
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
-import type { PlannedContainer, StartClient } from '../../../core/cluster/compose-plan.ts';
-import type { Inspector } from '../../../core/cluster/inspector.ts';
+import { harnessAddress } from '../../../core/cluster/addresses.ts';
+import type { StartClient } from '../../../core/cluster/machine.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import { awaitStartup } from '../../../core/cluster/service-startup.ts';
+import type { Inspector } from '../../../core/deployment/inspector.ts';
+import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import type { Cluster, ProvisionOptions } from '../../../core/model/platform.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
-import { harnessAddress } from '../project/addresses.ts';
-import { declaredPorts, projectOf, serviceIn } from '../project/project.ts';
+import { declaredPorts, serviceIn } from '../project/project.ts';
 import { projectForRun } from '../project/rewrite.ts';
 import { copiedFilesOf } from '../project/storage.ts';
 import { startClientProcess } from './client-process.ts';
@@ -147,7 +148,7 @@ function memberOf(
     docker,
     container,
     mask: plan.mask,
-    terminal: serviceIn(projectOf(plan), planned.service)['tty'] === true,
+    terminal: serviceIn(plan.project, planned.service)['tty'] === true,
     onLine: (line) => onLog({ machine, service: name, line }),
   });
   return {
@@ -175,7 +176,7 @@ function inspected(
     agent: own.agent,
     sharesNetwork: plan.containers.filter((one) => one.namespace === namespace).length > 1,
     declaredPorts: [
-      ...declaredPorts(serviceIn(projectOf(plan), service)),
+      ...declaredPorts(serviceIn(plan.project, service)),
       ...(images.get(service)?.ports ?? []),
     ],
   };
@@ -192,7 +193,7 @@ async function serviceOf(
   const { sharesNetwork, declaredPorts: declared } = inspected(member, hardware, options);
   // In a shared namespace, a port that accepts connections may be another container's.
   const port = member.port ?? (sharesNetwork ? undefined : await firstListening(address, declared));
-  const { depends_on: needed = {} } = serviceIn(projectOf(plan), planned.service);
+  const { depends_on: needed = {} } = serviceIn(plan.project, planned.service);
   const operatorsTurn = () =>
     untilDependenciesRun(
       [...services].flatMap(([other, service]) => {
@@ -208,7 +209,7 @@ async function serviceOf(
     info,
     namespace: hardware.placeOf(planned).namespace,
     disk: hardware.partsOf(machine).disk,
-    copiedFiles: copiedFilesOf(projectOf(plan), planned.service),
+    copiedFiles: copiedFilesOf(plan.project, planned.service),
     mask: plan.mask,
     onContainer: (id) => onContainer(id, `${machine}/${name}`),
     address,
@@ -257,7 +258,7 @@ const clientStarter =
       container: member.container,
       image,
       onLine,
-      service: serviceIn(projectOf(plan), service),
+      service: serviceIn(plan.project, service),
       onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
     });
   };

@@ -1,9 +1,9 @@
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Capability } from '../../../core/cluster/capability.ts';
-import type { ComposePlan, PlannedContainer } from '../../../core/cluster/compose-plan.ts';
 import type { MachineData } from '../../../core/cluster/disk.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
+import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import { machineContainerName, serviceContainerName } from '../../docker/api/container-names.ts';
 import { labels as labelNames } from '../../docker/api/labels.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
@@ -17,7 +17,8 @@ import {
   type PrivateNetworks,
   startPrivateNetworks,
 } from '../../docker/private-network/networks.ts';
-import { hookName, type Mount, projectOf, serviceIn } from '../project/project.ts';
+import type { ComposePlan } from '../project/plan.ts';
+import { hookName, type Mount, serviceIn } from '../project/project.ts';
 import type { ContainerPlace } from '../project/rewrite.ts';
 import { planStorage } from '../project/storage.ts';
 import type { ProjectImages } from './images.ts';
@@ -91,7 +92,7 @@ export async function buildHardware(
     },
     placeOf: ({ id, service, machine, namespace }) => {
       const clock = clocks.get(machine);
-      const preloaded = serviceIn(projectOf(plan), service).environment?.['LD_PRELOAD'] ?? '';
+      const preloaded = serviceIn(plan.project, service).environment?.['LD_PRELOAD'] ?? '';
       return {
         name: serviceContainerName(machineContainerName(run, machine), id),
         image: images.get(service)?.id ?? '',

@@ -3,17 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { Progress } from '../../../core/async/progress.ts';
-import type { ComposePlan, Definition } from '../../../core/cluster/compose-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { inspectImage } from '../../docker/api/inspect-image.ts';
 import { type Build, buildsOf, dockerfilePath } from '../project/builds.ts';
-import {
-  type ComposeService,
-  escaped,
-  imageUsersOf,
-  projectOf,
-  unescaped,
-} from '../project/project.ts';
+import type { ComposePlan, Definition } from '../project/plan.ts';
+import { type ComposeService, escaped, imageUsersOf, unescaped } from '../project/project.ts';
 import { nameOf } from '../project/resolve.ts';
 import { runCompose } from './program.ts';
 import { useLoadedBuilds } from './saved-builds.ts';
@@ -51,7 +45,7 @@ export async function projectImages(
   options: ProjectImagesOptions,
 ): Promise<ProjectImages> {
   const { docker, progress, signal } = options;
-  const services = imageUsersOf(projectOf(plan));
+  const services = imageUsersOf(plan.project);
   const built = await build(plan, options);
   const tagOf = (name: string, { image = '' }: ComposeService) =>
     built.get(name) ?? unescaped(image);

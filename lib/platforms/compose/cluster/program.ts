@@ -1,5 +1,5 @@
-import type { ComposePlan, Definition } from '../../../core/cluster/compose-plan.ts';
 import { runProgram } from '../../docker/host/run-program.ts';
+import type { ComposePlan, Definition } from '../project/plan.ts';
 import {
   composeCommand,
   composeInput,

@@ -1,11 +1,12 @@
 import { isAbsolute } from 'node:path';
 import type Docker from 'dockerode';
+import { fullName } from '../../../core/cluster/image-name.ts';
 import { digest } from '../../../core/text/digest.ts';
 import { inspectImage } from '../../docker/api/inspect-image.ts';
 import { imageDigest } from '../../docker/images/digest.ts';
 import { type PullOptions, pullImage } from '../../docker/images/pull.ts';
-import { type Build, dockerfileOf, fullName } from '../project/builds.ts';
-import { buildDigest } from '../project/digests/build.ts';
+import { buildDigest } from '../project/build-digest.ts';
+import { type Build, dockerfileOf } from '../project/builds.ts';
 
 /**
  * The repository of a project's builds in an archive. An archive has no build cache, so the tag is a

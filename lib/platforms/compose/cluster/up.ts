@@ -1,11 +1,11 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../../core/async/eventually.ts';
-import type { ComposePlan, Definition } from '../../../core/cluster/compose-plan.ts';
 import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-startup.ts';
 import { codeOf, HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { unlessGone } from '../../docker/api/refusals.ts';
+import type { ComposePlan, Definition } from '../project/plan.ts';
 import type { ContainerLog } from './container-log.ts';
 import { runCompose } from './program.ts';
 

@@ -1,15 +1,10 @@
 import { createHash } from 'node:crypto';
 import { globSync, readdirSync, statSync } from 'node:fs';
 import { isAbsolute, join, matchesGlob, relative, resolve } from 'node:path';
-import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
+import { fullName } from '../../../core/cluster/image-name.ts';
 import { type DockerfileInputs, inputsOfDockerfile } from './dockerfile.ts';
-import {
-  type ComposeService,
-  imageUsersOf,
-  type Project,
-  projectOf,
-  unescaped,
-} from './project.ts';
+import type { ComposePlan } from './plan.ts';
+import { type ComposeService, imageUsersOf, type Project, unescaped } from './project.ts';
 import { textAt } from './referred-files.ts';
 import { withAllProfiles } from './resolve.ts';
 
@@ -49,7 +44,7 @@ const IMAGE_CONTEXT = 'docker-image://';
  * build, and not the image that this host has under the name. That service may be in any profile.
  */
 export function buildsOf(plan: Pick<ComposePlan, 'source' | 'project'>): Builds {
-  const project = projectOf(plan);
+  const { project } = plan;
   const whole = withAllProfiles(plan.source) ?? project;
   const services = { ...whole.services, ...project.services };
   const builders = [...Object.keys(project.services), ...Object.keys(services)];
@@ -136,10 +131,6 @@ const namesOfBuild = (
   build === undefined
     ? []
     : [image ?? `${project.name}-${name}`, ...(build.tags ?? [])].map(fullName);
-
-/** Equal for the spellings of one image, such as `redis` and `docker.io/library/redis:latest`. */
-export const fullName = (image: string): string =>
-  `${image.replace(/^(index\.)?docker\.io\//, '').replace(/^library\//, '')}${/:[^/]*$/.test(image) ? '' : ':latest'}`;
 
 export const dockerfilePath = ({ context, dockerfile = 'Dockerfile' }: BuildSettings): string =>
   resolve(unescaped(context), unescaped(dockerfile));

@@ -1,18 +1,13 @@
-import { createHash } from 'node:crypto';
 import { relative } from 'node:path';
-import type { ComposePlan, ComposeSource, Definition } from '../../../core/cluster/compose-plan.ts';
-import { contentsDigest, filesBelow, type MountedFile, mountedFiles } from './mounted-files.ts';
+import type { Fingerprint, ProjectFolders } from '../../../core/deployment/versions.ts';
+import { digestOf, rootsOf } from '../../../core/deployment/versions.ts';
+import { filesBelow } from '../../../core/user-files/mounted-files.ts';
+import { isWithin } from '../../../core/user-files/paths.ts';
+import { hostPathsOf, mountedFiles } from './host-access.ts';
+import type { ComposePlan, ComposeSource, Definition } from './plan.ts';
 import { projectFolder } from './program.ts';
-import { escaped, type Project, projectOf } from './project.ts';
+import { escaped, type Project } from './project.ts';
 import { variablesOf } from './resolve.ts';
-
-/** Everything that determines a project's containers except their images, wherever the project lies. */
-export interface Fingerprint {
-  /** The resolved project, with relative paths and without its name. */
-  readonly project: Readonly<Record<string, Readonly<Record<string, Definition>>>>;
-  /** By path. */
-  readonly files: ReadonlyMap<string, MountedFile>;
-}
 
 /** How the paths of a project are written, so that two versions of it can be compared. */
 export interface Naming {
@@ -28,7 +23,7 @@ export const ownNaming = (source: ComposeSource): Naming => ({
 });
 
 export function fingerprintOf(plan: ComposePlan, naming = ownNaming(plan.source)): Fingerprint {
-  const project = projectOf(plan);
+  const { project } = plan;
   return {
     project: definitionsOf({ source: plan.source, project }, naming),
     files: new Map(
@@ -95,23 +90,26 @@ function portablePath(given: string, { folder, moved }: Naming): string {
   return folder.startsWith(`/${top}/`) ? `./${relative(folder, path)}` : path;
 }
 
-/** The permissions of a mounted file, as `ls -n` shows them. A container sees the owner's number too. */
-export const permissionsOf = ({ stats: { mode, uid, gid } }: MountedFile): string =>
-  `${(mode & 0o7777).toString(8)} ${uid}:${gid}`;
-
-/** Equal for two projects that are the same. */
-export function projectDigest(plan: ComposePlan): string {
-  const { project, files } = fingerprintOf(plan);
-  const contents = [...files].map(([path, file]) => [
-    path,
-    permissionsOf(file),
-    contentsDigest(file),
-  ]);
-  return digestOf([project, contents, plan.containers, plan.reachable]);
+/**
+ * Writes the baseline's paths as the candidate would have them, also within a value such as
+ * `HOME=${PWD}`. A path that both name stays as it is.
+ */
+export function namingLike(
+  { source, project }: { readonly source: ComposeSource; readonly project: Project },
+  folders: ProjectFolders,
+): Naming {
+  const [from, to] = rootsOf(folders.baseline, folders.candidate);
+  const texts = new Set<unknown>();
+  JSON.stringify(project, (_, value: unknown) => texts.add(value) && value);
+  const mounted = Object.values(project.services)
+    .flatMap((service) => hostPathsOf(service, project))
+    .filter((path) => isWithin(path, from));
+  const root = new RegExp(`(?<![\\w.-])${RegExp.escape(from)}(?![\\w.-])`, 'g');
+  return {
+    folder: projectFolder(source),
+    moved: (text) =>
+      texts.has(text) || mounted.some((path) => isWithin(text, path))
+        ? text
+        : text.replace(root, () => to),
+  };
 }
-
-const digestOf = (value: unknown): string =>
-  createHash('sha256')
-    .update(JSON.stringify([value]))
-    .digest('hex')
-    .slice(0, 12);

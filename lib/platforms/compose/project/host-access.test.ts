@@ -1,8 +1,8 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { literalProject } from '../testing/literal-project.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
 import { assertNoHostAccess, capabilitiesOf } from './host-access.ts';
 
 const bind = (source: string) => ({ volumes: [{ type: 'bind', source, target: '/x' }] });

@@ -1,5 +1,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { UsageError } from '../../../core/errors/errors.ts';
+import type { MountedFile } from '../../../core/user-files/mounted-files.ts';
+import { filesBelow } from '../../../core/user-files/mounted-files.ts';
 import { type ComposeService, type Project, unescaped } from './project.ts';
 
 /** Keys that are known to give a container no access to the host, that a run leaves out, or that are checked below. */
@@ -151,4 +153,15 @@ export function capabilitiesOf({ privileged, cap_add: asked = [] }: ComposeServi
       ...names.filter((name) => !ALLOWED_CAPABILITIES.has(name)),
     ],
   };
+}
+
+/**
+ * Everything that a project's containers mount from this host.
+ *
+ * @throws UsageError as soon as it is more than `MAX_MOUNTED`
+ */
+export function mountedFiles(project: Project): readonly MountedFile[] {
+  return filesBelow(
+    Object.values(project.services).flatMap((service) => hostPathsOf(service, project)),
+  );
 }

@@ -1,33 +1,18 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
+import type { Inputs } from '../../../core/deployment/versions.ts';
 import { buildsOf, pathsOfBuild } from './builds.ts';
 import { hostPathsOf } from './host-access.ts';
-import {
-  type ComposeService,
-  imageUsersOf,
-  type Project,
-  projectOf,
-  unescaped,
-} from './project.ts';
+import type { ComposePlan } from './plan.ts';
+import { type ComposeService, imageUsersOf, type Project, unescaped } from './project.ts';
 import { referredFiles } from './referred-files.ts';
 import { interpolated, resolveIfValid } from './resolve.ts';
 import { envFilesOf, unlistedFiles } from './unlisted-files.ts';
 
-/** Everything outside Blackstart that a project is made from. Paths are as the project names them. */
-export interface Inputs {
-  /** The files that Compose reads to resolve it. */
-  readonly definitions: readonly string[];
-  /** Those, and every other file or folder. A mounted one may not exist. */
-  readonly paths: readonly string[];
-  /** The images that it does not build, and its remote build contexts. */
-  readonly remote: readonly string[];
-}
-
 export function inputsOf(plan: Pick<ComposePlan, 'source' | 'project' | 'afterUp'>): Inputs {
   const { source } = plan;
-  const project = projectOf(plan);
+  const { project } = plan;
   const { builds, tags, secrets } = buildsOf(plan);
   const { texts, envFiles, labelFiles } = referredFiles(
     source,
@@ -56,7 +41,8 @@ export function inputsOf(plan: Pick<ComposePlan, 'source' | 'project' | 'afterUp
       isAbsolute(context) ? foreign : [context],
     ),
   ];
-  return { definitions, paths: [...new Set(paths)], remote: [...new Set(remote)] };
+  const secretFiles = Object.values(project.secrets).map(({ file = '' }) => unescaped(file));
+  return { definitions, secretFiles, paths: [...new Set(paths)], remote: [...new Set(remote)] };
 }
 
 /** The files and folders that a service mounts, or that its image is built from. */
@@ -67,7 +53,7 @@ export const pathsOfService = (service: ComposeService, project: Project): reado
 
 /** Whether the files with variables matter to a project. A `.env` may be meant for another program. */
 function hasEffect(plan: Pick<ComposePlan, 'source' | 'project'>): boolean {
-  const project = projectOf(plan);
+  const { project } = plan;
   return (
     Object.values({ ...project.configs, ...project.secrets }).some((one) => one.environment) ||
     !isDeepStrictEqual(resolveIfValid({ ...plan.source, envFiles: ['/dev/null'] }), project)

@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { stringify } from 'yaml';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { maskerOf } from '../../../core/text/masker.ts';
 import { literalProject, literalRead } from '../testing/literal-project.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
 import { secretsOf } from './masking.ts';
 
 afterEach(() => {

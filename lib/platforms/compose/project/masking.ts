@@ -1,11 +1,10 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
 import { SECRET_NAME, secretsIn, withoutSecrets } from '../../../core/text/secrets.ts';
-import { configurationTexts, textOf } from './mounted-files.ts';
+import { configurationTexts, textOf } from '../../../core/user-files/mounted-files.ts';
+import type { ComposeSource, ReadProject } from './plan.ts';
 import { escaped, type Project, unescaped } from './project.ts';
 import { variablesOf } from './resolve.ts';
-import type { ReadProject } from './secrets.ts';
 import { defaultValues, outsideVariables, type Variable } from './variables.ts';
 
 /**

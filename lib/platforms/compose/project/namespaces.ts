@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
-import type {} from '../../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { PlannedInterface, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
+import type { PlacedContainer } from '../../../core/deployment/plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { type AddressPool, addressPools, DEFAULT_BRIDGE, MACHINES_NETWORK } from './networks.ts';
-import { hostNamespace, type MachineOptions, type PlacedContainer } from './placement.ts';
+import { hostNamespace, type MachineOptions } from './placement.ts';
 import { type ComposeService, extraHostsOf, type Project, serviceIn } from './project.ts';
 
 export interface NetworkPlan {

@@ -1,6 +1,3 @@
-import type {} from '../../../core/cluster/compose-plan.ts';
-import type { PlannedNetwork } from '../../../core/cluster/network-plan.ts';
-import { UsageError } from '../../../core/errors/errors.ts';
 import {
   isHostIn,
   overlap,
@@ -9,7 +6,9 @@ import {
   sizeOf,
   toAddress,
   toNumber,
-} from './addresses.ts';
+} from '../../../core/cluster/addresses.ts';
+import type { PlannedNetwork } from '../../../core/cluster/network-plan.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
 import type { MachineOptions } from './placement.ts';
 import type { Project } from './project.ts';
 

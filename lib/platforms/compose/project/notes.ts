@@ -1,11 +1,10 @@
 import { existsSync, statSync } from 'node:fs';
 import { relative } from 'node:path';
-import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { boundFolder, capabilitiesOf } from './host-access.ts';
 import { ignoredNetworkSettings } from './networks.ts';
+import type { ComposePlan } from './plan.ts';
 import { projectFolder } from './program.ts';
-import { projectOf } from './project.ts';
 import { IGNORED } from './rewrite.ts';
 import { planStorage } from './storage.ts';
 import { unlistedFiles } from './unlisted-files.ts';
@@ -14,7 +13,7 @@ import { unlistedFiles } from './unlisted-files.ts';
 export function notesOn(
   plan: Pick<ComposePlan, 'source' | 'project' | 'containers' | 'operatorStarts'>,
 ): readonly string[] {
-  const project = projectOf(plan);
+  const { project } = plan;
   const { stores } = planStorage(plan, () => []);
   const near = (name: string) =>
     name.startsWith('/')

@@ -1,10 +1,11 @@
-import type { PlannedContainer } from '../../../core/cluster/compose-plan.ts';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { Refusal } from '../../../core/cluster/platform-plan.ts';
+import type { PlacedContainer, Replica } from '../../../core/deployment/plan.ts';
+import { replicasNamed } from '../../../core/deployment/plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { suggestion } from '../../../core/text/suggest.ts';
 import { isAwaitedJob, type Project, serviceIn } from './project.ts';
+import { WORDING } from './wording.ts';
 
 /** A machine that the user has declared. */
 export interface MachineOptions {
@@ -21,11 +22,6 @@ export interface PlacementOptions {
   /** Services that generate load. No fault affects them. */
   readonly clients: readonly string[];
 }
-
-/** A container before it is placed. */
-export type Replica = Pick<PlannedContainer, 'id' | 'service'>;
-
-export type PlacedContainer = Omit<PlannedContainer, 'dataFolders'>;
 
 /** Each has a helper container and a share of the run's subnet. */
 export const MAX_CONTAINERS = 32;
@@ -49,7 +45,7 @@ export function placeContainers(
   ];
   for (const [machine, services] of groups) {
     for (const { id } of services.flatMap((name) =>
-      replicasNamed(all, name, machine === CLIENTS ? CLIENT_HINT : undefined),
+      replicasNamed(all, name, machine === CLIENTS ? CLIENT_HINT : WORDING.hints.unknownService),
     )) {
       const other = declared.get(id) ?? machine;
       if (other !== machine)
@@ -117,25 +113,6 @@ export function replicasOf(project: Project): readonly Replica[] {
   if (twice === undefined) return all;
   throw placementError(
     `expected unique container names, found a service and a replica named ${twice.id}`,
-  );
-}
-
-/**
- * All containers of a service, or one replica.
- *
- * @throws UsageError if there is none
- */
-export function replicasNamed<One extends Replica>(
-  all: readonly One[],
-  name: string,
-  hint = 'A service with a profile is part of the project only if `profiles` names that profile.',
-): readonly One[] {
-  const found = all.filter(({ id, service }) => id === name || service === name);
-  if (found.length > 0) return found;
-  const known = [...new Set(all.map(({ service }) => service))];
-  throw new UsageError(
-    `expected a service of the project, found '${name}'; ${suggestion(name, known)}`,
-    { hint },
   );
 }
 

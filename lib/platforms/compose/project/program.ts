@@ -1,10 +1,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
+import type { ComposeSource } from './plan.ts';
 
 /** The Docker CLI plugin, and the standalone program. */
 const PROGRAMS: readonly (readonly [string, ...string[]])[] = [

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
 
 const mountSchema = z.looseObject({
   type: z.string(),
@@ -138,9 +137,6 @@ export const projectSchema = z.looseObject({
 export type Project = z.infer<typeof projectSchema>;
 export type ComposeService = z.infer<typeof serviceSchema>;
 export type Mount = z.infer<typeof mountSchema>;
-
-/** The typed project of a plan. */
-export const projectOf = ({ project }: Pick<ComposePlan, 'project'>): Project => project as Project;
 
 /** A service that is known to exist. */
 export function serviceIn({ services }: Project, name: string): ComposeService {

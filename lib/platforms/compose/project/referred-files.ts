@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
+import type { ComposeSource } from './plan.ts';
 import { projectFolder } from './program.ts';
 
 /** The files that Compose reads for a project. The resolved project no longer names them. Some may not exist. */

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
-import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import type { ComposeSource } from './plan.ts';
 import { composeInput, projectFolder } from './program.ts';
 import { resolveProject, variablesOf, withAllProfiles } from './resolve.ts';
 

@@ -1,16 +1,14 @@
 import { relative } from 'node:path';
 import { z } from 'zod';
-import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { composeConfig, type Printed, printProject } from './config/print.ts';
 import { variablesInUse } from './config/unset-variables.ts';
+import type { ComposeSource } from './plan.ts';
 import { findCompose } from './program.ts';
 import { type Project, projectSchema, unescaped } from './project.ts';
-
-/** A part of the message about files that are not valid. The errors of a scenario file keep only their messages. */
-export const REJECTED = 'Compose rejects the project';
+import { WORDING } from './wording.ts';
 
 /**
  * Lets Compose resolve a project: includes, profiles, `.env`, overrides and variables. It needs no
@@ -82,7 +80,7 @@ export function interpolated(source: ComposeSource, texts: readonly string[]): r
 function documentOf({ document, failure, unset }: Printed, source: ComposeSource): unknown {
   if (failure === undefined) return document;
   assertNoneUnset(unset, source);
-  throw new UsageError(`${nameOf(source)}: ${REJECTED}: ${withoutSecrets(failure).text}`, {
+  throw new UsageError(`${nameOf(source)}: ${WORDING.rejected}: ${withoutSecrets(failure).text}`, {
     hint: 'Check it with `docker compose config`.',
   });
 }

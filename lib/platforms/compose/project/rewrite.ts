@@ -1,12 +1,9 @@
-import type {
-  ComposePlan,
-  Definition,
-  PlannedContainer,
-} from '../../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
+import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import { capabilitiesOf } from './host-access.ts';
 import { joinedBy } from './placement.ts';
-import { type ComposeService, escaped, type Mount, projectOf, serviceIn } from './project.ts';
+import type { ComposePlan, Definition } from './plan.ts';
+import { type ComposeService, escaped, type Mount, serviceIn } from './project.ts';
 
 /** What the harness has prepared for one container. */
 export interface ContainerPlace {
@@ -50,7 +47,7 @@ export function projectForRun(
   plan: Placed,
   placeOf: (container: PlannedContainer) => ContainerPlace,
 ): Definition {
-  const { configs, secrets } = projectOf(plan);
+  const { configs, secrets } = plan.project;
   const placed = plan.containers.map((container) => ({ container, place: placeOf(container) }));
   const volumes = placed
     .flatMap(({ place }) => place.mounts)
@@ -85,7 +82,7 @@ function serviceForRun(
   place: ContainerPlace,
   plan: Placed,
 ): Definition {
-  const project = projectOf(plan);
+  const { project } = plan;
   const service = serviceIn(project, container.service);
   const joined = (setting: string | undefined) => {
     const other = joinedBy(setting, plan.containers);

@@ -1,9 +1,9 @@
 import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { literalProject, literalRead } from '../testing/literal-project.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
-import { mountedFiles } from './mounted-files.ts';
+import { mountedFiles } from './host-access.ts';
 import { notesOn } from './notes.ts';
 import { placeContainers } from './placement.ts';
 import type { Project } from './project.ts';

@@ -1,8 +1,10 @@
 import { posix } from 'node:path';
-import type { ComposePlan, PlannedContainer } from '../../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
+import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import { boundFolder } from './host-access.ts';
-import { type Mount, projectOf, serviceIn, unescaped } from './project.ts';
+import type { ComposePlan } from './plan.ts';
+import type { Project } from './project.ts';
+import { type Mount, serviceIn, unescaped } from './project.ts';
 
 /** The contents of a volume or bind mount in a run. */
 export interface Store {
@@ -92,7 +94,7 @@ function mountsOf(
   plan: Placed,
   volumesOf: (service: string) => readonly string[],
 ): readonly SourcedMount[] {
-  const project = projectOf(plan);
+  const { project } = plan;
   const {
     volumes = [],
     volumes_from: others = [],
@@ -126,8 +128,6 @@ function mountsOf(
   });
 }
 
-type Project = ReturnType<typeof projectOf>;
-
 /** A service's configs and secrets, each with its file on this host if it has one. */
 function filesOf(
   project: Project,
@@ -155,7 +155,7 @@ function sourceOf(
   { id }: PlannedContainer,
   plan: Placed,
 ): Source | undefined {
-  const project = projectOf(plan);
+  const { project } = plan;
   const empty = { copyOf: undefined, isBindMount: false, tmpfs: undefined };
   if (type !== 'bind' && type !== 'volume') return undefined;
   if (source === undefined) return { ...empty, name: `${id}:${target}` };

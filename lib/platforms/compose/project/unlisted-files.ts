@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
 import { realPlace } from '../../../core/user-files/paths.ts';
+import type { ComposeSource } from './plan.ts';
 import { projectFolder, workingFolder } from './program.ts';
 import { variablesOf } from './resolve.ts';
 

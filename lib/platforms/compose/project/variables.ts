@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
-import type { ComposeSource } from '../../../core/cluster/compose-plan.ts';
+import type { ComposeSource } from './plan.ts';
 import { projectFolder } from './program.ts';
 import { type Project, unescaped } from './project.ts';
 import { referredFiles, textAt } from './referred-files.ts';

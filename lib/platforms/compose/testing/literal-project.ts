@@ -1,6 +1,6 @@
-import { mountedFiles } from '../project/mounted-files.ts';
+import { mountedFiles } from '../project/host-access.ts';
+import type { ReadProject } from '../project/plan.ts';
 import { type Project, projectSchema } from '../project/project.ts';
-import type { ReadProject } from '../project/secrets.ts';
 
 type Services = Readonly<Record<string, Readonly<Record<string, unknown>>>>;
 

@@ -7,7 +7,7 @@ import type {
   Inspector,
   SocketAddress,
   TraceOptions,
-} from '../../../core/cluster/inspector.ts';
+} from '../../../core/deployment/inspector.ts';
 import { demultiplex } from '../api/demultiplex.ts';
 import type { Agent } from '../machines/agent.ts';
 import type { SwitchOptions } from './switch.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { silent } from '../../../core/async/progress.ts';
-import { compose } from '../../../deployment/topology.ts';
+import { compose } from '../../../index.ts';
 import { observersOf, probeConnectivity } from '../../../scenario/faults/network/connectivity.ts';
 import { BUSYBOX } from '../../compose/cluster/tools.ts';
 import { prepare } from '../../compose/platform.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
 import { leftBehind } from '../../../cli/testing/left-behind.ts';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import type { Ready } from '../../../platforms/docker/setup/set-up.ts';
 import { runScenario } from '../../../run/run-scenario.ts';
 import { readScenario } from '../../files/read-scenario.ts';

@@ -1,13 +1,12 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
-import type { Difference } from '../../../../configuration/changes/difference.ts';
+import { fullName } from '../../../../core/cluster/image-name.ts';
+import type { Inputs, ProjectFolders } from '../../../../core/deployment/versions.ts';
+import { changedTree } from '../../../../core/user-files/changed-tree.ts';
+import type { Difference } from '../../../../core/user-files/difference.ts';
 import { isWithin, realPlace } from '../../../../core/user-files/paths.ts';
 import { PROJECT_FILE } from '../../../../core/user-files/project-file.ts';
-import { fullName } from '../../../../platforms/compose/project/builds.ts';
-import type { Inputs } from '../../../../platforms/compose/project/inputs.ts';
 import type { Arm } from '../arms.ts';
-import { changedTree } from './changed-tree.ts';
-import type { ProjectFolders } from './folders.ts';
 
 /** The `change` of a shared input. */
 export const SHARED = 'used by both versions';

@@ -2,11 +2,12 @@ import { basename } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import type Docker from 'dockerode';
-import type { ComposePlan, PlannedContainer } from '../../../../core/cluster/compose-plan.ts';
+import type { PlannedContainer } from '../../../../core/deployment/plan.ts';
 import { messageOf } from '../../../../core/errors/errors.ts';
 import { demultiplex } from '../../../docker/api/demultiplex.ts';
 import { runProgram } from '../../../docker/host/run-program.ts';
-import { projectOf, serviceIn } from '../../project/project.ts';
+import type { ComposePlan } from '../../project/plan.ts';
+import { serviceIn } from '../../project/project.ts';
 import { BUSYBOX } from '../tools.ts';
 
 /** A container that a script may act on. */
@@ -145,7 +146,7 @@ function targetNamed(name: string, index: number, { plan, targets }: Context): S
   const endings = [...stem.matchAll(/[-_]/g)].map((match) => stem.slice(match.index + 1));
   const found =
     targets.find(({ planned: { id, service } }) =>
-      [id, serviceIn(projectOf(plan), service).container_name].includes(name),
+      [id, serviceIn(plan.project, service).container_name].includes(name),
     ) ??
     replica(name, index) ??
     endings.map((service) => replica(service, Number(number))).find(Boolean);

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
-import type { ComposeSource, Definition } from '../../../../core/cluster/compose-plan.ts';
+import type { ComposeSource, Definition } from '../plan.ts';
 import { composeCommand, composeInput, composeSurroundings, messagesIn } from '../program.ts';
 import { repaired, type SshKeys } from './repair.ts';
 

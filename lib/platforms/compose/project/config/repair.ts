@@ -1,4 +1,4 @@
-import type { Definition } from '../../../../core/cluster/compose-plan.ts';
+import type { Definition } from '../plan.ts';
 
 /** The entries of `build.ssh`, by service. */
 export type SshKeys = ReadonlyMap<string, readonly string[]>;

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ComposeSource } from '../../../../core/cluster/compose-plan.ts';
+import type { ComposeSource } from '../plan.ts';
 import type { Project } from '../project.ts';
 import { printProject } from './print.ts';
 

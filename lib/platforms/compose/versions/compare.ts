@@ -1,35 +1,47 @@
 import { basename, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import type { Difference } from '../../../../configuration/changes/difference.ts';
-import type { ComposeSource } from '../../../../core/cluster/compose-plan.ts';
-import { isWithin } from '../../../../core/user-files/paths.ts';
-import { definitionsOf, ownNaming } from '../../../../platforms/compose/project/fingerprint.ts';
-import { type Inputs, pathsOfService } from '../../../../platforms/compose/project/inputs.ts';
-import { projectFolder } from '../../../../platforms/compose/project/program.ts';
-import type { Project } from '../../../../platforms/compose/project/project.ts';
-import { withAllProfiles } from '../../../../platforms/compose/project/resolve.ts';
-import { unlistedFiles, usualFiles } from '../../../../platforms/compose/project/unlisted-files.ts';
-import { changedKeys, describeKey } from './changed-keys.ts';
-import { changedTree } from './changed-tree.ts';
-import { counterpart, namingLike, type ProjectFolders } from './folders.ts';
-import { RESOLVED, SETTING_DEPTH } from './resolved-keys.ts';
+import { changedKeys, describeKey } from '../../../core/deployment/changed-keys.ts';
+import type { Compared, Inputs, Version } from '../../../core/deployment/versions.ts';
+import { counterpart, type ProjectFolders } from '../../../core/deployment/versions.ts';
+import { changedTree } from '../../../core/user-files/changed-tree.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
+import { isWithin } from '../../../core/user-files/paths.ts';
+import { definitionsOf, fingerprintOf, namingLike, ownNaming } from '../project/fingerprint.ts';
+import { pathsOfService } from '../project/inputs.ts';
+import type { ComposePlan, ComposeSource } from '../project/plan.ts';
+import { projectFolder } from '../project/program.ts';
+import type { Project } from '../project/project.ts';
+import { withAllProfiles } from '../project/resolve.ts';
+import { unlistedFiles, usualFiles } from '../project/unlisted-files.ts';
+import { RESOLVED, resolvedDifferences, SETTING_DEPTH } from './resolved-keys.ts';
 
-interface Version {
-  readonly source: ComposeSource;
-  readonly project: Project;
-  readonly inputs: Inputs;
+/** How two resolved projects differ. */
+export function compareProjects(
+  old: Version<ComposePlan>,
+  now: Version<ComposePlan>,
+  folders: ProjectFolders,
+): Compared {
+  const baseline = { ...old.plan, inputs: old.inputs, naming: namingLike(now.plan, folders) };
+  const candidate = { ...now.plan, inputs: now.inputs, naming: ownNaming(now.plan.source) };
+  return {
+    ...resolvedDifferences(baseline, candidate),
+    before: fingerprintOf(baseline, baseline.naming),
+    notStarted: (known) => notStarted({ baseline, candidate, folders, known }),
+  };
 }
 
-export interface NotStartedOptions {
-  readonly baseline: Version;
-  readonly candidate: Version;
+type Arm = ComposePlan & { readonly inputs: Inputs };
+
+interface NotStartedOptions {
+  readonly baseline: Arm;
+  readonly candidate: Arm;
   readonly folders: ProjectFolders;
   /** The differences of what the runs start. */
   readonly known: readonly Difference[];
 }
 
 /** The differences in what no run starts: other profiles, unlisted files, and the project's name. */
-export function notStarted(options: NotStartedOptions): readonly Difference[] {
+function notStarted(options: NotStartedOptions): readonly Difference[] {
   const { baseline, candidate, known } = options;
   const inProfiles = inVariant(
     { baseline: baseline.source, candidate: candidate.source },
@@ -53,7 +65,7 @@ const notJudged = (
 /** Two folders give two names, which is no change. */
 function projectName({ baseline, candidate }: NotStartedOptions): readonly Difference[] {
   const letters = (name: string) => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
-  const isUsual = ({ source, project }: Version) =>
+  const isUsual = ({ source, project }: Arm) =>
     letters(project.name) === letters(basename(projectFolder(source)));
   if (baseline.project.name === candidate.project.name || [baseline, candidate].every(isUsual))
     return [];

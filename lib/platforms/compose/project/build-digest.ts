@@ -1,9 +1,9 @@
 import { isAbsolute, posix, resolve } from 'node:path';
-import { digest } from '../../../../core/text/digest.ts';
-import { dockerfileOf, dockerfilePath } from '../builds.ts';
-import { type ComposeService, unescaped } from '../project.ts';
-import { textAt } from '../referred-files.ts';
-import { filesBelow, filesDigest, type InputFile } from './files.ts';
+import { digest } from '../../../core/text/digest.ts';
+import { filesBelow, filesDigest, type InputFile } from '../../../core/user-files/digests.ts';
+import { dockerfileOf, dockerfilePath } from './builds.ts';
+import { type ComposeService, unescaped } from './project.ts';
+import { textAt } from './referred-files.ts';
 
 type Build = NonNullable<ComposeService['build']>;
 

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
-import { maskerOf } from '../../../core/text/masker.ts';
-import { literalProject, literalRead } from '../testing/literal-project.ts';
-import { temporaryFolder } from '../testing/temporary-folder.ts';
-import { secretsOf } from './masking.ts';
-import { credentialOf } from './secrets.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
+import { maskerOf } from '../core/text/masker.ts';
+import { userProject } from '../platforms/compose/deployment/read.ts';
+import { secretsOf } from '../platforms/compose/project/masking.ts';
+import { literalProject, literalRead } from '../platforms/compose/testing/literal-project.ts';
+import { credentialOf } from './credentials.ts';
 
 function read() {
   const folder = temporaryFolder({
@@ -37,7 +38,7 @@ test.for([
   [{ option: 'requirepass' }, 'two words'],
   [{ option: 'masterauth' }, 'in-a-script'],
 ] as const)('the reference %j has the value that the container gets', ([reference, value]) => {
-  expect(credentialOf(reference, ['a'], read())).toBe(value);
+  expect(credentialOf(reference, ['a'], userProject(read()))).toBe(value);
 });
 
 test('secrets are masked wherever they appear, and other words are kept', () => {

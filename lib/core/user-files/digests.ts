@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
-import { digest } from '../../../../core/text/digest.ts';
-import { contentsDigest, type MountedFile } from '../mounted-files.ts';
+import { digest } from '../text/digest.ts';
+import { contentsDigest, type MountedFile } from './mounted-files.ts';
 
 /** A file by its path within some folder, which is the same on every host. */
 export type InputFile = readonly [name: string, file: MountedFile];

@@ -1,13 +1,14 @@
 // What a run makes of a project, without Docker. A gate asks this to learn which changes its runs exercise.
 import { readdirSync, statSync } from 'node:fs';
-import type { Definition, PlannedContainer } from '../../../core/cluster/compose-plan.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
-import { forRun } from './builds.ts';
-import { planNamespaces } from './namespaces.ts';
-import { type PlacementOptions, placeContainers } from './placement.ts';
-import { type Project, projectSchema, serviceIn } from './project.ts';
-import { mountForRun, projectForRun } from './rewrite.ts';
-import { planStorage } from './storage.ts';
+import type { PlannedContainer } from '../../../core/deployment/plan.ts';
+import { forRun } from '../project/builds.ts';
+import { planNamespaces } from '../project/namespaces.ts';
+import { type PlacementOptions, placeContainers } from '../project/placement.ts';
+import type { Definition } from '../project/plan.ts';
+import { type Project, projectSchema, serviceIn } from '../project/project.ts';
+import { mountForRun, projectForRun } from '../project/rewrite.ts';
+import { planStorage } from '../project/storage.ts';
 
 /** In place of a name that each run chooses. */
 const OF_THE_RUN = '(chosen by the run)';

@@ -1,4 +1,5 @@
 import { isIPv4 } from 'node:net';
+import type { PlannedNetwork } from './network-plan.ts';
 
 /** An IPv4 subnet, with its first address as a number. */
 export interface Subnet {
@@ -53,3 +54,6 @@ export function harnessAddress(
   if (index === -1) throw new RangeError(`${address} is not an address of the project`);
   return inRun.replace(/\d+$/, String(FIRST_FORWARDED + index));
 }
+
+export const subnetsOf = (networks: readonly PlannedNetwork[]): readonly Subnet[] =>
+  networks.flatMap(({ gateway, prefixLength }) => parseSubnet(`${gateway}/${prefixLength}`) ?? []);

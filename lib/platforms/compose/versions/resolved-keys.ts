@@ -1,17 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ZodError } from 'zod';
-import type { Difference } from '../../../../configuration/changes/difference.ts';
-import type { ComposeSource } from '../../../../core/cluster/compose-plan.ts';
-import { UsageError } from '../../../../core/errors/errors.ts';
-import { shortList } from '../../../../core/text/short-list.ts';
-import {
-  definitionsOf,
-  type Fingerprint,
-  type Naming,
-} from '../../../../platforms/compose/project/fingerprint.ts';
-import { startedProject, takenOver } from '../../../../platforms/compose/project/given.ts';
-import type { PlacementOptions } from '../../../../platforms/compose/project/placement.ts';
-import { type Project, projectSchema } from '../../../../platforms/compose/project/project.ts';
 import {
   type ChangedKey,
   changedKeys,
@@ -19,7 +7,16 @@ import {
   partsOf,
   valueAt,
   withValueAt,
-} from './changed-keys.ts';
+} from '../../../core/deployment/changed-keys.ts';
+import type { Fingerprint } from '../../../core/deployment/versions.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
+import { definitionsOf, type Naming } from '../project/fingerprint.ts';
+import type { PlacementOptions } from '../project/placement.ts';
+import type { ComposeSource } from '../project/plan.ts';
+import { type Project, projectSchema } from '../project/project.ts';
+import { startedProject, takenOver } from './given.ts';
 
 /** The `file` of a difference between two resolved projects. */
 export const RESOLVED = 'the resolved project';

@@ -14,27 +14,15 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
-import { monotonicClock } from '../../../core/async/clock.ts';
-import { UsageError } from '../../../core/errors/errors.ts';
+import { monotonicClock } from '../core/async/clock.ts';
+import type { Checkout } from '../core/deployment/versions.ts';
+import { UsageError } from '../core/errors/errors.ts';
 
 /** A checkout holds the project's secrets, so it is not kept among the reports, which CI uploads. */
 const cache = (): string =>
   join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'blackstart', 'revisions');
 
 const KEPT_MS = 7 * 24 * 3_600_000;
-
-/** A git revision in a folder of its own. */
-export interface Checkout {
-  /** The counterpart of the given folder. */
-  readonly folder: string;
-  /** The top of the work tree, and its counterpart. */
-  readonly top: string;
-  readonly copy: string;
-  /** The paths from the top that the revision lacks, and that it got from the work tree. */
-  readonly borrowed: readonly string[];
-  /** The submodules that are empty, because this clone lacks their commit. */
-  readonly absent: readonly string[];
-}
 
 /**
  * Checks a git revision out with its submodules, without changing the repository. Files that git
@@ -71,7 +59,7 @@ export function checkOut(revision: string, folder: string): Checkout {
     .digest('hex');
   mkdirSync(cache(), { recursive: true, mode: 0o700 });
   const place = join(realpathSync(cache()), key.slice(0, 16));
-  // The folder has the same name, because Compose names the project after it.
+  // The folder has the same name, because a platform may name the project after it.
   const copyIn = (root: string) => join(root, basename(top));
   if (!existsSync(place)) {
     const draft = `${place}.${process.pid}`;

@@ -1,7 +1,7 @@
 import { lstatSync, readdirSync, type Stats } from 'node:fs';
 import { join } from 'node:path';
-import { realPlace } from '../../../../core/user-files/paths.ts';
-import { contentsDigest } from '../../../../platforms/compose/project/mounted-files.ts';
+import { contentsDigest } from './mounted-files.ts';
+import { realPlace } from './paths.ts';
 
 /** A file that differs between two folders. */
 export interface ChangedPath {

@@ -1,9 +1,6 @@
 import { expect, test } from 'vitest';
-import { ownNaming } from '../../../../platforms/compose/project/fingerprint.ts';
-import {
-  literalProject,
-  literalRead,
-} from '../../../../platforms/compose/testing/literal-project.ts';
+import { ownNaming } from '../project/fingerprint.ts';
+import { literalProject, literalRead } from '../testing/literal-project.ts';
 import { resolvedDifferences } from './resolved-keys.ts';
 
 type Settings = Readonly<Record<string, unknown>>;

@@ -1,4 +1,4 @@
-import type { PlannedScript } from './compose-plan.ts';
+import type { PlannedScript } from './plan.ts';
 
 /** An IPv4 address of a project, with a TCP port. */
 export interface SocketAddress {

@@ -1,35 +1,25 @@
 import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
-import type { Difference } from '../../../configuration/changes/difference.ts';
-import type { ComposePlan } from '../../../core/cluster/compose-plan.ts';
-import {
-  type Fingerprint,
-  fingerprintOf,
-  ownNaming,
-  permissionsOf,
-} from '../../../platforms/compose/project/fingerprint.ts';
-import { inputsOf } from '../../../platforms/compose/project/inputs.ts';
+import type { CommonPlan } from '../../../../core/deployment/plan.ts';
+import type { Fingerprint } from '../../../../core/deployment/versions.ts';
+import { counterpart, type ProjectFolders } from '../../../../core/deployment/versions.ts';
+import { changedTree } from '../../../../core/user-files/changed-tree.ts';
+import type { Difference } from '../../../../core/user-files/difference.ts';
 import {
   contentsDigest,
   type MountedFile,
+  permissionsOf,
   textOf,
-} from '../../../platforms/compose/project/mounted-files.ts';
-import type { PlacementOptions } from '../../../platforms/compose/project/placement.ts';
-import { projectOf, unescaped } from '../../../platforms/compose/project/project.ts';
-import { type Change, patchWriter } from './patches.ts';
-import { changedTree } from './project/changed-tree.ts';
-import { counterpart, namingLike, type ProjectFolders } from './project/folders.ts';
-import { notStarted } from './project/not-started.ts';
-import { resolvedDifferences } from './project/resolved-keys.ts';
-import { sharedInputs } from './project/shared-inputs.ts';
+} from '../../../../core/user-files/mounted-files.ts';
+import type { Deployment } from '../../../../platforms/index.ts';
+import { type Change, patchWriter } from '../patches.ts';
+import { sharedInputs } from './shared-inputs.ts';
 
-/** One arm of a gate on a Compose project. */
-export interface ProjectArm {
-  readonly plan: ComposePlan;
-  /** The id of each service's image. */
-  readonly images: ReadonlyMap<string, { readonly id: string }>;
-  readonly placement: PlacementOptions;
+/** One arm of a gate on a user's deployment. */
+export interface ProjectArm extends Deployment {
+  /** The short id of each service's image. */
+  readonly images: ReadonlyMap<string, string>;
 }
 
 export interface ProjectDifferences {
@@ -37,7 +27,7 @@ export interface ProjectDifferences {
   readonly changes: readonly Change[];
   /** Whether the runs of the two arms get anything different. */
   readonly changesRuns: boolean;
-  /** The Compose files and files with variables whose text differs, whatever its effect. */
+  /** The files with definitions or variables whose text differs, whatever its effect. */
   readonly edited: readonly string[];
 }
 
@@ -50,15 +40,17 @@ export function projectDifferences(
   candidate: ProjectArm,
   folders: ProjectFolders,
 ): ProjectDifferences {
-  const versionOf = ({ plan, placement }: ProjectArm) => ({
-    source: plan.source,
-    project: projectOf(plan),
-    placement,
-    inputs: inputsOf(plan),
-  });
-  const versions = { baseline: versionOf(baseline), candidate: versionOf(candidate) };
-  const naming = namingLike(versions.candidate, folders);
-  const [before, after] = [fingerprintOf(baseline.plan, naming), fingerprintOf(candidate.plan)];
+  const { platform } = candidate;
+  const inputs = {
+    baseline: platform.inputs(baseline.plan),
+    candidate: platform.inputs(candidate.plan),
+  };
+  const inProject = platform.compare(
+    { plan: baseline.plan, inputs: inputs.baseline },
+    { plan: candidate.plan, inputs: inputs.candidate },
+    folders,
+  );
+  const [before, after] = [inProject.before, platform.fingerprint(candidate.plan)];
   const patchOf = patchWriter([...baseline.plan.secrets, ...candidate.plan.secrets]);
   const changeOf = (path: string, old: string | undefined, now: string | undefined): Change => ({
     system: 'project',
@@ -70,23 +62,14 @@ export function projectDifferences(
       after: now ?? '',
     }),
   });
-  const inProject = resolvedDifferences(
-    { ...versions.baseline, naming },
-    { ...versions.candidate, naming: ownNaming(candidate.plan.source) },
-  );
-  const images = [...candidate.images].flatMap(([service, { id }]) => {
-    const old = baseline.images.get(service)?.id ?? id;
+  const images = [...candidate.images].flatMap(([service, id]) => {
+    const old = baseline.images.get(service) ?? id;
     return old === id
       ? []
-      : exercised({
-          file: `the image of ${service}`,
-          change: `${old.slice(7, 19)} -> ${id.slice(7, 19)}`,
-        });
+      : exercised({ file: `the image of ${service}`, change: `${old} -> ${id}` });
   });
   const files = changedFiles(before, after);
-  const secrets = [baseline, candidate]
-    .flatMap(({ plan }) => Object.values(projectOf(plan).secrets))
-    .map(({ file = '' }) => unescaped(file));
+  const secrets = [...inputs.baseline.secretFiles, ...inputs.candidate.secretFiles];
   const shownText = (file: MountedFile | undefined) =>
     file === undefined || secrets.includes(file.path) || isKey(file) ? undefined : textOf(file);
   const known = [
@@ -94,12 +77,11 @@ export function projectDifferences(
     ...images,
     ...files.map(({ path, change }) => exercised({ file: path, change })),
   ];
-  const inputs = { baseline: versions.baseline.inputs, candidate: versions.candidate.inputs };
   return {
     differences: [
       ...known,
       ...changedPasswords(baseline.plan, candidate.plan),
-      ...notStarted({ ...versions, folders, known }),
+      ...(inProject.notStarted?.(known) ?? []),
       ...sharedInputs(inputs, folders),
     ],
     changesRuns: inProject.changesRuns || images.length + files.length > 0,
@@ -118,7 +100,7 @@ export function projectDifferences(
 }
 
 /** Servers store a password at their first start, and a run has no earlier start. */
-const changedPasswords = (baseline: ComposePlan, candidate: ComposePlan): readonly Difference[] =>
+const changedPasswords = (baseline: CommonPlan, candidate: CommonPlan): readonly Difference[] =>
   [...candidate.passwords]
     .filter(([system, own]) => !isDeepStrictEqual(baseline.passwords.get(system) ?? own, own))
     .map(([system]) => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { literalProject, literalRead } from '../../../platforms/compose/testing/literal-project.ts';
-import { temporaryFolder } from '../../../platforms/compose/testing/temporary-folder.ts';
-import { projectImageParts } from './images.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { literalProject, literalRead } from '../testing/literal-project.ts';
+import { projectImageParts } from './shard-parts.ts';
 
 const FILES = {
   Dockerfile: [

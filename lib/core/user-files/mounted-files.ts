@@ -1,9 +1,7 @@
 import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
-import { codeOf, UsageError } from '../../../core/errors/errors.ts';
-import { hostPathsOf } from './host-access.ts';
-import type { Project } from './project.ts';
+import { codeOf, UsageError } from '../errors/errors.ts';
 
 /** Mounted files are copied for each run, to disks of 2 GiB. */
 export const MAX_MOUNTED = { files: 20_000, mib: 512 };
@@ -12,17 +10,6 @@ export const MAX_MOUNTED = { files: 20_000, mib: 512 };
 export interface MountedFile {
   readonly path: string;
   readonly stats: Stats;
-}
-
-/**
- * Everything that a project's containers mount from this host.
- *
- * @throws UsageError as soon as it is more than `MAX_MOUNTED`
- */
-export function mountedFiles(project: Project): readonly MountedFile[] {
-  return filesBelow(
-    Object.values(project.services).flatMap((service) => hostPathsOf(service, project)),
-  );
 }
 
 /** These files and folders with their contents, within the same limits. */
@@ -121,3 +108,13 @@ export function contentsDigest({ path, stats }: MountedFile): string {
   const bytes = unlessForbidden(() => readFileSync(path));
   return bytes === undefined ? unreadable : createHash('sha256').update(bytes).digest('hex');
 }
+
+/** The same by path. */
+export function smallTextAt(path: string): string | undefined {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats && textOf({ path, stats });
+}
+
+/** The permissions of a mounted file, as `ls -n` shows them. A container sees the owner's number too. */
+export const permissionsOf = ({ stats: { mode, uid, gid } }: MountedFile): string =>
+  `${(mode & 0o7777).toString(8)} ${uid}:${gid}`;

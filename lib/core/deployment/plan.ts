@@ -1,0 +1,97 @@
+import type { NetworkPlan } from '../cluster/network-plan.ts';
+import type { PlatformPlan } from '../cluster/platform-plan.ts';
+import { UsageError } from '../errors/errors.ts';
+import { suggestion } from '../text/suggest.ts';
+/** One instance of a service, such as a container. */
+export interface PlannedContainer {
+  /** Unique in the project: the service's name, with a number if it has several replicas. */
+  readonly id: string;
+  readonly service: string;
+  /** `CLIENTS` for a container that generates load. */
+  readonly machine: string;
+  readonly namespace: string;
+  /** Folders that must be on the machine's disk, although no volume is mounted there. */
+  readonly dataFolders: readonly string[];
+}
+
+/** A user's script, which forms the clusters after the containers have started. */
+export interface PlannedScript {
+  readonly path: string;
+  /** The files and folders of which it gets a copy, including itself. */
+  readonly paths: readonly string[];
+}
+
+/** A container before it is placed. */
+export type Replica = Pick<PlannedContainer, 'id' | 'service'>;
+
+export type PlacedContainer = Omit<PlannedContainer, 'dataFolders'>;
+
+/** A platform's parts of the messages about a deployment. */
+export interface Wording {
+  /** What the user has, such as `Compose project`. */
+  readonly project: string;
+  readonly page: string;
+  /** The command with which the user starts it. */
+  readonly start: string;
+  /** A part of each message about invalid files. The errors of a scenario file keep only their messages. */
+  readonly rejected: string;
+  readonly hints: Readonly<
+    Record<
+      | 'unknownService'
+      | 'noNetwork'
+      | 'sharedMachine'
+      | 'strayAddress'
+      | 'relativePath'
+      | 'downAfterBoot',
+      string
+    >
+  >;
+}
+
+/** The part of a deployment's plan that is made in the same way on every platform. */
+export interface CommonPlan extends NetworkPlan {
+  /** The folder that relative paths start from. */
+  readonly folder: string;
+  readonly wording: Wording;
+  readonly containers: readonly PlannedContainer[];
+  /** The nodes of the systems that store data. */
+  readonly storesData: readonly string[];
+  /** The time that the containers get to start and become healthy. */
+  readonly startWithinMs: number;
+  readonly afterUp?: PlannedScript | undefined;
+  /** The containers that are started after a boot, whatever their restart policy is. */
+  readonly operatorStarts?: readonly string[];
+  /** The passwords with which clients log in, by system. */
+  readonly passwords: ReadonlyMap<string, readonly string[]>;
+  /** The values that no report may show. */
+  readonly secrets: readonly string[];
+  /** Replaces them in a text, and whatever else looks like a password. */
+  readonly mask: (text: string) => string;
+}
+
+/** A user's deployment, placed on machines. It contains secrets, and is never stored. */
+export interface DeploymentPlan extends CommonPlan, PlatformPlan {
+  /** Equal for two plans from the same files. */
+  readonly source: object;
+  /** How a run differs from the user's own start, if that can change a result. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * All containers of a service, or one replica.
+ *
+ * @throws UsageError if there is none
+ */
+export function replicasNamed<One extends Replica>(
+  all: readonly One[],
+  name: string,
+  hint: string,
+): readonly One[] {
+  const found = all.filter(({ id, service }) => id === name || service === name);
+  if (found.length > 0) return found;
+  const known = [...new Set(all.map(({ service }) => service))];
+  throw new UsageError(
+    `expected a service of the project, found '${name}'; ${suggestion(name, known)}`,
+    { hint },
+  );
+}

@@ -1,0 +1,50 @@
+import type { z } from 'zod';
+import type { IdentifyImage } from '../cluster/image-name.ts';
+import type { DeploymentPlan, Wording } from './plan.ts';
+import type { UserProject } from './project.ts';
+import type { Compared, Fingerprint, Inputs, ProjectFolders, Version } from './versions.ts';
+
+/** The options of a topology that belong to its platform, such as the files. */
+export type OwnOptions = Readonly<Record<string, unknown>>;
+
+/**
+ * What a platform supplies to a user's deployment. Systems, credentials, the own client, discovery,
+ * revisions and the gate are built on this alone. Nothing in it needs Docker.
+ */
+export interface DeploymentPlatform<
+  Own extends OwnOptions = OwnOptions,
+  Plan extends DeploymentPlan = DeploymentPlan,
+> {
+  /** Also the name of its topology. */
+  readonly name: string;
+  readonly wording: Wording;
+  readonly options: z.ZodObject & z.ZodType<Own>;
+  /** The options that list files, of which each revision has its own. The first is required. */
+  readonly pathOptions: readonly [string, ...string[]];
+  /** @throws UsageError if the files are invalid */
+  read(options: Own): UserProject;
+  readonly init: PlatformInit;
+  fingerprint(plan: Plan): Fingerprint;
+  inputs(plan: Plan): Inputs;
+  compare(baseline: Version<Plan>, candidate: Version<Plan>, folders: ProjectFolders): Compared;
+  /** Named digests of all inputs, which are equal on every host with the same version. */
+  shardParts(plan: Plan, identify: IdentifyImage): Promise<Readonly<Record<string, string>>>;
+}
+
+export interface PlatformInit {
+  /** Its options of `blackstart init`, with their help. Each may be repeated. */
+  readonly flags: Readonly<Record<string, string>>;
+  /** Whether these paths are for it. Absent for the platform that gets all others. */
+  owns?(paths: readonly string[]): boolean;
+  propose(paths: readonly string[], flags: OwnOptions): Proposal;
+  /** Matches the text of a script that acts on running services. */
+  readonly script?: RegExp;
+}
+
+/** A platform's own options for the user's files, and their lines of blackstart.yaml. */
+export interface Proposal {
+  readonly options: OwnOptions;
+  readonly project: UserProject;
+  readonly sourceLines: readonly string[];
+  readonly machineLines: readonly string[];
+}

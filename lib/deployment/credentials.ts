@@ -1,0 +1,75 @@
+import { resolve } from 'node:path';
+import type { DescribedService, UserProject } from '../core/deployment/project.ts';
+import { credentialText, firstLine } from '../core/deployment/project.ts';
+import { UsageError } from '../core/errors/errors.ts';
+import { textOf } from '../core/user-files/mounted-files.ts';
+import type { Reference } from '../protocols/options.ts';
+
+/** @throws UsageError if the project has no value for this reference */
+export function credentialOf(
+  reference: Reference,
+  services: readonly string[],
+  read: UserProject,
+): string {
+  const found = lookUp(reference, services, read);
+  if (found !== undefined) return found;
+  const what =
+    typeof reference === 'string' ? reference : Object.entries(reference).flat().join(' ');
+  throw new UsageError(
+    `expected a value for ${what} in ${services.join(', ')} or in the project, found none`,
+    { hint: `${read.wording.page} shows how to refer to credentials.` },
+  );
+}
+
+/** The same; undefined if it has none. */
+export function lookUp(
+  reference: Reference,
+  services: readonly string[],
+  read: UserProject,
+): string | undefined {
+  if (typeof reference !== 'string') {
+    if ('secret' in reference) return read.secret(reference.secret);
+    if ('file' in reference) {
+      const text = credentialText(resolve(read.folder, reference.file), read.wording);
+      return reference.after === undefined ? firstLine(text) : valueAfter(reference.after, text);
+    }
+    return services
+      .flatMap((name) => read.services.filter((one) => one.name === name))
+      .map((service) => optionOf(reference.option, service))
+      .find(Boolean);
+  }
+  const [, name] = /^\$\{?(\w+)\}?$/.exec(reference) ?? [];
+  return name === undefined ? reference : read.variable(name, services);
+}
+
+/** The word or the quoted string that first follows a text, outside comment lines. In a URL, it ends at the `@`. */
+export function valueAfter(before: string, text: string): string | undefined {
+  const value = before.startsWith('://')
+    ? String.raw`:([^\s@/]+)@`
+    : String.raw`["']?[ \t:=,>]+(?:<<)?(?:"([^"\n]*)"|'([^'\n]*)'|([^\s"';]+))`;
+  return new RegExp(`${RegExp.escape(before)}${value}`)
+    .exec(text.replaceAll(/^[ \t]*#.*/gm, ''))
+    ?.slice(1)
+    .find(Boolean);
+}
+
+/** The value of `--name` in a service's command, or of a line `name value` in a file that it mounts. */
+export function optionOf(name: string, service: DescribedService): string | undefined {
+  const words = service.command;
+  const flag = words.indexOf(`--${name}`);
+  if (flag !== -1) return words[flag + 1];
+  const pattern = new RegExp(
+    String.raw`(?:^[ \t]*|--)${RegExp.escape(name)}(?:[ \t]*=[ \t]*|[ \t]+)(?:"([^"\n]*)"|'([^'\n]*)'|([^\s"']+))`,
+    'm',
+  );
+  const valueIn = (text = ''): string | undefined =>
+    text.includes(name) ? pattern.exec(text)?.slice(1).find(Boolean) : undefined;
+  const given = words.map(valueIn).find(Boolean);
+  if (given !== undefined) return given;
+  // One at a time, because a service may mount much data.
+  for (const file of service.files) {
+    const value = valueIn(textOf(file));
+    if (value !== undefined) return value;
+  }
+  return service.inlineTexts.map(valueIn).find(Boolean);
+}

@@ -1,0 +1,188 @@
+import { readFileSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { parseEnv } from 'node:util';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { inline } from '../core/deployment/line.ts';
+import type { Wording } from '../core/deployment/plan.ts';
+import type { DeploymentPlatform } from '../core/deployment/platform.ts';
+import type { UserProject } from '../core/deployment/project.ts';
+import { temporaryFolder } from '../core/testing/temporary-folder.ts';
+import { filesBelow } from '../core/user-files/mounted-files.ts';
+import { projectDifferences } from '../features/gate/diff/project/differences.ts';
+import { projectFileFor } from './init/project-file.ts';
+import { candidatesIn } from './init/running/candidates.ts';
+import { protocolOf } from './members.ts';
+import { planProject } from './plan.ts';
+import { deploymentTopology } from './topology.ts';
+
+const wording: Wording = {
+  project: 'playbook',
+  page: 'hosts.md',
+  start: 'play',
+  rejected: 'bad playbook',
+  hints: {
+    unknownService: '',
+    noNetwork: '',
+    sharedMachine: 'Add a host.',
+    strayAddress: '',
+    relativePath: '',
+    downAfterBoot: '',
+  },
+};
+
+const HOSTS = ['one', 'two'];
+
+/** Two hosts and a file of variables. No file lists the services, which are named `unit.host`. */
+function read({ vars: [path = ''] }: { readonly vars: readonly string[] }): UserProject {
+  const variables = parseEnv(readFileSync(path, 'utf8'));
+  return {
+    folder: dirname(path),
+    workingFolder: dirname(path),
+    wording,
+    settings: { vars: basename(path) },
+    services: [],
+    files: [],
+    variable: (name) => variables[name],
+    secret: () => undefined,
+    searched: () => ({ variables: [], definitions: [path], others: [] }),
+    secrets: (credentials) => credentials,
+    place: ({ named }) =>
+      named.map((id) => {
+        const [, machine = ''] = id.split('.');
+        return { id, service: id, machine, namespace: machine };
+      }),
+    connect: () => ({
+      networks: [{ name: 'lan', gateway: '10.0.0.1', prefixLength: 24, reserved: [], mtu: 1_500 }],
+      namespaces: HOSTS.map((id, index) => ({
+        id,
+        machine: id,
+        hostname: id,
+        domainname: undefined,
+        interfaces: [
+          { device: 'eth0', network: 'lan', address: `10.0.0.1${index}`, mac: '', names: [id] },
+        ],
+        lookupOrder: ['lan'],
+        hosts: [],
+        dnsSearch: [],
+        dnsOptions: [],
+        sysctls: {},
+      })),
+    }),
+    complete: (plan) => ({
+      ...plan,
+      name: 'hosts',
+      parts: { has: [] },
+      source: [path],
+      notes: ['no modules'],
+    }),
+  };
+}
+
+const hosts: DeploymentPlatform<{ readonly vars: readonly string[] }> = {
+  name: 'hosts',
+  wording,
+  options: z.strictObject({ vars: z.array(z.string()) }),
+  pathOptions: ['vars'],
+  read,
+  init: {
+    flags: {},
+    propose: (vars) => ({
+      options: { vars },
+      project: read({ vars }),
+      sourceLines: [`vars: ${inline(vars)}`],
+      machineLines: [],
+    }),
+  },
+  fingerprint: ({ folder }) => ({
+    project: {},
+    files: new Map(filesBelow([folder]).map((one) => [relative(folder, one.path), one])),
+  }),
+  inputs: ({ folder }) => ({
+    definitions: [],
+    paths: [folder],
+    secretFiles: [join(folder, 'vault')],
+    remote: [],
+  }),
+  compare: ({ plan }) => ({ before: hosts.fingerprint(plan), differences: [], changesRuns: false }),
+  shardParts: async () => ({}),
+};
+
+const db = { protocol: 'mysql', nodes: ['sql.one', 'sql.two'], password: '$LOGIN' } as const;
+
+const varsIn = (files: Record<string, string> = { vars: 'LOGIN=first-7f3a' }) => [
+  join(temporaryFolder(files), 'vars'),
+];
+
+test('a platform that is not Compose gets a topology with systems and credentials', () => {
+  const topology = deploymentTopology(hosts)({
+    vars: varsIn(),
+    systems: { db: { ...db, through: 'proxy.one:3307' } },
+  });
+  expect(topology).toMatchObject({
+    name: 'hosts',
+    settings: { vars: 'vars' },
+    machines: [
+      {
+        name: 'one',
+        services: [
+          { name: 'sql.one', system: 'db', port: 3306 },
+          { name: 'proxy.one', port: 3307 },
+        ],
+      },
+      { name: 'two', services: [{ name: 'sql.two', system: 'db' }] },
+    ],
+    platform: {
+      passwords: new Map([['db', ['first-7f3a']]]),
+      reachable: ['10.0.0.10', '10.0.0.11'],
+    },
+  });
+  expect(topology.systems[0]?.notes?.()).toContain('no modules');
+});
+
+test.for([
+  [{ password: '$OTHER' }, 'hosts.md shows how to refer to credentials.'],
+  [{ nodes: ['a.one', 'b.one'] }, 'Add a host.'],
+] as const)('the mistake %j gets the hint of that platform', ([mistake, hint]) => {
+  const options = { vars: varsIn(), systems: { db: { ...db, ...mistake } } };
+  expect(() => deploymentTopology(hosts)(options)).toThrow(expect.objectContaining({ hint }));
+});
+
+test('init finds its passwords, and writes a file that its topology accepts', () => {
+  const proposal = hosts.init.propose(varsIn({ vars: 'db_password=first-7f3a' }), {});
+  const [found] = candidatesIn(proposal.project, []).password;
+  const lines = [{ key: 'password', value: found?.reference }];
+  const clusters = [{ name: 'db', protocol: protocolOf(db), nodes: db.nodes, proxies: [], lines }];
+  const findings = { clusters, whyLeftOut: String, jobs: [], lines: [], isFromFiles: false };
+  const { text } = projectFileFor({ ...proposal, platform: hosts }, findings);
+  const { make, options } = deploymentTopology(hosts).recipe;
+  expect(make(options.parse(parse(text).topology.hosts)).platform).toMatchObject({
+    secrets: ['first-7f3a'],
+  });
+  expect(text).not.toMatch(/compose|7f3a/i);
+});
+
+test('the gate lists the differences of its two versions, without their secrets', () => {
+  const armOf = (files: Record<string, string>) => ({
+    platform: hosts,
+    plan: planProject(read({ vars: varsIn(files) }), { systems: { db } }).plan,
+    images: new Map(),
+  });
+  const old = armOf({ vars: 'LOGIN=first-7f3a\nFLUSH=1\n', vault: 'a' });
+  const now = armOf({ vars: 'LOGIN=second-7f3a\nFLUSH=0\n', vault: 'b' });
+  const compared = projectDifferences(old, now, {
+    baseline: old.plan.folder,
+    candidate: now.plan.folder,
+  });
+  expect(compared).toMatchObject({
+    changesRuns: true,
+    differences: [
+      { file: 'vars', status: 'exercised' },
+      { file: 'vault', status: 'exercised' },
+      { file: 'the password of db', status: 'not judged' },
+    ],
+    changes: [{ path: 'vars', patch: expect.stringContaining('+FLUSH=0') }],
+  });
+  expect(JSON.stringify(compared)).not.toContain('7f3a');
+});

@@ -1,0 +1,71 @@
+import { resolve } from 'node:path';
+import { z } from 'zod';
+import type { DeploymentPlatform } from '../../../core/deployment/platform.ts';
+import { file } from '../../../core/schema/folder.ts';
+import { fingerprintOf } from '../project/fingerprint.ts';
+import { inputsOf } from '../project/inputs.ts';
+import type { ComposePlan } from '../project/plan.ts';
+import { WORDING } from '../project/wording.ts';
+import { compareProjects } from '../versions/compare.ts';
+import { shardParts } from '../versions/shard-parts.ts';
+import { composeInit } from './init.ts';
+import { readProject, userProject } from './read.ts';
+
+const names = z.array(z.string()).readonly();
+
+const machineSchema = z.strictObject({
+  services: names.describe('Its services, or single replicas such as redis-2.'),
+  address: z
+    .string()
+    .exactOptional()
+    .describe(
+      'Its address for host networking, such as 10.0.0.11/24. Default: a free private one.',
+    ),
+  interface: z
+    .string()
+    .exactOptional()
+    .describe('The name of its network interface. Default: eth0.'),
+  sysctls: z
+    .record(z.string(), z.union([z.string(), z.number()]))
+    .exactOptional()
+    .describe('Its net.* kernel settings. Default: those of Docker.'),
+});
+
+const options = z.strictObject({
+  files: z
+    .array(file)
+    .min(1)
+    .readonly()
+    .describe('The Compose files. Later ones override earlier ones, as with -f.'),
+  envFiles: z
+    .array(file)
+    .readonly()
+    .exactOptional()
+    .describe('Files with variables, as with --env-file. Default: .env.'),
+  profiles: names
+    .exactOptional()
+    .describe('The profiles to enable. Default: those in COMPOSE_PROFILES.'),
+  machines: z
+    .record(z.string().regex(/^[a-zA-Z0-9][\w-]*$/), machineSchema)
+    .exactOptional()
+    .describe(
+      'Machines with several containers, by name; see docs/compose.md. Default: each container is a machine.',
+    ),
+});
+
+export const composeDeployment: DeploymentPlatform<z.output<typeof options>, ComposePlan> = {
+  name: 'compose',
+  wording: WORDING,
+  options,
+  pathOptions: ['files', 'envFiles'],
+  read: ({ files, envFiles = [], profiles = [], machines }) => {
+    const absolute = (paths: readonly string[]) => paths.map((path) => resolve(path));
+    const source = { files: absolute(files), envFiles: absolute(envFiles), profiles };
+    return userProject(readProject(source), machines);
+  },
+  init: composeInit,
+  fingerprint: fingerprintOf,
+  inputs: inputsOf,
+  compare: compareProjects,
+  shardParts,
+};

@@ -1,0 +1,104 @@
+import { globSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import { allParts } from '../../../core/cluster/parts.ts';
+import type { UserProject } from '../../../core/deployment/project.ts';
+import { credentialText, firstLine } from '../../../core/deployment/project.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { maskerOf } from '../../../core/text/masker.ts';
+import { assertNoHostAccess, mountedFiles } from '../project/host-access.ts';
+import { secretsOf, secretsOfRejected } from '../project/masking.ts';
+import { planNamespaces } from '../project/namespaces.ts';
+import { notesOn } from '../project/notes.ts';
+import type { PlacementOptions } from '../project/placement.ts';
+import { placeContainers, refuseUpgrade } from '../project/placement.ts';
+import type { ComposePlan, ComposeSource, ReadProject } from '../project/plan.ts';
+import { projectFolder, workingFolder } from '../project/program.ts';
+import { unescaped } from '../project/project.ts';
+import { referredFiles } from '../project/referred-files.ts';
+import { nameOf, resolveProject, variablesOf } from '../project/resolve.ts';
+import { outsideVariables } from '../project/variables.ts';
+import { WORDING } from '../project/wording.ts';
+import { describedServices } from './services.ts';
+
+/**
+ * Reads a project that is to be run.
+ *
+ * @throws UsageError if it is invalid, lacks a variable, needs the host, or mounts too much
+ */
+export function readProject(source: ComposeSource): ReadProject {
+  try {
+    const project = resolveProject(source);
+    assertNoHostAccess(project, nameOf(source));
+    return { source, project, files: mountedFiles(project) };
+  } catch (error) {
+    if (error instanceof UsageError)
+      error.message = maskerOf(secretsOfRejected(source))(error.message);
+    throw error;
+  }
+}
+
+/** A resolved project as a deployment sees it. */
+export function userProject(
+  read: ReadProject,
+  machines: PlacementOptions['machines'] = {},
+): UserProject {
+  const { source, project, files } = read;
+  const services = describedServices(read);
+  const ofProject = (name: string) => variablesOf(source, [name]).get(name);
+  const ofServices = (name: string, some: readonly string[]) =>
+    some.flatMap(
+      (service) => services.find((one) => one.name === service)?.environment[name] ?? [],
+    )[0];
+  return {
+    folder: projectFolder(source),
+    workingFolder: workingFolder(source),
+    wording: WORDING,
+    settings: {
+      files: source.files.map((path) => basename(path)).join(', '),
+      ...(source.profiles.length > 0 && { profiles: source.profiles.join(', ') }),
+    },
+    services,
+    files,
+    variable: (name, own) =>
+      ofServices(name, own) ?? ofProject(name) ?? ofServices(name, Object.keys(project.services)),
+    secret: (name) => {
+      const { file, environment } = project.secrets[name] ?? {};
+      if (file !== undefined) return firstLine(credentialText(unescaped(file), WORDING));
+      return environment === undefined ? undefined : ofProject(environment);
+    },
+    searched: () => {
+      const { texts, envFiles } = referredFiles(source);
+      return {
+        variables: outsideVariables(source, project),
+        definitions: [...texts.keys(), ...envFiles],
+        others: Object.values(project.services)
+          .map(({ build }) => unescaped(build?.context ?? ''))
+          .filter((cwd) => cwd.startsWith('/'))
+          .flatMap((cwd) => globSync(['*', '*/*'], { cwd }).map((path) => join(cwd, path))),
+      };
+    },
+    secrets: (credentials) => secretsOf(read, credentials),
+    place: ({ clients }) => placeContainers(project, { machines, clients }),
+    connect: (placed) => {
+      const { pools, namespaces } = planNamespaces(project, placed, machines);
+      const networks = [...pools.values()].map(({ subnet: _, next: __, ...network }) => network);
+      return { networks, namespaces };
+    },
+    complete: (plan): ComposePlan => {
+      const clients = plan.containers.filter(({ machine }) => machine === CLIENTS);
+      return {
+        ...plan,
+        name: 'compose',
+        parts: { has: allParts },
+        images: [],
+        startsServices: true,
+        refuseUpgrade: (step) => refuseUpgrade(step, plan.containers),
+        source,
+        project,
+        placement: { machines, clients: clients.map(({ service }) => service) },
+        notes: notesOn({ ...plan, source, project }),
+      };
+    },
+  };
+}
