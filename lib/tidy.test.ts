@@ -2,6 +2,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
+import { platforms } from './platforms/index.ts';
 import { serverKinds } from './protocols/index.ts';
 import { deploymentPlatforms } from './platforms/index.ts';
 import { products } from './systems/index.ts';
@@ -156,9 +157,38 @@ test('only the list of platforms imports from the folder of a platform', () => {
     ({ file, target }) =>
       ![undefined, platformOf(file)].includes(platformOf(target)) &&
       file !== 'platforms/index.ts' &&
+      // This command finds the project from which a topology for that platform is made.
+      !(isIn(file, 'features/by-hand/attach') && platformOf(target) === 'attached') &&
       !file.includes('/testing/'),
   );
   expect(named(wrong)).toEqual([]);
+});
+
+/** Reads a platform's name or its own plan, or has the name of a platform as a value. */
+const NAMES_PLATFORM = new RegExp(
+  [
+    String.raw`platform(?:PlanOf\([\w.]+\))?\??(?:\.name)? [!=]== '`,
+    String.raw`topology\.platform [!=]==|spec\.project|AttachedPlan`,
+    `'(?:${platforms.map(({ name }) => name).join('|')})'`,
+  ].join('|'),
+);
+
+/** The files that choose the platform of a topology. */
+const choosesPlatform = [
+  'core/model/topology.ts',
+  'core/cluster/attached-project.ts',
+  'features/by-hand/session-of.ts',
+  'systems/attached/topology.ts',
+];
+
+test('nothing outside the folder of a platform branches on its kind', () => {
+  const outside = sources.filter(
+    (file) => !platformOf(file) && file !== 'platforms/index.ts' && !file.includes('/testing/'),
+  );
+  const naming = outside.filter((file) =>
+    NAMES_PLATFORM.test(read(file).replaceAll('process.platform', '')),
+  );
+  expect(naming).toEqual(choosesPlatform.toSorted());
 });
 
 test.for(Object.entries(subLayers))('imports within %s flow one way', ([top, order]) => {

@@ -6,6 +6,7 @@ import type { Progress } from '../core/async/progress.ts';
 import type { Capability } from '../core/cluster/capability.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
 import type { Header } from '../core/history/format/header.ts';
+import type { Recorder } from '../core/history/history.ts';
 import { platformPlanOf } from '../core/model/topology.ts';
 import { whyNotPredicted } from '../core/model/versioned.ts';
 import type { Workload } from '../core/model/workload.ts';

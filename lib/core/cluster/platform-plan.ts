@@ -16,6 +16,8 @@ export interface PlatformPlan {
    * restart of everything, because few deployments are written to survive one.
    */
   readonly startsServices?: true;
+  /** The id of a service's container. By default, the run has named it. */
+  containerOf?(placed: { readonly machine: string; readonly service: string }): string | undefined;
   /** Why an `upgrade` step is impossible, if it is. Absent if the products' versions decide that. */
   refuseUpgrade?(step: {
     readonly version: string;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { configFiles } from '../../core/model/copied-files.ts';
 import { planCluster, type UpOptions } from './bring-up.ts';
-import { topologyOf } from './cluster-scenario.ts';
+import { topologyOf } from './session-of.ts';
 
 let folder = '';
 

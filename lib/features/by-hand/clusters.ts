@@ -212,3 +212,7 @@ function readJson<T>(path: string, schema: z.ZodType<T>): T | undefined {
     return undefined;
   }
 }
+
+/** The machines that a request lists itself. A topology in a document would first have to be resolved. */
+export const storedMachineNames = ({ project }: ClusterSpec): readonly string[] =>
+  (project?.machines ?? []).map(({ name }) => name);

@@ -13,8 +13,8 @@ import { documentOf } from '../../scenario/files/document-of.ts';
 import { readScenario } from '../../scenario/files/read-scenario.ts';
 import { encodeDocument, yamlOf } from '../../scenario/files/write-scenario.ts';
 import { clusters } from './clusters.ts';
-import { BROUGHT_UP } from './daemon/run-daemon.ts';
 import { recordedScenario } from './recorded-scenario.ts';
+import { BROUGHT_UP } from './session-of.ts';
 
 export interface SaveOptions {
   readonly name: string;

@@ -3,7 +3,11 @@ import type {
   AttachedProject,
   AttachedService,
 } from '../../core/cluster/attached-project.ts';
-import { ATTACHED_SETTING, ATTACHED_SYSTEM } from '../../core/cluster/attached-project.ts';
+import {
+  ATTACHED_SETTING,
+  ATTACHED_SYSTEM,
+  servicesWithMachines,
+} from '../../core/cluster/attached-project.ts';
 import type { PlatformParts } from '../../core/cluster/parts.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { attachedSystem } from './index.ts';
@@ -27,6 +31,10 @@ const attachedPlan = (project: AttachedProject): AttachedPlan => ({
   name: 'attached',
   parts: attachedParts(project),
   images: [],
+  containerOf: (placed) =>
+    servicesWithMachines(project).find(
+      ({ machine, service }) => machine.name === placed.machine && service.name === placed.service,
+    )?.service.container,
   project,
 });
 

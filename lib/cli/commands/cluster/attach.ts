@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { planAttach } from '../../../features/by-hand/attach.ts';
+import { planAttach } from '../../../features/by-hand/attach/plan.ts';
 import { healAttached } from '../../../run/recording/heal-attached.ts';
 import { journalFolder } from '../../../run/recording/journal-file.ts';
 import { connect } from '../../connect-docker.ts';

@@ -2,10 +2,11 @@ import { writeFileSync } from 'node:fs';
 import { Command } from 'commander';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { platformPlanOf } from '../../../core/model/topology.ts';
 import { duration } from '../../../core/schema/duration.ts';
-import { topologyOf } from '../../../features/by-hand/cluster-scenario.ts';
 import { runningCluster } from '../../../features/by-hand/clusters.ts';
 import { machineNamed } from '../../../features/by-hand/services.ts';
+import { topologyOf } from '../../../features/by-hand/session-of.ts';
 import { startCapture } from '../../../platforms/docker/network/capture.ts';
 import { countPackets } from '../../../platforms/docker/network/merge-pcap.ts';
 import { connect } from '../../connect-docker.ts';
@@ -28,7 +29,8 @@ export function captureCommand(): Command {
     .addHelpText('after', '\nExamples:\n  blackstart capture galera-1 --for 10s')
     .action(async (text: string, flags: CaptureFlags) => {
       const cluster = runningCluster(flags.name, process.env);
-      if (cluster.spec.project !== undefined) {
+      const topology = topologyOf(cluster.spec);
+      if (!platformPlanOf(topology).parts.has.includes('interfaces')) {
         throw new UsageError(
           `capture: expected a cluster that Blackstart started, found the attached project ${cluster.name}`,
           {
@@ -36,7 +38,6 @@ export function captureCommand(): Command {
           },
         );
       }
-      const topology = topologyOf(cluster.spec);
       const machine = machineNamed(text, topology);
       const peers = topology.machines.map(({ name }) => name).filter((name) => name !== machine);
       const run = cluster.daemon?.run;

@@ -1,11 +1,7 @@
 import { relative } from 'node:path';
 import { Command } from 'commander';
 import { silent } from '../../../core/async/progress.ts';
-import {
-  type AttachedProject,
-  NOTES_SERVICE,
-  servicesWithMachines,
-} from '../../../core/cluster/attached-project.ts';
+import { NOTES_SERVICE } from '../../../core/cluster/attached-project.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { cleanUpDead } from '../../../features/by-hand/clean-up-dead.ts';
 import {
@@ -14,7 +10,7 @@ import {
   removeClusterState,
 } from '../../../features/by-hand/clusters.ts';
 import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
-import { changesSinceAttach } from '../../../platforms/attached/restore.ts';
+import { sessionOf } from '../../../features/by-hand/session-of.ts';
 import { consoleReport } from '../../../report/console/run.ts';
 import { jsonReport } from '../../../report/json.ts';
 import { judgeFile } from '../../../run/store/judge-file.ts';
@@ -39,20 +35,21 @@ export function downCommand(exit: (code: number) => void): Command {
     .action(async ({ name, json }: DownFlags) => {
       const cluster = findCluster(name, process.env);
       const folder = await takeDown(cluster);
-      const { project } = cluster.spec;
-      const left = project === undefined ? [] : await differencesFromOriginal(project);
-      const isLeft = left.length > 0;
+      const restored = await sessionOf(cluster.spec).checkRestored?.(
+        (await connectOrStart()).docker,
+      );
       if (folder === undefined) {
         console.log(`${cluster.name} was removed; nothing had been recorded`);
       } else {
         const report = await judgeFile(`${folder}/history.jsonl`);
         if (json === true) console.log(JSON.stringify(jsonReport(report), null, 2));
         else print(report, folder);
-        if (project !== undefined) for (const note of notesOf(report)) console.error(`  ${note}`);
+        if (restored) for (const note of notesOf(report)) console.error(`  ${note}`);
         exit(report.verdict.kind === 'error' ? ERROR : 0);
       }
-      if (project !== undefined) printDetached(project, left);
-      if (isLeft) exit(ERROR);
+      // Standard output may have to hold only the report.
+      if (restored) console.error(`  ${restored.message}`);
+      if (restored?.isRestored === false) exit(ERROR);
     });
 }
 
@@ -63,29 +60,6 @@ function notesOf({ history: { events } }: Report): readonly string[] {
     .of('log')
     .filter(({ t, service }) => service === NOTES_SERVICE && final !== undefined && t >= final.t)
     .map(({ machine, line }) => `${machine}: ${line}`);
-}
-
-/** How a project's containers differ from their state at attach time. */
-async function differencesFromOriginal(project: AttachedProject): Promise<readonly string[]> {
-  const { docker } = await connectOrStart();
-  const all = await Promise.all(
-    servicesWithMachines(project).map(async ({ service }) =>
-      (await changesSinceAttach(docker, service)).map(
-        (what) => `${service.containerName}: ${what}`,
-      ),
-    ),
-  );
-  return all.flat();
-}
-
-/** Prints to standard error, because standard output may have to hold only the report. */
-function printDetached({ project, machines }: AttachedProject, left: readonly string[]): void {
-  const names = machines.map(({ name }) => name).join(', ');
-  console.error(
-    left.length === 0
-      ? `  ${project} was detached and restored: ${names}`
-      : `  ${project} was detached, but differs from its original state:\n    ${left.join('\n    ')}`,
-  );
 }
 
 /** Takes a cluster down. Returns its run's folder, or undefined if the run never started. */

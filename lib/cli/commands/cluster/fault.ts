@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import type { Json } from '../../../core/history/format/values.ts';
-import { runningCluster } from '../../../features/by-hand/clusters.ts';
+import { runningCluster, storedMachineNames } from '../../../features/by-hand/clusters.ts';
 import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
 import { parseFaultArguments } from '../../../features/by-hand/fault-arguments.ts';
 import { withReminders } from '../../terminal/plain-lines.ts';
@@ -44,7 +44,7 @@ export function faultCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (kind: string, args: readonly string[], flags: FaultFlags) => {
       const cluster = runningCluster(flags.name, process.env);
-      const names = (cluster.spec.project?.machines ?? []).map(({ name }) => name);
+      const names = storedMachineNames(cluster.spec);
       const { fault, target } = parseFaultArguments([kind, ...args], flags, names);
       const injected = await withReminders(`injecting ${kind}`, (progress) =>
         sendRequest(

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { Command } from 'commander';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { topologyOf } from '../../../features/by-hand/cluster-scenario.ts';
 import { findCluster } from '../../../features/by-hand/clusters.ts';
 import { serviceNamed } from '../../../features/by-hand/services.ts';
+import { topologyOf } from '../../../features/by-hand/session-of.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 
 const EVERY_MS = 250;

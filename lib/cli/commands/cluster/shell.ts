@@ -1,10 +1,9 @@
 import { Command } from 'commander';
 import type Docker from 'dockerode';
-import { servicesWithMachines } from '../../../core/cluster/attached-project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { topologyOf } from '../../../features/by-hand/cluster-scenario.ts';
 import { type Cluster, runningCluster } from '../../../features/by-hand/clusters.ts';
 import { type MachineService, serviceNamed } from '../../../features/by-hand/services.ts';
+import { topologyOf } from '../../../features/by-hand/session-of.ts';
 import { serviceContainer } from '../../../platforms/docker/api/container-names.ts';
 import { runShell } from '../../../platforms/docker/api/shell.ts';
 import { connect } from '../../connect-docker.ts';
@@ -24,9 +23,11 @@ export function shellCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (text: string, command: readonly string[], { name }: ClusterFlags) => {
       const cluster = runningCluster(name, process.env);
-      const placed = serviceNamed(text, topologyOf(cluster.spec));
+      const topology = topologyOf(cluster.spec);
+      const placed = serviceNamed(text, topology);
       const { docker } = await connect();
-      const container = containerOf(cluster, placed, docker);
+      const id = topology.platform?.containerOf?.(placed);
+      const container = id ? docker.getContainer(id) : containerOf(cluster, placed, docker);
       exit(
         await withProcessStreams((streams) =>
           runShell(container, commandOrShell(command), streams),
@@ -35,18 +36,12 @@ export function shellCommand(exit: (code: number) => void): Command {
     });
 }
 
-/** The service's container, in an attached project or in the cluster's run. */
+/** The service's container in the cluster's run. */
 function containerOf(
-  { name, spec: { project }, daemon }: Cluster,
+  { name, daemon }: Cluster,
   placed: MachineService,
   docker: Docker,
 ): Docker.Container {
-  const found =
-    project &&
-    servicesWithMachines(project).find(
-      ({ machine, service }) => machine.name === placed.machine && service.name === placed.service,
-    );
-  if (found !== undefined) return docker.getContainer(found.service.container);
   if (daemon?.run !== undefined) return serviceContainer(docker, daemon.run, placed);
   throw new UsageError(`${name} has no machines yet`, {
     hint: 'blackstart status shows its progress.',

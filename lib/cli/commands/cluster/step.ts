@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import type { Json } from '../../../core/history/format/values.ts';
 import { anyFailed, placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
-import { runningCluster } from '../../../features/by-hand/clusters.ts';
+import { runningCluster, storedMachineNames } from '../../../features/by-hand/clusters.ts';
 import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
 import { parseStepArguments } from '../../../features/by-hand/fault-arguments.ts';
 import { outputLines } from '../../../report/text/steps.ts';
@@ -37,7 +37,7 @@ export function stepCommand(exit: (code: number) => void, argv: readonly string[
       const command = argv.includes('--') ? argv.slice(argv.indexOf('--') + 1) : [];
       const args = [kind, ...given].slice(0, 1 + given.length - command.length);
       const cluster = runningCluster(flags.name, process.env);
-      const names = (cluster.spec.project?.machines ?? []).map(({ name }) => name);
+      const names = storedMachineNames(cluster.spec);
       const { fault, target } = parseStepArguments({ args, command }, flags, names);
       // The daemon schedules and records a step like a fault, so both use the same request.
       const request = { order: 'fault', fault: fault as Json, target: target as Json } as const;

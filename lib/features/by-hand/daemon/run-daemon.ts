@@ -1,19 +1,11 @@
-import { writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
 import type { Progress } from '../../../core/async/progress.ts';
 import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
-import { relativeTo } from '../../../core/schema/folder.ts';
 import type { Environment } from '../../../platforms/docker/api/endpoint.ts';
 import { thisProcess } from '../../../platforms/docker/api/owner.ts';
 import { prepareRun } from '../../../run/prepare-run.ts';
 import { type InteractiveRun, recordRun } from '../../../run/record-run.ts';
 import { type RunResult, reportRun } from '../../../run/report-run.ts';
 import { faultsAndSteps } from '../../../scenario/faults/index.ts';
-import { parseScenario } from '../../../scenario/files/parse-parts.ts';
-import { encodeDocument, yamlOf } from '../../../scenario/files/write-scenario.ts';
-import { ATTACHED_CAPABILITIES, refusalAt } from '../attached-limits.ts';
-import { capabilitiesFor, missingCapabilities, missingInKernel } from '../capabilities.ts';
-import { scenarioOfSpec } from '../cluster-scenario.ts';
 import {
   type ClusterSpec,
   type Ended,
@@ -24,12 +16,10 @@ import {
   writeEnded,
 } from '../clusters.ts';
 import { type ManualControl, manualControl } from '../manual-control.ts';
+import { sessionOf } from '../session-of.ts';
 import { handleRequest } from './handle-request.ts';
 import { serveRequests } from './server.ts';
 import { type WatchedRun, watchedRun } from './watched-run.ts';
-
-/** The file in a run's folder that describes the started cluster: a scenario without a schedule. */
-export const BROUGHT_UP = 'brought-up.yaml';
 
 export interface DaemonOptions {
   readonly env: Environment;
@@ -63,7 +53,7 @@ export async function runDaemon(place: string, options: DaemonOptions): Promise<
   else writeEnded(place, await kept.ending);
 }
 
-interface Session {
+interface RunningSession {
   readonly answer: Parameters<typeof serveRequests>[1];
   /** Settles when the run has ended. Never rejects. */
   readonly over: Promise<unknown>;
@@ -77,10 +67,10 @@ function startSession(
   spec: ClusterSpec,
   place: string,
   { env, progress, interruption }: DaemonOptions,
-): Session {
-  const { project } = spec;
-  const scenario = scenarioOfSpec(spec);
-  const offer = project === undefined ? capabilitiesFor(spec.clock) : ATTACHED_CAPABILITIES;
+): RunningSession {
+  const session = sessionOf(spec);
+  const { offer, refusal, replay } = session;
+  const scenario = session.scenario();
   const watched = watchedRun(spec.name, scenario.title);
   const calledOff = new AbortController();
   const listeners = new Set<Progress>([progress, watched.progress]);
@@ -92,23 +82,13 @@ function startSession(
   const attend = ({ run, folder: made, lacking }: InteractiveRun) => {
     folder = made;
     writeDaemon(place, { owner: thisProcess(), run, folder });
-    const { topology } = scenario;
-    if (project === undefined) {
-      const { document } = relativeTo('/', () => parseScenario(spec.document));
-      writeFileSync(join(folder, BROUGHT_UP), yamlOf(encodeDocument(document, folder)));
-      control = manualControl({
-        topology,
-        faults: faultsAndSteps,
-        withheld: missingCapabilities(offer, lacking),
-      });
-    } else {
-      control = manualControl({
-        topology,
-        faults: faultsAndSteps,
-        withheld: missingInKernel(lacking),
-        refusal: refusalAt(project),
-      });
-    }
+    session.store?.(folder);
+    control = manualControl({
+      topology: scenario.topology,
+      faults: faultsAndSteps,
+      withheld: session.withheld(lacking),
+      ...(refusal && { refusal }),
+    });
     opened.resolve(control);
     return control.act;
   };
@@ -135,10 +115,7 @@ function startSession(
       watch: watched.watch,
       attend,
       idle,
-      replay: (made) =>
-        project === undefined
-          ? `blackstart scenario save <name> --from ${relative(process.cwd(), made)}`
-          : `blackstart attach --project ${project.project}`,
+      replay,
     });
     return reportRun(recorded, common);
   };

@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
-import { UsageError } from '../../core/errors/errors.ts';
-import type { FaultSpec } from '../../core/model/fault.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { FaultSpec } from '../../../core/model/fault.ts';
 import {
   literalMachine,
   literalProject,
   literalService,
-} from '../../core/testing/literal-project.ts';
-import { seconds } from '../../core/text/duration.ts';
-import { checkParts, faultKindsOn } from '../../run/phases/chaos/check-parts.ts';
-import { faults } from '../../scenario/faults/index.ts';
-import { degrade } from '../../scenario/faults/network/degrade.ts';
-import { partition } from '../../scenario/faults/network/partition.ts';
-import { reset } from '../../scenario/faults/network/reset.ts';
-import { unplug } from '../../scenario/faults/network/unplug.ts';
-import { kill } from '../../scenario/faults/process/kill.ts';
-import { pause } from '../../scenario/faults/process/pause.ts';
-import { attachedTopology } from '../../systems/attached/topology.ts';
-import { refusalAt } from './attached-limits.ts';
+} from '../../../core/testing/literal-project.ts';
+import { seconds } from '../../../core/text/duration.ts';
+import { checkParts, faultKindsOn } from '../../../run/phases/chaos/check-parts.ts';
+import { faults } from '../../../scenario/faults/index.ts';
+import { degrade } from '../../../scenario/faults/network/degrade.ts';
+import { partition } from '../../../scenario/faults/network/partition.ts';
+import { reset } from '../../../scenario/faults/network/reset.ts';
+import { unplug } from '../../../scenario/faults/network/unplug.ts';
+import { kill } from '../../../scenario/faults/process/kill.ts';
+import { pause } from '../../../scenario/faults/process/pause.ts';
+import { attachedTopology } from '../../../systems/attached/topology.ts';
+import { refusalAt } from './limits.ts';
 
 const project = literalProject(
   literalMachine('proxy', { networks: ['front'] }),

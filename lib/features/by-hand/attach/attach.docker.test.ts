@@ -4,26 +4,26 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { stringify } from 'yaml';
-import { leftBehind } from '../../cli/testing/left-behind.ts';
-import { spawnBlackstart } from '../../cli/testing/spawn-blackstart.ts';
-import { monotonicClock } from '../../core/async/clock.ts';
-import { eventually } from '../../core/async/eventually.ts';
-import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
-import type { Finding } from '../../core/verdict/measure.ts';
-import type { Report } from '../../core/verdict/report.ts';
-import { composeLabels } from '../../platforms/attached/find-project.ts';
-import { exec } from '../../platforms/docker/api/exec.ts';
-import { helperRun, labels } from '../../platforms/docker/api/labels.ts';
-import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
-import { removeRun } from '../../platforms/docker/cleanup/leftovers.ts';
-import { setUp } from '../../platforms/docker/setup/set-up.ts';
+import { leftBehind } from '../../../cli/testing/left-behind.ts';
+import { spawnBlackstart } from '../../../cli/testing/spawn-blackstart.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { eventually } from '../../../core/async/eventually.ts';
+import { fixtureFolder, packageFolder } from '../../../core/package-folder.ts';
+import type { Finding } from '../../../core/verdict/measure.ts';
+import type { Report } from '../../../core/verdict/report.ts';
+import { composeLabels } from '../../../platforms/attached/find-project.ts';
+import { exec } from '../../../platforms/docker/api/exec.ts';
+import { helperRun, labels } from '../../../platforms/docker/api/labels.ts';
+import { ownerState, thisProcess } from '../../../platforms/docker/api/owner.ts';
+import { removeRun } from '../../../platforms/docker/cleanup/leftovers.ts';
+import { setUp } from '../../../platforms/docker/setup/set-up.ts';
 import {
   type ComposeProject,
   composeProject,
-} from '../../platforms/docker/testing/compose-project.ts';
-import { ensureCompose } from '../../platforms/docker/testing/ensure-compose.ts';
-import { judgeFile } from '../../run/store/judge-file.ts';
-import { clusters } from './clusters.ts';
+} from '../../../platforms/docker/testing/compose-project.ts';
+import { ensureCompose } from '../../../platforms/docker/testing/ensure-compose.ts';
+import { judgeFile } from '../../../run/store/judge-file.ts';
+import { clusters } from '../clusters.ts';
 
 /** The project imitates a user's own, so none of its parts has a Blackstart label. */
 const OWNER = 'attach-test.owner';

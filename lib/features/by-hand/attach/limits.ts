@@ -1,18 +1,11 @@
-import type { AttachedMachine, AttachedProject } from '../../core/cluster/attached-project.ts';
-import type { Capability } from '../../core/cluster/capability.ts';
-import { CLIENTS } from '../../core/cluster/network.ts';
-import { UsageError } from '../../core/errors/errors.ts';
-import type { FaultSpec } from '../../core/model/fault.ts';
-import { faults } from '../../scenario/faults/index.ts';
-import { cutOf, partitionSettings } from '../../scenario/faults/network/partition.ts';
-import type { TargetedFault } from './active-fault.ts';
-import type { Refusal } from './manual-faults.ts';
-
-/** What containers that Blackstart did not start support, if the Docker host's kernel allows it. */
-export const ATTACHED_CAPABILITIES: ReadonlySet<Capability> = new Set([
-  'network-rules',
-  'link-quality',
-]);
+import type { AttachedMachine, AttachedProject } from '../../../core/cluster/attached-project.ts';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { FaultSpec } from '../../../core/model/fault.ts';
+import { faults } from '../../../scenario/faults/index.ts';
+import { cutOf, partitionSettings } from '../../../scenario/faults/network/partition.ts';
+import type { TargetedFault } from '../active-fault.ts';
+import type { Refusal } from '../manual-faults.ts';
 
 /**
  * Returns why a fault cannot be injected into its targets in this project, if there is a reason.

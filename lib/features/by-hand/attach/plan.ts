@@ -1,11 +1,11 @@
 import { resolve } from 'node:path';
 import type Docker from 'dockerode';
-import type { AttachedProject } from '../../core/cluster/attached-project.ts';
-import { UsageError } from '../../core/errors/errors.ts';
-import { composeProjects, findProject } from '../../platforms/attached/find-project.ts';
-import { newSeed } from '../../run/run-id.ts';
-import { assertName } from './bring-up.ts';
-import type { ClusterSpec } from './clusters.ts';
+import type { AttachedProject } from '../../../core/cluster/attached-project.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { composeProjects, findProject } from '../../../platforms/attached/find-project.ts';
+import { newSeed } from '../../../run/run-id.ts';
+import { assertName } from '../bring-up.ts';
+import type { ClusterSpec } from '../clusters.ts';
 
 export interface AttachOptions {
   /** The Compose project. It must be named: Blackstart never picks one itself. */
