@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isRecord } from '../../../../core/text/json.ts';
+import { isRecord } from '../text/json.ts';
 
 /** A place at which two values differ. */
 export interface ChangedKey {
