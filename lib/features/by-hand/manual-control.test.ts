@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { silent } from '../../core/async/progress.ts';
 import type { Capability } from '../../core/cluster/capability.ts';
+import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { historyOf } from '../../core/history/event-log.ts';
 import type { History } from '../../core/history/events.ts';
@@ -42,7 +43,7 @@ import { bank } from '../../scenario/workloads/bank.ts';
 import { set } from '../../scenario/workloads/set.ts';
 import { galera } from '../../systems/galera/topology.ts';
 import { ledger } from '../../systems/ledger/topology.ts';
-import { capabilitiesFor, missingCapabilities } from './capabilities.ts';
+import { capabilitiesFor, missingCapabilities, missingInKernel } from './capabilities.ts';
 import { type ManualControl, manualControl } from './manual-control.ts';
 import type { MissingCapability, Refusal } from './manual-faults.ts';
 import { recordedScenario } from './recorded-scenario.ts';
@@ -55,6 +56,7 @@ interface Hands {
 interface Setting {
   /** Attached machines, whose redundancy cannot be determined. */
   readonly borrowed?: true;
+  readonly plan?: PlatformPlan;
   readonly refusal?: Refusal;
   readonly withheld?: ReadonlyMap<Capability, MissingCapability>;
   readonly load?: 'from the start' | 'none';
@@ -80,13 +82,14 @@ async function byHand(
     onPrepare = () => undefined,
     borrowed,
     refusal,
+    plan,
   }: Setting = {},
 ): Promise<History> {
   const clock = virtualClock();
   const cluster = new ToyCluster(['toy-1', 'toy-2', 'toy-3'], clock, dials);
   const own = toyPlatform({ cluster, clock });
   const platform: Platform = borrowed === undefined ? own : borrowing(own);
-  const toy = noticing(toyTopology(cluster), onPrepare);
+  const toy = noticing({ ...toyTopology(cluster), ...(plan && { platform: plan }) }, onPrepare);
   const scenario: Scenario = {
     name: 'toy-by-hand',
     title: 'toy, by hand',
@@ -315,6 +318,19 @@ test.each([
   );
   expect(history.events.of('ordered')).toHaveLength(1);
   expect(history.events.of('injection')).toHaveLength(1);
+});
+
+test('a part that the platform lacks is refused, before a capability that the kernel lacks', async () => {
+  const withheld = missingInKernel(new Map([['network-rules', 'no nftables']]));
+  const history = await byHand(
+    async (hands) => {
+      await expect(
+        inject(hands, partition({ lasts: seconds(30) }), named('toy-2')),
+      ).rejects.toThrow(/^partition: the platform small lacks the part network$/);
+    },
+    { withheld, plan: { name: 'small', parts: { has: [] } } },
+  );
+  expect(history.events.of('ordered')).toEqual([]);
 });
 
 test('a role that no machine has is refused with a list of the current roles', async () => {
