@@ -53,11 +53,11 @@ test('a row without a red cell, or without a green one, says why', () => {
   expect(bare.filter(({ open }) => open === undefined)).toEqual([]);
 });
 
-test('docs/controls.md matches this table, with the measures that the suites require', async () => {
+test('the page matches this table, with the measures that the suites require', async () => {
   const listed = [...red, ...green]
     .filter(isOfScenario)
     .map(async (cell) => [cell.scenario, await expectedOf(cell)] as const);
   await expect(controlsPage(controls, new Map(await Promise.all(listed)))).toMatchFileSnapshot(
-    join(packageFolder, 'docs', 'controls.md'),
+    join(packageFolder, 'docs', 'maintainers', 'controls.md'),
   );
 });

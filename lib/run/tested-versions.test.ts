@@ -10,7 +10,7 @@ import { withUpgrades } from './selection/with-versions.ts';
 const HEAD = `# Tested versions
 
 This table is generated from the suites. It counts the scenarios that have a test and run a [version](versions.md), from
-their start or after an upgrade.
+their start or after an upgrade. The last column applies only to systems that have predictions.
 
 | image | \`version\` | what that is | scenarios | for example | predictions and phases |
 | --- | --- | --- | --- | --- | --- |`;
@@ -41,7 +41,7 @@ test('a test runs every version, and docs/tested-versions.md lists them', {
         const isPredicted = versions.predicted?.includes(version) ?? index === 0;
         const given = `\`${version}\`${index === 0 ? ' (default)' : ''}`;
         return `| \`${versions.image}\` | ${given} | ${describeVersion(versions, version)} | ${names.length} | \`${names[0]}\` |`.concat(
-          isPredicted ? ' as its page says |' : ' none |',
+          isPredicted ? ' yes |' : ' no |',
         );
       }),
     );

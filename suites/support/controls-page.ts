@@ -31,7 +31,7 @@ Blackstart does not reproduce it, Blackstart is broken.
 Each entry is a test, with its suite or its test file in brackets. \`npm test -- --all\` runs all of them.
 \`npm test -- suites/galera/power\` runs the suite \`galera/power\`.
 
-This page is generated from [suites/support/controls.ts](../suites/support/controls.ts). A test checks that every entry
+This page is generated from [suites/support/controls.ts](../../suites/support/controls.ts). A test checks that every entry
 matches its suite.
 `;
 

@@ -172,6 +172,8 @@ test('a changed topology option is written as a scenario file that can be run', 
   expect(readScenario(join(folder.path, '1/scenario.yaml')).topology.settings['sentinels']).toBe(3);
 });
 
-test('docs/advise.md lists what can be advised', () => {
-  expect(readFileSync(join(packageFolder, 'docs/advise.md'), 'utf8')).toContain(adviceTable());
+test('docs/maintainers/advice.md lists what can be advised', () => {
+  expect(readFileSync(join(packageFolder, 'docs/maintainers/advice.md'), 'utf8')).toContain(
+    adviceTable(),
+  );
 });

@@ -20,6 +20,7 @@ import { DOES_NOT_FORM, NOT_STEADY } from '../verdict/regressions.ts';
 import { mutationKinds, publishedMutationSchema } from './mutation.ts';
 import { prepareMutation } from './prepare.ts';
 import { readMutations } from './read.ts';
+import { mutationsMarkdown } from './report/markdown.ts';
 import { mutationArms, resolveMutation } from './resolve.ts';
 import { readResults } from './results-file.ts';
 import { DOES_NOT_START } from './run.ts';
@@ -45,7 +46,7 @@ test('docs/mutation.schema.json is the schema that mutations are read with', asy
   await expect(schema).toMatchFileSnapshot(join(packageFolder, 'docs', 'mutation.schema.json'));
 });
 
-test('docs/mutations.md matches the stored results', async () => {
+test('docs/mutations.md and the Markdown report match the stored results', async () => {
   const results = readResults(join(packageFolder, 'reports', 'sample', 'mutations.jsonl'));
   const table = mutationTable(
     mutations.map((mutation) => resolveMutation(mutation, known)),
@@ -53,6 +54,12 @@ test('docs/mutations.md matches the stored results', async () => {
   );
   const path = join(packageFolder, 'docs', 'mutations.md');
   await expect(mutationsPage(table)).toMatchFileSnapshot(path);
+  const [, ofHarmful, ofHarmless] = mutationsMarkdown(table).split(/^## Harm(?:ful|less)$/m);
+  expect(ofHarmful?.match(/^\| ✓ caught /gm)).toHaveLength(table.harmful.right);
+  expect(ofHarmless?.match(/^\| ✓ passed /gm)).toHaveLength(table.harmless.right);
+  expect(ofHarmful).toContain(
+    '| ✓ caught | ceph-grace-60 (detection too slow; ceph-osd-hangs) | Raise osd\\_heartbeat\\_grace to 60 s, to stop OSDs from flapping. | An unresponsive OSD is reported only after a minute. Until then, writes to all of its placement groups block. | rto.all | 3 runs (1 pair), 364 s |',
+  );
 });
 
 test('at least thirty mutations are harmful, covering every kind, and as many are harmless', () => {

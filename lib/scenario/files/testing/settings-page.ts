@@ -15,8 +15,12 @@ This page lists every topology, workload, fault and step, with its settings and 
 Settings in **bold** are required. The defaults are the same in files and in TypeScript. A default folder such as
 fixtures/galera is part of Blackstart. The page is generated from the schemas, and a test keeps it up to date.`;
 
+const TOPOLOGIES_HEAD = `\`overlays\` is a list of folders with [your own files](systems/README.md#your-own-files), by default none. \`version\`
+chooses one of the [tested versions](tested-versions.md), and \`image\` [your own image](versions.md#use-your-own-image).`;
+
 const FAULTS_HEAD = `A fault affects either the services of its [target](scenarios.md#targets), or the whole machines.
-[Grey failures](grey-failures.md) has more on the faults that degrade a machine without stopping it.`;
+[Grey failures](grey-failures.md) has more on the faults that degrade a machine without stopping it. \`lasts\` is the
+duration of a fault.`;
 
 /** What each fault and step does, in lines that fit the page. */
 const FAULTS: Readonly<Record<string, string>> = {
@@ -77,18 +81,23 @@ writes, and starts any service that has exited.`,
 
 /** Generates the documentation page of every topology, workload and fault with its settings. */
 export function settingsPage(): string {
+  const common = rowsIn(loadOptions);
   const parts = [
     HEAD,
     '## Topologies',
-    ...topologies.flatMap(({ word, options }) => [`### ${word}`, table(options)]),
+    TOPOLOGIES_HEAD,
+    ...topologies.flatMap(({ word, options }) => [`### ${word}`, ...settings(rowsIn(options))]),
     '## Workloads',
     'Every workload has these settings:',
-    table(loadOptions),
+    ...settings(common),
     'Their defaults for each workload are:',
     loadDefaults(),
     'With `url`, `requests` has the `on`, `ratePerSecond` and `clients` of `tcp`. With `address`, `on` is `pacemaker`.',
     'Galera does not support `register`, so always set its `on`, for example to `redis`.',
-    ...workloads.flatMap(({ word, options }) => [`### ${word}`, table(options, loadOptions)]),
+    ...workloads.flatMap(({ word, options }) => {
+      const own = rowsIn(options).filter(([name]) => !common.some(([other]) => other === name));
+      return own.length === 0 ? [] : [`### ${word}`, ...settings(own)];
+    }),
     '## Faults',
     FAULTS_HEAD,
     ...faults.flatMap(sectionOf),
@@ -102,7 +111,7 @@ export function settingsPage(): string {
 const sectionOf = ({ recipe: { word, options } }: AnyFault): readonly string[] => [
   `### ${word}`,
   effectOf(word),
-  table(options),
+  ...settings(rowsIn(options)),
 ];
 
 function effectOf(fault: string): string {
@@ -116,29 +125,31 @@ function loadDefaults(): string {
   const rowOf = ({ word, make }: Recipe<Workload>) => {
     // Only tcp has a required setting.
     const made = make(word === 'tcp' ? { port: 'web:80' } : {});
-    const { name, system, ratePerSecond, lanes: clientCount, deadlineMs, timeoutMs } = made;
+    const { name, system, ratePerSecond, clients: clientCount, deadlineMs, timeoutMs } = made;
     const times = [deadlineMs, timeoutMs].map((ms) => `${ms / 1_000} s`);
-    return [
-      `[${word}](#${word})`,
-      `\`${name}\``,
-      `\`${system}\``,
-      ratePerSecond,
-      clientCount,
-      ...times,
-    ];
+    return [`\`${name}\``, `\`${system}\``, ratePerSecond, clients, ...times];
   };
-  const settings = ['name', 'on', 'ratePerSecond', 'clients', 'deadlineMs', 'timeoutMs'];
-  return markdownTable(['workload', ...settings.map((one) => `\`${one}\``)], workloads.map(rowOf));
+  const keys = ['on', 'ratePerSecond', 'clients', 'deadlineMs', 'timeoutMs'];
+  return markdownTable(
+    ['workload and `name`', ...keys.map((one) => `\`${one}\``)],
+    workloads.map(rowOf),
+  );
 }
 
-const settingsOf = (options: z.ZodType) => z.toJSONSchema(options, { io: 'input' });
+const rowsIn = (options: z.ZodType) => rowsOf(z.toJSONSchema(options, { io: 'input' }), '');
 
-/** A table with one row for each setting, except the common ones. */
-function table(options: z.ZodType, common?: z.ZodType): string {
-  const known = common === undefined ? {} : settingsOf(common).properties;
-  const rows = rowsOf(settingsOf(options), '', Object.keys(known ?? {}));
-  if (rows.length > 0) return markdownTable(['setting', 'type', 'default', 'description'], rows);
-  return common === undefined ? 'It takes no settings.' : 'It has no further settings.';
+/** The descriptions of the settings that the head of a chapter explains for all its sections. */
+const EXPLAINED =
+  /^(?:How long it lasts|Folders whose .* config|The version of .*\)|Your own image, built .*)\.$/;
+
+/** A table of a section's own settings, and a sentence that names the others. */
+function settings(rows: readonly Row[]): readonly string[] {
+  const own = rows.filter((row) => !EXPLAINED.test(String(row.at(-1))));
+  const others = rows.filter((row) => !own.includes(row)).map(([name]) => name);
+  const names = new Intl.ListFormat('en-GB').format(others.map(String));
+  if (own.length === 0) return [`It takes ${names || 'no settings'}.`];
+  const table = markdownTable(['setting', 'type', 'default', 'description'], own);
+  return names === '' ? [table] : [table, `It also takes ${names}.`];
 }
 
 type Property = z.core.JSONSchema._JSONSchema;
@@ -155,10 +166,9 @@ const DEFAULT = / ?Default: (.+?)\.(?= [A-Z]|$)/;
 function rowsOf(
   { properties = {}, required = [] }: Exclude<Property, boolean>,
   prefix: string,
-  omitted: readonly string[] = [],
 ): readonly Row[] {
   return Object.entries(properties).flatMap(([key, property]) => {
-    if (typeof property === 'boolean' || property.deprecated || omitted.includes(key)) return [];
+    if (typeof property === 'boolean' || property.deprecated) return [];
     const name = `${prefix}${key}`;
     const { description = '' } = property;
     const isRequired = required.includes(key);
