@@ -1,6 +1,7 @@
+/** @module blackstart */
+
 import './core/old-node.ts';
 
-export { type Asking, type Expectation, ofBlow, type Said } from './core/aliases.ts';
 export type { Host } from './core/cluster/machine.ts';
 export { CLIENTS } from './core/cluster/network.ts';
 export type { Assertion } from './core/history/format/assertion.ts';
@@ -170,3 +171,7 @@ export { predictRedisLoss, predictRedisLossWindow } from './systems/redis/predic
 export { type RedisSentinelOptions, redisSentinel } from './systems/redis/topology.ts';
 export { swift } from './systems/swift/topology.ts';
 export { twemproxy } from './systems/twemproxy/topology.ts';
+
+// The old names come last, because the API reference describes an export under its first name.
+
+export { type Asking, type Expectation, ofBlow, type Said } from './core/aliases.ts';

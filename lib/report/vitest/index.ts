@@ -1,3 +1,5 @@
+/** @module blackstart/vitest */
+
 import { expect } from 'vitest';
 import { type BlackstartMatchers, matchers } from './matchers.ts';
 

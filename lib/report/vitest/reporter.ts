@@ -1,3 +1,5 @@
+/** @module blackstart/vitest-reporter */
+
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

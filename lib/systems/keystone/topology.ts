@@ -42,6 +42,7 @@ interface CodeOnlyOptions {
   readonly copy: (self: Host) => string;
 }
 
+/** The settings of the topology `keystone`; see docs/scenario-settings.md. */
 export type KeystoneOptions = z.output<typeof optionsSchema> & Partial<CodeOnlyOptions>;
 
 const versions: Versions = {

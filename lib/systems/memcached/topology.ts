@@ -36,6 +36,7 @@ const optionsSchema = z.strictObject({
     ),
 });
 
+/** The settings of the topology `memcached`; see docs/scenario-settings.md. */
 export type MemcachedOptions = z.output<typeof optionsSchema>;
 
 const versions: Versions = {

@@ -40,6 +40,7 @@ const optionsSchema = z.strictObject({
     ),
 });
 
+/** The settings of the topology `messaging`; see docs/scenario-settings.md. */
 export type MessagingOptions = z.output<typeof optionsSchema>;
 
 /**

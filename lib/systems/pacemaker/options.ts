@@ -43,6 +43,7 @@ export const pacemakerOptions = z.strictObject({
     ),
 });
 
+/** The settings of the topology `pacemaker`; see docs/scenario-settings.md. */
 export type PacemakerOptions = z.output<typeof pacemakerOptions>;
 
 /** The options, completed from the files and the defaults. */

@@ -63,6 +63,7 @@ const optionsSchema = z.strictObject({
     ),
 });
 
+/** The settings of the topology `redisSentinel`; see docs/scenario-settings.md. */
 export type RedisSentinelOptions = z.output<typeof optionsSchema>;
 
 /**

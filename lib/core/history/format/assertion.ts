@@ -27,4 +27,5 @@ export const assertionSchema = z.object({
 });
 
 export type Rate = z.infer<typeof rateSchema>;
+/** An upper limit on a measure, in the unit of that measure. */
 export type Assertion = z.infer<typeof assertionSchema>;
