@@ -125,9 +125,9 @@ function loadDefaults(): string {
   const rowOf = ({ word, make }: Recipe<Workload>) => {
     // Only tcp has a required setting.
     const made = make(word === 'tcp' ? { port: 'web:80' } : {});
-    const { name, system, ratePerSecond, clients: clientCount, deadlineMs, timeoutMs } = made;
+    const { name, system, ratePerSecond, lanes: clientCount, deadlineMs, timeoutMs } = made;
     const times = [deadlineMs, timeoutMs].map((ms) => `${ms / 1_000} s`);
-    return [`\`${name}\``, `\`${system}\``, ratePerSecond, clients, ...times];
+    return [`\`${name}\``, `\`${system}\``, ratePerSecond, clientCount, ...times];
   };
   const keys = ['on', 'ratePerSecond', 'clients', 'deadlineMs', 'timeoutMs'];
   return markdownTable(
