@@ -19,11 +19,13 @@ import { isBuiltIn } from '../systems/index.ts';
 import * as run from './run-scenario.ts';
 import * as store from './store/judge-file.ts';
 
+/** The options of `runScenario`. */
 export interface RunOptions extends Omit<run.RunOptions, 'watch'> {
   /** Gets the header, and then each event as it is recorded. */
   readonly watch?: ((header: Stored<Header>) => { record(event: StoredEvent): void }) | undefined;
 }
 
+/** The result of `runScenario`, whatever the verdict. */
 export interface RunResult extends Omit<run.RunResult, 'report'> {
   readonly report: PublicReport;
 }

@@ -7,7 +7,6 @@ import { judgeFile } from './store/judge-file.ts';
 import { type ReportFiles, writeReports } from './store/write.ts';
 import { addToTrend } from './store/write-trend.ts';
 
-/** The result of `runScenario`, whatever the verdict. */
 export interface RunResult {
   readonly report: Report;
   readonly folder: string;

@@ -5,7 +5,6 @@ import { type RunResult, reportRun } from './report-run.ts';
 
 export type { RunResult } from './report-run.ts';
 
-/** The options of `runScenario`. */
 export interface RunOptions extends PrepareOptions, RecordOptions {}
 
 /**

@@ -17,8 +17,6 @@ import { explain, isConclusive } from './failure-message.ts';
 import { type Judged, judgedFrom } from './matcher-input.ts';
 import { type RecoveryOptions, subjectFilter } from './select-recovery.ts';
 
-export type { RecoveryOptions };
-
 /**
  * Matchers for the result of `runScenario` or `judgeFile`. A run without enough evidence (unknown,
  * skipped, error) fails each matcher and its `.not`, with the reason.

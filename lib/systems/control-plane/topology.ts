@@ -22,8 +22,6 @@ import { rabbitmq } from '../rabbitmq/topology.ts';
 import { redisSentinel } from '../redis/topology.ts';
 import { type ControlPlaneOptions, optionsSchema } from './options.ts';
 
-export type { ControlPlaneOptions };
-
 /**
  * The control plane of a cloud: controllers that each run MariaDB with Galera, RabbitMQ, Redis with
  * Sentinel, memcached, Keystone, HAProxy and keepalived. Users connect to the `business` virtual
