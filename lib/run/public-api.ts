@@ -74,4 +74,5 @@ export const heldUpByHost = (report: AnyReport, mustFail?: readonly string[]): s
 /** A user's own Compose project, started as it is on machines that can lose power. */
 export const compose = deploymentTopology(composeDeployment, isBuiltIn);
 
+/** The settings of the topology `compose`; see docs/scenario-settings.md. */
 export type ComposeOptions = Parameters<typeof composeDeployment.read>[0] & CommonOptions;
