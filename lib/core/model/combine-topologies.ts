@@ -114,7 +114,8 @@ function merged(name: string, topologies: readonly Topology[]): Omit<Topology, '
       hint: 'Reports and targets identify a system by its name, so names must be unique.',
     });
   }
-  return { name, settings: Object.fromEntries(settings), systems };
+  const needs = [...new Set(topologies.flatMap((topology) => topology.needs ?? []))];
+  return { name, settings: Object.fromEntries(settings), systems, ...(needs.length > 0 && { needs }) };
 }
 
 /** The services of one machine share its network, so their ports and names must be unique. */

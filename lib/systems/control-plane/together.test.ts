@@ -75,3 +75,7 @@ const renamed = (topology: ReturnType<typeof redisSentinel>) => ({
     services: machine.services.map((one) => ({ ...one, name: `copy-${one.name}` })),
   })),
 });
+
+test('a combined topology needs what its parts need', () => {
+  expect(beside('both', edge({ resolvers: true }), galera()).needs).toEqual(['name-server']);
+});
