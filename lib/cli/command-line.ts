@@ -3,9 +3,10 @@ import { HarnessError, messageOf, UsageError } from '../core/errors/errors.ts';
 import { withPagePaths } from '../core/pages.ts';
 import { withoutSecrets } from '../core/text/secrets.ts';
 import { shortLines } from '../core/text/short-line.ts';
+import { findUserConfig } from '../core/user-files/find-config.ts';
+import { importUserFile } from '../core/user-files/import.ts';
 import { besideEngine } from './beside-engine.ts';
 import { addCommands } from './command-list.ts';
-import { loadOwnProducts } from './own-products.ts';
 import { withVersion } from './version.ts';
 
 const USAGE = 64;
@@ -50,6 +51,12 @@ export async function commandLine(argv: readonly string[]): Promise<number> {
   } catch (error) {
     return beside ?? reportError(error, argv.includes('--json'));
   }
+}
+
+/** Loads the file that defines the user's custom products, from this folder or a parent. */
+async function loadOwnProducts(folder: string): Promise<void> {
+  const file = findUserConfig(folder);
+  if (file !== undefined) await importUserFile(file);
 }
 
 /** A command and all of its subcommands, recursively. */

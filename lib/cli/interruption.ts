@@ -14,7 +14,9 @@ const SAME_SIGNAL_MS = 1_000;
  *
  * @param say shows a message to the user immediately
  */
-export function onInterruption(say: (text: string) => void): Interruption {
+export function onInterruption(
+  say = (text: string): void => console.error(`\n${text}`),
+): Interruption {
   const controller = new AbortController();
   let firstAt = 0;
   const interrupt = (name: NodeJS.Signals) => {

@@ -71,7 +71,7 @@ export async function runOnOtherHosts(
   }
   const job = await openRemoteJob({ words, count }, { input, reports });
   try {
-    using interruption = onInterruption((line) => console.error(`\n${line}`));
+    using interruption = onInterruption();
     using activity = showActivity();
     const { progress, warn } = activity;
     const options = { progress, warn, signal: interruption.signal };

@@ -27,10 +27,6 @@ export class UndoStack {
     };
   }
 
-  get labels(): readonly string[] {
-    return this.#actions.map((action) => action.label);
-  }
-
   /** Runs all remaining actions. A failure does not stop the others. */
   async unwind(): Promise<void> {
     const failures: Error[] = [];

@@ -4,6 +4,7 @@ import { FifoLock } from '../../core/async/fifo-lock.ts';
 import { within } from '../../core/async/within.ts';
 import type { ClientProcess, StartClient } from '../../core/cluster/machine.ts';
 import type { Json } from '../../core/history/format/values.ts';
+import { tryParseJson } from '../../core/text/json.ts';
 
 /** A request to the user's client, without its id. See docs/compose-client.md. */
 export interface ClientRequest {
@@ -48,7 +49,7 @@ export function openChannel(
   let isClosed = false;
   let lastId = 0;
   const onLine = (line: string): boolean => {
-    const { data } = answerSchema.safeParse(parsed(line));
+    const { data } = answerSchema.safeParse(tryParseJson(line));
     if (data === undefined || data.id !== pending?.id) return false;
     pending.settle(data);
     return true;
@@ -111,12 +112,4 @@ export function openChannel(
       );
     },
   };
-}
-
-function parsed(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return undefined;
-  }
 }

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { judgeFile } from '../../run/store/judge-file.ts';
-import { anomalyTypes } from '../checkers/list-append/index.ts';
+import { anomalyTypes } from '../checkers/list-append/anomaly.ts';
 
 const folder = fixtureFolder('histories');
 const text = (file: string): string => readFileSync(join(folder, file), 'utf8');

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { latencyHistogram, summarizeLatency } from './latency-histogram.ts';
+import { summarizeLatency } from './latency-histogram.ts';
 
 /** The value at rank ceil(percent * count / 100), by sorting. */
 function nearestRank(values: readonly number[], percent: number): number {
@@ -36,9 +36,6 @@ describe('example latencies', () => {
   test('no values: no percentiles', () => {
     expect(summarizeLatency([])).toEqual({
       count: 0,
-      belowRange: 0,
-      aboveRange: 0,
-      notNumbers: 0,
       latencies: undefined,
     });
   });
@@ -47,20 +44,19 @@ describe('example latencies', () => {
     const values = [0, -5, 0.000_9, 600_001, Number.POSITIVE_INFINITY];
     expect(summarizeLatency(values)).toEqual({
       count: 5,
-      belowRange: 3,
-      aboveRange: 2,
-      notNumbers: 0,
       latencies: { p50Ms: 0.001, p95Ms: 600_000, p99Ms: 600_000, maxMs: 600_000 },
     });
   });
 
   test('the ends of the range are inclusive', () => {
-    expect(summarizeLatency([0.001, 600_000])).toMatchObject({ belowRange: 0, aboveRange: 0 });
+    expect(summarizeLatency([0.001, 600_000])).toMatchObject({
+      latencies: { p50Ms: 0.001, maxMs: 600_000 },
+    });
   });
 
-  test('NaN is counted and does not affect the percentiles', () => {
+  test('NaN is not counted and does not affect the percentiles', () => {
     const summary = summarizeLatency([Number.NaN, 5]);
-    expect(summary).toMatchObject({ count: 1, notNumbers: 1, latencies: { maxMs: 5 } });
+    expect(summary).toMatchObject({ count: 1, latencies: { maxMs: 5 } });
   });
 });
 
@@ -91,33 +87,20 @@ describe('any latencies', () => {
     );
   });
 
-  test('every value is counted, and percentiles are ordered and at most the maximum', () => {
+  test('every number is counted, and percentiles are ordered and at most the maximum', () => {
     fc.assert(
       fc.property(anything, (values) => {
-        const { count, notNumbers, latencies } = summarizeLatency(values);
+        const { count, latencies } = summarizeLatency(values);
         const { p50Ms, p95Ms, p99Ms, maxMs } = latencies ?? {
           p50Ms: 0,
           p95Ms: 0,
           p99Ms: 0,
           maxMs: 0,
         };
-        expect(count + notNumbers).toBe(values.length);
+        expect(count).toBe(values.filter((one) => !Number.isNaN(one)).length);
         expect([p50Ms, p95Ms, p99Ms, maxMs]).toEqual(
           [p50Ms, p95Ms, p99Ms, maxMs].toSorted((one, other) => one - other),
         );
-      }),
-    );
-  });
-
-  test('merging parts in any order gives the same result as the whole', () => {
-    fc.assert(
-      fc.property(anything, anything, (first, second) => {
-        const [merged, other] = [latencyHistogram(), latencyHistogram()];
-        for (const ms of first) merged.record(ms);
-        for (const ms of second) other.record(ms);
-        merged.merge(other);
-        expect(merged.summary()).toEqual(summarizeLatency([...second, ...first]));
-        expect(other.summary()).toEqual(summarizeLatency(second));
       }),
     );
   });

@@ -1,4 +1,4 @@
-import { type FileKind, hostSpecificNames } from '../../core/product/file-kind.ts';
+import { type FileKind, hostSpecificNames, type Risks } from '../../core/product/file-kind.ts';
 import { readHaproxyInEffect } from './haproxy/effective.ts';
 import { readHaproxy } from './haproxy/parse.ts';
 import { translateHaproxy } from './haproxy/translate.ts';
@@ -14,7 +14,6 @@ import { haproxyListenAddresses, nginxListenAddresses } from './listen-addresses
 import { SPARE_ADDRESS } from './names.ts';
 import { readNginxInEffect } from './nginx/effective.ts';
 import { includesOfNginx } from './nginx/parse.ts';
-import { nginxRisks } from './nginx/risks.ts';
 import { translateNginx } from './nginx/translate.ts';
 import { untestedNginxSettings } from './nginx/untested-settings.ts';
 import { nginxChecker } from './nginx/validate.ts';
@@ -118,6 +117,13 @@ const keepalived: FileKind = {
     },
   ],
 };
+
+/** In a run, nginx has no application behind it, so a missing header goes unnoticed. */
+const nginxRisks: Risks = (settings) => ({
+  'the application is not sent X-Forwarded-Proto': !settings.some(
+    ({ name, value }) => name === 'proxy_set_header' && /^X-Forwarded-Proto /i.test(value),
+  ),
+});
 
 const nginx: FileKind = {
   program: 'nginx.conf',

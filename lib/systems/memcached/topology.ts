@@ -1,11 +1,14 @@
 import { z } from 'zod';
 import { printVersions, type Versions } from '../../core/cluster/versions.ts';
 import { UsageError } from '../../core/errors/errors.ts';
+import type { MissedServers, PlannedLoad } from '../../core/model/system.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
+import { cacheKey } from '../../protocols/cache-entries.ts';
 import { memcachedCache } from '../../protocols/memcached/cache.ts';
+import { hostOf } from '../../protocols/memcached/hashing.ts';
 import { memcachedRedundancy } from '../../protocols/memcached/redundancy.ts';
 import {
   differences,
@@ -14,7 +17,6 @@ import {
 } from '../../protocols/memcached/settings.ts';
 import { watchMemcached } from '../../protocols/memcached/watch.ts';
 import { formMemcached, stopMemcached } from './form.ts';
-import { missedServers } from './missed-servers.ts';
 import { MEMCACHED } from './names.ts';
 import { memcachedPlan } from './plan.ts';
 
@@ -97,4 +99,17 @@ function assertClient({ hashing, allDead, ...numbers }: MemcachedClient): void {
       hint: 'All but retryAttempts are milliseconds.',
     });
   }
+}
+
+/** The servers to which the clients give none of the workload's keys. */
+function missedServers({ settings, machines }: PlannedLoad): MissedServers | undefined {
+  const idle = new Set(machines);
+  for (let key = 0; key < Number(settings['keys']) && idle.size > 0; key += 1)
+    idle.delete(hostOf(cacheKey(settings, key), machines) ?? '');
+  if (idle.size === 0) return undefined;
+  return {
+    machines: [...idle],
+    because: 'the clients hash all of its keys to other servers',
+    hint: 'Give the workload more keys.',
+  };
 }

@@ -20,7 +20,7 @@ export async function startCluster(
 ): Promise<DaemonResponse<'stand'>> {
   const place = reserveName(asked, process.env);
   using activity = showActivity();
-  using interruption = onInterruption((reported) => console.error(`\n${reported}`));
+  using interruption = onInterruption();
   const { progress, confirm } = activity;
   const { signal } = interruption;
   try {

@@ -1,8 +1,9 @@
 import { Command } from 'commander';
-import { type Configs, parseConfig } from '../../../configuration/text/with-config.ts';
+import type { Configs } from '../../../configuration/text/with-config.ts';
 import { imagesOf } from '../../../core/model/topology.ts';
 import { planCluster } from '../../../features/by-hand/bring-up.ts';
 import { settingsIn } from '../../../features/by-hand/fault-arguments.ts';
+import { configOption, profileOption } from '../../options/config.ts';
 import { wholeNumber } from '../../options/numbers.ts';
 import { startCluster } from './start-cluster.ts';
 
@@ -26,16 +27,8 @@ export function upCommand(): Command {
     )
     .argument('[setting=value...]', 'settings of the topology')
     .option('--name <name>', 'cluster name for other commands (default: the topology’s name)')
-    .option(
-      '--config <system=folder>',
-      'add a folder’s files to the configuration of one system, such as galera=./conf',
-      parseConfig,
-      {},
-    )
-    .option(
-      '--profile <name>',
-      'apply a configuration profile from fixtures/profiles, such as kolla',
-    )
+    .addOption(configOption())
+    .addOption(profileOption())
     .option('--no-load', 'run no load until `blackstart load start`')
     .option('--skewable-clock', 'allow the clock-skew fault; some products do not start with this')
     .option('--seed <number>', 'seed for random targets such as `one` and `minority`', wholeNumber)

@@ -117,7 +117,7 @@ async function withImages<Result>(
   { parallel = Math.min(2, availableParallelism()) }: CompareFlags,
   run: (options: Omit<CompareOptions, 'folder'>) => Promise<Result>,
 ): Promise<Result> {
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;

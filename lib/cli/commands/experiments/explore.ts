@@ -5,7 +5,6 @@ import { withProfile } from '../../../configuration/text/profiles.ts';
 import {
   assertConfigurable,
   type Configs,
-  parseConfig,
   withConfig,
 } from '../../../configuration/text/with-config.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
@@ -33,6 +32,7 @@ import { jobOf } from '../../../features/shards/job.ts';
 import { openShard } from '../../../features/shards/open-shard.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import { onInterruption } from '../../interruption.ts';
+import { configOption, profileOption } from '../../options/config.ts';
 import { wholeNumber } from '../../options/numbers.ts';
 import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
 import { timeSpan } from '../../options/time-span.ts';
@@ -61,16 +61,8 @@ export function exploreCommand(exit: (code: number) => void): Command {
     )
     .option('--seed <number>', 'seed for all schedules and their random choices', wholeNumber)
     .option('--beyond', 'also inject faults that the topology is not designed to survive')
-    .option(
-      '--config <system=folder>',
-      'add a folder’s files to the configuration of one system, such as galera=./conf',
-      parseConfig,
-      {},
-    )
-    .option(
-      '--profile <name>',
-      'apply a configuration profile from fixtures/profiles, such as kolla',
-    )
+    .addOption(configOption())
+    .addOption(profileOption())
     .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write scenario files and reports into this folder', 'reports')
     .option('--dry-run', 'with --on: start nothing; print what would be submitted')
@@ -130,7 +122,7 @@ async function exploration(
 ): Promise<ExplorationReport> {
   const { seed = newSeed(), config, profile } = flags;
   const limit = flags.beyond === true ? 'beyond' : 'promised';
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;

@@ -82,7 +82,7 @@ async function replay(
   { live, reports }: ReplayFlags,
 ): Promise<{ readonly report: ReplayReport; readonly code: number }> {
   const { scenario, seed, asked } = stored;
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   const place = { scenario: 1, scenarios: 1, trial: 1, trials: 1 };
   await using trial = showTrial(scenario, { place, as: live ? 'live' : 'plain' });
   const { progress, confirm, watch } = trial;

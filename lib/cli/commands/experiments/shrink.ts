@@ -1,11 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command, Option } from 'commander';
-import {
-  assertConfigurable,
-  type Configs,
-  parseConfig,
-} from '../../../configuration/text/with-config.ts';
+import { assertConfigurable, type Configs } from '../../../configuration/text/with-config.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { findRun } from '../../../features/replay/find-run.ts';
 import { readStoredRun } from '../../../features/replay/stored-run.ts';
@@ -24,6 +20,7 @@ import { newSeed } from '../../../run/run-id.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { onInterruption } from '../../interruption.ts';
+import { configOption, profileOption } from '../../options/config.ts';
 import { wholeNumber } from '../../options/numbers.ts';
 import { showActivity } from '../../terminal/activity.ts';
 
@@ -53,16 +50,8 @@ export function shrinkCommand(exit: (code: number) => void): Command {
         .default(once, '1/1'),
     )
     .option('--seed <number>', 'seed for a scenario file; a run uses its own seed', wholeNumber)
-    .option(
-      '--config <system=folder>',
-      'add a folder’s files to the configuration of one system, such as galera=./conf',
-      parseConfig,
-      {},
-    )
-    .option(
-      '--profile <name>',
-      'apply a configuration profile from fixtures/profiles, such as kolla',
-    )
+    .addOption(configOption())
+    .addOption(profileOption())
     .option('--output <file>', 'write the smallest scenario to this file')
     .option('--reports <folder>', 'write scenario files and reports into this folder', 'reports')
     .option('--json', 'print the result as JSON')
@@ -120,7 +109,7 @@ async function shrunk(subject: Subject, flags: ShrinkFlags): Promise<ShrinkRepor
       hint: 'There is nothing to drop or to shorten.',
     });
   }
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { assertConfigurable, parseConfig } from '../../../configuration/text/with-config.ts';
+import { assertConfigurable } from '../../../configuration/text/with-config.ts';
 import { ALIASES, withCurrentNames } from '../../../core/aliases.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
@@ -17,6 +17,7 @@ import { makeFolder } from '../../../run/record-run.ts';
 import { newRunId, newSeed } from '../../../run/run-id.ts';
 import { namedScenarios } from '../../../run/selection/from-arguments.ts';
 import { onInterruption } from '../../interruption.ts';
+import { configOption, profileOption } from '../../options/config.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
 import { timeSpan } from '../../options/time-span.ts';
 import { showActivity } from '../../terminal/activity.ts';
@@ -59,16 +60,8 @@ export function sweepCommand(exit: (code: number) => void): Command {
       'seed of the first run, and for the order of the injection times',
       wholeNumber,
     )
-    .option(
-      '--config <system=folder>',
-      'add a folder’s files to the configuration of one system, such as galera=./conf',
-      parseConfig,
-      {},
-    )
-    .option(
-      '--profile <name>',
-      'apply a configuration profile from fixtures/profiles, such as kolla',
-    )
+    .addOption(configOption())
+    .addOption(profileOption())
     .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write the reports into this folder', 'reports')
     .option('--dry-run', 'start nothing; print the timer, its period and the number of runs')
@@ -115,7 +108,7 @@ async function runAndReport(
   { config, profile, suites }: SweepFlags,
 ): Promise<SweepReport> {
   makeFolder(folder);
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { progress, warn: note, confirm } = activity;
   const { signal } = interruption;

@@ -105,7 +105,7 @@ async function proven(
   below: string,
   pairs: number,
 ): Promise<readonly WrittenAdvice[]> {
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { progress, warn, confirm } = activity;
   const options = { progress, warn, confirm, signal: interruption.signal, below, pairs };

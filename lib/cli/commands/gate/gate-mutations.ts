@@ -94,7 +94,7 @@ async function runPending(
   flags: MutationFlags,
 ): Promise<void> {
   const { budget: budgetMs, trials: pairs, margin, seed, suites, reports, results } = flags;
-  using interruption = onInterruption((message) => console.error(`\n${message}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { progress, confirm } = activity;
   const { signal } = interruption;

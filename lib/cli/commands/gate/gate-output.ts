@@ -109,7 +109,7 @@ const infinityAsNever = (_: string, value: unknown): unknown =>
 
 /** Shows the progress of a step, and lets Ctrl-C end it. */
 export async function withProgress<T>(step: (options: CompareOptions) => Promise<T>): Promise<T> {
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { signal } = interruption;
   const result = await step({ ...activity, signal });

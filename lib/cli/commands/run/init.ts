@@ -112,7 +112,7 @@ async function inspect(
   read: Proposed,
   script: PlannedScript | undefined,
 ): Promise<Findings | string> {
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const { signal } = interruption;
   try {

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 import { Command } from 'commander';
-import { assertConfigurable, parseConfig } from '../../../configuration/text/with-config.ts';
+import { assertConfigurable } from '../../../configuration/text/with-config.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Report } from '../../../core/verdict/report.ts';
@@ -21,6 +21,7 @@ import {
   withVersions,
 } from '../../../run/selection/with-versions.ts';
 import { onInterruption } from '../../interruption.ts';
+import { configOption, profileOption } from '../../options/config.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
 import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
 import { choicesOf, withVersionOptions } from '../../options/versions.ts';
@@ -51,16 +52,8 @@ export function runCommand(exit: (code: number) => void): Command {
       atLeastOne,
       1,
     )
-    .option(
-      '--config <system=folder>',
-      'add a folder’s files to the configuration of one system, such as galera=./conf',
-      parseConfig,
-      {},
-    )
-    .option(
-      '--profile <name>',
-      'apply a configuration profile from fixtures/profiles, such as kolla',
-    )
+    .addOption(configOption())
+    .addOption(profileOption())
     .option('--keep', 'leave the containers running until `blackstart clean`')
     .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write the reports into this folder', 'reports')

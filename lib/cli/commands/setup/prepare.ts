@@ -114,7 +114,7 @@ async function prepare(
   scenarios: readonly Scenario[] | undefined,
   { runner, save }: PrepareFlags,
 ): Promise<ReadonlyMap<string, string>> {
-  using interruption = onInterruption((text) => console.error(`\n${text}`));
+  using interruption = onInterruption();
   using activity = showActivity();
   const surroundings = { ...activity, env: process.env, signal: interruption.signal };
   if (save !== undefined && !existsSync(dirname(resolve(save)))) {

@@ -6,7 +6,8 @@ import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import type { Injection } from '../../../core/model/schedule.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
 import { idleTargetsIn } from '../../../core/verdict/fault-reach.ts';
-import { checkSchedule } from '../../../run/phases/chaos/check-schedule.ts';
+import { type CheckedFault, checkSchedule } from '../../../run/phases/chaos/check-schedule.ts';
+import { injectInOrder, resolveTargetNow } from '../../../run/phases/chaos/inject-in-order.ts';
 import { plannedFault } from '../../../run/phases/header.ts';
 import { awaitHealthy, type Health, healthyForMs } from '../../../run/phases/health.ts';
 import type { Injector, SteadyStage } from '../../../run/phases/stage.ts';
@@ -15,7 +16,6 @@ import { limitsOf, mayHealEarly, runAssertions } from '../plan/repetition.ts';
 import { aboutFault, resultsIn, type Sample } from '../verdict/outcome.ts';
 import type { TrialKey } from '../verdict/trial.ts';
 import { setUpOf } from './baseline-store.ts';
-import { injectFault } from './inject-fault.ts';
 import { injectionTimeOf } from './injection-time.ts';
 import { sampleReport } from './sample-report.ts';
 import { slowHostEffectIn } from './slow-host.ts';
@@ -140,6 +140,35 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
     inject,
     taken,
   };
+}
+
+export interface InjectOptions {
+  readonly checked: CheckedFault;
+  /** Its position among the faults of this run. */
+  readonly index: number;
+  /** Seeds the random choice of the target. It is the same for both samples of a pair. */
+  readonly purpose: string;
+  readonly timers: readonly SystemTimer[];
+  readonly onMissedTick: (() => void) | undefined;
+}
+
+/** Injects a fault and heals it. Resolves to the time for which it was active, in ms. */
+async function injectFault(injection: InjectOptions, stage: SteadyStage): Promise<number> {
+  const { checked, index, purpose, timers, onMissedTick } = injection;
+  const serving = await stage.findServing?.(checked.injection);
+  const random = seededRandom(stage.seed, purpose);
+  const steps = resolveTargetNow(checked.injection.target, { ...stage, serving, random });
+  let injectedAt = 0;
+  let heldMs = checked.injection.fault.lastsMs;
+  const record = (event: HistoryEvent): void => {
+    stage.recorder.record(event);
+    if (event.type === 'injected') injectedAt = event.t;
+    if (event.type === 'healed' && event.step === undefined && event.orderedAt !== undefined)
+      heldMs = Math.min(heldMs, Math.round(event.orderedAt - injectedAt));
+  };
+  const options = { ...stage, serving, timers, onMissedTick, recorder: { record } };
+  await injectInOrder(checked, index, steps, options);
+  return heldMs;
 }
 
 /**

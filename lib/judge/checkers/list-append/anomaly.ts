@@ -50,13 +50,6 @@ export interface Step {
   readonly from: number;
   readonly to: number;
   readonly kind: 'ww' | 'wr' | 'rw' | Order;
-  /** The key of a ww, wr or rw step. */
-  readonly key?: number;
-  /**
-   * ww: the earlier and the later element. wr: the element that was read. rw: the one that was
-   * missed.
-   */
-  readonly values: readonly number[];
   readonly explanation: string;
 }
 

@@ -11,15 +11,15 @@ import { inferVersions, listAt, type Versions } from './versions.ts';
  * Explains why one transaction of a cycle comes before the next. The hop's vertices must be nodes.
  */
 export function explainHop(operations: Operations, hop: Hop): Step {
-  const ends = { from: idOf(operations, hop.from), to: idOf(operations, hop.to) };
-  if (hop.kind === PROCESS || hop.kind === REALTIME) {
-    const explanation = explainOrder(operations, hop);
-    return { ...ends, kind: kindNames[hop.kind], values: [], explanation };
-  }
-  const versions = inferVersions(operations, hop.key);
-  const { values, explanation } = explainDependency(operations, hop, versions);
-  const kind = kindNames[hop.kind as typeof WW];
-  return { ...ends, kind, key: versions.key, values, explanation };
+  const isOrder = hop.kind === PROCESS || hop.kind === REALTIME;
+  return {
+    from: idOf(operations, hop.from),
+    to: idOf(operations, hop.to),
+    kind: kindNames[hop.kind as keyof typeof kindNames],
+    explanation: isOrder
+      ? explainOrder(operations, hop)
+      : explainDependency(operations, hop, inferVersions(operations, hop.key)),
+  };
 }
 
 const kindNames = {
@@ -40,12 +40,7 @@ function explainOrder(operations: Operations, { from, to, kind }: Hop): string {
   return `${where}${first} ended at ${one.settledAt} ms, before ${second} began at ${other.invokedAt} ms`;
 }
 
-interface Explanation {
-  readonly values: readonly number[];
-  readonly explanation: string;
-}
-
-function explainDependency(operations: Operations, hop: Hop, versions: Versions): Explanation {
+function explainDependency(operations: Operations, hop: Hop, versions: Versions): string {
   switch (hop.kind) {
     case WW:
       return explainWriteWrite(operations, hop, versions);
@@ -56,11 +51,7 @@ function explainDependency(operations: Operations, hop: Hop, versions: Versions)
   }
 }
 
-function explainWriteWrite(
-  operations: Operations,
-  { from, to }: Hop,
-  versions: Versions,
-): Explanation {
+function explainWriteWrite(operations: Operations, { from, to }: Hop, versions: Versions): string {
   const { order, key } = versions;
   const places = placesOf(operations, versions);
   const unseen = unseenOf(operations, versions, to);
@@ -70,17 +61,10 @@ function explainWriteWrite(
   );
   const before = order[places[earlier]?.place ?? -1] as number;
   const after = elementAt(earlier + 1) as number;
-  return {
-    values: [before, after],
-    explanation: `${nameOf(operations, to)} appended ${after} to key ${key} after ${nameOf(operations, from)} appended ${before}`,
-  };
+  return `${nameOf(operations, to)} appended ${after} to key ${key} after ${nameOf(operations, from)} appended ${before}`;
 }
 
-function explainWriteRead(
-  operations: Operations,
-  { from, to }: Hop,
-  versions: Versions,
-): Explanation {
+function explainWriteRead(operations: Operations, { from, to }: Hop, versions: Versions): string {
   const { order, key, reads, readUntil } = versions;
   const places = placesOf(operations, versions);
   const lastBefore = (until: number) => places.findLast(({ place }) => place < until);
@@ -90,17 +74,10 @@ function explainWriteRead(
   );
   const value = order[lastBefore(readUntil[index] as number)?.place ?? -1] as number;
   const list = listAt(operations, reads[index] as number);
-  return {
-    values: [value],
-    explanation: `${nameOf(operations, to)} read ${formatList(list)} of key ${key} and so saw ${nameOf(operations, from)}'s append of ${value}`,
-  };
+  return `${nameOf(operations, to)} read ${formatList(list)} of key ${key} and so saw ${nameOf(operations, from)}'s append of ${value}`;
 }
 
-function explainReadWrite(
-  operations: Operations,
-  { from, to }: Hop,
-  versions: Versions,
-): Explanation {
+function explainReadWrite(operations: Operations, { from, to }: Hop, versions: Versions): string {
   const { order, key, reads, readUntil } = versions;
   const places = placesOf(operations, versions);
   const unseen = unseenOf(operations, versions, to);
@@ -117,10 +94,7 @@ function explainReadWrite(
   });
   const value = elementFrom(readUntil[index] as number) as number;
   const list = listAt(operations, reads[index] as number);
-  return {
-    values: [value],
-    explanation: `${nameOf(operations, from)} read ${formatList(list)} of key ${key} and so did not see ${nameOf(operations, to)}'s append of ${value}`,
-  };
+  return `${nameOf(operations, from)} read ${formatList(list)} of key ${key} and so did not see ${nameOf(operations, to)}'s append of ${value}`;
 }
 
 interface Place {

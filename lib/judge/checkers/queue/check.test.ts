@@ -28,17 +28,14 @@ const inOrder = [delivery(0, 500), delivery(1, 510), delivery(2, 520)];
 const check = (history: Partial<QueueHistory>) =>
   checkQueue({ sends: three, deliveries: [], drained: [], ...history });
 
-function anomalies({ lost, duplicated, unexpected, orderViolations }: QueueResult) {
-  const found = { lost, duplicated, unexpected, orderViolations };
+function anomalies({ duplicated, unexpected, orderViolations }: QueueResult) {
+  const found = { duplicated, unexpected, orderViolations };
   return Object.entries(found).flatMap(([name, { count }]) => (count > 0 ? [name] : []));
 }
 
 test('messages that are delivered in order or drained have no findings', () => {
   expect(check({ deliveries: inOrder.slice(0, 2), drained: [2] })).toEqual({
-    attempted: 3,
-    acknowledged: 3,
     indeterminate: 0,
-    lost: { count: 0, examples: [], shape: 'none' },
     duplicated: { count: 0, examples: [] },
     redelivered: { count: 0, examples: [] },
     unsettled: { count: 0, examples: [] },
@@ -49,18 +46,6 @@ test('messages that are delivered in order or drained have no findings', () => {
 });
 
 describe('jepsen.checker/total-queue', () => {
-  test('lost: confirmed, neither delivered nor drained', () => {
-    expect(check({ deliveries: inOrder.slice(1) }).lost).toEqual({
-      count: 1,
-      examples: [{ value: 0, id: 1_000, acknowledgedAt: 150 }],
-      shape: 'prefix',
-    });
-  });
-
-  test.each(['info', 'open', 'fail'] as const)('not lost: a send that ended in %s', (outcome) => {
-    expect(anomalies(check({ sends: [send(0, outcome)] }))).toEqual([]);
-  });
-
   test('duplicated: consumed twice', () => {
     const again = delivery(1, 600, { redelivered: true });
     expect(check({ deliveries: [...inOrder, again] }).duplicated).toEqual({
@@ -108,9 +93,9 @@ describe('redelivery (AMQP 0-9-1)', () => {
     });
   });
 
-  test('that never happens is a loss if no consumer acknowledged the message', () => {
+  test('that never happens is not unsettled if no consumer acknowledged the message', () => {
     const found = check({ sends: [send(1)], deliveries: [unacknowledged] });
-    expect(anomalies(found)).toEqual(['lost']);
+    expect(found.unsettled.count).toBe(0);
   });
 
   test('that never happens is unsettled if an acknowledgement may have reached the broker', () => {
@@ -208,13 +193,12 @@ describe('a correct queue', () => {
     holds((history) => expect(anomalies(checkQueue(history))).toEqual([]));
   });
 
-  test('with one message dropped reports only a loss', () => {
+  test('with one message dropped reports no other anomaly', () => {
     holds((history, lost) => {
       const deliveries = history.deliveries.filter(({ value }) => value !== lost);
       const drained = history.drained.filter((value) => value !== lost);
       const found = checkQueue({ ...history, deliveries, drained });
-      expect(anomalies(found)).toEqual(['lost']);
-      expect(found.lost).toMatchObject({ count: 1, examples: [{ value: lost }] });
+      expect(anomalies(found)).toEqual([]);
     });
   });
 

@@ -1,5 +1,4 @@
 import { counted } from '../examples.ts';
-import { lossShape } from '../loss-shape.ts';
 import {
   appearances,
   type Message,
@@ -10,12 +9,12 @@ import {
   wasDeliveredOrDrained,
 } from './messages.ts';
 import { orderViolations } from './order.ts';
-import type { LostMessage, QueueHistory, QueueResult, UnexpectedMessage } from './types.ts';
+import type { QueueHistory, QueueResult, UnexpectedMessage } from './types.ts';
 
 /**
- * Checks that every message sent to a queue was delivered, or drained at the end. Based on
+ * Compares the messages sent to a queue with those delivered, or drained at the end. Based on
  * jepsen.checker/total-queue as used on RabbitMQ (jepsen.rabbitmq; aphyr, "Call me maybe:
- * RabbitMQ", 2014): lost, duplicated, recovered, unexpected.
+ * RabbitMQ", 2014): duplicated, recovered, unexpected. measures/data-models/queue.ts counts the lost.
  *
  * Jepsen counts every dequeue as consumption. Here an unacknowledged delivery may be redelivered,
  * and the message must stay in the queue until it is acknowledged. A send with an unknown outcome
@@ -28,10 +27,7 @@ export function checkQueue(history: QueueHistory): QueueResult {
   const open = sent.filter(({ send }) => send?.outcome !== 'ok' && send?.outcome !== 'fail');
   const repeated = messages.filter(({ deliveries, drained }) => deliveries.length + drained > 1);
   return {
-    attempted: sent.length,
-    acknowledged: acknowledged.length,
     indeterminate: open.length,
-    lost: lossIn(acknowledged),
     duplicated: counted(
       repeated
         .filter(isDuplicated)
@@ -47,25 +43,6 @@ export function checkQueue(history: QueueHistory): QueueResult {
     unexpected: counted(messages.flatMap(unexpected)),
     orderViolations: counted(orderViolations(messages)),
   };
-}
-
-/**
- * Finds the confirmed messages that cannot have been consumed and were not drained. Expects
- * confirmation order.
- */
-function lossIn(acknowledged: readonly Message[]): QueueResult['lost'] {
-  const isLost = (message: Message) => !mayBeConsumed(message);
-  const lost = acknowledged.filter(isLost);
-  const first = acknowledged.findIndex(isLost);
-  const last = acknowledged.findLastIndex(isLost);
-  return {
-    ...counted(lost.flatMap(lostMessage)),
-    shape: lossShape({ count: lost.length, first, last }, acknowledged.length),
-  };
-}
-
-function lostMessage({ send }: Message): readonly LostMessage[] {
-  return send === undefined ? [] : [{ ...reference(send), acknowledgedAt: send.settledAt }];
 }
 
 function isDuplicated(message: Message): boolean {

@@ -1,6 +1,5 @@
 import type { Completion } from '../../../core/history/format/load-events.ts';
 import type { Counted } from '../examples.ts';
-import type { LossShape } from '../loss-shape.ts';
 
 /** One attempt to publish a message. Times are ms on one monotonic clock. */
 export interface Send {
@@ -46,10 +45,6 @@ export interface MessageReference {
   readonly id: number;
 }
 
-export interface LostMessage extends MessageReference {
-  readonly acknowledgedAt: number;
-}
-
 /** The deliveries of a message, and how often it was drained. */
 export interface Appearances {
   readonly deliveries: readonly Delivery[];
@@ -79,17 +74,8 @@ export interface OrderViolation {
 }
 
 export interface QueueResult {
-  /** Distinct values sent. */
-  readonly attempted: number;
-  /** Distinct values that the broker confirmed. */
-  readonly acknowledged: number;
   /** Distinct values with an unknown outcome. */
   readonly indeterminate: number;
-  /**
-   * Confirmed messages that were not drained and cannot have been consumed. The examples are the
-   * oldest.
-   */
-  readonly lost: Counted<LostMessage> & { readonly shape: LossShape };
   /** Consumed more often than sent. */
   readonly duplicated: Counted<DuplicatedMessage>;
   /** Delivered more than once, but not consumed more often than sent. This is not an anomaly. */

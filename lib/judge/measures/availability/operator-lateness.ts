@@ -1,7 +1,7 @@
 import type { History } from '../../../core/history/events.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
-import { latencyHistogram } from '../../statistics/latency-histogram.ts';
+import { summarizeLatency } from '../../statistics/latency-histogram.ts';
 
 /**
  * The harness's own scheduling delay. Downtime and latency cannot be measured more precisely than
@@ -34,11 +34,10 @@ export const operatorLateness: Measure = {
 
 /** Describes the typical start delay, over all workloads. */
 function describeTypicalDelay({ header, events }: History): string {
-  const histogram = latencyHistogram();
-  for (const { name } of header.workloads) {
-    for (const { invokedAt, due } of events.operations(name)) histogram.record(invokedAt - due);
-  }
-  const { latencies, count } = histogram.summary();
+  const operations = header.workloads.values().flatMap(({ name }) => events.operations(name));
+  const { latencies, count } = summarizeLatency(
+    operations.map(({ invokedAt, due }) => invokedAt - due),
+  );
   if (latencies === undefined) return '';
   return `p50 ${formatMs(latencies.p50Ms)}, p99 ${formatMs(latencies.p99Ms)} over ${count} operations`;
 }

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
-import { checkRegister, type RegisterOperation } from '../../checkers/register/index.ts';
+import { checkRegister } from '../../checkers/register/check.ts';
+import type { RegisterOperation } from '../../checkers/register/operation.ts';
 import { checkDataModel, outcomeOf, type ParsedOperation } from '../history/parse-operations.ts';
 
 /**

@@ -1,11 +1,8 @@
 import { z } from 'zod';
 import { isolationLevels } from '../../../core/verdict/isolation-level.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
-import {
-  checkListAppend,
-  type MicroOp,
-  type Transaction,
-} from '../../checkers/list-append/index.ts';
+import { checkListAppend } from '../../checkers/list-append/check.ts';
+import type { MicroOp, Transaction } from '../../checkers/list-append/transaction.ts';
 import { checkDataModel, outcomeOf, type ParsedOperation } from '../history/parse-operations.ts';
 
 const microOps = z.array(

@@ -2,10 +2,12 @@ import type { ChangedLine, TranslatedFile } from '../../../core/product/file-kin
 import type { ConfigTexts, ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import { CLOSE_PRIORITY } from '../names.ts';
 import { programsBeside } from './absent-programs.ts';
+import { definitionExpander } from './definitions.ts';
 import { removeIgnoredSettings } from './ignored-settings.ts';
 import { renameInstances } from './instance-names.ts';
+import { withoutMisspelt } from './misspelled-blocks.ts';
 import { includesOfKeepalived, readKeepalived } from './parse.ts';
-import { translatePreprocessed } from './preprocess.ts';
+import { withoutRepeatedText } from './repeated-blocks.ts';
 import { renameScripts } from './script-names.ts';
 import { convertToUnicast } from './strict-vrrp.ts';
 import { hasWeightedProcess, scriptsForProcesses } from './track-process.ts';
@@ -23,6 +25,23 @@ const INCLUDE = 'include /run/keepalived/machine.conf';
  */
 export const translateKeepalived = (text: string, own: ConfigTexts, other = ''): TranslatedFile =>
   translatePreprocessed(text, (plain) => translatePlain(plain, own, other));
+
+/** Translates a text as keepalived interprets it, and reports the original line numbers. */
+function translatePreprocessed(
+  text: string,
+  translate: (text: string) => TranslatedFile,
+): TranslatedFile {
+  const lines = definitionExpander()(text);
+  const plain = withoutRepeatedText(lines.map((one) => one.text));
+  // If a } is missing, blocks are misplaced rather than misspelled.
+  const { notUnderstood } = readKeepalived(new Map([['keepalived.conf', plain]]));
+  const made = translate(notUnderstood.length > 0 ? plain : withoutMisspelt(plain));
+  const asGiven = <T extends { readonly line: number }>(one: T): T => ({
+    ...one,
+    line: lines[one.line - 1]?.line ?? one.line,
+  });
+  return { ...made, changed: made.changed.map(asGiven), missing: made.missing.map(asGiven) };
+}
 
 function translatePlain(text: string, own: ConfigTexts, other: string): TranslatedFile {
   const { settings, notUnderstood } = readKeepalived(new Map([[FILE, text]]));

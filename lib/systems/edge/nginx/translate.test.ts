@@ -3,7 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { fixtureFolder } from '../../../core/package-folder.ts';
 import { readNginx } from './parse.ts';
-import { translateNginx } from './translate.ts';
+import { statementsIn } from './statements.ts';
+import { translateNginx, unusedZones } from './translate.ts';
 
 const ownText = readFileSync(join(fixtureFolder('edge'), 'nginx.conf'), 'utf8');
 const own = new Map([['nginx.conf', ownText]]);
@@ -77,4 +78,26 @@ test('a file that was written for a run loses only its user, which no machine ha
   const { text, changed } = translateNginx(`user web;\n${ownText}`, own);
   expect(text).toBe(`\n${ownText}`);
   expect(changed).toEqual([{ line: 1, key: 'user', value: 'web' }]);
+});
+
+const TEXT = `http {
+  limit_req_zone $remote_addr zone=one:1m rate=1r/s;
+  limit_conn_zone $remote_addr zone=two:1m;
+  server {
+    limit_conn two 5;
+    location / { limit_req zone=one burst=5; }
+  }
+}`;
+
+const named = (leftOut: string) => {
+  const all = statementsIn(TEXT) ?? [];
+  const inner = all[0]?.inner?.flatMap((one) => [one, ...(one.inner ?? [])]) ?? [];
+  const gone = new Set(inner.filter(({ name }) => name === leftOut));
+  return unusedZones(all, gone).map(({ name }) => name);
+};
+
+test('a zone is unused if all directives that use it are left out', () => {
+  expect(named('')).toEqual([]);
+  expect(named('location')).toEqual(['limit_req_zone']);
+  expect(named('server')).toEqual(['limit_req_zone', 'limit_conn_zone']);
 });

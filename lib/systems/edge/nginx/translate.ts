@@ -3,7 +3,6 @@ import type { ConfigTexts } from '../../../core/product/parsed-setting.ts';
 import { nginxInEffect } from './effective.ts';
 import { readNginx } from './parse.ts';
 import { isStatus, type Statement, statementsIn } from './statements.ts';
-import { unusedZones } from './unused-zones.ts';
 
 const FILE = 'nginx.conf';
 const LEFT_OUT = 'left out: in a run, nginx responds itself';
@@ -92,6 +91,35 @@ const serversIn = (all: readonly Statement[] = []): readonly Statement[] =>
 /** Whether a server redirects, usually to HTTPS. */
 const redirects = ({ inner = [] }: Statement): boolean =>
   inner.some(({ name, value }) => name === 'return' && /^(30\d|https?:)/.test(value));
+
+/** The directive that uses each kind of zone. */
+const USED_BY: Readonly<Record<string, string>> = {
+  limit_req_zone: 'limit_req',
+  limit_conn_zone: 'limit_conn',
+};
+
+/**
+ * The limit zones that are unused once these statements are left out. Alone they have no effect.
+ */
+export function unusedZones(
+  all: readonly Statement[],
+  leftOut: ReadonlySet<Statement>,
+): readonly Statement[] {
+  const left = keptOf(all, leftOut);
+  return left.filter(({ name, value }) => {
+    const user = USED_BY[name];
+    const [, zone = ''] = /\bzone=([^:\s]+)/.exec(value) ?? [];
+    const names = (one: Statement) => one.value.split(' ').map((word) => word.replace('zone=', ''));
+    return (
+      user !== undefined && !left.some((one) => one.name === user && names(one).includes(zone))
+    );
+  });
+}
+
+const keptOf = (all: readonly Statement[], leftOut: ReadonlySet<Statement>): readonly Statement[] =>
+  all
+    .filter((one) => !leftOut.has(one))
+    .flatMap((one) => [one, ...keptOf(one.inner ?? [], leftOut)]);
 
 /** Directives about responses and bodies, which work without an upstream. */
 const RESPONSE_DIRECTIVES =

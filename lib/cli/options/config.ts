@@ -1,0 +1,16 @@
+import { Option } from 'commander';
+import { parseConfig } from '../../configuration/text/with-config.ts';
+
+export const configOption = (): Option =>
+  new Option(
+    '--config <system=folder>',
+    'add a folder’s files to the configuration of one system, such as galera=./conf',
+  )
+    .argParser(parseConfig)
+    .default({});
+
+export const profileOption = (): Option =>
+  new Option(
+    '--profile <name>',
+    'apply a configuration profile from fixtures/profiles, such as kolla',
+  );
