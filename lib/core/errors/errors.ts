@@ -65,3 +65,9 @@ export function codeOf(thrown: unknown): string {
   const code = thrown instanceof Error && 'code' in thrown ? thrown.code : undefined;
   return typeof code === 'string' ? code : 'UNKNOWN';
 }
+
+/** Rebuilds an error that another process sent as plain data. */
+export const receivedError = (sent: Record<'code' | 'message' | 'hint', string>): HarnessError =>
+  sent.code === 'USAGE'
+    ? new UsageError(sent.message, { hint: sent.hint })
+    : new HarnessError(sent.code, sent.message, { hint: sent.hint });

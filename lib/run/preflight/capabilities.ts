@@ -1,11 +1,10 @@
-import { join } from 'node:path';
 import { type Capability, capabilities } from '../../core/cluster/capability.ts';
 import { messageOf } from '../../core/errors/errors.ts';
-import { packageFolder } from '../../core/package-folder.ts';
 import { connectDocker, ping } from '../../platforms/docker/api/client.ts';
 import { type Environment, resolveEndpoint } from '../../platforms/docker/api/endpoint.ts';
 import { findBaseImage } from '../../platforms/docker/images/base-image.ts';
 import { imageTag } from '../../platforms/docker/images/build.ts';
+import { IMAGES_FOLDER } from '../../platforms/docker/images/built-in.ts';
 import { findImage } from '../../platforms/docker/images/find.ts';
 import { probeCapabilities } from '../../platforms/docker/setup/capabilities.ts';
 
@@ -43,7 +42,7 @@ async function tryOut(env: Environment): Promise<ReadonlyMap<Capability, string>
   const docker = connectDocker(resolveEndpoint(env));
   if (!(await ping(docker)).answers) return `no Docker Engine answers at ${host}`;
   const base = await findBaseImage(docker, env);
-  const tag = base && imageTag('machine', join(packageFolder, 'images'), base);
+  const tag = base && imageTag('machine', IMAGES_FOLDER, base);
   if (tag === undefined || (await findImage(docker, tag)) === undefined) {
     return 'the machine image is not built yet (blackstart prepare)';
   }

@@ -1,7 +1,6 @@
-import { join } from 'node:path';
 import type { Topology } from '../../core/model/topology.ts';
 import { imagesOf } from '../../core/model/topology.ts';
-import { packageFolder } from '../../core/package-folder.ts';
+import { IMAGES_FOLDER } from '../../platforms/docker/images/built-in.ts';
 import { ensureDocker } from '../../platforms/docker/setup/ensure-docker.ts';
 import { type Ready, type SetUpOptions, setUp } from '../../platforms/docker/setup/set-up.ts';
 import { checkOwnImage, ownImagesIn } from './product-versions.ts';
@@ -16,5 +15,5 @@ export async function setUpFor(
     await checkOwnImage(own, { ...surroundings, docker });
   }
   const images = [...new Set(['machine', ...topologies.flatMap(imagesOf)])];
-  return setUp({ images, folder: join(packageFolder, 'images'), ...surroundings });
+  return setUp({ images, folder: IMAGES_FOLDER, ...surroundings });
 }

@@ -1,9 +1,8 @@
-import { join } from 'node:path';
-import { packageFolder } from '../../../core/package-folder.ts';
 import { startDaemon } from '../../../features/by-hand/bring-up.ts';
 import { removeClusterState, reserveName } from '../../../features/by-hand/clusters.ts';
 import { sendRequest } from '../../../features/by-hand/daemon/client.ts';
 import type { DaemonResponse } from '../../../features/by-hand/daemon/protocol.ts';
+import { IMAGES_FOLDER } from '../../../platforms/docker/images/built-in.ts';
 import { setUp } from '../../../platforms/docker/setup/set-up.ts';
 import { onInterruption } from '../../interruption.ts';
 import { showActivity } from '../../terminal/activity.ts';
@@ -26,7 +25,7 @@ export async function startCluster(
   try {
     await setUp({
       images,
-      folder: join(packageFolder, 'images'),
+      folder: IMAGES_FOLDER,
       env: process.env,
       progress,
       confirm,

@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { z } from 'zod';
 import { type Progress, silent } from '../../../core/async/progress.ts';
-import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { HarnessError, messageOf, receivedError } from '../../../core/errors/errors.ts';
 import { type Cluster, clusterGoneError, readCluster, socketIn } from '../clusters.ts';
 import {
   type DaemonRequest,
@@ -29,7 +29,7 @@ export async function sendRequest<Name extends DaemonRequest['order']>(
     for await (const line of createInterface({ input: socket })) {
       const reply = replySchema.parse(JSON.parse(line));
       if ('progress' in reply) progress(reply.progress, reply.detail);
-      else if ('refused' in reply) throw refusal(reply.refused);
+      else if ('refused' in reply) throw receivedError(reply.refused);
       else return parseResponse(order.order, reply.done) as DaemonResponse<Name>;
     }
   } catch (error) {
@@ -53,12 +53,6 @@ const parseResponse = (order: DaemonRequest['order'], done: unknown): unknown =>
   const schema: z.ZodType = responseSchemas[order];
   return schema.parse(done);
 };
-
-function refusal({ code, message, hint }: Record<'code' | 'message' | 'hint', string>) {
-  return code === 'USAGE'
-    ? new UsageError(message, { hint })
-    : new HarnessError(code, message, { hint });
-}
 
 /** Whether the connection failed or was lost. */
 const isLost = (error: unknown): boolean =>

@@ -1,6 +1,6 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
-import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { HarnessError, receivedError } from '../../../core/errors/errors.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import type { TrialControl } from './trial-control.ts';
@@ -42,7 +42,7 @@ export async function startTrial(
         if (word.says === 'sample') guide.onSample(word.sample);
         if (word.says === 'ready') guide.next().then((next) => send({ next }), reject);
         if (word.says === 'ended') resolve(word.trial);
-        if (word.says === 'failed') reject(failureOf(word));
+        if (word.says === 'failed') reject(receivedError(word));
       });
       child.once('error', reject);
       child.once('close', (code, by) => {
@@ -55,16 +55,6 @@ export async function startTrial(
   } finally {
     signal?.removeEventListener('abort', interrupt);
   }
-}
-
-function failureOf({
-  code,
-  message,
-  hint,
-}: Extract<TrialMessage, { says: 'failed' }>): HarnessError {
-  return code === 'USAGE'
-    ? new UsageError(message, { hint })
-    : new HarnessError(code, message, { hint });
 }
 
 const processDiedError = (by: string, output: string): HarnessError =>

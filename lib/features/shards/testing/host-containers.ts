@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { silent } from '../../../core/async/progress.ts';
-import { packageFolder } from '../../../core/package-folder.ts';
 import { helperRun } from '../../../platforms/docker/api/labels.ts';
 import { removeRun } from '../../../platforms/docker/cleanup/leftovers.ts';
 import { runProgram } from '../../../platforms/docker/host/run-program.ts';
 import { ensureImages } from '../../../platforms/docker/images/build.ts';
+import { IMAGES_FOLDER } from '../../../platforms/docker/images/built-in.ts';
 import { findImage } from '../../../platforms/docker/images/find.ts';
 import { createNetwork } from '../../../platforms/docker/network/create.ts';
 import { type Ready, setUp } from '../../../platforms/docker/setup/set-up.ts';
@@ -43,7 +43,7 @@ const PRIVILEGES = {
 };
 
 export async function hostContainers(images: readonly string[]): Promise<HostContainers> {
-  const folder = join(packageFolder, 'images');
+  const folder = IMAGES_FOLDER;
   const ready = await setUp({
     images: ['runner', ...images],
     folder,

@@ -16,7 +16,6 @@ test('an empty history is valid', () => {
     valid: true,
     anomalies: [],
     counts: {},
-    exhaustive: true,
   });
 });
 
@@ -46,7 +45,6 @@ test('G1a, aborted read: an element of a failed transaction is seen', () => {
       },
     ],
     counts: { G1a: 1 },
-    exhaustive: true,
   });
   expect(checkListAppend(history, { level: 'read-uncommitted' }).valid).toBe(true);
 });

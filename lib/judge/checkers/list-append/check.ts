@@ -55,11 +55,6 @@ export interface ListAppendResult {
   readonly anomalies: readonly Anomaly[];
   /** The count per type. A cycle type counts once per strongly connected component that has it. */
   readonly counts: Readonly<Partial<Record<AnomalyType, number>>>;
-  /**
-   * False if a component was too large to try every cycle. That component may have shorter cycles
-   * and further anomaly types. `valid` is exact either way.
-   */
-  readonly exhaustive: boolean;
 }
 
 const PER_TYPE = 20;
@@ -91,7 +86,7 @@ export function checkListAppend(
   const { report, counts, kept } = anomalyCollector(level, perType);
   findContradictions(operations, report);
   const edges = inferEdges(operations, orders, report);
-  const budget: Budget = { left: searchEdges, isCut: false };
+  const budget: Budget = { left: searchEdges };
   const cycles = cyclesOf(edges, orders, budget);
   for (const cycle of cycles) reportCycle(operations, cycle, report);
   const anomalies = kept.toSorted((one, other) => rank(one) - rank(other));
@@ -99,7 +94,6 @@ export function checkListAppend(
     valid: !counts.keys().some((type) => violates(type, level)),
     anomalies,
     counts: Object.fromEntries(counts),
-    exhaustive: !budget.isCut,
   };
 }
 

@@ -113,7 +113,6 @@ describe('a history is linearizable', () => {
       verdict: 'linearizable',
       keys: [],
       undecided: [],
-      checked: { keys: operations.length > 0 ? 1 : 0, operations: operations.length },
     });
   });
 });
@@ -264,7 +263,6 @@ describe('caps', () => {
             'Key 1 is inconclusive: the search through the orders of its 21 operations reached the limit of 50 ms for all keys (timeMs).',
         },
       ],
-      checked: { keys: 1, operations: 21 },
     });
   });
 

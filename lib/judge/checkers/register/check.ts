@@ -33,7 +33,6 @@ export interface RegisterResult {
   readonly keys: readonly StuckKey[];
   /** Ascending. */
   readonly undecided: readonly UndecidedKey[];
-  readonly checked: { readonly keys: number; readonly operations: number };
 }
 
 interface Subject {
@@ -70,7 +69,6 @@ export function checkRegister(
     verdict: verdictOf(keys, undecided),
     keys: keys.sort(byKey),
     undecided: undecided.sort(byKey),
-    checked: { keys: subjects.length, operations: operations.length },
   };
 }
 

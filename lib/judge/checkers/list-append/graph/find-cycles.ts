@@ -78,10 +78,7 @@ export function findCycles(
     const share = Math.max(SEARCH_AT_LEAST, SEARCH_FACTOR * graph.to.length);
     const reserve = Math.max(0, budget.left - share);
     for (const [place, seed] of seeds.entries()) {
-      if (place > 0 && budget.left <= reserve) {
-        budget.isCut = true;
-        break;
-      }
+      if (place > 0 && budget.left <= reserve) break;
       const atMost = best === undefined ? Number.POSITIVE_INFINITY : best.hops.length - 1;
       if (atMost < 2) break;
       const closed = walk({ ...request, seed, atMost }, budget);

@@ -34,10 +34,9 @@ export interface WalkRequest {
   readonly regions: Int32Array;
 }
 
-/** How many more edges may be visited, and whether a search was stopped by that limit. */
+/** How many more edges may be visited. */
 export interface Budget {
   left: number;
-  isCut: boolean;
 }
 
 /**
