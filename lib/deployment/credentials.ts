@@ -1,6 +1,10 @@
 import { resolve } from 'node:path';
-import type { DescribedService, UserProject } from '../core/deployment/project.ts';
-import { credentialText, firstLine } from '../core/deployment/project.ts';
+import {
+  credentialText,
+  type DescribedService,
+  firstLine,
+  type UserProject,
+} from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { textOf } from '../core/user-files/mounted-files.ts';
 import type { Reference } from '../protocols/options.ts';

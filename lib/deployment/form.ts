@@ -6,11 +6,9 @@ import { CRASH_LOOP_RESTARTS, exitedError } from '../core/cluster/service-startu
 import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
 import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
-import type { Members, ProtocolSystem } from '../protocols/members.ts';
-import { LoginRefused } from '../protocols/members.ts';
+import { LoginRefused, type Members, type ProtocolSystem } from '../protocols/members.ts';
 import type { Protocol } from '../protocols/protocol.ts';
-import type { Server } from '../protocols/servers.ts';
-import { firstOf } from '../protocols/servers.ts';
+import { firstOf, type Server } from '../protocols/servers.ts';
 
 /** A proxy needs a few health checks, and a virtual IP an election, after the nodes are ready. */
 const ENTRY_WITHIN_MS = 30_000;

@@ -4,8 +4,7 @@ import type { Members } from '../protocols/members.ts';
 import type { Ports, SystemOptions } from '../protocols/options.ts';
 import type { Protocol } from '../protocols/protocol.ts';
 import { ownClient } from './client/protocol.ts';
-import type { Addressed } from './directory.ts';
-import { entriesOf, serversOf } from './directory.ts';
+import { type Addressed, entriesOf, serversOf } from './directory.ts';
 
 export type SystemServers = Pick<Members, 'nodes' | 'monitors' | 'entries'>;
 

@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
 import { isHostIn, subnetsOf, toAddress } from '../core/cluster/addresses.ts';
 import type { Machine } from '../core/cluster/machine.ts';
-import type { DeploymentPlan, Wording } from '../core/deployment/plan.ts';
-import { replicasNamed } from '../core/deployment/plan.ts';
+import { type DeploymentPlan, replicasNamed, type Wording } from '../core/deployment/plan.ts';
 import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { maskerOf } from '../core/text/masker.ts';
@@ -12,8 +11,7 @@ import type { Server } from '../protocols/servers.ts';
 import { credentialOf } from './credentials.ts';
 import { endpoints } from './directory.ts';
 import { protocolOf, type SystemServers, serversOfSystem } from './members.ts';
-import type { CommonOptions } from './options.ts';
-import { whyNoReference } from './options.ts';
+import { type CommonOptions, whyNoReference } from './options.ts';
 import { planScript } from './script.ts';
 
 export const START_WITHIN_MS = 120_000;

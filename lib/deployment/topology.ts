@@ -8,14 +8,12 @@ import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import type { System } from '../core/model/system.ts';
 import type { ServicePlan, Topology } from '../core/model/topology.ts';
-import type { Builder } from '../core/schema/recipe.ts';
-import { recipe } from '../core/schema/recipe.ts';
+import { type Builder, recipe } from '../core/schema/recipe.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
 import type { Server } from '../protocols/servers.ts';
 import { formOf } from './form.ts';
 import { protocolOf } from './members.ts';
-import type { CommonOptions } from './options.ts';
-import { commonOptions } from './options.ts';
+import { type CommonOptions, commonOptions } from './options.ts';
 import { type PlannedProject, planProject } from './plan.ts';
 import { trafficOf, virtualTraffic } from './traffic.ts';
 

@@ -2,6 +2,7 @@ import type { NetworkPlan } from '../cluster/network-plan.ts';
 import type { PlatformPlan } from '../cluster/platform-plan.ts';
 import { UsageError } from '../errors/errors.ts';
 import { suggestion } from '../text/suggest.ts';
+
 /** One instance of a service, such as a container. */
 export interface PlannedContainer {
   /** Unique in the project: the service's name, with a number if it has several replicas. */

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { basename, dirname, join, relative } from 'node:path';
 import type { Difference } from '../user-files/difference.ts';
-import type { MountedFile } from '../user-files/mounted-files.ts';
-import { contentsDigest, permissionsOf } from '../user-files/mounted-files.ts';
+import { contentsDigest, type MountedFile, permissionsOf } from '../user-files/mounted-files.ts';
 import { isWithin } from '../user-files/paths.ts';
 import type { DeploymentPlan } from './plan.ts';
+
 /** Everything that determines a project's services except their images, wherever the project lies. */
 export interface Fingerprint {
   /** The resolved project, with relative paths and without its name. */

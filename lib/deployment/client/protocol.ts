@@ -53,7 +53,7 @@ function clientSystem(
   { client, roles = false }: ClientOptions,
 ): ProtocolSystem {
   const open = ({ startClient }: Machine): ClientChannel => {
-    if (startClient === undefined) throw new RangeError('only a Compose project has clients');
+    if (startClient === undefined) throw new RangeError('this platform starts no clients');
     return openChannel(startClient, client, monotonicClock);
   };
   const errorOf = ({ type, error = `it answered ${type}` }: ClientAnswer): string =>

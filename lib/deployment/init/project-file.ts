@@ -1,11 +1,15 @@
 import { inline, MARK } from '../../core/deployment/line.ts';
-import type { Replica } from '../../core/deployment/plan.ts';
-import { replicasNamed } from '../../core/deployment/plan.ts';
+import { type Replica, replicasNamed } from '../../core/deployment/plan.ts';
 import { protocols } from '../../protocols/index.ts';
 import type { Line } from '../../protocols/line.ts';
 import { ownClient } from '../client/protocol.ts';
-import type { Proposed } from './findings.ts';
-import { type Findings, type FoundCluster, monitorsOf, valuesOf } from './findings.ts';
+import {
+  type Findings,
+  type FoundCluster,
+  monitorsOf,
+  type Proposed,
+  valuesOf,
+} from './findings.ts';
 import { scenarioLines } from './scenarios.ts';
 
 /** The text of blackstart.yaml, and lines about what was found. */

@@ -21,7 +21,7 @@ import {
 } from './gate-output.ts';
 import { inShard, projectParts } from './gate-shard.ts';
 
-/** The gate on two versions of a Compose project. Resolves to the exit code. */
+/** The gate on two versions of a deployment. Resolves to the exit code. */
 export async function gateProject(
   scenarios: readonly Scenario[],
   given: CandidateFlags,

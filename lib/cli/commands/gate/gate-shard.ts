@@ -73,7 +73,7 @@ const layerParts = (layer: Layer | undefined): Job =>
         ),
       };
 
-/** The same for a gate on a Compose project. */
+/** The same for a gate on a deployment. */
 export async function projectParts(arms: readonly ScenarioArms[]): Promise<Job> {
   const identify = dockerImages();
   const of = (arm: 'baseline' | 'candidate'): Promise<Job> =>

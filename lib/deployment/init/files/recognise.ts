@@ -2,8 +2,7 @@ import { basename } from 'node:path';
 import type { DescribedService, UserProject } from '../../../core/deployment/project.ts';
 import { configurationTexts } from '../../../core/user-files/mounted-files.ts';
 import type { ServiceFiles } from '../../../protocols/hints.ts';
-import type { ServerKind } from '../../../protocols/index.ts';
-import { isStateless, protocols, serverKinds } from '../../../protocols/index.ts';
+import { isStateless, protocols, type ServerKind, serverKinds } from '../../../protocols/index.ts';
 import type { Reference } from '../../../protocols/options.ts';
 import { optionOf } from '../../credentials.ts';
 

@@ -5,8 +5,7 @@ import type { UserProject } from '../../../core/deployment/project.ts';
 import type { FormOptions } from '../../../core/model/system.ts';
 import type { Endpoint } from '../../../protocols/endpoint.ts';
 import type { TlsOptions } from '../../../protocols/options.ts';
-import type { Server } from '../../../protocols/servers.ts';
-import { firstOf } from '../../../protocols/servers.ts';
+import { firstOf, type Server } from '../../../protocols/servers.ts';
 import { endpoints } from '../../directory.ts';
 import type { Handshake } from './handshake.ts';
 

@@ -1,7 +1,6 @@
 import { relative } from 'node:path';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
-import type { Line } from '../../../protocols/line.ts';
-import { missingPassword, portLines } from '../../../protocols/line.ts';
+import { type Line, missingPassword, portLines } from '../../../protocols/line.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import type { Group } from './groups.ts';
 import { acceptsTls } from './handshake.ts';

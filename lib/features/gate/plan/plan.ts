@@ -18,7 +18,7 @@ export interface GatePlan {
   readonly outOfSight?: readonly string[];
   /** The changed settings that a pass needs to have been in effect, with secrets masked. */
   readonly changed?: readonly ChangedSetting[];
-  /** Whether the runs start the user's own Compose project. */
+  /** Whether the runs start the user's own deployment. */
   readonly isProject?: boolean;
   /**
    * Whether the candidate has a misspelt setting, or names its version. If its product then fails to start, a version

@@ -1,6 +1,5 @@
 import { isAbsolute } from 'node:path';
-import type { IdentifyImage } from '../../../core/cluster/image-name.ts';
-import { imageName, ownImageOf } from '../../../core/cluster/image-name.ts';
+import { type IdentifyImage, imageName, ownImageOf } from '../../../core/cluster/image-name.ts';
 import { imagesOf, type Topology } from '../../../core/model/topology.ts';
 import { filesBelow, filesDigest } from '../../../core/user-files/digests.ts';
 import { inspectImage } from '../../../platforms/docker/api/inspect-image.ts';

@@ -4,32 +4,13 @@ import type { DeploymentPlatform } from '../../../core/deployment/platform.ts';
 import { file } from '../../../core/schema/folder.ts';
 import { fingerprintOf } from '../project/fingerprint.ts';
 import { inputsOf } from '../project/inputs.ts';
+import { machineSchema } from '../project/placement.ts';
 import type { ComposePlan } from '../project/plan.ts';
 import { WORDING } from '../project/wording.ts';
 import { compareProjects } from '../versions/compare.ts';
 import { shardParts } from '../versions/shard-parts.ts';
 import { composeInit } from './init.ts';
 import { readProject, userProject } from './read.ts';
-
-const names = z.array(z.string()).readonly();
-
-const machineSchema = z.strictObject({
-  services: names.describe('Its services, or single replicas such as redis-2.'),
-  address: z
-    .string()
-    .exactOptional()
-    .describe(
-      'Its address for host networking, such as 10.0.0.11/24. Default: a free private one.',
-    ),
-  interface: z
-    .string()
-    .exactOptional()
-    .describe('The name of its network interface. Default: eth0.'),
-  sysctls: z
-    .record(z.string(), z.union([z.string(), z.number()]))
-    .exactOptional()
-    .describe('Its net.* kernel settings. Default: those of Docker.'),
-});
 
 const options = z.strictObject({
   files: z
@@ -42,7 +23,9 @@ const options = z.strictObject({
     .readonly()
     .exactOptional()
     .describe('Files with variables, as with --env-file. Default: .env.'),
-  profiles: names
+  profiles: z
+    .array(z.string())
+    .readonly()
     .exactOptional()
     .describe('The profiles to enable. Default: those in COMPOSE_PROFILES.'),
   machines: z

@@ -4,8 +4,7 @@ import type { DescribedService } from '../../../core/deployment/project.ts';
 import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import { hostPathsOf } from '../project/host-access.ts';
 import type { ReadProject } from '../project/plan.ts';
-import type { ComposeService } from '../project/project.ts';
-import { declaredPorts, isAwaitedJob, unescaped } from '../project/project.ts';
+import { type ComposeService, declaredPorts, isAwaitedJob, unescaped } from '../project/project.ts';
 
 /** The services of a project, in terms that need no knowledge of Compose. */
 export const describedServices = ({ project, files }: ReadProject): readonly DescribedService[] =>

@@ -1,6 +1,10 @@
 import { relative } from 'node:path';
-import type { Fingerprint, ProjectFolders } from '../../../core/deployment/versions.ts';
-import { digestOf, rootsOf } from '../../../core/deployment/versions.ts';
+import {
+  digestOf,
+  type Fingerprint,
+  type ProjectFolders,
+  rootsOf,
+} from '../../../core/deployment/versions.ts';
 import { filesBelow } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { hostPathsOf, mountedFiles } from './host-access.ts';

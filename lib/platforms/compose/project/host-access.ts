@@ -1,7 +1,6 @@
 import { realpathSync, statSync } from 'node:fs';
 import { UsageError } from '../../../core/errors/errors.ts';
-import type { MountedFile } from '../../../core/user-files/mounted-files.ts';
-import { filesBelow } from '../../../core/user-files/mounted-files.ts';
+import { filesBelow, type MountedFile } from '../../../core/user-files/mounted-files.ts';
 import { type ComposeService, type Project, unescaped } from './project.ts';
 
 /** Keys that are known to give a container no access to the host, that a run leaves out, or that are checked below. */

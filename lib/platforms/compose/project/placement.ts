@@ -1,21 +1,39 @@
+import { z } from 'zod';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { Refusal } from '../../../core/cluster/platform-plan.ts';
-import type { PlacedContainer, Replica } from '../../../core/deployment/plan.ts';
-import { replicasNamed } from '../../../core/deployment/plan.ts';
+import {
+  type PlacedContainer,
+  type Replica,
+  replicasNamed,
+} from '../../../core/deployment/plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { isAwaitedJob, type Project, serviceIn } from './project.ts';
 import { WORDING } from './wording.ts';
 
 /** A machine that the user has declared. */
-export interface MachineOptions {
-  /** Services, or single replicas such as `redis-2`. */
-  readonly services: readonly string[];
-  /** For host networking: its address with the prefix length. */
-  readonly address?: string | undefined;
-  readonly interface?: string | undefined;
-  readonly sysctls?: Readonly<Record<string, string | number>> | undefined;
-}
+export const machineSchema = z.strictObject({
+  services: z
+    .array(z.string())
+    .readonly()
+    .describe('Its services, or single replicas such as redis-2.'),
+  address: z
+    .string()
+    .exactOptional()
+    .describe(
+      'Its address for host networking, such as 10.0.0.11/24. Default: a free private one.',
+    ),
+  interface: z
+    .string()
+    .exactOptional()
+    .describe('The name of its network interface. Default: eth0.'),
+  sysctls: z
+    .record(z.string(), z.union([z.string(), z.number()]))
+    .exactOptional()
+    .describe('Its net.* kernel settings. Default: those of Docker.'),
+});
+
+export type MachineOptions = z.output<typeof machineSchema>;
 
 export interface PlacementOptions {
   readonly machines: Readonly<Record<string, MachineOptions>>;

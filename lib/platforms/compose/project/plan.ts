@@ -4,6 +4,7 @@ import type { Topology } from '../../../core/model/topology.ts';
 import type { MountedFile } from '../../../core/user-files/mounted-files.ts';
 import type { PlacementOptions } from './placement.ts';
 import type { Project } from './project.ts';
+
 /** A part of a Compose file as `docker compose config` prints it. A `$` is written as `$$`. */
 export type Definition = Readonly<Record<string, unknown>>;
 

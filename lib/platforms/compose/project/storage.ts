@@ -3,8 +3,7 @@ import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import { boundFolder } from './host-access.ts';
 import type { ComposePlan } from './plan.ts';
-import type { Project } from './project.ts';
-import { type Mount, serviceIn, unescaped } from './project.ts';
+import { type Mount, type Project, serviceIn, unescaped } from './project.ts';
 
 /** The contents of a volume or bind mount in a run. */
 export interface Store {

@@ -1,8 +1,13 @@
 import { basename, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { changedKeys, describeKey } from '../../../core/deployment/changed-keys.ts';
-import type { Compared, Inputs, Version } from '../../../core/deployment/versions.ts';
-import { counterpart, type ProjectFolders } from '../../../core/deployment/versions.ts';
+import {
+  type Compared,
+  counterpart,
+  type Inputs,
+  type ProjectFolders,
+  type Version,
+} from '../../../core/deployment/versions.ts';
 import { changedTree } from '../../../core/user-files/changed-tree.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';

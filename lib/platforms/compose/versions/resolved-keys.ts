@@ -14,8 +14,8 @@ import { shortList } from '../../../core/text/short-list.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
 import { definitionsOf, type Naming } from '../project/fingerprint.ts';
 import type { PlacementOptions } from '../project/placement.ts';
-import type { ComposeSource } from '../project/plan.ts';
-import { type Project, projectSchema } from '../project/project.ts';
+import type { ComposePlan } from '../project/plan.ts';
+import { projectSchema } from '../project/project.ts';
 import { startedProject, takenOver } from './given.ts';
 
 /** The `file` of a difference between two resolved projects. */
@@ -24,10 +24,7 @@ export const RESOLVED = 'the resolved project';
 /** The depth of a setting, such as `services.db.ports`. */
 export const SETTING_DEPTH = 3;
 
-export interface ResolvedArm {
-  readonly source: ComposeSource;
-  readonly project: Project;
-  readonly placement: PlacementOptions;
+export interface ResolvedArm extends Pick<ComposePlan, 'source' | 'project' | 'placement'> {
   readonly naming: Naming;
 }
 

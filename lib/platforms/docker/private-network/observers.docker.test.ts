@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { silent } from '../../../core/async/progress.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { compose } from '../../../index.ts';
 import { observersOf, probeConnectivity } from '../../../scenario/faults/network/connectivity.ts';
 import { BUSYBOX } from '../../compose/cluster/tools.ts';
 import { prepare } from '../../compose/platform.ts';
-import { temporaryFolder } from '../../compose/testing/temporary-folder.ts';
 import { helperRun } from '../api/labels.ts';
 
 const PROJECT = `

@@ -2,8 +2,11 @@ import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
 import type { CommonPlan } from '../../../../core/deployment/plan.ts';
-import type { Fingerprint } from '../../../../core/deployment/versions.ts';
-import { counterpart, type ProjectFolders } from '../../../../core/deployment/versions.ts';
+import {
+  counterpart,
+  type Fingerprint,
+  type ProjectFolders,
+} from '../../../../core/deployment/versions.ts';
 import { changedTree } from '../../../../core/user-files/changed-tree.ts';
 import type { Difference } from '../../../../core/user-files/difference.ts';
 import {
