@@ -2,9 +2,8 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { packageFolder } from './core/package-folder.ts';
-import { platforms } from './platforms/index.ts';
+import { deploymentPlatforms, platforms } from './platforms/index.ts';
 import { serverKinds } from './protocols/index.ts';
-import { deploymentPlatforms } from './platforms/index.ts';
 import { products } from './systems/index.ts';
 import { LEDGER } from './systems/ledger/topology.ts';
 

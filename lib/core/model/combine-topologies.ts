@@ -115,7 +115,12 @@ function merged(name: string, topologies: readonly Topology[]): Omit<Topology, '
     });
   }
   const needs = [...new Set(topologies.flatMap((topology) => topology.needs ?? []))];
-  return { name, settings: Object.fromEntries(settings), systems, ...(needs.length > 0 && { needs }) };
+  return {
+    name,
+    settings: Object.fromEntries(settings),
+    systems,
+    ...(needs.length > 0 && { needs }),
+  };
 }
 
 /** The services of one machine share its network, so their ports and names must be unique. */

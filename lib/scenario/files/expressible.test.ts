@@ -25,7 +25,7 @@ const suitesAlone: Readonly<Record<string, string>> = {
  */
 const publicExports = [
   ...readFileSync(join(packageFolder, 'lib', 'index.ts'), 'utf8').matchAll(
-    /^export \{([^}]*)\} from '\.\/(?:scenario\/)?(faults|workloads|systems|deployment)\/(?!.*\bpredict)/gm,
+    /^export \{([^}]*)\} from '\.\/(?:scenario\/)?(faults|workloads|systems|protocols)\/(?!.*\bpredict)/gm,
   ),
 ].flatMap(([, names = '', folder = '']) =>
   names
@@ -39,7 +39,6 @@ const recipes: Readonly<Record<string, readonly Recipe<object>[]>> = {
   faults: faultsAndSteps.map(({ recipe }) => recipe),
   workloads,
   systems: topologies,
-  deployment: topologies,
 };
 
 test('the public API exports everything that files can express', () =>

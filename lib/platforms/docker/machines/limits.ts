@@ -3,10 +3,10 @@ import { z } from 'zod';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { type Limits, MEMORY_IN_USE } from '../../../core/cluster/service.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
-import { memoryLimit } from './kernel-view.ts';
 import { exec } from '../api/exec.ts';
 import { hasRealTimePriority } from '../host/real-time.ts';
 import { serviceShares, sharesOn } from './cpu-shares.ts';
+import { memoryLimit } from './kernel-view.ts';
 
 const PERIOD_US = 100_000;
 const MIB = 2 ** 20;
