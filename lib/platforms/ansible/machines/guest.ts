@@ -1,0 +1,20 @@
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { ExecResult } from '../../../core/cluster/service.ts';
+import type { Agent } from '../../docker/machines/agent.ts';
+
+/** A whole machine: systemd as process 1, with its root file system on the machine's disk. */
+export interface Guest {
+  /** All that a machine has, except its services. */
+  readonly machine: Omit<Machine, 'services'>;
+  /** The name of the container that has launched it. It runs while the machine has power. */
+  readonly container: string;
+  /** In its network namespace. */
+  readonly agent: Agent;
+  /** Runs a command as its root. Rejects if it has no power. */
+  exec(command: readonly string[]): Promise<ExecResult>;
+  /** `booted` is awaited after each boot, as soon as systemd answers. `ending` before the processes end. */
+  onPower(listener: { booted(): Promise<void>; ending(how: 'cut' | 'shutdown'): void }): void;
+}
+
+/** In a guest's container, this program runs its arguments inside the guest. */
+export const ENTER = 'enter-guest';

@@ -1,0 +1,46 @@
+import type { DeploymentPlan } from '../../core/deployment/plan.ts';
+
+/** What provisions the machines. Paths are relative to `root`. */
+export interface Provisioner {
+  /** The absolute path of the folder that is copied into Ansible's container. */
+  readonly root: string;
+  /** The files of `root` that are copied. */
+  readonly files: readonly string[];
+  /** The folder in which Ansible runs, and finds its ansible.cfg. */
+  readonly workingFolder: string;
+  readonly playbooks: readonly string[];
+  /** A shell command that runs instead of the playbooks. */
+  readonly command: string | undefined;
+  readonly inventories: readonly string[];
+  readonly limit: string | undefined;
+  /** More arguments of ansible-playbook, such as `--skip-tags` and `-e`. */
+  readonly arguments: readonly string[];
+  /** An absolute path. The file is not among `files`. */
+  readonly vaultPasswordFile: string | undefined;
+  /** The hosts that machines may reach while they are provisioned, besides their distribution's. */
+  readonly packageSources: readonly string[];
+}
+
+/** A host of the inventory. Its namespace in the plan has its name as id, and has its addresses. */
+export interface PlannedHost {
+  readonly name: string;
+  /** An entry of the plan's `images`, or a user's image with the prefix `OWN_IMAGE`. */
+  readonly image: string;
+  readonly diskMiB: number;
+  /** The account and the port that the inventory names for SSH. */
+  readonly user: string;
+  readonly sshPort: number;
+}
+
+/**
+ * A user's inventory as machines. Each of its `containers` on a machine is a systemd unit: `service`
+ * is its name without `.service`, and `id` is `machine/service`.
+ */
+export interface AnsiblePlan extends DeploymentPlan {
+  readonly name: 'ansible';
+  readonly provisioner: Provisioner;
+  readonly hosts: readonly PlannedHost[];
+}
+
+/** The id of the namespace of Ansible's container. It is on the clients' side, and in every network. */
+export const CONTROLLER = 'ansible.controller';
