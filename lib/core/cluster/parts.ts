@@ -15,11 +15,11 @@ const machineParts = [
 ] as const;
 const serviceParts = ['limits', 'freezer'] as const;
 
-/** A step asks the platform for the last two, and reports it if a single service lacks them. */
+/** All parts of machines and services. A step reports it if a single service lacks one of the last two. */
 export const allParts = [...machineParts, ...serviceParts, 'startWith', 'upgrade'] as const;
 
-/** An optional member of `Machine` or `Service`, without which some faults cannot work. */
-export type Part = (typeof allParts)[number];
+/** An optional member of `Machine`, `Service` or `Cluster`, without which some faults cannot work. */
+export type Part = (typeof allParts)[number] | 'playbook';
 
 /** The parts that a platform's machines and services can have. */
 export interface PlatformParts {

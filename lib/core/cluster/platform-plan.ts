@@ -23,6 +23,8 @@ export interface PlatformPlan {
     readonly version: string;
     readonly service: string | undefined;
   }): Refusal | undefined;
+  /** Why a `playbook` step cannot run this file, if it cannot. */
+  refusePlaybook?(file: string): Refusal | undefined;
 }
 
 export interface Refusal {

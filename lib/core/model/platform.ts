@@ -3,6 +3,7 @@ import type { Progress } from '../async/progress.ts';
 import type { Capability } from '../cluster/capability.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
+import type { RunPlaybook } from '../cluster/playbook.ts';
 import type { Inspector } from '../deployment/inspector.ts';
 import type { HarnessError } from '../errors/errors.ts';
 import type { CpuUse } from '../history/format/run-events.ts';
@@ -32,6 +33,8 @@ export interface Cluster extends AsyncDisposable {
   readonly clients: NetworkObserver;
   /** Set for a user's project. */
   readonly inspector?: Inspector | undefined;
+  /** The part `playbook`. */
+  readonly playbook?: RunPlaybook | undefined;
   /** Records faults before they are injected. */
   readonly journal: Journal;
   /** Set for an attached cluster. Only fault targets are touched, so there is no final restart. */

@@ -34,7 +34,7 @@ export interface Building
   readonly onContainer: (id: string, name: string) => void;
 }
 
-export type BuiltCluster = Pick<Cluster, 'machines' | 'clients' | 'inspector'>;
+export type BuiltCluster = Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'playbook'>;
 export type BuildCluster = (
   building: Building,
   cleanUp: AsyncDisposableStack,
@@ -58,7 +58,7 @@ export function dockerPlatform(
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(useRealTimePriority());
-      const { machines, clients, inspector } = await build(
+      const { machines, clients, inspector, playbook } = await build(
         topology,
         { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
         provisioning,
@@ -72,6 +72,7 @@ export function dockerPlatform(
         machines,
         clients,
         inspector,
+        playbook,
         journal: options.journal ?? noJournal,
         ...(keep !== 'no' && { isKept: true as const }),
         hasNeighbours: () => hasOtherRuns(docker, provisioning.run),

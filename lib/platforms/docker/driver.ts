@@ -1,4 +1,5 @@
 import type Docker from 'dockerode';
+import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
 import type { Journal } from '../../core/model/journal.ts';
 import type { Platform } from '../../core/model/platform.ts';
 import type { Topology } from '../../core/model/topology.ts';
@@ -20,6 +21,8 @@ export interface PrepareOptions
     Omit<SetUpOptions, 'images' | 'folder'> {
   /** The versions or images that the steps of the scenario upgrade to. */
   readonly upgrades?: readonly string[];
+  /** The other revisions of the project whose playbooks the steps run. They are plans of this platform. */
+  readonly revisions?: ReadonlyMap<string, PlatformPlan>;
 }
 
 export interface PreparedPlatform {

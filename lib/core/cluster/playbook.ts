@@ -1,0 +1,32 @@
+import type { CommandResult } from './service.ts';
+
+/** Runs a project's provisioning again, on machines that are running. */
+export type RunPlaybook = (request: PlaybookRequest) => Promise<PlaybookResult>;
+
+export interface PlaybookRequest {
+  /** Relative to the project's folder. Undefined for what has provisioned the machines. */
+  readonly file: string | undefined;
+  /** They follow the project's own arguments. */
+  readonly arguments: readonly string[];
+  /** Undefined for all machines. */
+  readonly machines: readonly string[] | undefined;
+  /** A key of the `revisions` with which the platform was prepared. Undefined for the run's own files. */
+  readonly revision: string | undefined;
+  /** It is killed after this time. */
+  readonly withinMs: number;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** It contains no secrets. */
+export interface PlaybookResult extends CommandResult {
+  /** Without those that the playbook ignores or rescues. An unreachable host fails its task. */
+  readonly failedTasks: readonly FailedTask[];
+  /** The hosts on which a task was tried. Undefined if the provisioner does not report that. */
+  readonly hosts: readonly string[] | undefined;
+}
+
+export interface FailedTask {
+  readonly task: string;
+  readonly host: string;
+  readonly error: string;
+}
