@@ -2,6 +2,7 @@
 # it), one keeps its disk mounted, and one is the disk store (`rack`) with all disks of a run. So
 # network faults and disk faults need no tools in the services' own images. For a Compose project,
 # dnsmasq resolves the names of containers, and /tools is mounted into them for the proofs of faults.
+# The programs in guest/ boot a whole machine, with systemd.
 #
 # By hand:
 #   docker build --build-arg BASE=debian:12-slim -t machine images/machine
@@ -17,18 +18,19 @@ RUN apt-get update \
       tini iproute2 nftables libfuse3-3 mount xfsprogs e2fsprogs tcpdump dnsmasq-base busybox-static \
       gcc libc6-dev libnftables-dev libfuse3-dev \
  && cd /source \
- && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/agent agent.c hearing.c children.c -lnftables \
+ && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/agent agent.c hearing.c past-firewall.c children.c -lnftables \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/wire wire.c \
  && gcc -O2 -Wall -Wextra -Werror -I/usr/include/fuse3 -o /usr/local/bin/dial-disk dial-disk.c drive-cache.c \
       -lfuse3 -lpthread \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/skew skew.c \
+ && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/user-namespace user-namespace.c \
  && mkdir /tools && cp /bin/busybox /bin/date /tools/ \
  && mkdir /skew && head -c 64 /dev/zero > /skew/state \
  && gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /skew/wrong-clock.so wrong-clock.c \
  && cd / && apt-get purge -y --auto-remove -o APT::AutoRemove::SuggestsImportant=false \
       gcc libc6-dev libnftables-dev libfuse3-dev \
  && rm -rf /source /var/lib/apt/lists/* /var/cache/apt
-COPY rack probe /usr/local/bin/
+COPY rack probe guest/ /usr/local/bin/
 
 ENTRYPOINT ["tini", "--"]
 CMD ["sleep", "infinity"]

@@ -7,13 +7,13 @@
  *   nft <not-before-ns> <commands>      applies nftables commands in one transaction
  *   exec <program> ...                  runs a program until it exits
  *   spawn <name> <program> ...          starts a program that prints `ready`; end <name> stops it
- *   send <from> <to> <token> <count> <gap-us> <bytes>    sends datagrams to another agent
+ *   send <from> <to> <token> <count> <gap-us> <bytes> [<MAC of next hop>]    sends datagrams to another agent
  *   heard <token>                       returns and clears the datagrams received with this token
  *   clone <from> <to>                   a reflink copy of a file: its snapshot
  *   write <path> <text>                 one write of a line to a file
  * Times are CLOCK_MONOTONIC in nanoseconds. The agent exits when its standard input is closed.
  *
- *   agent [--hear PORT]
+ *   agent [--hear PORT [--past-firewall]]
  */
 #define _GNU_SOURCE
 #include "agent.h"
@@ -168,7 +168,8 @@ static void take_precedence(void) {
 
 int main(int count, char *arguments[]) {
   int hearing = -1;
-  if (count == 3 && strcmp(arguments[1], "--hear") == 0) hearing = open_hearing(atoi(arguments[2]));
+  if (count >= 3 && strcmp(arguments[1], "--hear") == 0) hearing = open_hearing(atoi(arguments[2]));
+  if (count == 4 && strcmp(arguments[3], "--past-firewall") == 0) hearing = hear_past_firewall();
   prepare_nft();
   take_precedence();
   printf("ready\n");

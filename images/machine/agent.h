@@ -2,7 +2,10 @@
 #ifndef AGENT_H
 #define AGENT_H
 
+#include <netinet/ip.h>
+#include <netinet/udp.h>
 #include <poll.h>
+#include <stddef.h>
 #include <stdint.h>
 
 enum { MAX_WORDS = 64, BILLION = 1000000000 };
@@ -28,11 +31,20 @@ int split(char *line, char *words[MAX_WORDS]);
 
 /* hearing.c: datagrams between machines, each with a token, a number and its send time. */
 int open_hearing(int port);
+int hear_past_firewall(void);
 void order_send(const struct order *order);
 void order_heard(const struct order *order);
 void receive_datagrams(void);
 void send_due_datagrams(void);
 int64_t next_datagram_ns(void);
+
+/* past-firewall.c: the same datagrams on a packet socket, where each begins with these headers. */
+struct headers {
+  struct iphdr ip;
+  struct udphdr udp;
+};
+int open_past_firewall(int port);
+void send_past_firewall(int packets, struct in_addr from, struct sockaddr_in to, const char *next_hop, struct iovec data);
 
 /* children.c: programs that the agent runs once, or keeps running until a command stops them. */
 void order_exec(const struct order *order);

@@ -24,6 +24,7 @@ struct sender {
   char number[24];
   struct in_addr from;
   struct sockaddr_in to;
+  char next_hop[18];
   struct head head;
   uint32_t count;
   int64_t gap_ns;
@@ -39,6 +40,7 @@ struct receipt {
 
 static const uint32_t magic = 0x4b535442;
 static int hearing = -1;
+static int packets = -1;
 static int port;
 static struct sender senders[MAX_SENDERS];
 static struct receipt receipts[MAX_RECEIPTS];
@@ -59,6 +61,8 @@ int open_hearing(int at_port) {
   exit(1);
 }
 
+int hear_past_firewall(void) { return packets = open_past_firewall(port); }
+
 static unsigned char pattern(uint32_t token, size_t position) { return (token * 31 + position * 7) & 0xff; }
 
 static struct sender *free_sender(void) {
@@ -69,10 +73,10 @@ static struct sender *free_sender(void) {
 
 void order_send(const struct order *order) {
   struct sender *sender = free_sender();
-  char from[64], to[64];
+  char from[64], to[64], next_hop[18] = "";
   unsigned token, count, gap_us, bytes;
   if (sender == NULL) return fail(order->number, "send: too many at once");
-  if (sscanf(order->rest, "%63s %63s %u %u %u %u", from, to, &token, &count, &gap_us, &bytes) != 6 || count == 0)
+  if (sscanf(order->rest, "%63s %63s %u %u %u %u %17s", from, to, &token, &count, &gap_us, &bytes, next_hop) < 6 || count == 0)
     return fail(order->number, "send: expected <from> <to> <token> <count> <gap-us> <bytes>");
   if (bytes < sizeof(struct head)) bytes = sizeof(struct head);
   if (bytes > MAX_BYTES) bytes = MAX_BYTES;
@@ -82,6 +86,7 @@ void order_send(const struct order *order) {
     return fail(order->number, "send: expected IPv4 addresses, found %s and %s", from, to);
   snprintf(sender->number, sizeof sender->number, "%s", order->number);
   sender->head = (struct head){ .magic = magic, .token = token, .bytes = bytes };
+  strcpy(sender->next_hop, next_hop);
   sender->count = count;
   sender->gap_ns = gap_us * 1000LL;
   sender->next_ns = now_ns();
@@ -103,7 +108,8 @@ static void send_one(struct sender *sender) {
   struct msghdr message = { .msg_name = &sender->to, .msg_namelen = sizeof sender->to, .msg_iov = &bits, .msg_iovlen = 1,
                             .msg_control = &control, .msg_controllen = sizeof control };
   memcpy(CMSG_DATA(CMSG_FIRSTHDR(&message)), &source, sizeof source);
-  if (sendmsg(hearing, &message, 0) < 0) errno = 0;
+  if (sendmsg(hearing, &message, 0) < 0 && errno == EPERM && packets >= 0)
+    send_past_firewall(packets, sender->from, sender->to, sender->next_hop, bits);
   sender->head.sequence += 1;
   sender->next_ns += sender->gap_ns;
 }
@@ -150,13 +156,16 @@ void receive_datagrams(void) {
   for (;;) {
     struct sockaddr_in from;
     union { struct cmsghdr aligned; char room[CMSG_SPACE(sizeof(struct timespec))]; } control;
-    struct iovec bits = { datagram, sizeof datagram };
-    struct msghdr message = { .msg_name = &from, .msg_namelen = sizeof from, .msg_iov = &bits, .msg_iovlen = 1,
+    struct headers headers;
+    struct iovec bits[] = { { &headers, packets < 0 ? 0 : sizeof headers }, { datagram, sizeof datagram } };
+    struct msghdr message = { .msg_name = &from, .msg_namelen = sizeof from, .msg_iov = bits, .msg_iovlen = 2,
                               .msg_control = &control, .msg_controllen = sizeof control };
-    ssize_t bytes = recvmsg(hearing, &message, 0);
+    ssize_t bytes = recvmsg(packets < 0 ? hearing : packets, &message, 0);
     if (bytes < 0) return;
+    bytes -= bits[0].iov_len;
+    if (packets >= 0) from.sin_addr.s_addr = headers.ip.saddr;
     struct receipt receipt = { .from = from.sin_addr.s_addr, .received_ns = arrival_ns(&message) };
-    if ((size_t)bytes < sizeof receipt.head || receipt_count == MAX_RECEIPTS) continue;
+    if (bytes < (ssize_t)sizeof receipt.head || receipt_count == MAX_RECEIPTS) continue;
     memcpy(&receipt.head, datagram, sizeof receipt.head);
     if (receipt.head.magic != magic) continue;
     receipt.intact = is_intact(datagram, bytes, &receipt.head);

@@ -1,5 +1,6 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { ExecResult } from '../../../core/cluster/service.ts';
+import { machineContainerName } from '../../docker/api/container-names.ts';
 import type { Agent } from '../../docker/machines/agent.ts';
 
 /** A whole machine: systemd as process 1, with its root file system on the machine's disk. */
@@ -18,3 +19,10 @@ export interface Guest {
 
 /** In a guest's container, this program runs its arguments inside the guest. */
 export const ENTER = 'enter-guest';
+
+/** In a guest. It is linked statically, and is not on the guest's disk. */
+export const BUSYBOX = '/.blackstart/busybox';
+
+/** The name of a guest's container. */
+export const launcherName = (run: string, machine: string): string =>
+  `${machineContainerName(run, machine)}.launcher`;

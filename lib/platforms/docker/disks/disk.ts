@@ -36,6 +36,8 @@ export interface DockerDiskOptions {
 
 /** A disk that the machine's services can be given, and that can lose power. */
 export interface PoweredDisk extends Omit<MachineDisk, 'data'> {
+  /** The name of the volume with the whole disk. */
+  readonly volume: string;
   /** The names of the volumes, one per folder. */
   readonly volumes: readonly string[];
   /**
@@ -106,6 +108,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
   const pathsOf = (asked: readonly string[]): readonly string[] =>
     asked.map((one) => `/disk/${places[volumes.indexOf(one)]}`);
   return {
+    volume,
     volumes,
     ...diskProbes(inMounter),
     flushes: watchCounter(async () => flushesOf(disk.device)),

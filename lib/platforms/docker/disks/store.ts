@@ -53,6 +53,13 @@ export interface StoredDisk {
 
 /** The disk store, which holds the disks of all machines of a run. See images/machine/rack. */
 export interface DiskStore extends Disposable {
+  readonly container: Docker.Container;
+  readonly medium: DiskStoreMedium;
+  /** The image of a machine's disk, in that container. Its snapshot has the suffix `.cut`. */
+  fileOf(machine: string): string;
+  /** Makes room for larger disks than the usual ones. */
+  grow(byMiB: number): Promise<void>;
+  /** The disk is empty, unless its image is there already. */
   attach(machine: string): Promise<StoredDisk>;
 }
 
@@ -122,12 +129,19 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
   const agent = await startAgent(docker, container, { finally: CLEAR_DISK_FAULTS });
   await runInDiskStore(agent, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
   const folder = medium === 'memory' ? '/rack-memory' : '/rack-disk';
-  await runInDiskStore(agent, ['rack', 'open', run, folder, String(DISK_STORE_MIB)]);
+  const own = await runInDiskStore(agent, ['rack', 'open', run, folder, String(DISK_STORE_MIB)]);
   const kind = disks === 'faulty' ? ['faulty'] : [];
+  const fileOf = (machine: string): string => `/rack/blackstart-${run}~${machine}`;
   return {
+    container,
+    medium,
+    fileOf,
+    grow: async (byMiB) => {
+      await runInDiskStore(agent, ['rack', 'grow', own, String(byMiB)]);
+    },
     attach: async (machine) => {
       const number = await runInDiskStore(agent, ['rack', 'attach', run, machine, ...kind]);
-      const file = `/rack/blackstart-${run}~${machine}`;
+      const file = fileOf(machine);
       const dials = `/dials/${machine}/dials`;
       return {
         device: `/dev/loop${number}`,

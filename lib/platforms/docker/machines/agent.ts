@@ -45,6 +45,8 @@ const clockTime = (nanoseconds: number): number => nanoseconds / 1e6;
 /** The agent's UDP port, and the clean-up to run after it exits. */
 export interface AgentOptions {
   readonly hearingPort?: number;
+  /** Whether its datagrams bypass the firewall of its network namespace. */
+  readonly isPastFirewall?: boolean;
   /** A shell script that runs in the container after the agent, even if the harness was killed. */
   readonly finally?: string;
 }
@@ -55,9 +57,10 @@ export interface AgentOptions {
 export async function startAgent(
   docker: Docker,
   container: Docker.Container,
-  { hearingPort, finally: script }: AgentOptions = {},
+  { hearingPort, isPastFirewall, finally: script }: AgentOptions = {},
 ): Promise<Agent> {
   const args = ['agent', ...(hearingPort === undefined ? [] : ['--hear', String(hearingPort)])];
+  if (isPastFirewall) args.push('--past-firewall');
   const command = script === undefined ? args : ['sh', '-c', `${args.join(' ')}\n${script}`];
   const stream = await openStream(container, command);
   const orders = openCommandChannel(docker, stream);

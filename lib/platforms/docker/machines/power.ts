@@ -13,6 +13,8 @@ export interface PowerOptions {
   readonly disk: PoweredDisk;
   /** One for each of its network namespaces. */
   readonly agents: readonly Agent[];
+  /** Replaces its network namespaces before a boot. */
+  readonly renewNetwork?: () => Promise<void>;
   /** Stops its services as an operating system does at shutdown. */
   readonly stop: () => Promise<unknown>;
   /** Kills its processes, and removes the addresses that they have added. */
@@ -54,7 +56,7 @@ export function machinePower(options: PowerOptions): MachinePower {
     restore: async (how) => {
       if (powered) return;
       const boot = (async () => {
-        await disk.mount();
+        await allAfterSettled([disk.mount(), options.renewNetwork?.()]);
         await allAfterSettled(agents.map((agent) => destroyConnections(agent, machine)));
         await network.lift(SILENCE);
         await start(how);

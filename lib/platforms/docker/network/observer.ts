@@ -11,8 +11,16 @@ const receiptsSchema = z.array(
   z.tuple([z.string(), z.number(), z.number(), z.number(), z.number()]),
 );
 
-/** The network observer on a machine. Its agent receives the probe datagrams, and sends them from `address`. */
-export function agentObserver(name: string, address: string, agent: Agent): NetworkObserver {
+/**
+ * The network observer on a machine. Its agent receives the probe datagrams, and sends them from `address`.
+ * With the MAC address `nextHop`, it can send past the machine's firewall.
+ */
+export function agentObserver(
+  name: string,
+  address: string,
+  agent: Agent,
+  nextHop = '',
+): NetworkObserver {
   return {
     name,
     address,
@@ -26,6 +34,7 @@ export function agentObserver(name: string, address: string, agent: Agent): Netw
         count,
         Math.round(gapMs * 1_000),
         bytes,
+        nextHop,
       );
     },
     heard: async (token) =>

@@ -1,6 +1,10 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine, MachineParts } from '../../../core/cluster/machine.ts';
-import type { MachineInterfaces, MachineNetwork } from '../../../core/cluster/network.ts';
+import type {
+  MachineInterfaces,
+  MachineNetwork,
+  NetworkRule,
+} from '../../../core/cluster/network.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
 import { type LinkDegrader, machineNetwork } from '../network/machine-network.ts';
 import type { Namespace } from './namespace.ts';
@@ -22,11 +26,14 @@ export interface ConnectionOptions {
 
 /** The members of a machine that its namespaces provide. `replace` renews only those namespaces. */
 export type Connection = Pick<MachineParts, 'network' | 'interfaces' | 'identity' | 'replace'> &
-  Pick<Machine, 'newAliases' | 'receivedBytes'>;
+  Pick<Machine, 'newAliases' | 'receivedBytes'> & {
+    /** Gives it new namespaces with the same addresses and the same active faults, as a boot does. */
+    renew(): Promise<void>;
+  };
 
 export function connection(options: ConnectionOptions): Connection {
   const { name, namespaces, addresses, gateways } = options;
-  const network = networkOf(options);
+  const { imposeAgain, ...network } = networkOf(options);
   const newAliases: string[] = [];
   return {
     network,
@@ -52,6 +59,12 @@ export function connection(options: ConnectionOptions): Connection {
       const [{ id = '', hostname = '' } = {}] = all;
       return { id, hostname, address: all.map((one) => one.address).join(' ') };
     },
+    renew: async () => {
+      await allAfterSettled(
+        namespaces.map((one) => one.replace({ hostname: undefined, address: 'same' })),
+      );
+      await imposeAgain();
+    },
     replace: async ({ hostname, address: wanted }) => {
       // Only the first namespace gets the new name, because names must be unique.
       await allAfterSettled(
@@ -67,7 +80,9 @@ export function connection(options: ConnectionOptions): Connection {
 }
 
 /** Faults between machines act on the uplinks. Resets and interfaces belong to the machine itself. */
-function networkOf(options: ConnectionOptions): MachineNetwork & MachineInterfaces {
+function networkOf(
+  options: ConnectionOptions,
+): MachineNetwork & MachineInterfaces & { imposeAgain(): Promise<void> } {
   const { name, number, namespaces, networkSwitch, addresses, degrader } = options;
   const shared = { machine: name, addresses };
   const prefix = `m${number}`;
@@ -87,20 +102,28 @@ function networkOf(options: ConnectionOptions): MachineNetwork & MachineInterfac
     }),
   );
   const inner = new Set<string>();
+  const active = new Map<string, NetworkRule>();
   const placesOf = (rule: string) => (inner.has(rule) ? inside : [uplinks]);
   return {
+    imposeAgain: async () => {
+      for (const [rule, what] of active)
+        await allAfterSettled(inside.map((one) => one.impose(`${prefix}_${rule}`, what)));
+    },
     impose: async (rule, what, when) => {
       if (['reset', 'reset-peers', 'link-down'].includes(what.kind)) inner.add(rule);
+      if (inner.has(rule)) active.set(rule, what);
       return firstInstant(
         await allAfterSettled(
           placesOf(rule).map((one) => one.impose(`${prefix}_${rule}`, what, when)),
         ),
       );
     },
-    lift: async (rule) =>
-      firstInstant(
+    lift: async (rule) => {
+      active.delete(rule);
+      return firstInstant(
         await allAfterSettled(placesOf(rule).map((one) => one.lift(`${prefix}_${rule}`))),
-      ),
+      );
+    },
     hasRule: async (rule) =>
       (
         await allAfterSettled(placesOf(rule).map((one) => one.hasRule(`${prefix}_${rule}`)))

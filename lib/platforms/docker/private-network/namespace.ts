@@ -1,13 +1,15 @@
 import type { Identity, Replacement } from '../../../core/cluster/machine.ts';
 import type { PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
-import { type Agent, currentAgent, startAgent } from '../machines/agent.ts';
+import { startUntilReady } from '../api/start-until-ready.ts';
+import { type Agent, startAgent } from '../machines/agent.ts';
 import { identityOf } from '../machines/identity.ts';
 import { helperSettings } from '../network/helper-settings.ts';
 import type { NameServers } from '../network/name-servers.ts';
 import { PROBE_PORT } from '../network/observer.ts';
 import type { AddressBook } from './address-book.ts';
 import type { Listener } from './observers.ts';
+import { replaceableAgent } from './replaceable-agent.ts';
 import { ip, type Switch, type SwitchOptions } from './switch.ts';
 
 export interface NamespaceOptions extends Omit<SwitchOptions, 'network' | 'degrader'> {
@@ -15,6 +17,8 @@ export interface NamespaceOptions extends Omit<SwitchOptions, 'network' | 'degra
   readonly networkSwitch: Switch;
   readonly book: AddressBook;
   readonly nameServers: NameServers;
+  /** Whether a new user namespace owns it. The root of that can configure it, and has no rights on the host. */
+  readonly hasOwnRoot: boolean;
 }
 
 /** A network namespace that outlives the restarts of the containers in it. */
@@ -34,7 +38,7 @@ export const RESOLVER = '127.0.0.11';
 export async function startNamespace(options: NamespaceOptions): Promise<Namespace> {
   const { docker, name, planned: first, book, nameServers, networkSwitch } = options;
   const container = docker.getContainer(name);
-  let agent = await startOwner(options);
+  const agent = replaceableAgent(await startOwner(options));
   return {
     name,
     get planned() {
@@ -43,19 +47,20 @@ export async function startNamespace(options: NamespaceOptions): Promise<Namespa
     get interfaces() {
       return book.current(first.id).interfaces;
     },
-    agent: currentAgent(() => agent),
+    agent,
     identity: () => identityOf(container, agent),
     replace: async (replacement) => {
       await nameServers.forget(container);
-      // The kernel would remove the cables only some time after the container.
-      await ip(
-        agent,
-        first.interfaces.map(({ device }) => `link delete ${device}`),
-      );
-      agent[Symbol.dispose]();
-      await container.remove({ force: true });
-      book.change(first.id, replacement);
-      agent = await startOwner(options);
+      await agent.replace(async () => {
+        // The kernel would remove the cables only some time after the container.
+        await ip(
+          networkSwitch.agent,
+          first.interfaces.map((_, index) => `link delete ${portOf(options, index)}`),
+        );
+        await container.remove({ force: true });
+        book.change(first.id, replacement);
+        return startOwner(options);
+      });
       for (const [index, { address }] of book.current(first.id).interfaces.entries())
         await networkSwitch.redirect(first.interfaces[index]?.address ?? '', address);
       await nameServers.refresh();
@@ -63,6 +68,10 @@ export async function startNamespace(options: NamespaceOptions): Promise<Namespa
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }
+
+/** The switch's end of the cable of an interface. */
+const portOf = ({ plan, planned }: NamespaceOptions, index: number): string =>
+  `port${plan.namespaces.indexOf(planned)}x${index}`;
 
 /**
  * Starts the container that owns a namespace, and plugs it into the switch. Containers that join it
@@ -72,6 +81,8 @@ async function startOwner(options: NamespaceOptions): Promise<Agent> {
   const { docker, plan, name, image, labels, binds, networkSwitch, book, nameServers } = options;
   const planned = book.current(options.planned.id);
   const { machine, interfaces, sysctls } = planned;
+  const { hasOwnRoot } = options;
+  const settings = await helperSettings(docker, 'none');
   const container = await docker.createContainer({
     name,
     Image: image,
@@ -79,10 +90,14 @@ async function startOwner(options: NamespaceOptions): Promise<Agent> {
     Hostname: planned.hostname,
     Domainname: planned.domainname ?? '',
     // Its init program would not be process 1, and could not reap.
-    Entrypoint: ['sleep'],
-    Cmd: ['infinity'],
+    Entrypoint: hasOwnRoot ? ['user-namespace'] : ['sleep'],
+    Cmd: hasOwnRoot ? ['create'] : ['infinity'],
     HostConfig: {
-      ...(await helperSettings(docker, 'none')),
+      ...settings,
+      ...(hasOwnRoot && {
+        CapAdd: [...settings.CapAdd, 'SYS_ADMIN'],
+        SecurityOpt: ['apparmor=unconfined'],
+      }),
       NetworkMode: 'none',
       Binds: [...binds],
       Sysctls: { ...sysctls },
@@ -94,7 +109,9 @@ async function startOwner(options: NamespaceOptions): Promise<Agent> {
       DnsOptions: ['ndots:0', ...planned.dnsOptions],
     },
   });
-  await container.start().catch((cause: unknown) => {
+  // Docker runs each later command in the network namespace that the first process has then.
+  const starting = hasOwnRoot ? startUntilReady(docker, container, machine) : container.start();
+  await starting.catch((cause: unknown) => {
     if (!/sysctl|\/proc\/sys/.test(messageOf(cause))) throw cause;
     throw new UsageError(
       `${machine}: expected sysctls of the network namespace: ${messageOf(cause)}`,
@@ -104,9 +121,13 @@ async function startOwner(options: NamespaceOptions): Promise<Agent> {
       },
     );
   });
-  const agent = await startAgent(docker, container, { hearingPort: PROBE_PORT });
+  const agent = await startAgent(docker, container, {
+    hearingPort: PROBE_PORT,
+    isPastFirewall: hasOwnRoot,
+  });
+  if (hasOwnRoot) await ip(agent, ['link set lo up']);
   for (const [index, { device, network, address, mac }] of interfaces.entries()) {
-    const port = `port${plan.namespaces.indexOf(options.planned)}x${index}`;
+    const port = portOf(options, index);
     const { prefixLength, gateway, mtu } = plan.networks.find((one) => one.name === network) ?? {};
     await ip(agent, [
       `link add name ${device} address ${mac} mtu ${mtu} type veth peer name ${port} mtu ${mtu} netns 1`,

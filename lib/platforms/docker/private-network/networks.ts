@@ -6,12 +6,12 @@ import { machineContainerName } from '../api/container-names.ts';
 import { labels as labelNames } from '../api/labels.ts';
 import { FAKE_CLOCK_FOLDER } from '../machines/clock-skew.ts';
 import { createNetwork } from '../network/create.ts';
-import { nameServers } from '../network/name-servers.ts';
+import { type NameServers, nameServers } from '../network/name-servers.ts';
 import { addressBook } from './address-book.ts';
 import { type Connection, connection } from './connection.ts';
 import { type Namespace, RESOLVER, startNamespace } from './namespace.ts';
 import { type Listener, privateObserver } from './observers.ts';
-import { type Switch, type SwitchOptions, startSwitch } from './switch.ts';
+import { gatewayMac, type Switch, type SwitchOptions, startSwitch } from './switch.ts';
 
 export interface PrivateNetworksOptions extends Omit<SwitchOptions, 'name' | 'network'> {
   readonly run: string;
@@ -19,12 +19,15 @@ export interface PrivateNetworksOptions extends Omit<SwitchOptions, 'name' | 'ne
   readonly machines: readonly string[];
   /** By machine: the volume of its skewable clock, which Docker fills from the machine image. */
   readonly clocks: ReadonlyMap<string, string>;
+  /** Whether each machine has an operating system, which owns its network namespace. */
+  readonly areMachinesWhole?: boolean;
 }
 
 /** Networks with a deployment's own addresses, which exist only between the machines of a run. */
 export interface PrivateNetworks {
   readonly networkSwitch: Switch;
   readonly namespaces: readonly Namespace[];
+  readonly nameServers: NameServers;
   readonly clients: NetworkObserver;
   /** Call it once for each machine. */
   connect(machine: string): Connection & Pick<Machine, 'names' | 'observer'>;
@@ -58,6 +61,7 @@ export async function startPrivateNetworks(
         ...options,
         planned,
         book,
+        hasOwnRoot: options.areMachinesWhole === true && machine !== CLIENTS,
         nameServers: servers,
         networkSwitch,
         name: `${machineContainerName(run, machine)}${position === 0 ? '' : `.${position + 1}`}`,
@@ -69,7 +73,11 @@ export async function startPrivateNetworks(
   const namespaces = await allAfterSettled(plan.namespaces.map(start));
   const namespacesOf = (machine: string) =>
     namespaces.filter(({ planned }) => planned.machine === machine);
-  const gateways = plan.networks.map(({ name, gateway }) => ({ network: name, address: gateway }));
+  const gateways = plan.networks.map(({ name, gateway }, index) => ({
+    network: name,
+    address: gateway,
+    mac: gatewayMac(index),
+  }));
   const listeners = new Map<string, readonly Listener[]>([
     ...machines.map((machine) => [machine, namespacesOf(machine)] as const),
     [CLIENTS, [{ agent: networkSwitch.agent, interfaces: gateways }, ...namespacesOf(CLIENTS)]],
@@ -89,6 +97,7 @@ export async function startPrivateNetworks(
   return {
     networkSwitch,
     namespaces,
+    nameServers: servers,
     clients: privateObserver(CLIENTS, listeners),
     connect: (name) => ({
       ...connection({
@@ -98,7 +107,7 @@ export async function startPrivateNetworks(
         namespaces: namespacesOf(name),
       }),
       names: servers.namesOf(name),
-      observer: privateObserver(name, listeners),
+      observer: privateObserver(name, listeners, plan),
     }),
   };
 }

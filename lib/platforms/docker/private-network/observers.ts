@@ -1,12 +1,17 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { NetworkObserver } from '../../../core/cluster/network.ts';
+import { CLIENTS, type NetworkObserver } from '../../../core/cluster/network.ts';
+import type { NetworkPlan } from '../../../core/cluster/network-plan.ts';
 import type { Agent } from '../machines/agent.ts';
 import { agentObserver } from '../network/observer.ts';
 
 /** An agent, and the addresses of its network namespace. */
 export interface Listener {
   readonly agent: Agent;
-  readonly interfaces: readonly { readonly network: string; readonly address: string }[];
+  readonly interfaces: readonly {
+    readonly network: string;
+    readonly address: string;
+    readonly mac?: string;
+  }[];
 }
 
 /**
@@ -18,19 +23,24 @@ export interface Listener {
 export function privateObserver(
   name: string,
   all: ReadonlyMap<string, readonly Listener[]>,
+  { isRouted }: Pick<NetworkPlan, 'isRouted'> = {},
 ): NetworkObserver {
   const interfacesOf = (owner: string) =>
     (all.get(owner) ?? []).flatMap(({ interfaces }) => interfaces);
   const firstAddressOf = (owner: string) => interfacesOf(owner)[0]?.address ?? '';
   const own = all.get(name) ?? [];
-  const routeTo = (other: string) =>
+  const linkTo = (other: string) =>
     own.flatMap(({ agent, interfaces }) =>
-      interfacesOf(other).flatMap(({ network, address }) =>
+      interfacesOf(other).flatMap(({ network, address, mac }) =>
         interfaces
           .filter((one) => one.network === network)
-          .map((one) => ({ agent, from: one.address, address })),
+          .map((one) => ({ agent, from: one.address, address, mac })),
       ),
     )[0];
+  const routeTo = (other: string) => {
+    const toGateway = isRouted ? linkTo(CLIENTS) : undefined;
+    return linkTo(other) ?? (toGateway && { ...toGateway, address: firstAddressOf(other) });
+  };
   const ownerOf = (address: string) =>
     [...all.keys()].find((owner) => interfacesOf(owner).some((one) => one.address === address));
   return {
@@ -42,7 +52,7 @@ export function privateObserver(
     send: async (to, datagrams) => {
       const route = routeTo(to.name);
       if (route !== undefined)
-        await agentObserver(name, route.from, route.agent).send(
+        await agentObserver(name, route.from, route.agent, route.mac).send(
           { ...to, address: route.address },
           datagrams,
         );

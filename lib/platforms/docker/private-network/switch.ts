@@ -71,7 +71,7 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
   const mtuOf = (wanted: string) => plan.networks.find((one) => one.name === wanted)?.mtu;
   await ip(agent, [
     ...plan.networks.flatMap(({ name: own, gateway, prefixLength }, index) => [
-      `link add ${bridgeOfNetwork(own)} address 02:00:00:00:00:${index.toString(16).padStart(2, '0')} up type bridge`,
+      `link add ${bridgeOfNetwork(own)} address ${gatewayMac(index)} up type bridge`,
       `address add ${gateway}/${prefixLength} dev ${bridgeOfNetwork(own)}`,
     ]),
     ...links.flatMap(({ network: own }, index) => [
@@ -113,6 +113,10 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
   };
 }
 
+/** The MAC address of the gateway in the plan's network with this index. */
+export const gatewayMac = (index: number): string =>
+  `02:00:00:00:00:${index.toString(16).padStart(2, '0')}`;
+
 const BRIDGE_FILTER = 'net.bridge.bridge-nf-call-iptables';
 
 const sysctls = (): Record<string, string> => ({
@@ -133,8 +137,8 @@ function linksOf({ namespaces }: NetworkPlan): readonly { machine: string; netwo
   return [...new Map(all.map((link) => [JSON.stringify(link), link])).values()];
 }
 
-/** Forwards the harness's connections into the networks, as if from the gateway, and nothing else. */
-function forwarding({ reachable }: NetworkPlan, address: string, subnet: string): string {
+/** Forwards the harness's connections into the networks, as if from the gateway. Nothing leaves the networks. */
+function forwarding({ reachable, isRouted }: NetworkPlan, address: string, subnet: string): string {
   const chain = (name: string, type: string, priority: number) =>
     `add chain inet forwarding ${name} { type ${type} hook ${name} priority ${priority}; }`;
   const rule = (name: string, what: string) => `add rule inet forwarding ${name} ${what}`;
@@ -151,6 +155,7 @@ function forwarding({ reachable }: NetworkPlan, address: string, subnet: string)
     ),
     rule('postrouting', `ip saddr ${subnet} oifname != "eth0" masquerade`),
     rule('forward', 'ct status dnat accept'),
+    ...(isRouted ? [rule('forward', 'iifname "net*" oifname "net*" accept')] : []),
     rule('forward', 'ct state invalid drop'),
     rule('forward', 'reject with icmpx no-route'),
   ].join('; ');

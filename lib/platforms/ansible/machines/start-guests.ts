@@ -1,0 +1,136 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { machineContainerName } from '../../docker/api/container-names.ts';
+import { labels as labelNames } from '../../docker/api/labels.ts';
+import { dockerDisk, type PoweredDisk } from '../../docker/disks/disk.ts';
+import type { Building } from '../../docker/docker-platform.ts';
+import {
+  type PrivateNetworks,
+  startPrivateNetworks,
+} from '../../docker/private-network/networks.ts';
+import type { AnsiblePlan, PlannedHost } from '../plan.ts';
+import { bootGuest } from './boot-guest.ts';
+import type { Guest } from './guest.ts';
+import type { BootUnits } from './launcher.ts';
+import {
+  type CachedRoot,
+  type DisksOptions,
+  loadImages,
+  loadSaved,
+  saveSnapshots,
+} from './saved-disks.ts';
+
+export interface GuestsOptions extends Building {
+  readonly plan: AnsiblePlan;
+  /** A folder that `save` has filled. Without it, the machines have only the files of their images. */
+  readonly from?: string | undefined;
+  /** Keeps the disks that are made of images. */
+  readonly cachedRoot?: CachedRoot | undefined;
+  /** By machine. */
+  readonly firstBoot?: ReadonlyMap<string, BootUnits> | undefined;
+}
+
+export interface Guests {
+  readonly networks: PrivateNetworks;
+  /** In the order of the plan's hosts. */
+  readonly guests: readonly Guest[];
+  /** Copies the disks into a folder, with all that was written so far. The machines keep running. */
+  save(to: string): Promise<void>;
+}
+
+/** Boots the hosts of a plan. It resolves when systemd answers on each, before their units have started. */
+export async function startGuests(
+  options: GuestsOptions,
+  cleanUp: AsyncDisposableStack,
+): Promise<Guests> {
+  const { docker, run, plan, labels, needs, firstBoot } = options;
+  const machines = plan.hosts.map(({ name }) => name);
+  const skewed = needs.has('skewable-clock') ? machines : [];
+  const clocks = new Map(skewed.map((name) => [name, `${machineContainerName(run, name)}.skew`]));
+  await allAfterSettled(
+    [...clocks.values()].map((Name) => docker.createVolume({ Name, Labels: { ...labels } })),
+  );
+  const image = options.imageOf('machine');
+  const [networks, disks] = await allAfterSettled([
+    startPrivateNetworks(
+      { ...options, image, machines, clocks, binds: [], areMachinesWhole: true },
+      cleanUp,
+    ),
+    createDisks(options),
+  ]);
+  options.signal?.throwIfAborted();
+  const guests = await allAfterSettled(
+    disks.map(({ host, disk }) =>
+      bootGuest(
+        {
+          ...options,
+          host,
+          disk,
+          networks,
+          clockVolume: clocks.get(host.name),
+          firstBoot: firstBoot?.get(host.name) ?? {},
+        },
+        cleanUp,
+      ),
+    ),
+  );
+  return {
+    networks,
+    guests,
+    save: async (to) => {
+      await snapshotTogether(
+        guests,
+        disks.map(({ disk }) => disk),
+      );
+      await saveSnapshots(to, await withStore(options));
+    },
+  };
+}
+
+async function withStore(options: GuestsOptions): Promise<DisksOptions> {
+  const store = await options.diskStore;
+  if (store === undefined) throw new RangeError('whole machines need disks');
+  return { ...options, store, hosts: options.plan.hosts };
+}
+
+async function createDisks(
+  options: GuestsOptions,
+): Promise<readonly { host: PlannedHost; disk: PoweredDisk }[]> {
+  const { docker, run, labels, from, cachedRoot } = options;
+  const stored = await withStore(options);
+  const { store, hosts } = stored;
+  // A full store would give a machine I/O errors before its own disk is full.
+  await store.grow(hosts.reduce((sum, { diskMiB }) => sum + diskMiB, 0));
+  await (from === undefined ? loadImages(stored, cachedRoot) : loadSaved(from, stored));
+  return allAfterSettled(
+    hosts.map(async (host) => ({
+      host,
+      disk: await dockerDisk({
+        docker,
+        diskStore: store,
+        machine: host.name,
+        image: options.imageOf('machine'),
+        name: machineContainerName(run, host.name),
+        labels: { ...labels, [labelNames.machine]: host.name },
+        folders: 0,
+        barriers: 'on',
+      }),
+    })),
+  );
+}
+
+const SILENCE = 'save';
+
+/** The network is silent meanwhile, so no disk has the effect of a message that another has not sent. */
+async function snapshotTogether(
+  guests: readonly Guest[],
+  disks: readonly PoweredDisk[],
+): Promise<void> {
+  const networks = guests.flatMap(({ machine }) => machine.network ?? []);
+  const snapshot = () =>
+    allAfterSettled(disks.map((disk) => disk.sync().then(() => disk.snapshot())));
+  // The first one flushes nearly all. The silence is then too short for a cluster to drop a member.
+  await snapshot();
+  await allAfterSettled(networks.map((network) => network.impose(SILENCE, { kind: 'silence' })));
+  await snapshot();
+  await allAfterSettled(networks.map((network) => network.lift(SILENCE)));
+}

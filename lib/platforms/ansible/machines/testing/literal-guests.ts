@@ -1,0 +1,94 @@
+import type { Capability } from '../../../../core/cluster/capability.ts';
+import { helperRun } from '../../../docker/api/labels.ts';
+import { removeRun } from '../../../docker/cleanup/leftovers.ts';
+import { startDiskStore } from '../../../docker/disks/store.ts';
+import type { AnsiblePlan } from '../../plan.ts';
+import { type Guests, type GuestsOptions, startGuests } from '../start-guests.ts';
+
+export interface LiteralOptions
+  extends Pick<GuestsOptions, 'docker' | 'images' | 'from' | 'cachedRoot' | 'firstBoot'> {
+  /** Of m1, m2 and so on, each in a /24. Only m1 and m2 have the unit `app`, with data in /srv/data. */
+  readonly addresses: readonly string[];
+  readonly image?: string;
+  readonly diskMiB?: number;
+  readonly needs?: readonly Capability[];
+}
+
+/** Boots machines without an inventory. */
+export async function literalGuests(
+  options: LiteralOptions,
+  cleanUp: AsyncDisposableStack,
+): Promise<Guests> {
+  const { docker, images, needs = [] } = options;
+  const { run, labels } = helperRun('guests');
+  cleanUp.defer(() => removeRun(docker, run));
+  const imageOf = (name: string): string => images.get(name) ?? name;
+  const disks = needs.includes('faulty-disks') ? 'faulty' : 'plain';
+  const store = startDiskStore({
+    docker,
+    run,
+    labels,
+    image: imageOf('machine'),
+    medium: 'memory',
+    disks,
+  });
+  const building: Omit<GuestsOptions, 'topology'> = {
+    ...options,
+    run,
+    labels,
+    imageOf,
+    plan: planOf(options),
+    needs: new Set(needs),
+    diskStore: store.then((started) => cleanUp.use(started)),
+    subnet: undefined,
+    degrader: 'none',
+    isHostBusy: () => false,
+    progress: () => undefined,
+    onLog: () => undefined,
+    onContainer: () => undefined,
+  };
+  return startGuests(building as GuestsOptions, cleanUp);
+}
+
+function planOf({ addresses, image = 'host', diskMiB = 8_192 }: LiteralOptions): AnsiblePlan {
+  const machines = addresses.map((address, index) => ({
+    name: `m${index + 1}`,
+    address,
+    network: address.replace(/\d+$/, '1'),
+  }));
+  const networks = [...new Set(machines.map(({ network }) => network))];
+  const plan: Partial<AnsiblePlan> = {
+    isRouted: true,
+    reachable: addresses,
+    hosts: machines.map(({ name }) => ({ name, image, diskMiB, user: 'root', sshPort: 22 })),
+    networks: networks.map((name) => ({
+      name,
+      gateway: name,
+      prefixLength: 24,
+      reserved: [],
+      mtu: 1_500,
+    })),
+    containers: ['m1', 'm2'].map((machine) => ({
+      id: `${machine}/app`,
+      service: 'app',
+      machine,
+      namespace: machine,
+      dataFolders: ['/srv/data'],
+    })),
+    namespaces: machines.map(({ name, address, network }, index) => ({
+      id: name,
+      machine: name,
+      hostname: name,
+      domainname: 'example.test',
+      interfaces: [
+        { device: 'eth0', network, address, mac: `02:42:00:00:00:0${index}`, names: [name] },
+      ],
+      lookupOrder: networks,
+      hosts: [],
+      dnsSearch: [],
+      dnsOptions: [],
+      sysctls: {},
+    })),
+  };
+  return plan as AnsiblePlan;
+}
