@@ -30,6 +30,10 @@ RUN apt-get update \
  && cd / && apt-get purge -y --auto-remove -o APT::AutoRemove::SuggestsImportant=false \
       gcc libc6-dev libnftables-dev libfuse3-dev \
  && rm -rf /source /var/lib/apt/lists/* /var/cache/apt
+# For the helper that talks to the systemd of a whole machine.
+RUN apt-get update \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends python3 python3-jeepney \
+ && rm -rf /var/lib/apt/lists/* /var/cache/apt
 COPY rack probe guest/ /usr/local/bin/
 
 ENTRYPOINT ["tini", "--"]

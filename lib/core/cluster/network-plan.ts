@@ -41,4 +41,6 @@ export interface NetworkPlan {
   readonly namespaces: readonly PlannedNamespace[];
   /** The addresses to which the harness can connect. See `harnessAddress`. */
   readonly reachable: readonly string[];
+  /** Set if the gateways forward between the networks. */
+  readonly isRouted?: true;
 }
