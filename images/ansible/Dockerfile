@@ -7,7 +7,7 @@ FROM ${BASE}
 
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
-      tini openssh-client rsync git sudo ca-certificates curl tinyproxy-bin socat dnsmasq-base \
+      tini openssh-client rsync git sudo ca-certificates curl iproute2 \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt
 
 COPY --from=micromamba /bin/micromamba /etc/ssl/certs/ca-certificates.crt /tmp/conda/
@@ -19,6 +19,13 @@ RUN /tmp/conda/micromamba create --yes --no-pyc --root-prefix /tmp/conda/root --
  && python3 -m compileall -q -x 'ansible_collections|ansible_test|/tests?/|/pip/|idlelib' /opt/ansible/lib/python3.13 \
  && ln -s /opt/ansible/bin/python3 /usr/bin/python3 \
  && rm -r /tmp/conda /opt/ansible/include
+
+# scp, sftp and rsync also run /usr/bin/ssh.
+RUN dpkg-divert --rename --divert /usr/lib/openssh/ssh /usr/bin/ssh
+COPY ssh /usr/bin/
+COPY await-login package-proxy /usr/local/bin/
+# Ansible loads it from here whatever ansible.cfg says.
+COPY blackstart.py /opt/ansible/lib/python3.13/site-packages/ansible/plugins/callback/
 
 ENTRYPOINT ["tini", "--"]
 CMD ["sleep", "infinity"]
