@@ -97,10 +97,6 @@ class CallbackModule(CallbackBase):
     def v2_playbook_on_handler_task_start(self, task):
         emit('task', task=task.get_name())
 
-    def v2_runner_on_ok(self, result):
-        if result.is_changed():
-            emit('changed', task=result.task_name, host=result.host.name)
-
     def v2_runner_on_failed(self, result, ignore_errors=False):
         if not ignore_errors:
             self.last_failures.pop(result.host.name, None)

@@ -33,6 +33,8 @@ export interface Cluster extends AsyncDisposable {
   readonly clients: NetworkObserver;
   /** Set for a user's project. */
   readonly inspector?: Inspector | undefined;
+  /** What the report must say about the making of these machines. */
+  readonly notes?: readonly string[] | undefined;
   /** The part `playbook`. */
   readonly playbook?: RunPlaybook | undefined;
   /** Records faults before they are injected. */

@@ -34,7 +34,10 @@ export interface Building
   readonly onContainer: (id: string, name: string) => void;
 }
 
-export type BuiltCluster = Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'playbook'>;
+export type BuiltCluster = Pick<
+  Cluster,
+  'machines' | 'clients' | 'inspector' | 'playbook' | 'notes'
+>;
 export type BuildCluster = (
   building: Building,
   cleanUp: AsyncDisposableStack,
@@ -58,7 +61,7 @@ export function dockerPlatform(
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(useRealTimePriority());
-      const { machines, clients, inspector, playbook } = await build(
+      const { machines, clients, inspector, playbook, notes } = await build(
         topology,
         { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
         provisioning,
@@ -73,6 +76,7 @@ export function dockerPlatform(
         clients,
         inspector,
         playbook,
+        notes,
         journal: options.journal ?? noJournal,
         ...(keep !== 'no' && { isKept: true as const }),
         hasNeighbours: () => hasOtherRuns(docker, provisioning.run),

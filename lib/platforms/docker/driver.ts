@@ -14,6 +14,8 @@ export interface PlatformDriver {
   prepare(topology: Topology, options: PrepareOptions): Promise<PreparedPlatform>;
   /** Heals machines that have outlived a dead run. `record` is the `lasting` of that run. */
   heal?(record: unknown, options: HealOptions): Promise<Healed>;
+  /** Removes what dead processes left in its cache, or all of it that is not in use. */
+  clean?(env: SetUpOptions['env'], options: { readonly cache: 'keep' | 'clear' }): void;
 }
 
 export interface PrepareOptions

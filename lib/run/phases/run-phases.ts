@@ -224,6 +224,7 @@ async function sixPhases(
     ...(system.notes?.() ?? []),
     ...[whyNotPredicted(topology, system.name) ?? []].flat(),
   ]);
+  notes.push(...(cluster.notes ?? []));
   const details = {
     addresses: Object.fromEntries(machines.map(({ name, address }) => [name, address])),
     ...(settings.length > 0 && { settings: [...settings] }),

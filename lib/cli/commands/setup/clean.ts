@@ -4,6 +4,7 @@ import { hostNames } from '../../../core/stored-names.ts';
 import { cleanUpDead } from '../../../features/by-hand/clean-up-dead.ts';
 import { findLeftovers } from '../../../platforms/docker/cleanup/leftovers.ts';
 import { removeAbandonedBases } from '../../../platforms/docker/images/local-base.ts';
+import { platforms } from '../../../platforms/index.ts';
 import { connectOrStart } from '../../connect-docker.ts';
 import { allHealed, healedProjectLines } from '../cluster/healed-project-lines.ts';
 
@@ -12,12 +13,13 @@ const ERROR = 3;
 /** `blackstart clean`: removes what earlier runs left behind, and nothing else. */
 export function cleanCommand(exit: (code: number) => void): Command {
   return new Command('clean')
+    .option('--cache', 'also remove the cached disks of provisioned machines')
     .option('--json', 'print what was removed as JSON')
     .addHelpText(
       'after',
       '\nExamples:\n  blackstart clean\n\nRemoves the containers, networks, volumes, disks, mounts and loop devices of earlier runs,\nand heals the faults that they left in attached projects. Runs in progress are not touched.',
     )
-    .action(async ({ json }: { readonly json?: true }) => {
+    .action(async ({ json, cache }: { readonly json?: true; readonly cache?: true }) => {
       const { docker } = await connectOrStart();
       await removeAbandonedBases();
       const { healed, removed, reported } = await cleanUpDead(docker, {
@@ -25,6 +27,8 @@ export function cleanCommand(exit: (code: number) => void): Command {
         progress: silent,
         kept: 'remove',
       });
+      for (const platform of platforms)
+        (await platform.load()).clean?.(process.env, { cache: cache ? 'clear' : 'keep' });
       const left = await findLeftovers(docker);
       exit(allHealed(healed) ? 0 : ERROR);
       if (json === true) {
@@ -47,7 +51,8 @@ export function cleanCommand(exit: (code: number) => void): Command {
         const report = result === undefined ? 'nothing was recorded' : result.files.html;
         console.log(`closed ${cluster.name}, whose daemon is gone: ${report}`);
       }
-      if (healed.length + removed.length + left.length + reported.length === 0)
+      if (cache) console.log('removed the cached disks that no run uses');
+      else if (healed.length + removed.length + left.length + reported.length === 0)
         console.log('nothing to remove');
     });
 }

@@ -35,6 +35,8 @@ export interface NameServers {
   forget(container: Docker.Container): Promise<void>;
   /** Makes all servers answer with the current records. */
   refresh(): Promise<void>;
+  /** Passes all other names on to this server. With `undefined`, they do not exist again. */
+  forward(server: string | undefined): Promise<void>;
   namesOf(machine: string): MachineNames;
 }
 
@@ -51,13 +53,13 @@ export function nameServers(options: NameServersOptions): NameServers {
   const { docker, address } = options;
   const resolvers = new Map<string, Resolver & { files: string }>();
   const failures = new Map<string, { readonly machine: string; readonly failure: DnsFailure }>();
+  let upstream: string | undefined;
   const inTurn = serialQueue();
   const filesFor = ({ records }: Resolver): readonly string[] =>
-    filesOf(
-      records(),
-      new Map([...failures.values()].map((one) => [one.machine, one.failure])),
-      options,
-    );
+    filesOf(records(), new Map([...failures.values()].map((one) => [one.machine, one.failure])), {
+      ...options,
+      upstream,
+    });
   const refresh = (): Promise<void> =>
     inTurn(async () => {
       await allAfterSettled(
@@ -71,6 +73,10 @@ export function nameServers(options: NameServersOptions): NameServers {
     });
   return {
     refresh,
+    forward: (server) => {
+      upstream = server;
+      return refresh();
+    },
     start: async (resolver) => {
       const files = filesFor(resolver);
       await runScript(docker, resolver, [`${WRITE}; ${startScript(options)}`, ...files]);
@@ -111,7 +117,11 @@ const REFUSING_PORT = 65_529;
 function filesOf(
   records: readonly NameRecord[],
   failures: ReadonlyMap<string, DnsFailure>,
-  { address, oldAddressOf }: NameServersOptions,
+  {
+    address,
+    oldAddressOf,
+    upstream,
+  }: NameServersOptions & { readonly upstream: string | undefined },
 ): readonly [hosts: string, servers: string] {
   const hosts = records.flatMap((record) => {
     const failure = failures.get(record.machine);
@@ -126,6 +136,7 @@ function filesOf(
     const port = failure === 'timeout' ? SILENT_PORT : REFUSING_PORT;
     return names.map((name) => `server=/${name}/${address}#${port}`);
   });
+  if (upstream !== undefined) servers.push(`server=/#/${upstream}`);
   return [hosts.join('\n'), servers.join('\n')];
 }
 

@@ -1,0 +1,132 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { eventually } from '../../../core/async/eventually.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
+import { type Booted, inGuest } from './booted.ts';
+import {
+  type MachineState,
+  machineStateSchema,
+  type Observed,
+  PRINT_STATE,
+  parseState,
+} from './state.ts';
+
+export const stateSchema = z.object({
+  machines: z.array(machineStateSchema),
+  /** The ports with a lasting connection between machines. Its direction may change with the leader. */
+  linked: z.array(z.int()),
+});
+
+export type State = z.infer<typeof stateSchema>;
+
+const LASTING_MS = 1_000;
+/** The time that a program gets after the boot to start a unit or set a sysctl, and a server to listen and connect. */
+const STARTS_WITHIN_MS = 5_000;
+const LISTENS_WITHIN_MS = 30_000;
+
+/** Waits until no unit is starting, or the time is up. */
+export const awaitStarts = (booted: Booted): Promise<readonly Observed[]> =>
+  poll(booted, booted.plan.startWithinMs, (all) =>
+    all.flatMap(({ starting, failed }) => without(starting, failed)),
+  );
+
+/** The state that provisioning has left. The sysctls of `fresh` machines depend on the host, and are left out. */
+export async function recordState(booted: Booted, fresh: readonly Observed[]): Promise<State> {
+  const before = await awaitStarts(booted);
+  await monotonicClock.sleep(LASTING_MS, booted.signal);
+  const machines = (await observe(booted)).map((one, index) => ({
+    ...one,
+    sysctls: without(one.sysctls, fresh[index]?.sysctls ?? []),
+  }));
+  const earlier = new Set(before.flatMap(({ accepted }) => accepted.map(({ id }) => id)));
+  const linked = machines.flatMap(({ accepted }) =>
+    accepted.filter(({ id }) => earlier.has(id)).map(({ port }) => port),
+  );
+  return stateSchema.parse({ machines, linked: [...new Set(linked)] });
+}
+
+/** Waits until the machines are in a state. If they do not reach it, returns the first difference. */
+export async function awaitState(
+  booted: Booted,
+  { machines, linked }: State,
+): Promise<string | undefined> {
+  const each =
+    (differences: (wanted: MachineState, now: Observed) => readonly string[]): Missing =>
+    (all) =>
+      machines.flatMap((wanted) =>
+        all
+          .filter(({ machine }) => machine === wanted.machine)
+          .flatMap((now) => differences(wanted, now).map((text) => `${text} on ${now.machine}`)),
+      );
+  const failed = each(({ active }, now) =>
+    now.failed.filter((unit) => active.includes(unit)).map((unit) => `${unit} failed`),
+  );
+  const starting = each(({ active }, now) =>
+    now.starting
+      .filter((unit) => active.includes(unit))
+      .map((unit) => `${unit} did not finish its start`),
+  );
+  const unset = each(({ active, sysctls }, now) => [
+    ...without(active, now.active).map((unit) => `${unit} was not active`),
+    ...without(sysctls, now.sysctls).map((setting) => `${setting} was not set`),
+  ]);
+  const silent = each(({ ports }, now) =>
+    without(ports, now.ports).map((port) => `port ${port} was closed`),
+  );
+  const unlinked: Missing = (all) =>
+    without(
+      linked,
+      all.flatMap(({ accepted }) => accepted.map(({ port }) => port)),
+    ).map((port) => `no machine connected to port ${port} of another`);
+  const stages: readonly (readonly [withinMs: number, Missing])[] = [
+    [booted.plan.startWithinMs, starting],
+    [STARTS_WITHIN_MS, unset],
+    [LISTENS_WITHIN_MS, (all) => [...unset(all), ...silent(all), ...unlinked(all)]],
+  ];
+  let latest = await observe(booted);
+  for (const [withinMs, missing] of stages) {
+    const awaited: Missing = (all) => (failed(all).length > 0 ? [] : missing(all));
+    if (awaited(latest).length > 0) latest = await poll(booted, withinMs, awaited);
+    const [difference] = [...failed(latest), ...missing(latest)];
+    if (difference !== undefined) return difference;
+  }
+  return undefined;
+}
+
+type Missing = (all: readonly Observed[]) => readonly string[];
+
+/** Observes the machines until nothing is missing, or the time is up. */
+const poll = (booted: Booted, withinMs: number, missing: Missing): Promise<readonly Observed[]> =>
+  eventually(
+    'the machines have started their services',
+    async () => {
+      const done = await observe(booted);
+      const [state] = missing(done);
+      return state === undefined ? { done } : { state };
+    },
+    {
+      clock: monotonicClock,
+      withinMs,
+      everyMs: 500,
+      slowsToMs: 2_000,
+      signal: booted.signal,
+      isHostBusy: booted.isHostBusy,
+    },
+  ).catch((error: unknown) => {
+    if (error instanceof HarnessError && error.code === 'TIMEOUT') return observe(booted);
+    throw error;
+  });
+
+const observe = ({ docker, guests }: Booted): Promise<readonly Observed[]> =>
+  allAfterSettled(
+    guests.map(async (guest) =>
+      parseState(
+        guest.machine.name,
+        await inGuest(docker, guest, { purpose: 'list the units', script: PRINT_STATE }),
+      ),
+    ),
+  );
+
+const without = <T>(all: readonly T[], others: readonly T[]): T[] =>
+  all.filter((one) => !others.includes(one));

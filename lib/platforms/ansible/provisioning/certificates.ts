@@ -1,0 +1,36 @@
+import { rootCertificates } from 'node:tls';
+import { CA_BUNDLE, trustedCertificates } from '../../docker/images/build-network.ts';
+import { type Booted, inGuest } from './booted.ts';
+
+/** update-ca-certificates copies this file into the bundle, with its marks. */
+const SOURCE = '/usr/local/share/ca-certificates/blackstart.crt';
+const [BEGIN, END] = ['# begin blackstart', '# end blackstart'];
+const BUNDLES = `$(realpath -qe ${CA_BUNDLE} /etc/pki/tls/certs/ca-bundle.crt | uniq)`;
+const ADD = `mkdir -p $(dirname ${SOURCE}); tee -a ${BUNDLES} > ${SOURCE}`;
+const REMOVE = `find -L /etc/ssl/certs -samefile ${SOURCE} -exec rm {} + || true
+rm -f ${SOURCE}
+for bundle in ${BUNDLES}; do sed -i '/^${BEGIN}/,/^${END}/d' $bundle; done`;
+
+/** Makes the machines trust what this host trusts, such as a company's proxy, until `cleanUp`. */
+export async function lendCertificates(
+  { docker, guests, env }: Booted,
+  cleanUp: AsyncDisposableStack,
+): Promise<void> {
+  const bare = (certificate: string): string => certificate.replaceAll(/\s/g, '');
+  const usual = new Set(rootCertificates.map(bare));
+  const all = trustedCertificates(env).match(
+    /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g,
+  );
+  const own = [...new Set(all)].filter((one) => !usual.has(bare(one)));
+  if (own.length === 0) return;
+  // A fault may have taken the power or the disk of a machine. Ansible then reports that.
+  const onAll = async (script: string, input: string): Promise<void> => {
+    await Promise.allSettled(
+      guests.map((guest) =>
+        inGuest(docker, guest, { purpose: 'change the certificates', script, input }),
+      ),
+    );
+  };
+  cleanUp.defer(() => onAll(REMOVE, ''));
+  await onAll(ADD, [BEGIN, ...own, END, ''].join('\n'));
+}

@@ -1,0 +1,40 @@
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { z } from 'zod';
+import { type Provisioned, resultSchema } from './provision.ts';
+
+const startSchema = z.object({
+  /** `boot` of the clones, `repeat` of provisioning on them, or provisioning from the `image`. */
+  way: z.enum(['boot', 'repeat', 'image']),
+  /** Why the ways before it have failed. */
+  reasons: z.array(z.string()),
+});
+
+/** How a run brings its machines into the provisioned state. */
+export type Start = z.infer<typeof startSchema>;
+
+/** Writes the files of a cache entry, other than its disks. */
+export function writeEntry(folder: string, { written, ...result }: Provisioned): void {
+  write(folder, 'result.json', JSON.stringify(result));
+  write(folder, 'written.tar', written);
+  writeStart(folder, { way: 'boot', reasons: [] });
+}
+
+export const readEntry = (folder: string): Provisioned => ({
+  ...resultSchema.parse(readJson(folder, 'result.json')),
+  written: readFileSync(join(folder, 'written.tar')),
+});
+
+export const writeStart = (folder: string, start: Start): void =>
+  write(folder, 'start.json', JSON.stringify(start));
+export const readStart = (folder: string): Start =>
+  startSchema.parse(readJson(folder, 'start.json'));
+
+const readJson = (folder: string, name: string): unknown =>
+  JSON.parse(readFileSync(join(folder, name), 'utf8'));
+
+function write(folder: string, name: string, content: string | Buffer): void {
+  const unfinished = join(folder, `${name}.${process.pid}`);
+  writeFileSync(unfinished, content, { mode: 0o600, flush: true });
+  renameSync(unfinished, join(folder, name));
+}

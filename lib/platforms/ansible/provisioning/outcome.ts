@@ -1,0 +1,139 @@
+import { z } from 'zod';
+import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { shortLine } from '../../../core/text/short-line.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import type { ProxyRequest } from './proxy.ts';
+
+const place = { task: z.string(), host: z.string() };
+
+/** What blackstart.py and await-login of images/ansible report. */
+export const eventSchema = z.discriminatedUnion('type', [
+  z.object({
+    type: z.literal('login'),
+    address: z.string(),
+    user: z.string(),
+    port: z.int(),
+    marker: z.string(),
+  }),
+  z.object({ type: z.literal('task'), task: z.string() }),
+  z.object({ type: z.literal('failed'), ...place, error: z.string() }),
+  z.object({ type: z.literal('allowed'), ...place, error: z.string() }),
+  z.object({ type: z.literal('impossible'), ...place, what: z.string() }),
+  z.object({ type: z.literal('recap'), hosts: z.array(z.string()) }),
+]);
+
+export type AnsibleEvent = z.infer<typeof eventSchema>;
+
+/** How a playbook or a command has ended. It contains no secrets. */
+export interface Outcome {
+  /** Undefined if it was killed at its time limit. */
+  readonly exitCode: number | undefined;
+  readonly output: string;
+  readonly events: readonly AnsibleEvent[];
+  readonly requests: readonly ProxyRequest[];
+  readonly logFile: string;
+}
+
+const PAGE = 'docs/ansible-provisioning.md';
+const LONGEST_ERROR = 600;
+
+/** What a report must say about it. */
+export function notesOn({ events }: Outcome): readonly string[] {
+  const tolerated = events.filter((one) => one.type === 'impossible' || one.type === 'allowed');
+  return [...Map.groupBy(tolerated, ({ type, task }) => type + task).values()].map((same) => {
+    const [first] = same;
+    const hosts = shortList(distinct(same.map(({ host }) => host)).sort());
+    if (first?.type === 'allowed')
+      return `The task '${first.task}' failed on ${hosts}, which mayFail allows: ${shortLine(oneLine(first.error))}`;
+    const what = distinct(same.flatMap((one) => ('what' in one ? one.what.split(', ') : [])));
+    return `The task '${first?.task}' could not change ${shortList(what)} on ${hosts}, because the machines share this host's kernel.`;
+  });
+}
+
+/** The one message for a failure. It is a UsageError, unless a listed package source did not answer. */
+export function failureOf(outcome: Outcome): HarnessError {
+  const { requests, logFile } = outcome;
+  const { message, cause } = describe(outcome);
+  const log = `The whole log: ${logFile}`;
+  const hostsWith = (wanted: ProxyRequest['outcome']) =>
+    requests.filter((one) => one.outcome === wanted).map(({ host }) => host);
+  const isNamed = (host: string): boolean => cause.includes(host.replace(/:.*/, ''));
+  const remedy = installation(cause);
+  if (remedy !== undefined) return new UsageError(message, { hint: `${remedy} ${log}` });
+  const down = requests.find(
+    ({ outcome: how, host }) =>
+      how === 'unreachable' && (isNamed(host) || !hostsWith('reached').includes(host)),
+  );
+  if (down !== undefined) {
+    return new HarnessError(
+      'PROVISION',
+      `${message}; the package source ${down.host} did not answer: ${down.error}`,
+      {
+        hint: `Containers must reach it (docs/hosts.md#company-networks). ${log}`,
+      },
+    );
+  }
+  // Not every error names its host: apt's often does not.
+  const refused = distinct(hostsWith('refused').filter((host) => host.includes('.')));
+  const likely = refused.some(isNamed) ? refused.filter(isNamed) : refused;
+  if (likely.length > 0) {
+    return new UsageError(
+      `${message}; the machines were not allowed to reach ${shortList(likely)}`,
+      {
+        hint: `If that is the cause, and no production system, add \`packageSources: [${likely.slice(0, 8).join(', ')}]\` (for init: --set). ${log}`,
+      },
+    );
+  }
+  const hasTask = outcome.events.some(({ type }) => type === 'failed');
+  return new UsageError(message, {
+    hint: hasTask
+      ? `If a container cannot do this task, name it in \`mayFail\` (${PAGE}). ${log}`
+      : log,
+  });
+}
+
+function describe({ events, output, exitCode }: Outcome): { message: string; cause: string } {
+  const failed = events.filter((one) => one.type === 'failed');
+  const [first] = failed;
+  if (first !== undefined) {
+    const hosts = failed.filter(({ task }) => task === first.task).map(({ host }) => host);
+    return {
+      message: `the task '${first.task}' failed on ${shortList(hosts.sort())}: ${shortLine(oneLine(first.error), LONGEST_ERROR)}`,
+      cause: first.error,
+    };
+  }
+  if (exitCode === undefined) {
+    const last = events.findLast((one) => one.type === 'task');
+    return {
+      message: `provisioning did not end in time${last ? `, in the task '${last.task}'` : ''}`,
+      cause: '',
+    };
+  }
+  const cause =
+    output.match(/(?<=^\[ERROR\]: ).*(?:\n.+)*/gm)?.at(-1) ??
+    output.trim().split('\n').slice(-3).join('\n');
+  return {
+    message: `provisioning ended with code ${exitCode}: ${shortLine(oneLine(cause), LONGEST_ERROR)}`,
+    cause,
+  };
+}
+
+/** How to install the role or the collection that an error misses. */
+function installation(error: string): string | undefined {
+  const role = /the role '([^']+)' was not found/i.exec(error)?.[1];
+  const plugin =
+    /(?:resolve module\/action|No (?:filter|test) named|lookup plugin|Cannot resolve) '([^']+)'/i.exec(
+      error,
+    )?.[1];
+  const collection = /^(\w+\.\w+)\.\w/.exec(role ?? plugin ?? '')?.[1];
+  const command = collection
+    ? `collection install -p collections ${collection}`
+    : role && `role install -p roles ${role}`;
+  return (
+    command &&
+    `Ansible gets only the files of the project. If the name is right, run this beside the playbook: \`ansible-galaxy ${command}\`.`
+  );
+}
+
+const oneLine = (text: string): string => text.trim().replaceAll(/\s+/g, ' ');
+const distinct = (texts: readonly string[]): string[] => [...new Set(texts)];

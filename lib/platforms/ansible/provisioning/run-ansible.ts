@@ -1,0 +1,146 @@
+import { createInterface } from 'node:readline';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { messageOf } from '../../../core/errors/errors.ts';
+import { demultiplex } from '../../docker/api/demultiplex.ts';
+import { exec, startIn } from '../../docker/api/exec.ts';
+import { helperRun } from '../../docker/api/labels.ts';
+import type { Provisioner } from '../plan.ts';
+import { type Booted, inContainer } from './booted.ts';
+import { keepLog } from './cache.ts';
+import { lendCertificates } from './certificates.ts';
+import {
+  type Controller,
+  type ControllerOptions,
+  inProject,
+  OWN,
+  startController,
+} from './controller.ts';
+import { allowLogin } from './login.ts';
+import { type AnsibleEvent, eventSchema, type Outcome } from './outcome.ts';
+import { openProxy } from './proxy.ts';
+
+export interface AnsibleOptions extends ControllerOptions {
+  readonly mask: (text: string) => string;
+  readonly withinMs: number;
+}
+
+/** The output goes to a file, so that a process that stays behind keeps no stream open. */
+const RUN = `timeout -k 2 "$@" < /dev/null >> ${OWN}/log 2>&1 &
+tail -n +1 -s 0.1 -f --pid $! ${OWN}/events; wait $!`;
+const PROMPTS = [
+  '-k',
+  '-K',
+  '-J',
+  '--ask-pass',
+  '--ask-become-pass',
+  '--ask-vault-pass',
+  '--ask-vault-password',
+];
+
+/** Runs the playbooks or the command. Ansible's container and the package proxy exist only for this time. */
+export async function runAnsible(
+  booted: Booted,
+  options: AnsibleOptions,
+): Promise<Outcome & { readonly written: Buffer }> {
+  const { docker, run, env } = booted;
+  const { provisioner, mask } = options;
+  await using cleanUp = new AsyncDisposableStack();
+  const [controller, requestsSoFar] = await allAfterSettled([
+    startController(booted, options, cleanUp),
+    openProxy(booted, provisioner.packageSources, cleanUp),
+    lendCertificates(booted, cleanUp),
+  ]);
+  const { exitCode, events } = await follow(booted, controller, options);
+  const [log, unmasked, written] = await allAfterSettled([
+    inContainer(docker, controller.container, {
+      purpose: "read Ansible's log",
+      script: `cat ${OWN}/log`,
+    }),
+    requestsSoFar(),
+    controller.written(),
+  ]);
+  const output = mask(String(log));
+  const requests = unmasked.map((one) => ({ ...one, host: mask(one.host) }));
+  const lines = requests.map(({ outcome, host, error }) =>
+    `package proxy: ${outcome} ${host} ${error}`.trim(),
+  );
+  const logFile = keepLog(helperRun(run).run, [output, ...lines, ''].join('\n'), env);
+  return { exitCode, output, events, requests, logFile, written };
+}
+
+async function follow(
+  booted: Booted,
+  controller: Controller,
+  { provisioner, mask, withinMs }: AnsibleOptions,
+): Promise<Pick<Outcome, 'exitCode' | 'events'>> {
+  const { docker, progress, signal } = booted;
+  const activity = `running ${mask(provisioner.command ?? provisioner.playbooks.join(', '))}`;
+  progress(activity);
+  const until = monotonicClock.now() + withinMs;
+  const command = ['bash', '-c', RUN, 'bash', String(withinMs / 1_000), ...commandOf(provisioner)];
+  const { process, stream } = await startIn(controller.container, command, monotonicClock);
+  const [input = stream] = demultiplex(docker, stream);
+  const events: AnsibleEvent[] = [];
+  const logins: Promise<unknown>[] = [];
+  for await (const line of createInterface({ input, signal })) {
+    const event = eventSchema.parse(
+      JSON.parse(line, (key, value) =>
+        ['task', 'error', 'what'].includes(key) ? mask(value) : value,
+      ),
+    );
+    events.push(event);
+    if (event.type === 'task') progress(activity, event.task);
+    // If this fails, so does the task that logs in.
+    if (event.type === 'login')
+      logins.push(Promise.allSettled([answerLogin(booted, controller, event)]));
+  }
+  signal?.throwIfAborted();
+  await Promise.all(logins);
+  const { ExitCode: code } = await process.inspect();
+  return {
+    events,
+    exitCode: code !== 0 && monotonicClock.now() >= until ? undefined : (code ?? -1),
+  };
+}
+
+function commandOf({
+  command,
+  playbooks,
+  inventories,
+  limit,
+  arguments: more,
+}: Provisioner): readonly string[] {
+  if (command !== undefined) return ['bash', '-c', command, 'bash', ...more];
+  const own = [
+    'ansible-playbook',
+    ...playbooks.map(inProject),
+    ...inventories.map((one) => `--inventory=${inProject(one)}`),
+    ...(limit === undefined ? [] : [`--limit=${limit}`]),
+    ...more.filter((one) => !PROMPTS.includes(one)),
+  ];
+  // Ansible would miss a role of the last playbook only after it has run the others.
+  return playbooks.length > 1
+    ? ['sh', '-c', '"$@" --syntax-check && exec "$@"', 'sh', ...own]
+    : own;
+}
+
+async function answerLogin(
+  { docker, networks, guests }: Booted,
+  { container, publicKey }: Controller,
+  login: Extract<AnsibleEvent, { type: 'login' }>,
+): Promise<void> {
+  const namespace = networks.namespaces.find(({ interfaces }) =>
+    interfaces.some(({ address }) => address === login.address),
+  );
+  const guest = guests.find(({ machine }) => machine.name === namespace?.planned.machine);
+  const failure =
+    guest && (await allowLogin(docker, guest, { ...login, publicKey }).catch(messageOf));
+  await exec(docker, container, [
+    'sh',
+    '-c',
+    `[ -z "$1" ] || echo "$1" >> ${OWN}/log; touch "$0"`,
+    login.marker,
+    failure ?? '',
+  ]);
+}

@@ -1,0 +1,114 @@
+import { z } from 'zod';
+import { listenersIn } from '../../../core/cluster/listening-sockets.ts';
+
+const names = z.array(z.string());
+
+export const machineStateSchema = z.object({
+  machine: z.string(),
+  active: names,
+  /** The active units that a boot may start. A cluster manager starts the others. */
+  wanted: names,
+  /** The enabled units that have not run. */
+  skipped: names,
+  ports: z.array(z.int()),
+  sysctls: names,
+});
+
+/** What a machine has in memory, and a boot must bring back. */
+export type MachineState = z.infer<typeof machineStateSchema>;
+
+export interface Observed extends MachineState {
+  readonly failed: readonly string[];
+  readonly starting: readonly string[];
+  /** The connections that its servers have accepted from other addresses. */
+  readonly accepted: readonly { readonly port: number; readonly id: string }[];
+}
+
+/** Prints the input of `parseState`. */
+export const PRINT_STATE = `
+systemctl show --all -p Id,ActiveState,UnitFileState,Type,Job,NRestarts,DropInPaths,Transient,ExecMainStartTimestampMonotonic '*.service' '*.socket' '*.timer' '*.path'
+echo ===; cat /proc/net/tcp*
+echo ===; cd /proc/sys
+grep -s . $(find net/core net/ipv4 net/ipv4/conf/all -maxdepth 1 -type f -perm -200 ! -name '*_key') || true`;
+
+/** These come and go with logins and requests. */
+const INCIDENTAL =
+  /^(systemd-|user@|user-runtime-dir@|blackstart|dbus\.|sshd?[.@-]|packagekit\.|polkit\.|uuidd\.service)/;
+/** From here on, the kernel chooses ports at random. */
+const FIRST_RANDOM_PORT = 32_768;
+const RESTARTS_OF_A_LOOP = 5;
+const ESTABLISHED = '01';
+
+export function parseState(machine: string, text: string): Observed {
+  const [shown = '', sockets = '', sysctls = ''] = text.split('===\n');
+  const units = shown
+    .trim()
+    .split('\n\n')
+    .map(unitOf)
+    .filter(({ Id }) => !INCIDENTAL.test(Id));
+  const ids = (test: (unit: Unit) => boolean): string[] =>
+    units
+      .filter(test)
+      .map(({ Id }) => Id)
+      .sort();
+  const isActive = ({ ActiveState }: Unit): boolean =>
+    ['active', 'reloading'].includes(ActiveState);
+  const hasRunOnce = (unit: Unit): boolean =>
+    unit.ActiveState === 'inactive' &&
+    unit.Type === 'oneshot' &&
+    unit.ExecMainStartTimestampMonotonic !== '0';
+  const ports = [...new Set(listenersIn(sockets).map(({ port }) => port))]
+    .filter((port) => port < FIRST_RANDOM_PORT)
+    .sort((one, other) => one - other);
+  return {
+    machine,
+    active: ids(isActive),
+    wanted: ids(
+      (unit) =>
+        isActive(unit) && unit.Transient !== 'yes' && !unit.DropInPaths.includes('pacemaker.conf'),
+    ),
+    skipped: ids(
+      (unit) =>
+        unit.UnitFileState === 'enabled' &&
+        ['inactive', 'failed'].includes(unit.ActiveState) &&
+        !hasRunOnce(unit),
+    ),
+    failed: ids(
+      (unit) =>
+        unit.ActiveState === 'failed' ||
+        (!isActive(unit) && Number(unit.NRestarts) >= RESTARTS_OF_A_LOOP),
+    ),
+    starting: ids((unit) => unit.ActiveState === 'activating' || unit.Job !== ''),
+    ports,
+    sysctls: sysctls
+      .split('\n')
+      .filter(Boolean)
+      .map((line) => line.replaceAll('/', '.').replace(':', '='))
+      .sort(),
+    accepted: sockets.split('\n').flatMap((line) => {
+      const [, local = '', remote = '', state] = line.trim().split(/\s+/);
+      const [address, hex = ''] = local.split(':');
+      const port = Number.parseInt(hex, 16);
+      return state === ESTABLISHED && ports.includes(port) && !remote.startsWith(`${address}:`)
+        ? { port, id: local + remote }
+        : [];
+    }),
+  };
+}
+
+const property = z.string().default('');
+const unitSchema = z.object({
+  Id: property,
+  ActiveState: property,
+  UnitFileState: property,
+  Type: property,
+  Job: property,
+  NRestarts: property,
+  DropInPaths: property,
+  Transient: property,
+  ExecMainStartTimestampMonotonic: property,
+});
+type Unit = z.infer<typeof unitSchema>;
+
+const unitOf = (block: string): Unit =>
+  unitSchema.parse(Object.fromEntries(block.split('\n').map((line) => line.split('=', 2))));

@@ -1,0 +1,82 @@
+import { readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { silent } from '../../../core/async/progress.ts';
+import type { PlaybookRequest, RunPlaybook } from '../../../core/cluster/playbook.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { serviceShares } from '../../docker/machines/cpu-shares.ts';
+import type { AnsiblePlan, Provisioner } from '../plan.ts';
+import type { Booted } from './booted.ts';
+import { failureOf, notesOn } from './outcome.ts';
+import { runAnsible } from './run-ansible.ts';
+
+export interface StepOptions {
+  readonly written: Buffer;
+  readonly revisionOf: (key: string) => AnsiblePlan;
+}
+
+const LAST_LINES = 40;
+
+/** The part `playbook`. Each playbook finds the files that the earlier ones wrote on the controller. */
+export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook {
+  let { written } = options;
+  return async (request) => {
+    const { revision, withinMs, signal } = request;
+    const plan = revision === undefined ? booted.plan : options.revisionOf(revision);
+    const outcome = await runAnsible(
+      { ...booted, signal, progress: silent },
+      {
+        provisioner: requested(plan.provisioner, request),
+        mask: (text) => booted.plan.mask(plan.mask(text)),
+        newer:
+          revision === undefined ? [] : changedFiles(booted.plan.provisioner, plan.provisioner),
+        // In production, Ansible takes no CPU time from the servers.
+        cpuShares: serviceShares({ yields: true, isHarnessFirst: true }),
+        written,
+        withinMs,
+      },
+    );
+    ({ written } = outcome);
+    const { exitCode, events } = outcome;
+    const failure = exitCode === 0 ? undefined : failureOf(outcome);
+    if (failure !== undefined && !(failure instanceof UsageError)) throw failure;
+    const recaps = events.filter((one) => one.type === 'recap');
+    return {
+      exitCode,
+      output: [
+        ...outcome.output.trim().split('\n').slice(-LAST_LINES),
+        ...notesOn(outcome),
+        ...(failure ? [failure.message, failure.hint] : []),
+      ].join('\n'),
+      failedTasks: events
+        .filter((one) => one.type === 'failed')
+        .map(({ task, host, error }) => ({ task, host, error })),
+      hosts: recaps.length === 0 ? undefined : [...new Set(recaps.flatMap(({ hosts }) => hosts))],
+    };
+  };
+}
+
+function requested(
+  own: Provisioner,
+  { file, machines, arguments: more }: PlaybookRequest,
+): Provisioner {
+  if (file === undefined && own.command !== undefined && machines !== undefined) {
+    throw new UsageError(
+      'expected a playbook for a step on some of the machines, found a command',
+      { hint: 'Name a playbook in the step, or let it run on all machines.' },
+    );
+  }
+  return {
+    ...own,
+    ...(file !== undefined && { command: undefined, playbooks: [join(own.workingFolder, file)] }),
+    limit: machines?.join() ?? own.limit,
+    arguments: [...own.arguments, ...more],
+  };
+}
+
+function changedFiles(before: Provisioner, after: Provisioner): readonly string[] {
+  const read = ({ root }: Provisioner, file: string): Buffer =>
+    statSync(join(root, file), { throwIfNoEntry: false })?.isFile()
+      ? readFileSync(join(root, file))
+      : Buffer.of();
+  return after.files.filter((file) => !read(before, file).equals(read(after, file)));
+}
