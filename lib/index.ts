@@ -71,6 +71,8 @@ export {
   memcachePool,
 } from './protocols/memcached/settings.ts';
 export {
+  type AnsibleOptions,
+  ansible,
   type ComposeOptions,
   compose,
   consoleReport,

@@ -42,9 +42,13 @@ export function lookUp(
       .map((service) => optionOf(reference.option, service))
       .find(Boolean);
   }
-  const [, name] = /^\$\{?(\w+)\}?$/.exec(reference) ?? [];
+  const name = variableIn(reference);
   return name === undefined ? reference : read.variable(name, services);
 }
+
+/** The name in `$name`, which may be a path such as `users.0.password`. */
+export const variableIn = (reference: string): string | undefined =>
+  /^\$\{?(\w+(?:\.[\w-]+)*)\}?$/.exec(reference)?.[1];
 
 /** The word or the quoted string that first follows a text, outside comment lines. In a URL, it ends at the `@`. */
 export function valueAfter(before: string, text: string): string | undefined {

@@ -3,7 +3,12 @@ import { isIPv4 } from 'node:net';
 import { resolve } from 'node:path';
 import { type ConnectionOptions, checkServerIdentity } from 'node:tls';
 import { harnessAddress } from '../core/cluster/addresses.ts';
-import { type CommonPlan, type PlannedContainer, replicasNamed } from '../core/deployment/plan.ts';
+import {
+  aliasesOf,
+  type CommonPlan,
+  type PlannedContainer,
+  replicasNamed,
+} from '../core/deployment/plan.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
 import type { TlsOptions } from '../protocols/options.ts';
 import type { EndpointOf, Server } from '../protocols/servers.ts';
@@ -18,12 +23,12 @@ export type Addressed = Pick<CommonPlan, 'containers' | 'namespaces' | 'wording'
 export function serversOf(
   plan: Addressed,
   services: readonly string[],
-  portOf: (service: string) => number,
+  portOf: (container: PlannedContainer) => number,
 ): readonly Server[] {
   const { hints } = plan.wording;
   const servers = services
     .flatMap((name) => replicasNamed(plan.containers, name, hints.unknownService))
-    .map((one) => serverOf(plan, one, portOf(one.service)));
+    .map((one) => serverOf(plan, one, portOf(one)));
   const twice = servers.find(
     ({ machine }, index) => servers.findIndex((other) => other.machine === machine) !== index,
   );
@@ -76,7 +81,7 @@ export function entriesOf(plan: Addressed, through: string): readonly Server[] {
   const address = isIPv4(host)
     ? host
     : plan.namespaces.flatMap(({ hosts }) => hosts).find(([name]) => name === host)?.[1];
-  if (address === undefined || plan.containers.some(({ service }) => service === host)) {
+  if (address === undefined || plan.containers.some((one) => aliasesOf(one).includes(host))) {
     return replicasNamed(plan.containers, host, plan.wording.hints.unknownService).map((one) =>
       serverOf(plan, one, Number(port)),
     );

@@ -1,3 +1,4 @@
+import { aliasesOf, definitionOf, type Replica } from '../core/deployment/plan.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { protocols } from '../protocols/index.ts';
 import type { Members } from '../protocols/members.ts';
@@ -28,8 +29,10 @@ export function serversOfSystem(plan: Addressed, options: SystemOptions): System
 
 const portOf =
   (given: Ports | undefined, usual: number) =>
-  (service: string): number =>
-    (typeof given === 'object' ? given[service] : given) ?? usual;
+  (one: Replica): number =>
+    (typeof given === 'object'
+      ? [definitionOf(one), ...aliasesOf(one)].map((name) => given[name]).find(Boolean)
+      : given) ?? usual;
 
 export function protocolOf({ protocol }: SystemOptions): Protocol {
   const found = [...protocols, ownClient].find(({ name }) => name === protocol);

@@ -5,6 +5,7 @@ import { file } from '../core/schema/folder.ts';
 import { protocolSchemas } from '../protocols/index.ts';
 import { names } from '../protocols/options.ts';
 import { ownClient } from './client/protocol.ts';
+import { variableIn } from './credentials.ts';
 
 const systemSchema = z.discriminatedUnion('protocol', [...protocolSchemas, ownClient.options]);
 
@@ -29,7 +30,7 @@ export const commonOptions = ({ page, start }: Wording) =>
     startWithin: duration
       .exactOptional()
       .describe(
-        'The time for the containers to become healthy, and again for each cluster to form. Default: 120 s.',
+        'The time for the services to become healthy, and again for each cluster to form. Default: 120 s.',
       ),
   });
 
@@ -40,4 +41,4 @@ const BY_REFERENCE =
 
 /** Why a password is refused; undefined if it is a reference. The message does not quote it. */
 export const whyNoReference = (given: unknown): string | undefined =>
-  typeof given === 'string' && !/^\$\{?\w+\}?$/.test(given) ? BY_REFERENCE : undefined;
+  typeof given === 'string' && variableIn(given) === undefined ? BY_REFERENCE : undefined;

@@ -1,7 +1,12 @@
 import { resolve } from 'node:path';
 import { isHostIn, subnetsOf, toAddress } from '../core/cluster/addresses.ts';
 import type { Machine } from '../core/cluster/machine.ts';
-import { type DeploymentPlan, replicasNamed, type Wording } from '../core/deployment/plan.ts';
+import {
+  type DeploymentPlan,
+  definitionOf,
+  replicasNamed,
+  type Wording,
+} from '../core/deployment/plan.ts';
 import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { maskerOf } from '../core/text/masker.ts';
@@ -25,7 +30,7 @@ export interface PlannedProject {
 /**
  * Places a project on machines, and finds the servers and passwords of its systems.
  *
- * @param seen the services that were seen running
+ * @param seen the services that were seen running, as `machine/service`
  * @throws UsageError for any input with which it could not start
  */
 export function planProject(
@@ -45,7 +50,7 @@ export function planProject(
   const credential = (reference: Reference, servers: readonly Server[]): string => {
     const services = placed
       .filter(({ id }) => servers.some((one) => one.id === id))
-      .map(({ service }) => service);
+      .map(definitionOf);
     return credentialOf(reference, [...new Set(services)], read);
   };
   const systems = Object.entries(options.systems).map(([name, own]) =>

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import type { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../core/cluster/attached-project.ts';
 import { CLIENTS } from '../core/cluster/network.ts';
-import type { PlannedContainer } from '../core/deployment/plan.ts';
+import { type PlannedContainer, pathOf, serviceNameOf } from '../core/deployment/plan.ts';
 import type { DeploymentPlatform, OwnOptions } from '../core/deployment/platform.ts';
 import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
@@ -10,7 +10,6 @@ import type { System } from '../core/model/system.ts';
 import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { type Builder, recipe } from '../core/schema/recipe.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
-import type { Server } from '../protocols/servers.ts';
 import { formOf } from './form.ts';
 import { protocolOf } from './members.ts';
 import { type CommonOptions, commonOptions } from './options.ts';
@@ -53,7 +52,8 @@ function topologyOn(
   const project = platform.read(options);
   const planned = planProject(project, options);
   const { plan } = planned;
-  const onMachines = plan.containers.filter(({ machine }) => machine !== CLIENTS);
+  const names = new Set(plan.namespaces.map(({ machine }) => machine));
+  names.delete(CLIENTS);
   const others: System = {
     name: OTHERS,
     // The platform has started them.
@@ -66,9 +66,11 @@ function topologyOn(
     roles: [],
     dataModels: {},
   };
-  const machines = [...Map.groupBy(onMachines, ({ machine }) => machine)].map(([name, own]) => ({
+  const machines = [...names].map((name) => ({
     name,
-    services: own.map((container) => serviceOf(container, planned, project)),
+    services: plan.containers
+      .filter(({ machine }) => machine === name)
+      .map((container) => serviceOf(container, planned, project)),
   }));
   const hasOthers = machines.some(({ services }) =>
     services.some(({ system }) => system === OTHERS),
@@ -82,7 +84,7 @@ function topologyOn(
       name: members.name,
       after: [],
       stop: async () => undefined,
-      parts: { nodes: idsOf(members.nodes), proxies: idsOf(members.entries) },
+      parts: { nodes: members.nodes.map(pathOf), proxies: members.entries.map(pathOf) },
       traffic: trafficOf(members),
       form: formOf({ members, protocol, system }, plan.startWithinMs),
       notes: () => [...(index === 0 ? plan.notes : []), ...(system.notes?.() ?? [])],
@@ -103,8 +105,6 @@ function topologyOn(
     systems: [...systems, ...(hasOthers ? [others] : [])],
   };
 }
-
-const idsOf = (servers: readonly Server[]): readonly string[] => servers.map(({ id }) => id);
 
 const describe = (options: PlannedProject['systems'][number]['options']): string =>
   [
@@ -142,7 +142,7 @@ function serviceOf(
     .flatMap(({ members }) => members.entries)
     .find((server) => server.id === id);
   return {
-    name: id,
+    name: serviceNameOf({ id }),
     system: owner?.name ?? OTHERS,
     image,
     port: owner?.port ?? entry?.port ?? 0,

@@ -1,6 +1,7 @@
 import type { DeploymentPlan } from '../core/deployment/plan.ts';
 import type { DeploymentPlatform } from '../core/deployment/platform.ts';
 import { platformPlanOf, type Topology } from '../core/model/topology.ts';
+import { ansibleDeployment } from './ansible/project/index.ts';
 import { composeDeployment } from './compose/deployment/index.ts';
 import type { PlatformDriver, PreparedPlatform, PrepareOptions } from './docker/driver.ts';
 
@@ -16,6 +17,7 @@ export interface PlatformEntry {
 export const platforms: readonly PlatformEntry[] = [
   { name: 'built-in', load: () => import('./built-in/platform.ts') },
   { name: 'compose', load: () => import('./compose/platform.ts'), deployment: composeDeployment },
+  { name: 'ansible', load: () => import('./ansible/platform.ts'), deployment: ansibleDeployment },
   { name: 'attached', load: () => import('./attached/platform.ts') },
 ];
 
@@ -34,8 +36,8 @@ export async function preparePlatform(
   return driver.prepare(topology, options);
 }
 
-/** With the types of its options, for the public `compose()`. */
-export { composeDeployment };
+/** With the types of their options, for the public `ansible()` and `compose()`. */
+export { ansibleDeployment, composeDeployment };
 
 export const deploymentPlatforms = platforms.flatMap(({ deployment }) => deployment ?? []);
 

@@ -3,7 +3,7 @@ import { z } from 'zod';
 const places = [
   z.strictObject({ secret: z.string().describe('The name of one of the project’s secrets.') }),
   z.strictObject({
-    file: z.string().describe('A file, relative to the Compose file.'),
+    file: z.string().describe('A file, relative to the project’s folder.'),
     after: z
       .string()
       .min(1)
@@ -29,7 +29,7 @@ export const port = z.int().min(1).max(65_535);
 export const ports = z.union([port, z.record(z.string(), port)]);
 
 const path = (what: string) =>
-  z.string().exactOptional().describe(`${what}, relative to the Compose file.`);
+  z.string().exactOptional().describe(`${what}, relative to the project’s folder.`);
 
 const tls = z.strictObject({
   ca: path('The certificate authority. Default: those that Node.js trusts. A file'),
@@ -66,7 +66,7 @@ export const wireOptions = {
     ),
   through: z
     .string()
-    .regex(/^[\w.-]+:\d{1,5}$/, {
+    .regex(/^[\w.-]+(\/[\w.@-]+)?:\d{1,5}$/, {
       error: 'expected a service or a virtual IP with a port, such as haproxy:3306',
     })
     .exactOptional()

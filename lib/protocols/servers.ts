@@ -4,7 +4,7 @@ import type { Endpoint } from './endpoint.ts';
 /** A server in a project, as its peers and clients know it. */
 export interface Server {
   readonly machine: string;
-  /** The name of its container, which is also its service's name on the machine. */
+  /** The id of its container or its unit in the project. */
   readonly id: string;
   /** The name by which a client would connect to it. */
   readonly host: string;

@@ -45,7 +45,9 @@ export async function inspectProject(
   });
   const { machines, inspector } = cluster;
   if (inspector === undefined) throw new RangeError(`${own.name} has no inspector`);
-  const running = machines.flatMap(({ services }) => services.map(({ name }) => name));
+  const running = machines.flatMap(({ services }) =>
+    services.map(({ machine, name }) => `${machine}/${name}`),
+  );
   const { plan } = planProject(read, { systems: {} }, running);
   const findings = await discover(
     { read, plan, machines, inspector, startedAt, clock, progress, signal, isHostBusy },

@@ -13,7 +13,7 @@ import * as slowHost from '../core/verdict/slow-host.ts';
 import type { CommonOptions } from '../deployment/options.ts';
 import { deploymentTopology } from '../deployment/topology.ts';
 import * as trials from '../judge/statistics/judge-trials.ts';
-import { composeDeployment } from '../platforms/index.ts';
+import { ansibleDeployment, composeDeployment } from '../platforms/index.ts';
 import * as terminal from '../report/console/run.ts';
 import { isBuiltIn } from '../systems/index.ts';
 import * as run from './run-scenario.ts';
@@ -76,3 +76,9 @@ export const compose = deploymentTopology(composeDeployment, isBuiltIn);
 
 /** The settings of the topology `compose`; see docs/scenario-settings.md. */
 export type ComposeOptions = Parameters<typeof composeDeployment.read>[0] & CommonOptions;
+
+/** A user's own Ansible playbook, run as it is on machines that can lose power. It needs Docker to read the inventory. */
+export const ansible = deploymentTopology(ansibleDeployment, isBuiltIn);
+
+/** The settings of the topology `ansible`; see docs/scenario-settings.md. */
+export type AnsibleOptions = Parameters<typeof ansibleDeployment.read>[0] & CommonOptions;

@@ -13,6 +13,16 @@ export const toNumber = (address: string): number =>
 export const toAddress = (number: number): string =>
   [24, 16, 8, 0].map((shift) => (number >>> shift) & 255).join('.');
 
+/** The range from which runs take their own subnets. */
+export const HARNESS_RANGE: Subnet = { first: toNumber('198.18.0.0'), prefixLength: 15 };
+
+/** The MAC address that Docker derives from an address. */
+export const macOf = (address: string): string =>
+  `02:42:${address
+    .split('.')
+    .map((part) => Number(part).toString(16).padStart(2, '0'))
+    .join(':')}`;
+
 export const sizeOf = ({ prefixLength }: Pick<Subnet, 'prefixLength'>): number =>
   2 ** (32 - prefixLength);
 

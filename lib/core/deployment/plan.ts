@@ -5,9 +5,14 @@ import { suggestion } from '../text/suggest.ts';
 
 /** One instance of a service, such as a container. */
 export interface PlannedContainer {
-  /** Unique in the project: the service's name, with a number if it has several replicas. */
+  /**
+   * Unique in the project: the service's name, with a number if it has several replicas. It is
+   * `machine/service` if each machine defines its own services.
+   */
   readonly id: string;
   readonly service: string;
+  /** The names for it and its like on other machines, the widest first. By default, `service`. */
+  readonly aliases?: readonly string[];
   /** `CLIENTS` for a container that generates load. */
   readonly machine: string;
   readonly namespace: string;
@@ -23,9 +28,25 @@ export interface PlannedScript {
 }
 
 /** A container before it is placed. */
-export type Replica = Pick<PlannedContainer, 'id' | 'service'>;
+export type Replica = Pick<PlannedContainer, 'id' | 'service' | 'aliases'>;
 
 export type PlacedContainer = Omit<PlannedContainer, 'dataFolders'>;
+
+/** Its name among the services of its machine. */
+export const serviceNameOf = ({ id }: Pick<Replica, 'id'>): string => id.slice(id.indexOf('/') + 1);
+
+/** `machine/service`, as a history names it. */
+export const pathOf = (one: Pick<PlannedContainer, 'id' | 'machine'>): string =>
+  `${one.machine}/${serviceNameOf(one)}`;
+
+/** The name under which it has its variables and its port. Replicas share that of their service. */
+export const definitionOf = ({ id, service }: Replica): string => (id.includes('/') ? id : service);
+
+export const aliasesOf = ({ service, aliases = [service] }: Replica): readonly string[] => aliases;
+
+/** Whether one of these names means it. */
+export const isAmong = (one: Replica, names: readonly string[]): boolean =>
+  [one.id, ...aliasesOf(one)].some((name) => names.includes(name));
 
 /** A platform's parts of the messages about a deployment. */
 export interface Wording {
@@ -88,11 +109,9 @@ export function replicasNamed<One extends Replica>(
   name: string,
   hint: string,
 ): readonly One[] {
-  const found = all.filter(({ id, service }) => id === name || service === name);
+  const found = all.filter((one) => isAmong(one, [name]));
   if (found.length > 0) return found;
-  const known = [...new Set(all.map(({ service }) => service))];
-  throw new UsageError(
-    `expected a service of the project, found '${name}'; ${suggestion(name, known)}`,
-    { hint },
-  );
+  const known = [...new Set(all.flatMap(aliasesOf))];
+  const similar = known.length === 0 ? '' : `; ${suggestion(name, known)}`;
+  throw new UsageError(`expected a service of the project, found '${name}'${similar}`, { hint });
 }

@@ -9,7 +9,7 @@ export type OwnOptions = Readonly<Record<string, unknown>>;
 
 /**
  * What a platform supplies to a user's deployment. Systems, credentials, the own client, discovery,
- * revisions and the gate are built on this alone. Nothing in it needs Docker.
+ * revisions and the gate are built on this alone. Only `read` may need Docker.
  */
 export interface DeploymentPlatform<
   Own extends OwnOptions = OwnOptions,
@@ -35,7 +35,9 @@ export interface PlatformInit {
   /** Its options of `blackstart init`, with their help. Each may be repeated. */
   readonly flags: Readonly<Record<string, string>>;
   /** Whether these paths are for it. Absent for the platform that gets all others. */
-  owns?(paths: readonly string[]): boolean;
+  owns?(paths: readonly string[], flags: OwnOptions): boolean;
+  /** Set if only running machines show the services, so nothing can be guessed: the option that lists them. */
+  readonly servicesKey?: string;
   propose(paths: readonly string[], flags: OwnOptions): Proposal;
   /** Matches the text of a script that acts on running services. */
   readonly script?: RegExp;

@@ -191,7 +191,7 @@ export interface System {
   readonly fencing?: (context: FencingContext) => Fencing;
   /** What the reader of a report must know, once it has formed, such as a missing right. One sentence each. */
   readonly notes?: () => readonly string[];
-  /** For a user's deployment: the names of the services that are its nodes, and its proxies. */
+  /** For a user's deployment: its nodes and its proxies, as `machine/service`. */
   readonly parts?: { readonly nodes: readonly string[]; readonly proxies: readonly string[] };
   /** For a system whose clients do not know which node answers. */
   readonly traffic?: Traffic | undefined;

@@ -138,7 +138,7 @@ export interface UsersSystem {
 }
 
 /**
- * The nodes of a system of a Compose project, or of a user-defined product. Undefined for a built-in
+ * The nodes of a system of a user's deployment, or of a user-defined product. Undefined for a built-in
  * system: its clients and its scenarios are known to test what they say.
  */
 export function usersSystem(
@@ -149,13 +149,13 @@ export function usersSystem(
   const placed = machines.flatMap(({ name: machine, services }) =>
     services.map((service) => ({ service, path: `${machine}/${service.name}` })),
   );
-  const pathsOf = (matches: (service: (typeof placed)[number]['service']) => boolean) =>
-    placed.filter(({ service }) => matches(service)).map(({ path }) => path);
-  const nodes = pathsOf((one) =>
+  const pathsOf = (matches: (one: (typeof placed)[number]) => boolean) =>
+    placed.filter(matches).map(({ path }) => path);
+  const nodes = pathsOf(({ service, path }) =>
     parts === undefined
-      ? one.system === name && isAbsolute(one.image)
-      : parts.nodes.includes(one.name),
+      ? service.system === name && isAbsolute(service.image)
+      : parts.nodes.includes(path),
   );
-  const proxies = pathsOf((one) => parts?.proxies.includes(one.name) === true);
+  const proxies = pathsOf(({ path }) => parts?.proxies.includes(path) === true);
   return nodes.length === 0 ? undefined : { nodes, proxies };
 }

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { packageFolder } from '../package-folder.ts';
@@ -52,6 +52,19 @@ export const file = z.codec(z.string().min(1).meta({ title: 'file' }), z.string(
     const near = relative(here(), resolve(path));
     return near.startsWith('..') ? resolve(path) : `./${near}`;
   },
+});
+
+/** The same for a path that may be either. */
+export const fileOrFolder = z.codec(z.string().min(1).meta({ title: 'path' }), z.string(), {
+  decode: (written, { issues }) => {
+    const path = resolve(here(), written);
+    if (!existsSync(path)) {
+      const message = `expected a file or a folder, found '${written}': ${path} does not exist`;
+      issues.push({ code: 'custom', input: written, message });
+    }
+    return path;
+  },
+  encode: (path) => file.encode(path),
 });
 
 /** Several folders as layers: each overrides the one before. */

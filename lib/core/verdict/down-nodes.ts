@@ -103,7 +103,7 @@ function howDown({ state, exitCode, notRestarted, crashLoop }: DownService): str
 }
 
 /**
- * The machines of a Compose project that stayed down, and whose data could not be read. The other
+ * The machines of a user's deployment that stayed down, and whose data could not be read. The other
  * nodes are what is left of the cluster, so lost writes are counted on those. The run fails anyway.
  */
 export function unreadableMachinesIn(history: History): readonly string[] {

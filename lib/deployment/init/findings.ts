@@ -20,6 +20,8 @@ export interface FoundCluster extends Guess {
 /** What `init` knows about a project, from its files or from the running containers. */
 export interface Findings {
   readonly clusters: readonly FoundCluster[];
+  /** The ids of the services that were started. */
+  readonly seen?: readonly string[];
   /** Why a service that no cluster names gets no load. */
   readonly whyLeftOut: (service: string) => string;
   /** The services that end by themselves, and so need no restart policy. */

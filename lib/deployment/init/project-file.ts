@@ -1,5 +1,5 @@
 import { inline, MARK } from '../../core/deployment/line.ts';
-import { type Replica, replicasNamed } from '../../core/deployment/plan.ts';
+import { isAmong, type Replica, replicasNamed, serviceNameOf } from '../../core/deployment/plan.ts';
 import { protocols } from '../../protocols/index.ts';
 import type { Line } from '../../protocols/line.ts';
 import { ownClient } from '../client/protocol.ts';
@@ -17,7 +17,7 @@ export function projectFileFor(
   { platform, project, sourceLines, machineLines }: Proposed,
   findings: Findings,
 ): { readonly text: string; readonly found: readonly string[] } {
-  const { clusters, jobs } = findings;
+  const { clusters, jobs, seen = [] } = findings;
   const { hints, project: title } = platform.wording;
   const named = clusters.flatMap((one) => [
     ...one.nodes,
@@ -25,17 +25,15 @@ export function projectFileFor(
     ...monitorsOf(one),
     ...valuesOf(one, 'client'),
   ]);
-  const placed = project.place({ clients: [], named });
+  const placed = project.place({ clients: [], named: [...named, ...seen] });
   const targetsOf = (names: readonly string[]): readonly string[] =>
     names
       .flatMap((name) => replicasNamed(placed, name, hints.unknownService))
       .map(({ id, machine }) => {
         const isShared = placed.some((one) => one.machine === machine && one.id !== id);
-        return inline({ named: [machine], ...(isShared && { service: id }) });
+        return inline({ named: [machine], ...(isShared && { service: serviceNameOf({ id }) }) });
       });
-  const others = placed.filter(
-    ({ id, service }) => !named.includes(id) && !named.includes(service),
-  );
+  const others = placed.filter((one) => !isAmong(one, named));
   const manual = project.services
     .filter(
       ({ name, replicas, startsAtBoot }) => replicas > 0 && !startsAtBoot && !jobs.includes(name),

@@ -19,6 +19,8 @@ export interface Provisioner {
   readonly vaultPasswordFile: string | undefined;
   /** The hosts that machines may reach while they are provisioned, besides their distribution's. */
   readonly packageSources: readonly string[];
+  /** The names of tasks that a container cannot do. */
+  readonly mayFail: readonly string[];
 }
 
 /** A host of the inventory. Its namespace in the plan has its name as id, and has its addresses. */
@@ -40,6 +42,8 @@ export interface AnsiblePlan extends DeploymentPlan {
   readonly name: 'ansible';
   readonly provisioner: Provisioner;
   readonly hosts: readonly PlannedHost[];
+  /** The absolute folder of each own client's Dockerfile, by its service. Each is among `images`. */
+  readonly clientFolders: ReadonlyMap<string, string>;
 }
 
 /** The id of the namespace of Ansible's container. It is on the clients' side, and in every network. */

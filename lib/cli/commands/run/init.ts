@@ -28,7 +28,7 @@ export function initCommand(): Command {
   const repeated = (value: string, before: readonly string[] = []) => [...before, value];
   const command = new Command('init').argument(
     '[file...]',
-    'Compose files, or the project’s folder (default: as for docker compose)',
+    'playbooks, Compose files, or the folder of a Compose project (default: as for docker compose)',
   );
   for (const [flag, help] of deploymentPlatforms.flatMap((one) => Object.entries(one.init.flags)))
     command.option(flag, `${help}; may be repeated`, repeated);
@@ -51,9 +51,15 @@ export function initCommand(): Command {
 async function init(given: readonly string[], flags: InitFlags): Promise<void> {
   const { ci, force } = flags;
   const platform =
-    deploymentPlatforms.find((one) => one.init.owns?.(given)) ??
+    deploymentPlatforms.find((one) => one.init.owns?.(given, flags)) ??
     deploymentPlatforms.find((one) => one.init.owns === undefined);
   if (platform === undefined) throw new RangeError('no platform takes these files');
+  if (platform.init.servicesKey !== undefined && (!flags.start || flags.afterUp !== undefined)) {
+    const { project, page } = platform.wording;
+    throw new UsageError(`init: expected neither --no-start nor --after-up for a ${project}`, {
+      hint: `Only the running machines show its services; see ${page}.`,
+    });
+  }
   const read = { ...platform.init.propose(given, flags), platform };
   const pipelines = ci === undefined ? [] : [pipelineFor(ci)];
   // A file that the user has edited is kept if only the pipeline is asked for.
@@ -107,7 +113,7 @@ async function find(read: Proposed, { start, afterUp }: InitFlags): Promise<Find
   return { ...findings, lines: [...lines, ...findings.lines] };
 }
 
-/** Resolves to the reason if the project cannot be started. */
+/** Resolves to the reason if the project cannot be started, and its files allow a guess. */
 async function inspect(
   read: Proposed,
   script: PlannedScript | undefined,
@@ -119,7 +125,8 @@ async function inspect(
     return await inspectProject(read, { ...activity, signal, script });
   } catch (error) {
     signal.throwIfAborted();
-    if (!(error instanceof HarnessError)) throw error;
+    if (!(error instanceof HarnessError) || read.platform.init.servicesKey !== undefined)
+      throw error;
     // Only a run has a folder with logs.
     const hint = error.hint.includes('folder of this run')
       ? '`blackstart run` starts it again, and keeps all logs.'
@@ -130,7 +137,8 @@ async function inspect(
 
 const EXAMPLES = `
 Examples:
-  blackstart init                                  for the project in this folder
+  blackstart init                                  for the Compose project in this folder
+  blackstart init site.yml -i inventory            for an Ansible playbook (docs/ansible.md)
   blackstart init compose.yaml compose.ha.yaml     for several files, as with docker compose -f
   blackstart init --after-up setup.sh              if that script sets up the replication
   blackstart init --ci github                      also write a GitHub workflow`;

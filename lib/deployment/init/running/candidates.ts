@@ -3,7 +3,7 @@ import type { UserProject } from '../../../core/deployment/project.ts';
 import { filesBelow, smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import { protocols } from '../../../protocols/index.ts';
 import type { Reference } from '../../../protocols/options.ts';
-import { lookUp, optionOf, valueAfter } from '../../credentials.ts';
+import { lookUp, optionOf, valueAfter, variableIn } from '../../credentials.ts';
 
 /** A value in a project that may be a part of a login, with the way to refer to it. */
 export interface Candidate {
@@ -41,12 +41,19 @@ export function candidatesIn(read: UserProject, scriptPaths: readonly string[]):
     ),
     ...searched.variables.map(([name, value]) => ({ name, value })),
   ]
-    .filter(({ name }) => /^\w+$/.test(name) && !/_FILE$|^(OLD)?PWD$/.test(name))
+    .filter(({ name }) => variableIn(`$${name}`) === name && !/_FILE$|^(OLD)?PWD$/.test(name))
     .toSorted((one, other) => Number(/ROOT/.test(other.name)) - Number(/ROOT/.test(one.name)));
   const named = (pattern: RegExp): readonly Candidate[] =>
     variables
       .filter(({ name }) => pattern.test(name))
       .map(({ name, ...one }) => ({ ...one, reference: `$${name}` }));
+  // In a list of users, the name is beside the password. In a map, it is the key.
+  const accounts = variables.flatMap(({ name }): readonly Candidate[] => {
+    const [, entry, key = ''] = /^(.+\.([^.]+)|[^.]+)\.pass\w*$/.exec(name) ?? [];
+    if (entry === undefined) return [];
+    const own = named(new RegExp(`^${RegExp.escape(entry)}\\.(name|user|username|login)$`));
+    return own.length > 0 ? own : [{ value: key, reference: key }];
+  });
   const secrets = [
     ...new Set(services.flatMap((one) => one.secrets.map((used) => used.source))),
   ].map((secret) => ({
@@ -79,6 +86,7 @@ export function candidatesIn(read: UserProject, scriptPaths: readonly string[]):
     all.filter(({ value }) => value !== '' && !/^\$[{($]/.test(value));
   return {
     user: present([
+      ...accounts,
       ...named(/USER(_?NAME)?$|LOGIN$/i),
       ...secrets.filter(({ reference }) => /user/i.test(reference.secret)),
       ...literals(USER),

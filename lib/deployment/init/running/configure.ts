@@ -1,4 +1,5 @@
 import { machineNamed } from '../../../core/cluster/machine.ts';
+import { definitionOf } from '../../../core/deployment/plan.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import type { LoadSearch, Login } from '../../../protocols/discovery.ts';
@@ -9,7 +10,7 @@ import type { Group } from './groups.ts';
 import { acceptedLogins, accessTo, logInAt, loginLines, systemAt } from './logins.ts';
 import type { Listener } from './project.ts';
 import { type RouteOptions, type Routes, reachedFrom, serversBehind } from './routes.ts';
-import { monitorLines, namesOf, tlsLine } from './settings.ts';
+import { monitorLines, namesOf, portsOf, tlsLine } from './settings.ts';
 import { trySystem } from './try-system.ts';
 
 export interface ConfigureOptions extends RouteOptions {
@@ -37,11 +38,11 @@ export async function configure(
   const front = entry ?? nodes.find(({ virtualIp }) => virtualIp !== undefined);
   const { hasTls } = firstOf(nodes);
   const placed = [
-    ...portLines('port', nodes, protocol.usualPorts[hasTls ? 'tls' : 'plain']),
+    ...portLines('port', portsOf(nodes), protocol.usualPorts[hasTls ? 'tls' : 'plain']),
     ...(await monitorLines(group, options)),
     ...(front === undefined
       ? []
-      : [{ key: 'through', value: `${front.virtualIp ?? front.service}:${front.port}` }]),
+      : [{ key: 'through', value: `${front.virtualIp ?? firstOf(named.proxies)}:${front.port}` }]),
     ...(hasTls
       ? [
           await tlsLine(
@@ -175,7 +176,15 @@ function proxiesOf(
   { entries }: Group,
   options: ConfigureOptions,
 ): readonly string[] {
-  if (entry?.virtualIp === undefined) return entry === undefined ? [] : [entry.service];
+  if (entry === undefined) return [];
+  if (entry.virtualIp === undefined) {
+    if (definitionOf(entry) === entry.service) return [entry.service];
+    const alike = entries.filter(
+      ({ service, port }) => service === entry.service && port === entry.port,
+    );
+    // `through` takes one name.
+    return namesOf([entry, ...alike], options).slice(0, 1);
+  }
   const isPeer = (one: Listener) =>
     one.port === entry.port && (entries.includes(one) || one.virtualIp === entry.virtualIp);
   return namesOf(options.listeners.filter(isPeer), options);

@@ -1,9 +1,10 @@
 import { globSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { assertNoneExited, describeExit } from '../../../core/cluster/service-startup.ts';
-import type { PlannedScript } from '../../../core/deployment/plan.ts';
+import { isAmong, type PlannedScript, pathOf } from '../../../core/deployment/plan.ts';
 import type { PlatformInit } from '../../../core/deployment/platform.ts';
 import type { UserProject } from '../../../core/deployment/project.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import type { Login } from '../../../protocols/discovery.ts';
@@ -13,13 +14,14 @@ import { firstOf } from '../../../protocols/servers.ts';
 import { START_WITHIN_MS } from '../../plan.ts';
 import { ownClientFor } from '../files/clusters.ts';
 import { recognise, serverIn } from '../files/recognise.ts';
-import type { Findings, FoundCluster } from '../findings.ts';
+import { type Findings, type FoundCluster, monitorsOf } from '../findings.ts';
 import { candidatesIn } from './candidates.ts';
 import { type ConfigureOptions, configure } from './configure.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { acceptedLogins, accessTo, type LoginSearch } from './logins.ts';
 import type { Listener, RunningProject } from './project.ts';
 import { serversBehind, traceRoutes } from './routes.ts';
+import { namesOf } from './settings.ts';
 import { type Survey, survey } from './survey.ts';
 
 /**
@@ -80,18 +82,31 @@ export async function discover(
   const mayBeUnformed = clusters.some(
     ({ name, protocol, problem }) => problem !== undefined || name !== protocol.systemName,
   );
+  const { servicesKey: key } = init;
+  const { containers } = project.plan;
+  if (clusters.length === 0) {
+    const mayServe = (service: string) => listening.length === 0 || listening.includes(service);
+    const own = ownClientFor(guesses.filter(({ name }) => mayServe(name)));
+    const [first] = containers.filter(({ service }) => mayServe(service));
+    const alike = containers.filter(({ service }) => service === first?.service);
+    if (first === undefined) {
+      throw new UsageError('init: expected a service that runs on the machines, found none', {
+        hint: `Check that the ${read.wording.project} starts its services, and that they start at boot.`,
+      });
+    }
+    clusters.push(key === undefined ? own : { ...own, nodes: namesOf(alike, project) });
+  }
+  const nodes = clusters.flatMap((one) => [...one.nodes, ...monitorsOf(one)]);
+  const others = containers.filter((one) => !isAmong(one, nodes));
   return {
-    clusters:
-      clusters.length > 0
-        ? clusters
-        : [
-            ownClientFor(
-              guesses.filter(({ name }) => listening.length === 0 || listening.includes(name)),
-            ),
-          ],
+    clusters,
+    seen: containers.map(({ id }) => id),
     whyLeftOut: (service) => options.reasons.get(service) ?? whyNoSystem(service, state, options),
     jobs,
     lines: [
+      ...(key === undefined || others.length === 0
+        ? []
+        : [{ key, value: namesOf(others, project) }]),
       ...(script === undefined && mayBeUnformed ? scriptLines(read, init) : []),
       ...startWithinLines(state.changedAt - project.startedAt),
     ],
@@ -104,8 +119,9 @@ async function exitsIn({ machines, plan }: RunningProject): Promise<Map<string, 
   const exits = new Map<string, string>();
   for (const one of machines.flatMap(({ services }) => services)) {
     const { running, exitCode } = await one.state();
-    const service = plan.containers.find(({ id }) => id === one.name)?.service ?? one.name;
-    if (!running) exits.set(service, `warning: ${one.name} ${await describeExit(one, exitCode)}`);
+    const { id = one.name, service = id } =
+      plan.containers.find((own) => pathOf(own) === `${one.machine}/${one.name}`) ?? {};
+    if (!running) exits.set(service, `warning: ${id} ${await describeExit(one, exitCode)}`);
   }
   return exits;
 }

@@ -1,3 +1,4 @@
+import { definitionOf } from '../../../core/deployment/plan.ts';
 import type { Access, Login } from '../../../protocols/discovery.ts';
 import type { Line } from '../../../protocols/line.ts';
 import type { Members, ProtocolSystem } from '../../../protocols/members.ts';
@@ -74,12 +75,15 @@ export function loginLines(
   servers: readonly Listener[],
   { candidates, read }: LoginSearch,
 ): readonly Line[] | undefined {
-  const services = [...new Set(servers.map(({ service }) => service))];
+  const services = [...new Set(servers.map(definitionOf))];
+  const hasOwnVariables = read.services.length > 0;
   const lines = (['user', 'password', 'vhost'] as const).flatMap((key) => {
     const wanted = login[key];
     if (wanted === undefined) return [];
     const found = nearestFirst(candidates[key], servers)
-      .filter(({ service = '' }) => key === 'password' || services.includes(service))
+      .filter(
+        ({ service = '' }) => key === 'password' || !hasOwnVariables || services.includes(service),
+      )
       .find(
         ({ value, reference }) => value === wanted && lookUp(reference, services, read) === wanted,
       );

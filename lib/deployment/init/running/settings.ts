@@ -1,4 +1,5 @@
 import { relative } from 'node:path';
+import { aliasesOf, definitionOf } from '../../../core/deployment/plan.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { type Line, missingPassword, portLines } from '../../../protocols/line.ts';
 import { firstOf } from '../../../protocols/servers.ts';
@@ -7,21 +8,27 @@ import { acceptsTls } from './handshake.ts';
 import { acceptedLogins, accessTo, type LoginSearch, loginLines } from './logins.ts';
 import { endpointAt, type Listener, type RunningProject } from './project.ts';
 
-/** The services of these servers, or the single replicas if a service has others too. */
-export const namesOf = (
-  servers: readonly Listener[],
-  { plan }: RunningProject,
-): readonly string[] => [
-  ...new Set(
-    servers.map(({ id, service }) =>
-      plan.containers.every(
-        (one) => one.service !== service || servers.some((server) => server.id === one.id),
-      )
-        ? service
-        : id,
-    ),
-  ),
-];
+/** The services or groups of these servers, or the single ones if such a name means others too. */
+export function namesOf(
+  servers: readonly Pick<Listener, 'id'>[],
+  { plan: { containers } }: Pick<RunningProject, 'plan'>,
+): readonly string[] {
+  const left = new Set(servers.map(({ id }) => id));
+  const meantBy = (name: string) => containers.filter((one) => aliasesOf(one).includes(name));
+  const names: string[] = [];
+  for (const id of left) {
+    const name = containers
+      .filter((one) => one.id === id)
+      .flatMap(aliasesOf)
+      .find((alias) => meantBy(alias).every((one) => left.has(one.id)));
+    names.push(name ?? id);
+    for (const one of name === undefined ? [{ id }] : meantBy(name)) left.delete(one.id);
+  }
+  return names;
+}
+
+export const portsOf = (servers: readonly Listener[]): Parameters<typeof portLines>[1] =>
+  servers.map((one) => ({ service: definitionOf(one), port: one.port }));
 
 /** Names the first of the project's certificates with which clients accept these servers. */
 export async function tlsLine(
@@ -54,7 +61,7 @@ export async function monitorLines(
   const { keys, title, usualPort, settings } = protocol.monitors;
   const placed = [
     { key: keys.services, value: namesOf(monitors, search) },
-    ...portLines(keys.port, monitors, usualPort),
+    ...portLines(keys.port, portsOf(monitors), usualPort),
   ];
   for await (const login of acceptedLogins(monitors, search)) {
     const password = loginLines(login, monitors, search);

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isAbsolute } from 'node:path';
-import { SECRET_NAME, secretsIn, withoutSecrets } from '../../../core/text/secrets.ts';
+import { isSecretName, maskable } from '../../../core/text/masker.ts';
+import { secretsIn, withoutSecrets } from '../../../core/text/secrets.ts';
 import { configurationTexts, textOf } from '../../../core/user-files/mounted-files.ts';
 import type { ComposeSource, ReadProject } from './plan.ts';
 import { escaped, type Project, unescaped } from './project.ts';
@@ -46,24 +47,6 @@ export const secretsOfRejected = (source: ComposeSource): readonly string[] =>
 const SEARCHED_BYTES = 8 * 2 ** 20;
 const MOST_IN_FILES = 1_000;
 
-/** Values of switches such as `ALLOW_EMPTY_PASSWORD`. */
-const SWITCH = /^(yes|no|true|false|on|off)$/i;
-
-/** Masking a shorter text would destroy the logs. */
-const SHORTEST_SECRET = 3;
-
-/** Logs are masked line by line, and a program may print the password of a URL alone. */
-const maskable = (values: readonly string[]): readonly string[] =>
-  [...new Set(values)]
-    .flatMap((value) => [
-      value,
-      ...value.split('\n').filter((line) => line.length >= 8),
-      ...(/\/\/[^/\s:@]*:([^/\s]+)@/.exec(value)?.slice(1) ?? []),
-      ...secretsIn(value),
-    ])
-    .map((one) => one.trim())
-    .filter((one) => one.length >= SHORTEST_SECRET && !SWITCH.test(one));
-
 const writtenVariables = ({ services }: Project): readonly Variable[] =>
   Object.values(services)
     .flatMap(({ environment = {}, build }) => [environment, Object(build?.['args'])])
@@ -71,11 +54,6 @@ const writtenVariables = ({ services }: Project): readonly Variable[] =>
     .flatMap(([name, value]) =>
       typeof value === 'string' ? [[name, unescaped(value)] as const] : [],
     );
-
-function isSecretName(name: string): boolean {
-  const plain = name.replace(/(_?\d+|_OLD|_NEW)$/i, '');
-  return SECRET_NAME.test(plain) || /_PWD$|(^|_)(PASS|PW|KEY|AUTH|SALT|PIN)$/i.test(plain);
-}
 
 /** A value from outside is secret unless it is plainly a setting, whatever its name is and wherever it is used. */
 function secretVariables(source: ComposeSource, project: Project | undefined): readonly string[] {

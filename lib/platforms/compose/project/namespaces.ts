@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { macOf } from '../../../core/cluster/addresses.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { PlannedInterface, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import type { PlacedContainer } from '../../../core/deployment/plan.ts';
@@ -138,11 +139,7 @@ function interfaceOf(
   const address =
     machine?.address?.split('/')[0] ?? own.ipv4_address ?? context.pools.get(network)?.next() ?? '';
   const device = machine?.interface ?? own.interface_name ?? `eth${index}`;
-  const usualMac = `02:42:${address
-    .split('.')
-    .map((part) => Number(part).toString(16).padStart(2, '0'))
-    .join(':')}`;
-  const mac = own.mac_address ?? (index === 0 ? service.mac_address : undefined) ?? usualMac;
+  const mac = own.mac_address ?? (index === 0 ? service.mac_address : undefined) ?? macOf(address);
   if (!/^[\w.-]{1,15}$/.test(device) || !/^[0-9a-f]{2}(:[0-9a-f]{2}){5}$/i.test(mac)) {
     throw new UsageError(
       `${owner.id}: expected an interface name and a MAC address, found '${device}' and '${mac}'`,

@@ -1,11 +1,11 @@
 import {
+  HARNESS_RANGE,
   isHostIn,
   overlap,
   parseSubnet,
   type Subnet,
   sizeOf,
   toAddress,
-  toNumber,
 } from '../../../core/cluster/addresses.ts';
 import type { PlannedNetwork } from '../../../core/cluster/network-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
@@ -37,9 +37,6 @@ interface Wanted {
 const MTU_OPTION = 'com.docker.network.driver.mtu';
 const USUAL_MTU = 1_500;
 
-/** The range from which runs take their own subnets. */
-const HARNESS: Subnet = { first: toNumber('198.18.0.0'), prefixLength: 15 };
-
 /**
  * The networks with these names. One without a subnet gets a private one, as from Docker. It need not
  * be free on this host, because the host has no route to it.
@@ -53,7 +50,7 @@ export function addressPools(
     (name) =>
       [name, name === MACHINES_NETWORK ? ofMachines(machines) : ofProject(name, project)] as const,
   );
-  const taken: Subnet[] = [HARNESS];
+  const taken: Subnet[] = [HARNESS_RANGE];
   for (const [name, { subnet }] of wanted) {
     if (subnet === undefined) continue;
     if (taken.some((other) => overlap(subnet, other))) {

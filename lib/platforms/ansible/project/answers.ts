@@ -1,0 +1,90 @@
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { homedir } from 'node:os';
+import { extname, join } from 'node:path';
+import { HarnessError, receivedError } from '../../../core/errors/errors.ts';
+import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
+import type { Provisioner } from '../plan.ts';
+import { copyDigest } from './copy.ts';
+import type { Inventory } from './inventory.ts';
+
+/** Ansible's answers. They have the values of the vault, so only their owner may read them. */
+export const answersFolder = (): string =>
+  join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'blackstart', 'inventories');
+
+const KEPT_ANSWERS = 50;
+
+type Reply = Inventory | Parameters<typeof receivedError>[0];
+
+/** Each scenario of a file reads the project, also if Ansible rejects it. */
+const refusals = new Map<string, HarnessError>();
+
+/**
+ * Asks Ansible, unless it has answered for the same inputs.
+ *
+ * @throws UsageError if it rejects the project
+ */
+export function inventoryOf(provisioner: Provisioner): Inventory {
+  const path = join(answersFolder(), `${keyOf(provisioner)}.json`);
+  if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
+  const reply = refusals.get(path) ?? ask(provisioner);
+  if ('code' in reply) {
+    if (reply.code === 'USAGE') refusals.set(path, receivedError(reply));
+    throw receivedError(reply);
+  }
+  keep(path, reply);
+  return reply;
+}
+
+function keyOf(provisioner: Provisioner): string {
+  const { workingFolder, playbooks, inventories, limit, vaultPasswordFile } = provisioner;
+  const texts = [
+    join(import.meta.dirname, 'inventory.py'),
+    join(IMAGES_FOLDER, 'ansible', 'Dockerfile'),
+    ...(vaultPasswordFile === undefined ? [] : [vaultPasswordFile]),
+  ].map((path) => readFileSync(path, 'latin1'));
+  const options = [workingFolder, playbooks, inventories, limit, provisioner.arguments];
+  return createHash('sha256')
+    .update(JSON.stringify([texts, options, copyDigest(provisioner)]))
+    .digest('hex');
+}
+
+/** A topology is built synchronously, and Docker's client is not. The child bounds its own waits. */
+function ask(provisioner: Provisioner): Reply {
+  const main = join(import.meta.dirname, `ask-main${extname(import.meta.filename)}`);
+  const { status, signal, stdout } = spawnSync(process.execPath, [main], {
+    input: JSON.stringify(provisioner),
+    stdio: ['pipe', 'pipe', 'inherit'],
+    encoding: 'utf8',
+    maxBuffer: 2 ** 28,
+  });
+  if (status === 0) return JSON.parse(stdout);
+  throw new HarnessError(
+    'INVENTORY',
+    `the process that asks Ansible for the inventory ended with ${signal ?? `code ${status}`}`,
+    { hint: '`blackstart doctor` checks Docker.' },
+  );
+}
+
+function keep(path: string, inventory: Inventory): void {
+  const folder = answersFolder();
+  mkdirSync(folder, { recursive: true, mode: 0o700 });
+  const draft = `${path}.${process.pid}`;
+  writeFileSync(draft, JSON.stringify(inventory), { mode: 0o600, flush: true });
+  renameSync(draft, path);
+  const timeOf = (one: string) => statSync(one, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  const newestFirst = readdirSync(folder)
+    .map((name) => join(folder, name))
+    .toSorted((one, other) => timeOf(other) - timeOf(one));
+  for (const old of newestFirst.slice(KEPT_ANSWERS)) rmSync(old, { force: true });
+}

@@ -1,0 +1,41 @@
+import { homedir } from 'node:os';
+import { isAbsolute, join, resolve } from 'node:path';
+import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
+
+/** The files that an ansible.cfg names, as absolute paths. */
+export interface ConfigPaths {
+  /** Inventories, roles, collections and plugins. Only a relative path leads into the copy. */
+  readonly used: readonly string[];
+  readonly vaultPasswordFile: string | undefined;
+  /** The SSH key, and what Ansible writes. */
+  readonly leftOut: readonly string[];
+}
+
+const USED = /^(inventory|roles_path|collections_paths?|library|module_utils|\w+_plugins)$/;
+
+/** Ansible cannot be asked for these, because they decide which files it gets. */
+export function configPaths(folder: string): ConfigPaths {
+  const text = smallTextAt(join(folder, 'ansible.cfg')) ?? '';
+  const settings = [...text.matchAll(/^[ \t]*(\w+)[ \t]*[=:](.*)/gm)];
+  const valuesOf = (keys: RegExp): readonly string[] =>
+    settings
+      .filter(([, key = '']) => keys.test(key.toLowerCase()))
+      .flatMap(([, , value = '']) => value.replace(/\s;.*/, '').split(/[:,]/))
+      .map((value) => value.trim().replaceAll(/^["']|["']$/g, ''))
+      .map((value) => value.replace(/^(\$PWD|\$\{PWD\}|\{\{CWD\}\})/, '.'))
+      .filter((value) => value !== '');
+  const absolute = (path: string) => pathFrom(folder, path);
+  return {
+    used: valuesOf(USED)
+      .filter((path) => !isAbsolute(path) && !/^[~$]/.test(path))
+      .map(absolute),
+    vaultPasswordFile: valuesOf(/^vault_password_file$/).map(absolute)[0],
+    leftOut: valuesOf(/^(private_key_file|log_path|fact_caching_connection)$/).map(absolute),
+  };
+}
+
+export const pathFrom = (folder: string, path: string): string =>
+  resolve(
+    folder,
+    path.replace(/^(~|\$HOME|\$\{HOME\})(?=\/)/, () => homedir()),
+  );

@@ -1,0 +1,19 @@
+import type { DeploymentPlatform } from '../../../core/deployment/platform.ts';
+import { ansibleInit } from './init.ts';
+import { ansibleOptions, type ProjectOptions } from './options.ts';
+import { type ProjectPlan, readProject } from './read.ts';
+import { compareProjects, fingerprintOf, inputsOf, shardParts } from './versions.ts';
+import { WORDING } from './wording.ts';
+
+export const ansibleDeployment: DeploymentPlatform<ProjectOptions, ProjectPlan> = {
+  name: 'ansible',
+  wording: WORDING,
+  options: ansibleOptions,
+  pathOptions: ['folders', 'playbooks', 'inventory'],
+  read: readProject,
+  init: ansibleInit,
+  fingerprint: fingerprintOf,
+  inputs: inputsOf,
+  compare: compareProjects,
+  shardParts,
+};

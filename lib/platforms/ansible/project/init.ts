@@ -1,0 +1,86 @@
+import { existsSync } from 'node:fs';
+import { dirname, join, relative, resolve } from 'node:path';
+import { parseDocument } from 'yaml';
+import { z } from 'zod';
+import { inline } from '../../../core/deployment/line.ts';
+import type { OwnOptions, PlatformInit } from '../../../core/deployment/platform.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { suggestion } from '../../../core/text/suggest.ts';
+import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
+import { ansibleOptions, type ProjectOptions } from './options.ts';
+import { readProject } from './read.ts';
+import { WORDING } from './wording.ts';
+
+export const ansibleInit: PlatformInit = {
+  flags: {
+    '-i, --inventory <path>': 'an Ansible inventory (default: that of ansible.cfg)',
+    '--set <key=value>': `a setting for a playbook, such as limit=db (${WORDING.page})`,
+  },
+  owns: (paths, { inventory, set }) => (inventory ?? set) !== undefined || paths.some(isPlaybook),
+  servicesKey: 'units',
+  propose: (paths, flags) => {
+    const written = writtenOptions(paths, flags);
+    const options = parsed(written);
+    return {
+      options,
+      project: readProject(options),
+      sourceLines: Object.entries(written).map(([key, value]) => `${key}: ${inline(value)}`),
+      machineLines: [],
+    };
+  },
+};
+
+/** A playbook is a list. It is not parsed, so that Ansible reports the errors of a broken one. */
+const isPlaybook = (path: string): boolean =>
+  /^\s*(-\s|\[)/.test(smallTextAt(path)?.replaceAll(/^\s*(#|---|%).*/gm, '') ?? '');
+
+const repeated = z.array(z.string()).default([]);
+
+const KEYS = Object.keys(ansibleOptions.shape).filter((key) => key !== ansibleInit.servicesKey);
+
+const HINT = `${WORDING.page} lists the settings. For example: --set limit=db --set 'arguments=[--skip-tags, sysctl]'`;
+
+/** The options as blackstart.yaml will have them. */
+export function writtenOptions(paths: readonly string[], flags: OwnOptions): OwnOptions {
+  const near = (path: string) => relative('.', resolve(path)) || '.';
+  const inventory = repeated.parse(flags['inventory']).map(near);
+  const playbooks = paths.map(near);
+  const beside = dirname(playbooks[0] ?? '.');
+  const isElsewhere =
+    !existsSync('ansible.cfg') &&
+    (beside.startsWith('..') || existsSync(join(beside, 'ansible.cfg')));
+  const written: Record<string, unknown> = {
+    ...(isElsewhere && { folders: [beside] }),
+    ...(playbooks.length > 0 && { playbooks }),
+    ...(inventory.length > 0 && { inventory }),
+  };
+  for (const setting of repeated.parse(flags['set'])) {
+    const [key = '', text = ''] = setting.split(/=(.*)/s);
+    if (!KEYS.includes(key)) {
+      const message = `--set: expected a setting, found '${key}'; ${suggestion(key, KEYS)}`;
+      throw new UsageError(message, { hint: HINT });
+    }
+    const value = /^[[{]/.test(text) ? collectionIn(key, text) : text;
+    written[key] = isList(key) ? [written[key] ?? [], value].flat() : value;
+  }
+  return written;
+}
+
+const isList = (key: string): boolean =>
+  ansibleOptions
+    .safeParse({ [key]: '' })
+    .error?.issues.some((issue) => 'expected' in issue && issue.expected === 'array') === true;
+
+function collectionIn(key: string, text: string): unknown {
+  const document = parseDocument(text, { schema: 'failsafe', prettyErrors: false });
+  const [error] = document.errors;
+  if (error === undefined) return document.toJS();
+  throw new UsageError(`--set ${key}: expected YAML: ${error.message}`, { hint: HINT });
+}
+
+function parsed(written: OwnOptions): ProjectOptions {
+  const { data, error } = ansibleOptions.safeParse(written);
+  if (data !== undefined) return data;
+  const problems = error.issues.map(({ path, message }) => `${String(path[0])}: ${message}`);
+  throw new UsageError(`init: ${problems.join('; ')}`, { hint: HINT });
+}

@@ -1,0 +1,29 @@
+/** A host, as Ansible reports it. */
+export interface InventoryHost {
+  readonly name: string;
+  /** Its `ansible_host`: an address or a name. */
+  readonly host: string;
+  readonly user: string;
+  readonly port: number;
+  readonly connection: string;
+  /** Templated, by their paths such as `users.0.password`. Those that need facts are missing. */
+  readonly variables: Readonly<Record<string, string>>;
+}
+
+/** What inventory.py prints. */
+export interface Inventory {
+  /** Those within the limit, without the control node. */
+  readonly hosts: readonly InventoryHost[];
+  /** The same hosts by group. */
+  readonly groups: Readonly<Record<string, readonly string[]>>;
+  /** The vault passwords, and every value that they decrypt. */
+  readonly vaulted: readonly string[];
+  /** The IPv4 addresses in the files and variables, also those of hosts outside the limit. */
+  readonly addresses: readonly string[];
+  /** The SSH keys that the inventory names. */
+  readonly keys: readonly string[];
+  /** The values that a later play or role has replaced. They may be passwords too. */
+  readonly replaced: readonly (readonly [path: string, value: string])[];
+}
+
+export const MAX_HOSTS = 16;

@@ -1,0 +1,124 @@
+import { isIPv4 } from 'node:net';
+import { isHostIn, macOf, sizeOf, toAddress } from '../../../core/cluster/addresses.ts';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import type {
+  NetworkPlan,
+  PlannedInterface,
+  PlannedNamespace,
+} from '../../../core/cluster/network-plan.ts';
+import { CONTROLLER } from '../plan.ts';
+import type { Inventory, InventoryHost } from './inventory.ts';
+import { addressVariables, type MachineSubnet, networkError, subnetsFor } from './subnets.ts';
+
+/** The offsets in a subnet from which free addresses are searched. */
+const FIRST = { helper: 1, host: 11 };
+
+/** Gives each host its address and its names. Nothing else gets an address that the project mentions. */
+export function planNetwork(
+  { hosts, addresses }: Pick<Inventory, 'hosts' | 'addresses'>,
+  listed: Readonly<Record<string, string>> = {},
+  clients: readonly string[] = [],
+): Omit<NetworkPlan, 'reachable'> {
+  const subnets = subnetsFor(hosts, listed);
+  const taken = new Set([...addresses, ...hosts.map(({ host }) => host)]);
+  const freeIn = (subnet: MachineSubnet, from: number): string => {
+    for (let step = 0; step < sizeOf(subnet); step += 1) {
+      const address = toAddress(subnet.first + ((from + step) % sizeOf(subnet)));
+      if (isHostIn(subnet, address) && !taken.has(address) && taken.add(address)) return address;
+    }
+    throw networkError(`expected a free address in ${subnet.name}, found none`);
+  };
+  const usual = subnets.find((one) => hosts.some(({ host }) => isHostIn(one, host))) ?? subnets[0];
+  const homeOf = ({ host }: InventoryHost) => subnets.find((one) => isHostIn(one, host)) ?? usual;
+  const further = subnets.filter((one) => hosts.every((host) => homeOf(host) !== one));
+  const common = {
+    lookupOrder: subnets.map(({ name }) => name),
+    dnsOptions: [],
+    sysctls: {},
+  };
+  const machines = hosts.map((host): PlannedNamespace => {
+    const home = homeOf(host);
+    if (home === undefined) throw new RangeError('there is no subnet');
+    const address = isIPv4(host.host) ? host.host : freeIn(home, FIRST.host);
+    const [hostname = '', ...domain] = fullNameOf(host).split('.');
+    const interfaces = [
+      interfaceIn(home, address, dnsNames(host, hosts)),
+      ...further.map((one) =>
+        interfaceIn(one, ownAddressIn(one, host, hosts) ?? freeIn(one, FIRST.host)),
+      ),
+    ];
+    if (new Set(interfaces.map(({ device }) => device)).size < interfaces.length)
+      throw networkError(`expected another interface for each of the networks of ${host.name}`);
+    return {
+      ...common,
+      id: host.name,
+      machine: host.name,
+      hostname,
+      domainname: domain.join('.') || undefined,
+      dnsSearch: domain.length > 0 ? [domain.join('.')] : [],
+      interfaces,
+      hosts: [...new Set([fullNameOf(host), hostname])].map((name) => [name, address]),
+    };
+  });
+  const networks = subnets.map((subnet) => ({
+    name: subnet.name,
+    prefixLength: subnet.prefixLength,
+    gateway: freeIn(subnet, FIRST.helper),
+    reserved: addresses.filter((address) => isHostIn(subnet, address)),
+    mtu: 1_500,
+  }));
+  const helpers = [CONTROLLER, ...clients].map(
+    (id): PlannedNamespace => ({
+      ...common,
+      id,
+      machine: CLIENTS,
+      hostname: id.replace('.', '-'),
+      domainname: undefined,
+      dnsSearch: [],
+      interfaces: subnets.map((subnet, index) =>
+        interfaceIn({ ...subnet, device: `eth${index}` }, freeIn(subnet, FIRST.helper)),
+      ),
+      hosts: [[id.replace('.', '-'), '127.0.1.1']],
+    }),
+  );
+  return { networks, namespaces: [...machines, ...helpers] };
+}
+
+const interfaceIn = (
+  { name, device }: MachineSubnet,
+  address: string,
+  names: readonly string[] = [],
+): PlannedInterface => ({ device, network: name, address, mac: macOf(address), names });
+
+/** A valid host name, with its domain. */
+const fullNameOf = ({ name }: InventoryHost): string =>
+  isIPv4(name) ? `host-${name.replaceAll('.', '-')}` : name.replaceAll('_', '-');
+
+/** A derived name counts only if it is that of no other host. */
+function dnsNames(host: InventoryHost, all: readonly InventoryHost[]): readonly string[] {
+  const namesOf = (one: InventoryHost) => [
+    fullNameOf(one),
+    fullNameOf(one).replace(/\..*/, ''),
+    one.name,
+    one.host,
+  ];
+  const ofOthers = all.filter((one) => one !== host).flatMap(namesOf);
+  return [...new Set(namesOf(host))].filter(
+    (name) => !isIPv4(name) && (name === host.host || !ofOthers.includes(name)),
+  );
+}
+
+/** The value of the first variable that gives each host another address in a subnet. */
+function ownAddressIn(
+  subnet: MachineSubnet,
+  host: InventoryHost,
+  all: readonly InventoryHost[],
+): string | undefined {
+  const pairs = all.flatMap(addressVariables);
+  return addressVariables(host).find(
+    ([path, address]) =>
+      isHostIn(subnet, address) &&
+      !/peer|partner|vip|virtual|gateway/i.test(path) &&
+      pairs.filter((one) => one[0] === path && one[1] === address).length === 1,
+  )?.[1];
+}

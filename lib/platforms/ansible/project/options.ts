@@ -1,0 +1,87 @@
+import { z } from 'zod';
+import { file, fileOrFolder } from '../../../core/schema/folder.ts';
+
+const texts = z.array(z.string().min(1)).readonly();
+
+export const ansibleOptions = z.strictObject({
+  folders: z
+    .array(fileOrFolder)
+    .min(1)
+    .readonly()
+    .prefault(['.'])
+    .describe(
+      'The folders of which Ansible gets a copy. It runs in the first. Default: the folder of this file.',
+    ),
+  playbooks: z
+    .array(file)
+    .readonly()
+    .exactOptional()
+    .describe('The playbooks that provision the machines, in order. Default: `command` does.'),
+  command: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe('A shell command that provisions the machines. Default: `playbooks` do.'),
+  inventory: z
+    .array(fileOrFolder)
+    .readonly()
+    .exactOptional()
+    .describe('The inventories, as with -i. Default: those in ansible.cfg.'),
+  limit: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe('The hosts that become machines, as with --limit. Default: all hosts.'),
+  arguments: texts
+    .exactOptional()
+    .describe('More arguments of ansible-playbook, such as -e and --skip-tags. Default: no more.'),
+  vaultPasswordFile: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe(
+      'The file with the vault password, from the first of `folders`. Default: the one in ANSIBLE_VAULT_PASSWORD_FILE, or in ansible.cfg.',
+    ),
+  packageSources: z
+    .array(
+      z.string().regex(/^(\*\.)?[a-zA-Z\d][a-zA-Z\d.-]*(:\d{1,5})?$/, {
+        error: 'expected a host, *.domain or an IPv4 address, with an optional port',
+      }),
+    )
+    .readonly()
+    .exactOptional()
+    .describe(
+      'More hosts that machines may reach while they are provisioned. Default: only those of their distribution.',
+    ),
+  mayFail: texts
+    .exactOptional()
+    .describe(
+      'The names of tasks that a container cannot do; see docs/ansible-provisioning.md. Default: no tasks.',
+    ),
+  image: z
+    .string()
+    .min(1)
+    .exactOptional()
+    .describe('debian-12, debian-13, or any image with systemd. Default: debian-12.'),
+  diskSize: z
+    .string()
+    .regex(/^[1-9]\d{0,2} ?GiB$/, { error: 'expected a size from 1GiB to 999GiB' })
+    .exactOptional()
+    .describe('The size of each machine’s disk. Default: 8GiB.'),
+  networks: z
+    .record(
+      z.string(),
+      z.string().regex(/^[a-zA-Z][\w.-]{0,14}$/, { error: 'expected an interface, such as eth0' }),
+    )
+    .exactOptional()
+    .describe(
+      'The interface for each subnet, such as { 10.0.0.0/22: ens3 }. Default: a /24 on eth0.',
+    ),
+  units: texts
+    .exactOptional()
+    .describe(
+      'More systemd units that targets may name, such as lb/haproxy. Default: only those of the systems.',
+    ),
+});
+
+export type ProjectOptions = z.output<typeof ansibleOptions>;

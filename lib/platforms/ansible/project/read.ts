@@ -1,0 +1,111 @@
+import { join, relative } from 'node:path';
+import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
+import { allParts } from '../../../core/cluster/parts.ts';
+import type { Refusal } from '../../../core/cluster/platform-plan.ts';
+import type { UserProject } from '../../../core/deployment/project.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import type { AnsiblePlan, Provisioner } from '../plan.ts';
+import { inventoryOf } from './answers.ts';
+import { clientFolder, clientsIn, placeClients } from './clients.ts';
+import { copiedFiles } from './copy.ts';
+import { planHosts } from './hosts.ts';
+import type { Inventory } from './inventory.ts';
+import { planNetwork } from './network.ts';
+import type { ProjectOptions } from './options.ts';
+import { placeUnits } from './placement.ts';
+import { findFiles } from './provisioner.ts';
+import { loginVariables, secretsOf, variableOf } from './variables.ts';
+import { WORDING } from './wording.ts';
+
+/** The plan, with what only a comparison needs. */
+export interface ProjectPlan extends AnsiblePlan {
+  /** The provisioner's files, as few absolute paths. */
+  readonly trees: readonly string[];
+}
+
+/** @throws UsageError if the project cannot become machines */
+export function readProject(
+  options: ProjectOptions,
+  ask: (provisioner: Provisioner) => Inventory = inventoryOf,
+): UserProject {
+  const found = findFiles(options);
+  const inventory = ask(found.provisioner);
+  const { provisioner, trees, keys } =
+    inventory.keys.length === 0 ? found : findFiles(options, inventory.keys);
+  const hosts = planHosts(inventory.hosts, options);
+  const folder = join(provisioner.root, provisioner.workingFolder);
+  const { units = [], image } = options;
+  const builtIn = hosts.map((one) => one.image).filter((one) => !one.startsWith(OWN_IMAGE));
+  return {
+    folder,
+    workingFolder: folder,
+    wording: WORDING,
+    settings: { ...settingsOf(provisioner), ...(image !== undefined && { image }) },
+    services: [],
+    files: copiedFiles(provisioner).map(([, file]) => file),
+    variable: (path, own) => variableOf(inventory, path, own),
+    secret: () => undefined,
+    searched: () => ({ variables: loginVariables(inventory), definitions: [], others: [] }),
+    secrets: (credentials) => secretsOf(inventory, credentials),
+    // A name without a unit may be the address in `through`.
+    place: ({ named, clients }) => [
+      ...placeUnits(inventory, [...named.filter((name) => name.includes('/')), ...units]),
+      ...placeClients(clients),
+    ],
+    connect: (placed) =>
+      planNetwork(
+        inventory,
+        options.networks,
+        clientsIn(placed).map(({ id }) => id),
+      ),
+    complete: (plan): ProjectPlan => {
+      if (plan.afterUp !== undefined) {
+        throw new UsageError('expected no afterUp for a playbook', {
+          hint: 'Add another playbook to `playbooks`, or run the script in `command`.',
+        });
+      }
+      const clientFolders = new Map(
+        clientsIn(plan.containers).map(({ service }) => [
+          service,
+          clientFolder(service, provisioner),
+        ]),
+      );
+      return {
+        ...plan,
+        name: 'ansible',
+        parts: { has: [...allParts, 'playbook'] },
+        images: ['ansible', ...new Set(builtIn), ...clientFolders.values()],
+        startsServices: true,
+        isRouted: true,
+        refusePlaybook: (file) => refusePlaybook(file, provisioner),
+        source: { ...provisioner, files: undefined, hosts },
+        notes: keys.length === 0 ? [] : [`Ansible does not get your SSH keys: ${shortList(keys)}`],
+        provisioner,
+        hosts,
+        clientFolders,
+        trees,
+      };
+    },
+  };
+}
+
+/** The command and the arguments are left out, because they may have secrets. */
+function settingsOf(provisioner: Provisioner): Readonly<Record<string, string>> {
+  const { workingFolder, playbooks, inventories, limit = '' } = provisioner;
+  const listOf = (paths: readonly string[]) =>
+    paths.map((path) => relative(workingFolder, path)).join(', ');
+  const all = { playbooks: listOf(playbooks), inventory: listOf(inventories), limit };
+  return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
+}
+
+const refusePlaybook = (
+  file: string,
+  { files, workingFolder }: Provisioner,
+): Refusal | undefined =>
+  files.includes(join(workingFolder, file))
+    ? undefined
+    : {
+        message: `expected a playbook among the files of the project, found '${file}'`,
+        hint: WORDING.hints.relativePath,
+      };

@@ -1,0 +1,47 @@
+import { UsageError } from '../../../core/errors/errors.ts';
+import { maskable, maskerOf } from '../../../core/text/masker.ts';
+import { shortLine } from '../../../core/text/short-line.ts';
+import { MAX_HOSTS } from './inventory.ts';
+import { WORDING } from './wording.ts';
+
+/** Why inventory.py has no answer. */
+export interface Refused {
+  readonly kind: 'invalid' | 'arguments' | 'empty' | 'limit' | 'size';
+  readonly text: string;
+  readonly vaulted: readonly string[];
+}
+
+export const FEWER_HOSTS = 'Choose the hosts of one cluster with `limit`.';
+
+export function refusalError({ kind, text, vaulted }: Refused): UsageError {
+  const said = shortLine(maskerOf(maskable(vaulted))(text).replaceAll(/\s+/g, ' '), 600);
+  switch (kind) {
+    case 'size':
+      return new UsageError(`expected an inventory of at most ${MAX_HOSTS} hosts, found ${text}`, {
+        hint: FEWER_HOSTS,
+      });
+    case 'limit':
+      return new UsageError(`expected a limit that matches a host or a group, found '${text}'`, {
+        hint: '`ansible-inventory --graph` lists them.',
+      });
+    case 'empty':
+      return new UsageError('expected an inventory with a host besides localhost, found none', {
+        hint: 'Name the inventory with -i or `inventory`, or by a relative path in ansible.cfg.',
+      });
+    case 'arguments':
+      return new UsageError(`expected arguments of ansible-playbook: ${said}`, {
+        hint: 'Write each word as an entry of the list: [--skip-tags, sysctl].',
+      });
+    case 'invalid':
+      // The gate must not blame a change for a password that this host lacks.
+      return /vault secrets|undecryptable|Decryption failed|vault password/i.test(text)
+        ? new UsageError(`expected a password that opens the vault: ${said}`, {
+            hint: 'Name its file in `vaultPasswordFile`, or in ANSIBLE_VAULT_PASSWORD_FILE.',
+          })
+        : new UsageError(`${WORDING.rejected}: ${said}`, {
+            hint: /not found|couldn't resolve|could not find|unable to retrieve/i.test(text)
+              ? `Ansible has only a copy of the project. Install roles and collections into it; see ${WORDING.page}#files.`
+              : 'Fix that file. Ansible reads it without a network, and without the variables of your shell.',
+          });
+  }
+}

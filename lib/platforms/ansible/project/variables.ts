@@ -1,0 +1,47 @@
+import { isSecretName, maskable } from '../../../core/text/masker.ts';
+import type { Inventory } from './inventory.ts';
+
+type Variable = readonly [path: string, value: string];
+
+/** The value that the hosts of these units have, or else any other host. */
+export function variableOf(
+  { hosts }: Inventory,
+  path: string,
+  units: readonly string[],
+): string | undefined {
+  const own = hosts.filter(({ name }) => units.some((unit) => unit.startsWith(`${name}/`)));
+  return [...own, ...hosts].find(({ variables }) => Object.hasOwn(variables, path))?.variables[
+    path
+  ];
+}
+
+/** The variables that may be a part of a login at a server. */
+export const loginVariables = (inventory: Inventory): readonly Variable[] =>
+  variablesIn(inventory).filter(([path, value]) => !/^ansible_/.test(path) && !PLACE.test(value));
+
+/** All values of the vault, and those of variables with a name like a password's. */
+export const secretsOf = (
+  inventory: Inventory,
+  credentials: readonly string[],
+): readonly string[] =>
+  maskable([
+    ...credentials,
+    ...inventory.vaulted,
+    ...[...variablesIn(inventory), ...inventory.replaced]
+      .filter(isPassword)
+      .map(([, value]) => value),
+  ]);
+
+const variablesIn = ({ hosts }: Inventory): readonly Variable[] =>
+  hosts.flatMap(({ variables }) => Object.entries(variables));
+
+/** The path or the URL of a key is no secret. */
+const PLACE = /^~?(\/[a-z\d_.-]+){2,}\/?$|^https?:\/\/[^@?]*$/;
+
+function isPassword([path, value]: Variable): boolean {
+  const keys = path.split('.').filter((key) => !/^\d+$/.test(key));
+  const last = keys.at(-1) ?? '';
+  // These are the name of a setting in a list of pairs, and an option of several modules.
+  if (PLACE.test(value) || /^key$|update_password$/.test(last)) return false;
+  return isSecretName(last) || keys.some((key) => /(passwords|secrets)$/i.test(key));
+}

@@ -1,0 +1,81 @@
+import { relative } from 'node:path';
+import { type IdentifyImage, OWN_IMAGE } from '../../../core/cluster/image-name.ts';
+import { changedKeys, describeKey } from '../../../core/deployment/changed-keys.ts';
+import type { Compared, Fingerprint, Inputs, Version } from '../../../core/deployment/versions.ts';
+import { digest } from '../../../core/text/digest.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
+import { fileParts } from '../../../core/user-files/digests.ts';
+import { textOf } from '../../../core/user-files/mounted-files.ts';
+import { copiedFiles } from './copy.ts';
+import type { ProjectPlan } from './read.ts';
+
+export function fingerprintOf(plan: ProjectPlan): Fingerprint {
+  const { provisioner, hosts, namespaces } = plan;
+  const { workingFolder, playbooks, inventories, command, limit, packageSources } = provisioner;
+  const near = (path: string) => `./${relative(workingFolder, path)}`;
+  const interfacesOf = (machine: string) =>
+    namespaces
+      .flatMap(({ id, interfaces }) => (id === machine ? interfaces : []))
+      .map(({ device, address, network }) => `${device}: ${address} in ${network}`);
+  return {
+    project: {
+      provisioning: {
+        options: {
+          playbooks: playbooks.map(near),
+          inventory: inventories.map(near),
+          command,
+          limit,
+          arguments: provisioner.arguments,
+          packageSources,
+          mayFail: provisioner.mayFail,
+        },
+      },
+      hosts: Object.fromEntries(
+        hosts.map(({ name, ...host }) => [name, { ...host, interfaces: interfacesOf(name) }]),
+      ),
+    },
+    files: new Map(copiedFiles(provisioner).map(([name, file]) => [near(name), file])),
+  };
+}
+
+export const inputsOf = (plan: ProjectPlan): Inputs => ({
+  // No file is resolved, so every edit is a change.
+  definitions: [],
+  paths: plan.trees,
+  secretFiles: copiedFiles(plan.provisioner)
+    .filter(([, file]) => textOf(file)?.trimStart().startsWith('$ANSIBLE_VAULT'))
+    .map(([, { path }]) => path),
+  remote: ownImagesOf(plan),
+});
+
+/** How the options and the machines of two versions differ. */
+export function compareProjects(old: Version<ProjectPlan>, now: Version<ProjectPlan>): Compared {
+  const before = fingerprintOf(old.plan);
+  const differences = changedKeys(before.project, fingerprintOf(now.plan).project, 3).map(
+    (key): Difference => ({
+      file: 'the machines',
+      ...describeKey(key),
+      status: 'exercised',
+      reason: 'each version provisions its own',
+    }),
+  );
+  return { before, differences, changesRuns: differences.length > 0 };
+}
+
+export async function shardParts(
+  plan: ProjectPlan,
+  identify: IdentifyImage,
+): Promise<Readonly<Record<string, string>>> {
+  const { project, files } = fingerprintOf(plan);
+  const parts: Record<string, string> = {
+    'definition of the machines': digest(project),
+    ...fileParts([...files]),
+  };
+  for (const image of ownImagesOf(plan)) parts[`image ${image}`] = await identify(image);
+  return parts;
+}
+
+const ownImagesOf = ({ hosts }: ProjectPlan): readonly string[] =>
+  [...new Set(hosts.map(({ image }) => image))]
+    .filter((image) => image.startsWith(OWN_IMAGE))
+    .map((image) => image.slice(OWN_IMAGE.length));

@@ -1,0 +1,16 @@
+import type { Wording } from '../../../core/deployment/plan.ts';
+
+export const WORDING: Wording = {
+  project: 'playbook',
+  page: 'docs/ansible.md',
+  start: 'ansible-playbook',
+  rejected: 'Ansible rejects the project',
+  hints: {
+    unknownService: 'Write <host or group>/<unit>, such as galera/mariadb.',
+    noNetwork: 'Give the host an `ansible_host`.',
+    sharedMachine: 'Name each host once, with one unit.',
+    strayAddress: 'Give the subnet in `networks`.',
+    relativePath: 'The path is relative to the folder in which Ansible runs.',
+    downAfterBoot: 'To need no operator, enable their units.',
+  },
+};
