@@ -1,0 +1,38 @@
+# A node that starts without its configuration forms a cluster of its own.
+- name: Install RabbitMQ, without starting it
+  ansible.builtin.apt:
+    name: rabbitmq-server
+    install_recommends: false
+    cache_valid_time: 86400
+    policy_rc_d: 101
+
+- name: Send the log to the journal
+  ansible.builtin.copy:
+    src: journal.conf
+    dest: /etc/systemd/system/rabbitmq-server.service.d/
+    mode: "0644"
+  register: rabbitmq_unit
+  notify: Restart RabbitMQ
+
+- name: Configure RabbitMQ
+  ansible.builtin.template:
+    src: "{{ item.key }}.j2"
+    dest: "{{ item.value }}"
+    owner: rabbitmq
+    group: rabbitmq
+    mode: "0400"
+  with_dict:
+    cookie: /var/lib/rabbitmq/.erlang.cookie
+    definitions.json: "{{ rabbitmq_definitions }}"
+    rabbitmq-env.conf: /etc/rabbitmq/rabbitmq-env.conf
+    rabbitmq.conf: /etc/rabbitmq/rabbitmq.conf
+    enabled_plugins: /etc/rabbitmq/enabled_plugins
+  notify: Restart RabbitMQ
+
+- name: Start RabbitMQ
+  ansible.builtin.systemd_service:
+    name: rabbitmq-server
+    daemon_reload: "{{ rabbitmq_unit is changed }}"
+    enabled: true
+    state: started
+  register: rabbitmq_start
