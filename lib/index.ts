@@ -110,6 +110,7 @@ export { cpuStarve } from './scenario/faults/resources/cpu-starve.ts';
 export { memorySqueeze } from './scenario/faults/resources/memory-squeeze.ts';
 export { exec } from './scenario/faults/steps/exec.ts';
 export { moveDisk } from './scenario/faults/steps/move-disk.ts';
+export { playbook } from './scenario/faults/steps/playbook.ts';
 export { startService } from './scenario/faults/steps/start-service.ts';
 export { stopService } from './scenario/faults/steps/stop-service.ts';
 export { upgrade } from './scenario/faults/steps/upgrade.ts';

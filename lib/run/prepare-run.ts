@@ -23,6 +23,7 @@ import { capabilitiesFor } from './phases/chaos/check-schedule.ts';
 import { checkDiskFaults } from './preflight/check-disk-faults.ts';
 import { checkScenario } from './preflight/check-scenario.ts';
 import { CPU_SHORTAGE_REMEDY, hasKnownNeeds, shortageOf } from './preflight/cpu-needs.ts';
+import { checkPlaybooks } from './preflight/playbooks.ts';
 import { productVersions } from './preflight/product-versions.ts';
 import { setUpFor } from './preflight/set-up-docker.ts';
 import { healAttached } from './recording/heal-attached.ts';
@@ -169,9 +170,10 @@ async function prepareProducts(
   const versions = { ...(await productVersions(topology, built)), ...built.versions };
   const ready = { ...built, versions };
   const upgrades = upgradesIn(scenario).map(({ version }) => version);
+  const revisions = checkPlaybooks(scenario);
   return {
     ready,
-    platform: await preparePlatform(topology, { ...surroundings, ...ready, upgrades }),
+    platform: await preparePlatform(topology, { ...surroundings, ...ready, upgrades, revisions }),
   };
 }
 

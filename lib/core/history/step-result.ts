@@ -9,6 +9,10 @@ export const stepResultSchema = z.object({
     .string()
     .optional()
     .describe('The end of standard output and standard error, without secrets.'),
+  restarted: z
+    .array(z.string())
+    .optional()
+    .describe('For a playbook: the services that were restarted or stopped while it ran.'),
   failure: z.string().optional().describe('Why the step failed. Absent if it succeeded.'),
   timedOut: z.literal(true).optional().describe('It failed because it reached its time limit.'),
 });

@@ -12,6 +12,7 @@ import {
   partsFor,
   type Targets,
 } from '../cluster/parts.ts';
+import type { RunPlaybook } from '../cluster/playbook.ts';
 import type { Service, ServiceState } from '../cluster/service.ts';
 import type { Proof } from '../history/format/fault-events.ts';
 import type { Fact } from '../history/format/values.ts';
@@ -62,6 +63,8 @@ export interface FaultContext<N extends Need = never> extends HealContext<N> {
    * stopped on purpose is removed.
    */
   readonly expectedServices: Map<Service, ServiceState>;
+  /** Set if the platform has the part `playbook`. */
+  readonly playbook?: RunPlaybook | undefined;
   /** Aborts when a step must end early. */
   readonly signal?: AbortSignal | undefined;
 }

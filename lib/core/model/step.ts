@@ -11,6 +11,7 @@ const STEP_KINDS: readonly string[] = [
   'stop-service',
   'move-disk',
   'upgrade',
+  'playbook',
 ];
 
 /**

@@ -1,4 +1,6 @@
 import { type Progress, silent } from '../../core/async/progress.ts';
+import { allParts } from '../../core/cluster/parts.ts';
+import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
 import { historyOf } from '../../core/history/event-log.ts';
 import type { History } from '../../core/history/events.ts';
 import type { Assertion } from '../../core/history/format/assertion.ts';
@@ -30,7 +32,7 @@ import { faultsAndSteps } from '../../scenario/faults/index.ts';
 import { kill } from '../../scenario/faults/process/kill.ts';
 import { set } from '../../scenario/workloads/set.ts';
 import { healthySettings, ToyCluster, type ToySettings } from './toy-cluster.ts';
-import { toyPlatform } from './toy-platform.ts';
+import { type ToyPlaybook, toyPlatform } from './toy-platform.ts';
 import { toyTopology } from './toy-system.ts';
 import { virtualClock } from './virtual-clock.ts';
 
@@ -43,6 +45,7 @@ export interface MemoryRunOptions {
   readonly timing?: Partial<Timing> | undefined;
   readonly progress?: Progress;
   readonly journal?: Journal;
+  readonly playbook?: ToyPlaybook;
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
   /** Changes the toy system. */
@@ -56,6 +59,8 @@ export interface MemoryRunOptions {
     readonly inject: Injector;
   };
 }
+
+const WITH_PLAYBOOKS: PlatformPlan = { name: 'toy', parts: { has: [...allParts, 'playbook'] } };
 
 const electionLimit = seconds(2);
 
@@ -77,6 +82,7 @@ export async function runInMemory({
   timing = {},
   progress = silent,
   journal,
+  playbook,
   askSettings,
   fencing,
   system = (toy) => toy,
@@ -89,13 +95,18 @@ export async function runInMemory({
     ...healthySettings,
     ...dials,
   });
-  const platform = toyPlatform({ cluster, clock, ...(journal === undefined ? {} : { journal }) });
+  const platform = toyPlatform({
+    cluster,
+    clock,
+    playbook,
+    ...(journal === undefined ? {} : { journal }),
+  });
   const topology = toyTopology(cluster);
   const systems = topology.systems.map((toy) => ({ ...system(toy), ...(fencing && { fencing }) }));
   const planned: Scenario = {
     name: 'toy-kill',
     title: 'A toy cluster loses a node',
-    topology: { ...topology, systems },
+    topology: { ...topology, systems, ...(playbook && { platform: WITH_PLAYBOOKS }) },
     workloads: [set({ on: 'toy', readEvery: 99 })],
     setup,
     schedule,

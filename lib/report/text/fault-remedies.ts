@@ -47,6 +47,7 @@ export const FAULT_REMEDIES: Readonly<Record<string, string>> = {
   'start-service': 'Schedule it for a time at which the machine has power.',
   'stop-service': 'Schedule it for a time at which the machine has power.',
   'move-disk': 'Choose two machines with the same services, and a `from` that still has its data.',
+  playbook: 'Choose a target that the hosts and the tags of a play select.',
   upgrade:
     'Target a machine that runs the product of this version or image. `to: previous` needs an earlier upgrade.',
 };

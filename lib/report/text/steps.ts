@@ -42,7 +42,8 @@ const describe = ({ fault, settings, extent }: FaultFacts): string =>
 
 /** What a step runs or waits for, after a colon. A script is put on one line, without its comments. */
 export function detailOf(settings: FaultFacts['settings']): string {
-  const detail = settings['command'] ?? settings['until'] ?? settings['arguments'];
+  const detail =
+    settings['command'] ?? settings['until'] ?? settings['file'] ?? settings['arguments'];
   if (detail === undefined) return '';
   const lines = String(detail)
     .split('\n')

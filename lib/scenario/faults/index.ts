@@ -26,6 +26,7 @@ import { cpuStarveFault } from './resources/cpu-starve.ts';
 import { memorySqueezeFault } from './resources/memory-squeeze.ts';
 import { execStep } from './steps/exec.ts';
 import { moveDiskStep } from './steps/move-disk.ts';
+import { playbookStep } from './steps/playbook.ts';
 import { startServiceStep } from './steps/start-service.ts';
 import { stopServiceStep } from './steps/stop-service.ts';
 import { upgradeStep } from './steps/upgrade.ts';
@@ -68,6 +69,7 @@ export const steps: readonly AnyFault[] = [
   stopServiceStep,
   moveDiskStep,
   upgradeStep,
+  playbookStep,
 ];
 
 /** Everything that a schedule may name. */

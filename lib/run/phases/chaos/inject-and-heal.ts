@@ -296,6 +296,7 @@ function contextOf(
     others: cluster.machines.filter((machine) => !isTarget(machine)),
     services: machines.flatMap(servicesOn),
     clients: cluster.clients,
+    playbook: cluster.playbook,
     reportedState: reportedStateIn(observations()),
     observations,
     expectedServices,

@@ -58,6 +58,8 @@ configuration files.`,
   wait: 'Waits until each targeted service is in a state, or until a command succeeds in it. The command runs once a second.',
   'start-service': 'Starts the services. It does not wait until they are ready.',
   'stop-service': `Stops the services cleanly, and leaves them stopped. A Compose service is killed after its \`stop_grace_period\`.`,
+  playbook:
+    'Runs [a playbook](runbooks.md#playbooks) of an Ansible project on the targeted machines.',
   'move-disk': `Moves the data of the machine \`from\` to the target, whose own data is lost. The services of both must be stopped.`,
   'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
 clocks do not change, and neither does the time of programs that bypass glibc, such as Go programs.`,

@@ -1,0 +1,154 @@
+import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { PlaybookResult } from '../../../core/cluster/playbook.ts';
+import type { Service, ServiceState } from '../../../core/cluster/service.ts';
+import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
+import { duration } from '../../../core/schema/duration.ts';
+import { file } from '../../../core/schema/folder.ts';
+import { recipe } from '../../../core/schema/recipe.ts';
+import { formatMs } from '../../../core/text/duration.ts';
+import { fieldsOf } from './command.ts';
+import { activeStep, failed, nothingToHeal, type Outcome, withinSetting } from './step.ts';
+
+/** Runs a playbook of the user's project on the running machines. */
+export const playbook = recipe({
+  word: 'playbook',
+  options: z.strictObject({
+    file: z
+      .string()
+      .min(1)
+      .exactOptional()
+      .describe(
+        'A playbook of the project, relative to the folder in which Ansible runs. Default: what has provisioned the machines.',
+      ),
+    arguments: z
+      .array(z.string())
+      .readonly()
+      .exactOptional()
+      .describe('More arguments, such as --tags or -e. No shell reads them. Default: no more.'),
+    revision: file
+      .exactOptional()
+      .describe(
+        'The blackstart.yaml of another revision of the project, whose files are used. Default: the files of the topology.',
+      ),
+    restarts: z
+      .enum(['any', 'none'])
+      .exactOptional()
+      .describe('With none, the step fails if a unit is restarted or stopped. Default: any.'),
+    withinMs: duration.exactOptional().describe('The step fails if it takes longer. Default: 30m.'),
+  }),
+  make: ({ arguments: more = [], restarts, withinMs = 1_800_000, ...files }): FaultSpec => ({
+    kind: 'playbook',
+    settings: {
+      ...files,
+      ...(more.length > 0 && { arguments: JSON.stringify(more) }),
+      ...(restarts === 'none' && { restarts }),
+      withinMs,
+    },
+    lastsMs: 0,
+  }),
+});
+
+const settingsSchema = z.strictObject({
+  file: z.string().exactOptional(),
+  arguments: z.string().exactOptional(),
+  revision: z.string().exactOptional(),
+  restarts: z.literal('none').exactOptional(),
+  withinMs: withinSetting,
+});
+
+type Settings = z.output<typeof settingsSchema>;
+type MachineOutcome = Outcome & { readonly machine: string };
+
+const argumentsOf = (settings: Settings): readonly string[] =>
+  JSON.parse(settings.arguments ?? '[]');
+
+export const playbookStep = fault({
+  kind: 'playbook',
+  builder: playbook,
+  affects: 'machines',
+  needs: ['playbook'],
+  settings: settingsSchema,
+  optionsOf: (settings) => ({ ...settings, arguments: argumentsOf(settings) }),
+  inject: async (context, settings) => activeStep(context, () => play(context, settings)),
+  heal: nothingToHeal,
+});
+
+async function play(context: FaultContext, settings: Settings): Promise<readonly MachineOutcome[]> {
+  const { machines, others, expectedServices, signal } = context;
+  if (context.playbook === undefined) throw new RangeError('the cluster lacks the part playbook');
+  const targets = machines.map(({ name }) => name);
+  const before = await runningIn(context);
+  const result = await context.playbook({
+    file: settings.file,
+    arguments: argumentsOf(settings),
+    // No target selects a machine without services.
+    machines: others.every(({ services }) => services.length === 0) ? undefined : targets,
+    revision: settings.revision,
+    withinMs: settings.withinMs,
+    signal,
+  });
+  const after = await runningIn(context);
+  for (const [service, state] of after)
+    if (!expectedServices.has(service)) expectedServices.set(service, state);
+  const restarted = [...before].flatMap(([service, { startedAt }]) =>
+    after.has(service) && after.get(service)?.startedAt === startedAt ? [] : service,
+  );
+  const failures = failuresOf(result, context, settings);
+  const names = new Set([...failures.keys(), ...targets, ...restarted.map((one) => one.machine)]);
+  return [...names].map((machine, index) => {
+    const own = restarted.filter((one) => one.machine === machine).map(({ name }) => name);
+    return {
+      machine,
+      // There is one output for all machines.
+      ...(index === 0 && fieldsOf(result)),
+      restarted: own,
+      ...(failures.get(machine) ?? outcomeOfRestarts(own, settings)),
+    };
+  });
+}
+
+/** On all machines, because a task may be delegated to one that is no target. */
+async function runningIn({
+  machines,
+  others,
+}: FaultContext): Promise<ReadonlyMap<Service, ServiceState>> {
+  const all = await allAfterSettled(
+    [...machines, ...others]
+      .flatMap(({ services }) => services)
+      .map(async (service) => [service, await service.state()] as const),
+  );
+  return new Map(all.filter(([, { running }]) => running));
+}
+
+/** By host. A failure of the whole playbook is recorded for the first target. */
+function failuresOf(
+  { exitCode, output, failedTasks, hosts }: PlaybookResult,
+  { machines, signal }: FaultContext,
+  { withinMs }: Settings,
+): ReadonlyMap<string, Outcome> {
+  const whole = (outcome: Outcome) =>
+    new Map(machines.slice(0, 1).map(({ name }) => [name, outcome]));
+  if (exitCode === 0) {
+    const isEmpty = hosts !== undefined && !machines.some(({ name }) => hosts.includes(name));
+    return isEmpty ? whole({ ...failed('no task ran on any target'), notTried: true }) : new Map();
+  }
+  if (failedTasks.length > 0) {
+    return new Map(
+      failedTasks.map(({ task, host, error }) => [host, failed(`task '${task}' failed: ${error}`)]),
+    );
+  }
+  if (exitCode !== undefined) {
+    const [line] = /^\[?ERROR\b.*/m.exec(output) ?? output.trim().split('\n').slice(-1);
+    return whole(failed(`the playbook exited with code ${exitCode}: ${line}`));
+  }
+  if (signal?.aborted === true) return whole(failed('the playbook was interrupted'));
+  const late = `the playbook was killed at its time limit of ${formatMs(withinMs)}`;
+  return whole({ ...failed(late), timedOut: true });
+}
+
+function outcomeOfRestarts(units: readonly string[], { restarts }: Settings): Outcome {
+  if (units.length === 0) return { observed: 'no unit was restarted' };
+  const observed = `the playbook restarted or stopped ${units.join(', ')}`;
+  return restarts === 'none' ? failed(`${observed}, expected no restart`) : { observed };
+}
