@@ -17,6 +17,7 @@ import {
 
 const readme = readFileSync(join(packageFolder, 'README.md'), 'utf8');
 const [firstScreen = ''] = readme.split('[![');
+const [withCompose = ''] = readme.split('### With Ansible');
 const home = mkdtempSync(join(tmpdir(), 'blackstart-readme-'));
 let env: Variables;
 
@@ -67,7 +68,7 @@ test('its commands take a Compose project to a verdict', { timeout: 1_500_000 },
     top,
     `git init -q && git add . && ${GIT} commit -qm today && git update-ref refs/remotes/origin/main HEAD`,
   );
-  expect(commandsIn(readme, 'blackstart gate').map(run)).toEqual([
+  expect(commandsIn(withCompose, 'blackstart gate').map(run)).toEqual([
     expect.stringMatching(/\bpass\b/),
   ]);
 });

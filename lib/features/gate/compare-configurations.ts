@@ -27,11 +27,16 @@ export async function compareConfigurations(
   const { outlook, folder } = prepared;
   const { progress, goesOn } = options;
   const real = 'run' in prepared ? prepared.run : gateTrials(prepared, options);
+  const provision = 'run' in prepared ? prepared.provision : undefined;
   const store = baselineStore(join(folder, '..', 'baselines'));
   const run = reusingBaseline(real, store, outlook.plan.margin);
   const { report, files } = await executeGate(
     { outlook, folder, run },
-    { goesOn, ...showProgress(outlook.plan, options) },
+    {
+      goesOn,
+      provision: provision && ((arm) => provision(arm, options)),
+      ...showProgress(outlook.plan, options),
+    },
   );
   const { GITHUB_STEP_SUMMARY } = process.env;
   announceRun({ folder, files }, { env: { GITHUB_STEP_SUMMARY }, progress });

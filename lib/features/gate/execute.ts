@@ -6,7 +6,7 @@ import { type GateFiles, writeGateReports } from './report/write.ts';
 import { type GateEvents, type GateResult, type RunGateOptions, runGate } from './run/run-gate.ts';
 import { exceededPredictions } from './verdict/exceeded-predictions.ts';
 
-export interface ExecuteOptions extends GateEvents, Pick<RunGateOptions, 'goesOn'> {
+export interface ExecuteOptions extends GateEvents, Pick<RunGateOptions, 'goesOn' | 'provision'> {
   readonly clock?: Clock;
 }
 

@@ -39,7 +39,7 @@ export async function gateProject(
   if (baseline === undefined || unused.length > 0) {
     const found = baseline === undefined ? 'none' : `also --${unused.join(' and --')}`;
     throw new UsageError(
-      `gate: expected --baseline <revision|folder> for a Compose project, found ${found}`,
+      `gate: expected --baseline <revision|folder> for your own project, found ${found}`,
       {
         hint: 'For example: blackstart gate --baseline origin/main. The scenarios are those of blackstart.yaml.',
       },
@@ -74,7 +74,11 @@ export async function gateProject(
   printPreview(gate.outlook, flags);
   if (dryRun !== true) return await runToVerdict(gate, flags);
   const [notJudged] = gate.outlook.plan.outOfSight ?? [];
-  if (notJudged === undefined) return gateExitCodes.pass;
-  console.error(`unknown: ${notJudged}\n  next: ${NEXT_NOT_JUDGED}`);
+  const gap =
+    notJudged === undefined
+      ? gate.outlook.plan.rollouts?.find((one) => one.gap)?.gap
+      : { because: notJudged, next: NEXT_NOT_JUDGED };
+  if (gap === undefined) return gateExitCodes.pass;
+  console.error(`unknown: ${gap.because}\n  next: ${gap.next}`);
   return gateExitCodes.unknown;
 }

@@ -19,15 +19,15 @@ export function gateCommand(exit: (code: number) => void): Command {
   const command = new Command('gate')
     .option(
       '--candidate <folder>',
-      'the changed files (docs/gate.md#which-files), or a Compose project with its blackstart.yaml (default: this folder, if it has one)',
+      'the changed files (docs/gate.md#which-files), or your own project with its blackstart.yaml (default: this folder, if it has one)',
     )
     .option(
       '--baseline <folder|profile|revision>',
-      'the current files: a folder, or a built-in profile (hardened, kolla). They are applied on top of Blackstart’s default configuration. For a Compose project: a folder or a git revision',
+      'the current files: a folder, or a built-in profile (hardened, kolla). They are applied on top of Blackstart’s default configuration. For your own project: a folder or a git revision',
     )
     .option(
       '--accept <glob|setting...>',
-      'accept changes to these files or settings even though no run tests them. For a Compose project, `shared` accepts the inputs that both versions use',
+      'accept changes to these files or settings even though no run tests them. For your own project, `shared` accepts the inputs that both versions use',
     )
     .option(
       '--topology <name>',
@@ -108,13 +108,13 @@ export function gateCommand(exit: (code: number) => void): Command {
           ? []
           : candidateScenarios(candidate ?? '.', flags.baseline);
       if (scenarios instanceof VerdictWithoutRuns) {
-        const own = await inShard(all, () => ({ candidate: 'rejected by Compose' }));
+        const own = await inShard(all, () => ({ candidate: 'rejected by its platform' }));
         return exit(endWithoutRuns({ result: scenarios, syntax: [] }, own));
       }
       const isProject = scenarios.length > 0;
       if (isProject && hasVersion)
         throw new UsageError(NO_VERSIONS, {
-          hint: 'Change the image in its Compose file, and gate that change.',
+          hint: 'Change the version in its own files, and gate that change.',
         });
       if (!isProject && candidate === undefined) assertVersionAlone(flags);
       if (flags.on !== undefined) return exit(await runOn(own));
@@ -137,7 +137,7 @@ function assertVersionAlone(flags: GateFlags): void {
   );
 }
 
-const NO_VERSIONS = 'gate: expected no version or image option for a Compose project';
+const NO_VERSIONS = 'gate: expected no version or image option for your own project';
 
 const RESULTS = 'reports/mutations.jsonl';
 
@@ -146,11 +146,11 @@ const ONLY_MUTATIONS =
 const NO_CANDIDATE =
   'gate: expected --candidate <folder>, --candidate-version or --mutations, found none';
 const CANDIDATE_HINT =
-  'Give the folder with the changed files; docs/gate.md describes its layout. For a Compose project, run `blackstart init` first.';
+  'Give the folder with the changed files; docs/gate.md describes its layout. For your own project, run `blackstart init` first.';
 
 const EXAMPLES = `
 Examples:
-  blackstart gate --baseline origin/main                 compare the Compose project in this folder
+  blackstart gate --baseline origin/main                 compare the project in this folder
   blackstart gate --candidate my-change                  compare with Blackstart's default files
   blackstart gate --topology galera --candidate-version 11.8
                                                          compare two versions of the product

@@ -42,4 +42,4 @@ export function describeAccepted(differences: readonly Difference[]): string {
 
 /** The next step for a change that our own clusters cannot run. */
 export const RUN_IT_AS_IT_IS =
-  'To run the change as it is, gate your Compose project: blackstart init (docs/compose.md).';
+  'To run the change as it is, gate your own project: blackstart init (docs/init.md).';

@@ -25,6 +25,19 @@ export interface GatePlan {
    * difference is not the cause.
    */
   readonly hasSlip?: boolean;
+  /** Absent if the platform cannot apply a change to running machines. */
+  readonly rollouts?: readonly PlannedRollout[];
+}
+
+/** One run that applies the candidate to the running baseline, under load. */
+export interface PlannedRollout {
+  /** The name of its scenario. No sampled scenario has it. */
+  readonly name: string;
+  /** The limits on each single outage. */
+  readonly limits: readonly { readonly workload: string; readonly atMostMs: number }[];
+  readonly canRun: boolean;
+  /** Why it cannot pass, and what the user can do. */
+  readonly gap?: { readonly because: string; readonly next: string };
 }
 
 export interface PlannedScenario {

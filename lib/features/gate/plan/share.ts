@@ -26,9 +26,10 @@ export function shareOf({ scenarios, pairs }: GatePlan, { index, count }: Shard)
   return new Map(ranges.filter(([, range]) => range.pairs > 0));
 }
 
-/** The plan without the scenarios of other shards. Each shard has seeds of its own. */
+/** The plan without the scenarios of other shards. Each shard has seeds of its own. The first has the rollouts. */
 export const planOfShare = (plan: GatePlan, share: Share): GatePlan => ({
   ...plan,
+  ...(plan.rollouts && share.get(plan.scenarios[0] ?? '')?.first !== 0 && { rollouts: [] }),
   scenarios: plan.scenarios.filter((name) => share.has(name)),
   sampling: plan.sampling.filter(({ name }) => share.has(name)),
   seed: (plan.seed + ([...share.values()][0]?.first ?? 0) * plan.pairs) % 2 ** 30,

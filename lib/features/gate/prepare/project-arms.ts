@@ -16,6 +16,8 @@ import { type KeptScenarios, keptScenarios, optionsOf, pathsAt } from './project
 /** The scenarios of a gate, the changes of blackstart.yaml, and where the two versions lie. */
 export interface ProjectArms extends KeptScenarios {
   readonly folders: ProjectFolders;
+  /** All scenarios of the baseline. Without a blackstart.yaml, it has those that it gets from the candidate. */
+  readonly baselines: readonly Scenario[];
 }
 
 export interface ProjectArmsOptions {
@@ -48,6 +50,7 @@ export function projectArms(
   const folder = checkout?.folder ?? resolve(baseline);
   const folders = { baseline: folder, candidate: resolve(candidate), checkout };
   const own = ofBaseline(baseline, () => projectScenariosIn(folder));
+  ofBaseline(baseline, () => assertSamePlatform(own, candidates));
   const removed = own.filter(({ name }) => !candidates.some((one) => one.name === name));
   const scenarios =
     chosen === undefined ? candidates : chooseScenarios([...candidates, ...removed], chosen);
@@ -72,12 +75,24 @@ export function projectArms(
   const edits = changedTree(join(folder, PROJECT_FILE), join(folders.candidate, PROJECT_FILE));
   return {
     folders,
+    baselines: own.length > 0 ? own : arms.map((one) => one.baseline),
     arms: [...arms, ...kept.arms],
     differences:
       kept.differences.length > 0
         ? kept.differences
         : edits.map(({ change }) => exercised({ file: PROJECT_FILE, change })),
   };
+}
+
+function assertSamePlatform(own: readonly Scenario[], candidates: readonly Scenario[]): void {
+  for (const { name, topology } of candidates) {
+    const old = (own.find((one) => one.name === name) ?? own[0])?.topology ?? topology;
+    if (old.name === topology.name) continue;
+    throw new UsageError(
+      `expected the topology ${topology.name}, which the candidate has, found ${old.name}`,
+      { hint: 'The gate compares two versions on one platform. Test each with `blackstart run`.' },
+    );
+  }
 }
 
 /** The scenario with the files of another folder. The change may have added a file. */
@@ -108,6 +123,9 @@ export function ofBaseline<T>(name: string, act: () => T): T {
     return act();
   } catch (cause) {
     if (!(cause instanceof UsageError)) throw cause;
-    throw new UsageError(`--baseline ${name}: ${cause.message}`, { hint: cause.hint, cause });
+    throw baselineError(name, cause);
   }
 }
+
+export const baselineError = (name: string, cause: UsageError): UsageError =>
+  new UsageError(`--baseline ${name}: ${cause.message}`, { hint: cause.hint, cause });

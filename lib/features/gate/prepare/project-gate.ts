@@ -3,8 +3,7 @@ import { join, relative, resolve } from 'node:path';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
-import { deploymentIn, preparePlatform } from '../../../platforms/index.ts';
-import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
+import { deploymentIn } from '../../../platforms/index.ts';
 import { newRunId } from '../../../run/run-id.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
@@ -23,7 +22,9 @@ import type { GatePreview } from '../report/report.ts';
 import { type TrialRunOptions, trialRunner } from '../run/trial-runner.ts';
 import type { PrepareGateOptions } from './files-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
-import { optionsOf } from './project-scenarios.ts';
+import { prepareVersion, provisionerOf } from './project-platform.ts';
+import { canRollOut, planRollouts } from './project-rollout.ts';
+import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
 import type { ReadyGate } from './ready-gate.ts';
 import { unusableCandidate } from './unusable-candidate.ts';
 
@@ -75,12 +76,14 @@ export async function prepareProjectGate(
   const id = newRunId(startedAt);
   const folder = resolve(reports, `gate-${id}`);
   // Each run is a process of its own, which reads its scenario from a file.
-  const saved = (scenario: Scenario, arm: string, name: string): Scenario => {
+  const save = (scenario: Scenario, arm: string, name: string): string => {
     const path = join(folder, 'files', scenario.name, `${arm}.yaml`);
     mkdirSync(join(path, '..'), { recursive: true });
     saveScenario(path, scenario, [`On the project of the ${arm}: ${name.replaceAll('\n', ' ')}.`]);
-    return readScenario(relative(process.cwd(), path));
+    return path;
   };
+  const saved = (scenario: Scenario, arm: string, name: string): Scenario =>
+    readScenario(relative(process.cwd(), save(scenario, arm, name)));
   const written = arms.map((one) => ({
     baseline: ofBaseline(baseline, () => saved(one.baseline, 'baseline', baseline)),
     candidate:
@@ -88,6 +91,8 @@ export async function prepareProjectGate(
         ? saved(one.candidate, 'candidate', candidate)
         : one.candidate,
   }));
+  const rollouts = planRollouts(project, (one) => save(one, 'candidate', candidate));
+  const rolledOut = rollouts.map(({ scenario }) => saved(scenario, 'baseline', baseline));
   const outlook: GatePreview = {
     id,
     startedAt: startedAt.toISOString(),
@@ -106,6 +111,7 @@ export async function prepareProjectGate(
       seed,
       margin,
       isProject: true,
+      ...(rollouts.length > 0 && { rollouts: rollouts.map(({ planned }) => planned) }),
       outOfSight: notJudged === undefined ? [] : [notJudged],
     },
     settings: [],
@@ -122,12 +128,19 @@ export async function prepareProjectGate(
     arms.map((one) => one.candidate),
     options.run,
     ({ scenario: name, arm }) => {
-      const scenario = written.find((one) => one.candidate.name === name)?.[arm];
+      const scenario =
+        written.find((one) => one.candidate.name === name)?.[arm] ??
+        rolledOut.find((one) => one.name === name);
       if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
       return { scenario, reports: join(folder, 'runs'), profile: undefined };
     },
   );
-  return { outlook, folder, run };
+  return {
+    outlook,
+    folder,
+    run,
+    ...(rollouts.length > 0 && { provision: provisionerOf(distinct(arms), baseline) }),
+  };
 }
 
 const sharedIn = (differences: readonly Difference[]): readonly string[] =>
@@ -159,22 +172,24 @@ export const NEXT_NOT_JUDGED =
 const NEXT_SHARED =
   'If none of these has changed, add --accept shared. Otherwise give each version its own: commit the file, or pin the image by its digest.';
 
-/** Scenarios usually share their topology, which is then compared once. */
+/** Scenarios usually share their topology, which is then prepared and compared once. */
+const distinct = (arms: readonly ScenarioArms[]): readonly ScenarioArms[] => [
+  ...new Map(
+    arms.map((one) => [JSON.stringify([one.baseline, one.candidate].map(optionsOf)), one]),
+  ).values(),
+];
+
 async function compare(
   { arms, folders }: ProjectArms,
-  { progress = () => {}, confirm, signal }: TrialRunOptions,
+  options: TrialRunOptions,
 ): Promise<ProjectDifferences | VerdictWithoutRuns> {
-  const armOf = async ({ topology }: Scenario): Promise<ProjectArm> => {
-    const surroundings = { env: process.env, progress, confirm, signal };
-    const ready = await setUpFor([], surroundings);
-    const { imageIds = new Map() } = await preparePlatform(topology, { ...surroundings, ...ready });
-    return { ...deploymentIn(topology), images: imageIds };
+  const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
+    // Provisioning takes minutes, and makes no images to compare.
+    const prepared = canRollOut(scenario) ? undefined : await prepareVersion(scenario, options);
+    return { ...deploymentIn(scenario.topology), images: prepared?.imageIds ?? new Map() };
   };
-  const distinct = new Map(
-    arms.map((one) => [JSON.stringify([one.baseline, one.candidate].map(optionsOf)), one]),
-  );
   const all: ProjectDifferences[] = [];
-  for (const one of distinct.values()) {
+  for (const one of distinct(arms)) {
     const baseline = await armOf(one.baseline);
     const candidate = await armOf(one.candidate).catch(unusableCandidate);
     if (candidate instanceof VerdictWithoutRuns) return candidate;

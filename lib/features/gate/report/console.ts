@@ -23,6 +23,7 @@ import {
 import { formatTimeDifference } from './format-difference.ts';
 import { predictedFor } from './predicted-for.ts';
 import type { GateReport } from './report.ts';
+import { rolloutLines } from './rollout.ts';
 
 const colours = { pass: 'green', fail: 'red', unknown: 'yellow', error: 'magenta' } as const;
 
@@ -51,6 +52,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ...report.caveats.map((one) => `  found in the files: ${formatCaveat(one)}`),
     ...report.differences.map((one) => `  ${differenceLine(one)}`),
     ...syntaxLines(report.syntax).map((line) => `  ${line}`),
+    ...rolloutLines(report).map((line) => `  ${line}`),
     `${paint(kind, colour)}: ${because}`,
     ...evidence.map(
       ({ trial }) =>

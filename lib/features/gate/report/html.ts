@@ -25,6 +25,7 @@ import { formatTimeDifference } from './format-difference.ts';
 import { type PatchLine, patchLines } from './patch-lines.ts';
 import { predictedFor } from './predicted-for.ts';
 import type { GateReport } from './report.ts';
+import { rolloutLines } from './rollout.ts';
 
 /** A gate's report as one self-contained HTML page without scripts. */
 export function gateHtml(report: GateReport): string {
@@ -47,7 +48,7 @@ function summary(report: GateReport): Html {
   return html`<header class="${kind}">
 <h1><b>${gateSymbols[kind]} ${kind}</b> ${candidate} against ${baseline}</h1>
 <p>${because}</p>
-${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
+${rolloutLines(report).map((line) => html`<p>${line}</p>`)}${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
 <p><b>Next:</b> ${next}</p>
 ${kind === 'unknown' && unshown.length > 0 ? html`<ul>${unshown.map(({ why }) => html`<li>${why}</li>`)}</ul>` : undefined}
 ${faults.length > 0 ? html`<p>The baseline itself fails:</p><ul>${faults.map((text) => html`<li>${text}</li>`)}</ul>` : undefined}

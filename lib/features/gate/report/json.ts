@@ -8,6 +8,7 @@ import { smallestVisible } from '../verdict/conclude.ts';
 import type { GateVerdict } from '../verdict/judgement.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import type { GateReport } from './report.ts';
+import { rolloutValues } from './rollout.ts';
 
 /**
  * The version of the gate's JSON format. Increase it if a field is removed or changes its meaning.
@@ -38,6 +39,7 @@ export function gateJson(report: GateReport) {
     candidate: report.candidate,
     ...(report.versions && { versions: report.versions }),
     plan: { ...plan, budgetMs: report.budgetMs ?? null, expectedMs: expectedMs(plan) },
+    ...(plan.rollouts && { rollouts: rolloutValues(report) }),
     endedBy: report.endedBy,
     pairs: judgement.pairs,
     enoughPairs: judgement.enough ?? null,

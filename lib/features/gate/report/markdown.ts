@@ -24,6 +24,7 @@ import { formatTimeDifference } from './format-difference.ts';
 import { shortPatchLines } from './patch-lines.ts';
 import { predictedFor } from './predicted-for.ts';
 import type { GateReport } from './report.ts';
+import { rolloutLines } from './rollout.ts';
 
 /** A longer diff is cut off. The HTML report has all of it. */
 const PATCH_LINES = 200;
@@ -41,6 +42,7 @@ export function gateMarkdown(report: GateReport): string {
     `### ${gateSymbols[kind]} ${kind}: ${escapeMarkdown(candidate)} against ${escapeMarkdown(baseline)}`,
     escapeMarkdown(because),
     ...(kind === 'pass' ? [] : [`**Next:** ${escapeMarkdown(next)}`]),
+    ...listed('Applied to the running baseline', rolloutLines(report)),
     ...listed('Found in the files', report.caveats.map(formatCaveat)),
     ...listed('The baseline itself fails', judgement.faults),
     ...listed(

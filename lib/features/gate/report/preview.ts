@@ -27,6 +27,7 @@ import {
 import { shortPatchLines } from './patch-lines.ts';
 import { previewSummary } from './preview-summary.ts';
 import type { GatePreview } from './report.ts';
+import { plannedRolloutLines } from './rollout.ts';
 
 /** A longer diff is not printed. The HTML report and `candidate.diff` have it. */
 const PATCH_LINES = 40;
@@ -91,6 +92,7 @@ export function previewReport(preview: GatePreview, { colour }: ConsoleOptions):
     ...(lacksBaseline ? [NO_BASELINE] : []),
     '',
     ...previewSummary(preview).map((line) => shortLine(line, LONGEST)),
+    ...plannedRolloutLines(plan),
     `up to ${plan.pairs} ${plan.pairs === 1 ? 'sample' : 'samples'} of each fault of ${plan.scenarios.join(', ')}${limit}; a regression is a recovery that is slower by more than ${describeMargin(plan.margin)}`,
     formatExpectedTime(preview),
   ].join('\n');
@@ -119,7 +121,8 @@ function formatExpectedTime({ plan, budgetMs = Number.POSITIVE_INFINITY }: GateP
   const ms = expectedMs(plan);
   const short = ms > budgetMs ? '; --budget is too short for that' : '';
   const until = plan.outOfSight?.length ? 'if no run shows a regression' : 'to a pass';
-  return `expected time ${until}: about ${formatMinutes(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
+  const without = plan.rollouts ? ', after provisioning and the rollout' : '';
+  return `expected time ${until}${without}: about ${formatMinutes(ms)} on two fast cores, or twice that if the host cannot run two clusters at once${short}`;
 }
 
 const lineOfDurability = (one: DurabilityChange): string =>

@@ -32,6 +32,7 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
     draw();
   };
   return {
+    onRollout: (activity) => progress('applying the candidate to the running baseline', activity),
     onPair: ({ scenario, pair }) => say(`${scenario.name}: forming clusters, pair ${pair + 1}`),
     onActivity: (arm, activity) => {
       doing.set(arm, activity);

@@ -11,6 +11,7 @@ import { withNextStep } from '../verdict/next-step.ts';
 import type { Sample } from '../verdict/outcome.ts';
 import type { Need } from '../verdict/regressions.ts';
 import type { GateTrial } from '../verdict/trial.ts';
+import { type BeforeSamplesOptions, beforeSamples } from './before-samples.ts';
 import { isEvidence, isHostOverloaded, neverBegan } from './host-overload.ts';
 import { nextPair, type PairPlan } from './next-pair.ts';
 import { type PairOptions, runPair } from './run-pair.ts';
@@ -18,7 +19,7 @@ import { brokenTrial } from './trial.ts';
 import type { RunTrial } from './trial-control.ts';
 
 /** Callbacks for the progress of a gate. */
-export interface GateEvents {
+export interface GateEvents extends Pick<BeforeSamplesOptions, 'onRollout'> {
   readonly onPair?: (pair: PairPlan) => void;
   readonly onActivity?: (arm: Arm, activity: string) => void;
   readonly onSample?: (sample: Sample, judgement: GateJudgement) => void;
@@ -27,13 +28,10 @@ export interface GateEvents {
   readonly onInTurn?: (scenario: string) => void;
 }
 
-export interface RunGateOptions extends GateEvents {
-  readonly plan: GatePlan;
+export interface RunGateOptions extends GateEvents, BeforeSamplesOptions {
   readonly predictions?: readonly PredictedTime[];
-  readonly run: RunTrial;
-  /** For a shard: the pairs that it takes, and the runs that an earlier attempt has finished. */
+  /** For a shard: the pairs that it takes. */
   readonly share?: Share | undefined;
-  readonly earlier?: readonly GateTrial[] | undefined;
   readonly clock: Clock;
   /** The time budget in ms. The gate starts nothing that would probably exceed it. */
   readonly budgetMs?: number | undefined;
@@ -77,6 +75,14 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     return { trials, setAside, endedBy, judgement: advised };
   };
 
+  if (needs() === undefined) return end('pairs');
+  for await (const trial of beforeSamples({ ...options, run })) {
+    trials.push(trial);
+    judge();
+    options.onTrial?.(trial, judgement);
+    if (needs() === undefined) return end('pairs');
+    if (clock.now() > endBy) return end('budget');
+  }
   for (let next = nextPair(plan, trials, needs() ?? [], share); next !== undefined; ) {
     const { scenario, pair } = next;
     const { name } = scenario;

@@ -33,6 +33,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     heldUp,
     onSlowHost,
     bypassed,
+    ...restartsIn(report),
     notInEffect: reportedSettings(history).flatMap(({ others }) => others),
     verdict: verdict.kind,
     because: verdict.because,
@@ -56,6 +57,15 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   };
 }
 
+function restartsIn({ history }: Report): Pick<GateTrial, 'restarted'> {
+  const lists = history.events
+    .of('healed')
+    .flatMap(({ results = [] }) => results)
+    .map(({ machine, restarted }) => restarted?.map((service) => `${machine}/${service}`))
+    .filter((list) => list !== undefined);
+  return lists.length === 0 ? {} : { restarted: lists.flat() };
+}
+
 /**
  * A run in which the cluster did not recover can show that an assertion fails, but not that it
  * holds.
@@ -72,7 +82,10 @@ const unlessDown = (
  * The trial of a run that could not start. A failed preflight check means that the host lacks the
  * resources for a second cluster.
  */
-export const brokenTrial = ({ code, message }: HarnessError, key: TrialKey): GateTrial => ({
+export const brokenTrial = (
+  { code, message }: Pick<HarnessError, 'code' | 'message'>,
+  key: TrialKey,
+): GateTrial => ({
   ...key,
   verdict: 'error',
   because: message,

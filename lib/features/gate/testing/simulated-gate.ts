@@ -100,6 +100,21 @@ export const simulatedRuns =
     };
   };
 
+/** The run of a rollout. One that fails has lost three writes. */
+export const simulatedRollout = (key: TrialKey, verdict: GateTrial['verdict']): GateTrial => ({
+  ...key,
+  ...figure('lost-writes', undefined, verdict === 'fail' ? 3 : 0, 0),
+  verdict,
+  because: `its run is ${verdict}`,
+  steady: 'yes',
+  error: undefined,
+  replay: '',
+  restarted: ['db1/sql'],
+  samples: [
+    { ...key, fault: 0, run: 0, isFirst: true, isProven: true, assertions: [], findings: [] },
+  ],
+});
+
 const together = (all: readonly Results[]): Results => ({
   assertions: all.flatMap(({ assertions }) => assertions),
   findings: all.flatMap(({ findings }) => findings),

@@ -37,7 +37,7 @@ export function conclude(found: Found, plan: GatePlan, trials: readonly GateTria
   const samples = ofArm(trials, 'candidate').flatMap((trial) => trial.samples).length;
   const reused = trials.flatMap((trial) => trial.samples).filter((one) => one.isReused).length;
   const earlier = reused > 0 ? `; ${reused} samples of the baseline are from an earlier gate` : '';
-  const seen = `in ${samples} samples. ${timesOf(found.comparisons)}${earlier}${plan.isProject ? EMPTY_VOLUMES : ''}`;
+  const seen = `in ${samples} samples. ${timesOf(found.comparisons)}${earlier}${plan.isProject && !plan.rollouts ? EMPTY_VOLUMES : ''}`;
   const [fault, ...others] = found.faults;
   if (fault === undefined) {
     const because = `no regression ${seen}`;

@@ -17,12 +17,28 @@ export function earlyVerdict(
   regressions: readonly Regression[],
 ): Conclusion | undefined {
   return (
+    notProvisioned(trials) ??
     brokenHarness(trials) ??
     skipped(trials) ??
     // A project runs the versions of its own deployment.
     (hasSlip || isProject ? undefined : ofOtherVersion(trials)) ??
     candidateFails(trials, regressions) ??
     badBaseline(trials)
+  );
+}
+
+/** Marks a trial of a candidate whose machines could not be provisioned, although the baseline's were. */
+export const NOT_PROVISIONED = 'NOT_PROVISIONED';
+
+function notProvisioned(trials: readonly GateTrial[]): Conclusion | undefined {
+  const trial = trials.find(({ error }) => error?.code === NOT_PROVISIONED);
+  return (
+    trial && {
+      kind: 'fail',
+      because: `the candidate cannot provision new machines: ${trial.because}`,
+      next: 'Correct the candidate. `blackstart run` provisions it again.',
+      evidence: [],
+    }
   );
 }
 

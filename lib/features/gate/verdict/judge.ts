@@ -11,6 +11,7 @@ import type { Sample } from './outcome.ts';
 import { rateOf } from './rate.ts';
 import type { Need } from './regressions.ts';
 import { isLoss, regressionsIn, takesOf } from './regressions.ts';
+import { isRollout, rolloutResults, withRollouts } from './rollout.ts';
 import { comparedSeries, countedSeries } from './series.ts';
 import type { GateTrial } from './trial.ts';
 import { withUnrecoveredBaseline } from './unrecovered-baseline.ts';
@@ -26,6 +27,11 @@ export interface GateRuns {
 
 /** Folds all runs and samples into one verdict. It is a pure function, and may be called after every sample. */
 export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement {
+  const sampled = trials.filter((trial) => !isRollout(trial, plan));
+  return withRollouts(judgeSamples({ plan, trials: sampled, live }), rolloutResults(plan, trials));
+}
+
+function judgeSamples({ plan, trials, live }: Required<GateRuns>): GateJudgement {
   const groups = plan.sampling.flatMap((scenario) => groupsOf(scenario, trials, live));
   const found = findingsOf(groups, plan, trials);
   const few = earlyVerdict(trials, plan, found.regressions);

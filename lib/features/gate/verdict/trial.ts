@@ -32,6 +32,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly onSlowHost?: boolean;
   /** The settings for which a running product reported another value than its files have. */
   readonly notInEffect?: EffectiveSettings['others'];
+  /** If it ran a playbook: the services that were restarted or stopped, as `machine/service`. */
+  readonly restarted?: readonly string[];
   readonly samples: readonly Sample[];
   /** The command that runs its scenario again. */
   readonly replay: string;

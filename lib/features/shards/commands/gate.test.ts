@@ -11,6 +11,7 @@ import { literalGate } from '../../gate/testing/literal-gate.ts';
 import {
   type Simulation,
   simulatedPlan,
+  simulatedRollout,
   simulatedRuns,
 } from '../../gate/testing/simulated-gate.ts';
 import { mergeShards } from '../merge/merge.ts';
@@ -39,13 +40,23 @@ function change({ factor = 1, lost = 0, hostMs = 0, seed = 1 }): Simulation {
   return { scenarios: { a: [fault(true), fault(false)], b: [fault(false)] } };
 }
 
-async function shard(index: number, count: number, simulation: Simulation) {
+async function shard(
+  index: number,
+  count: number,
+  simulation: Simulation,
+  rolledOut?: 'pass' | 'fail',
+) {
   const clock = virtualClock();
   const { trials: _, judgement: __, ...preview } = literalGate();
-  const outlook = { ...preview, predictions: [], plan: simulatedPlan(simulation) };
+  const plan = simulatedPlan(
+    simulation,
+    rolledOut && { rollouts: [{ name: 'rollout', limits: [], canRun: true }] },
+  );
+  const outlook = { ...preview, predictions: [], plan };
   const started: string[] = [];
-  const run: RunTrial = (key, guide) => {
+  const run: RunTrial = async (key, guide) => {
     started.push(`${key.scenario} ${key.arm} ${key.pair}`);
+    if (key.scenario === 'rollout' && rolledOut) return simulatedRollout(key, rolledOut);
     return simulatedRuns(simulation, clock)(key, guide);
   };
   const open = openShard<ShardGate>({
@@ -136,5 +147,31 @@ test('after a harness error, only the pair without a verdict is taken again', as
   expect((await shard(1, 1, breaking)).code).toBe(3);
   const { code, started } = await shard(1, 1, change({}));
   expect(started.toSorted()).toEqual(['b baseline 0', 'b candidate 0']);
+  expect(code).toBe(0);
+});
+
+test.for(['pass', 'fail'] as const)(
+  'one shard has the rollout, and its %s is in the merged report',
+  async (verdict) => {
+    const counts = [];
+    for (const index of [1, 2, 3]) {
+      const { started } = await shard(index, 3, change({}), verdict);
+      counts.push(started.filter((one) => one.startsWith('rollout')).length);
+    }
+    expect(counts).toEqual([1, 0, 0]);
+    mergeShards([reports], reports);
+    const [path = ''] = globSync(join(reports, 'merge-*', 'gate.json'));
+    expect(JSON.parse(readFileSync(path, 'utf8'))).toMatchObject({
+      verdict,
+      rollouts: [{ verdict }],
+    });
+  },
+);
+
+test('a shard that is run again keeps the rollout that has passed', async () => {
+  const runs = () => ({ verdict: 'error' as const, error: { code: 'DOCKER', message: 'it died' } });
+  expect((await shard(1, 1, { ...change({}), runs }, 'pass')).code).toBe(3);
+  const { code, started } = await shard(1, 1, change({}), 'pass');
+  expect(started).not.toContain('rollout candidate 0');
   expect(code).toBe(0);
 });

@@ -5,6 +5,7 @@ import type { Shard } from '../../../core/model/shard.ts';
 import { type VerdictKind, worst } from '../../../core/verdict/verdict.ts';
 import { type Html, html } from '../../../report/html/markup.ts';
 import { gateReportOf } from '../../gate/execute.ts';
+import type { GatePlan } from '../../gate/plan/plan.ts';
 import { planOfShare, shareOf } from '../../gate/plan/share.ts';
 import type { ReadyGate } from '../../gate/prepare/ready-gate.ts';
 import { gateConsole } from '../../gate/report/console.ts';
@@ -21,6 +22,7 @@ import { type GateResult, runGate } from '../../gate/run/run-gate.ts';
 import { isHarnessError } from '../../gate/verdict/early-verdict.ts';
 import { judgeGate } from '../../gate/verdict/judge.ts';
 import { withNextStep } from '../../gate/verdict/next-step.ts';
+import { isRollout } from '../../gate/verdict/rollout.ts';
 import type { GateTrial } from '../../gate/verdict/trial.ts';
 import { linkRuns, runFoldersIn } from '../link-runs.ts';
 import type { OpenShard } from '../open-shard.ts';
@@ -54,6 +56,7 @@ export interface ShardGateOptions extends Display {
   readonly gate: ReadyGate;
   readonly shard: Shard;
   readonly clock?: Clock;
+  readonly signal?: AbortSignal;
 }
 
 /** Takes a shard's pairs of samples. No sample of an earlier baseline is reused. Resolves to the exit code. */
@@ -62,12 +65,14 @@ export async function runShardGate(
   options: ShardGateOptions,
 ): Promise<number> {
   const { gate, shard, clock = monotonicClock } = options;
-  const { outlook } = gate;
+  const { outlook, provision } = gate;
   const share = shareOf(outlook.plan, shard);
   if (share.size === 0) return open.finish('unknown', { outlook, trials: [] });
   const plan = planOfShare(outlook.plan, share);
   const earlier =
-    open.earlier !== undefined && 'trials' in open.earlier ? withVerdict(open.earlier.trials) : [];
+    open.earlier !== undefined && 'trials' in open.earlier
+      ? withVerdict(open.earlier.trials, plan)
+      : [];
   const soFar = [...earlier];
   const events = showProgress(plan, options);
   const { trials, judgement, endedBy } = await runGate({
@@ -77,6 +82,7 @@ export async function runShardGate(
     earlier,
     clock,
     run: gate.run,
+    provision: provision && ((arm) => provision(arm, options)),
     predictions: outlook.predictions,
     budgetMs: outlook.budgetMs,
     onTrial: (trial, judged) => {
@@ -88,13 +94,13 @@ export async function runShardGate(
   return open.finish(judgement.kind, { outlook, trials, endedBy, because: judgement.because });
 }
 
-/** A pair that lacks a run is taken again, unless its other run has failed. */
-function withVerdict(trials: readonly GateTrial[]): readonly GateTrial[] {
+/** A pair that lacks a run is taken again, unless its other run has failed. A rollout has no other run. */
+function withVerdict(trials: readonly GateTrial[], plan: GatePlan): readonly GateTrial[] {
   const sound = trials.filter((trial) => !isHarnessError(trial));
   const pairs = Map.groupBy(sound, ({ scenario, pair }) => `${scenario} ${pair}`);
-  return [...pairs.values()]
-    .filter((runs) => runs.length === 2 || runs[0]?.verdict === 'fail')
-    .flat();
+  const isEnough = (run: GateTrial): boolean =>
+    run.verdict === 'fail' || (run.verdict === 'pass' && isRollout(run, plan));
+  return [...pairs.values()].filter((runs) => runs.length === 2 || runs.some(isEnough)).flat();
 }
 
 export const combineGates: Combine<ShardGate> = (shards, options) => {

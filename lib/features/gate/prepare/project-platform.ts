@@ -1,0 +1,35 @@
+import { UsageError } from '../../../core/errors/errors.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import type { PreparedPlatform } from '../../../platforms/docker/driver.ts';
+import { preparePlatform } from '../../../platforms/index.ts';
+import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
+import type { TrialRunOptions } from '../run/trial-runner.ts';
+import { baselineError } from './project-arms.ts';
+import type { ScenarioArms } from './project-scenarios.ts';
+import type { Provision } from './ready-gate.ts';
+
+/** Builds the images of one version of a project, or provisions its machines. */
+export async function prepareVersion(
+  { topology }: Scenario,
+  { progress = () => {}, confirm, signal }: TrialRunOptions,
+): Promise<PreparedPlatform> {
+  const surroundings = { env: process.env, progress, confirm, signal };
+  const ready = await setUpFor([topology], surroundings);
+  return preparePlatform(topology, { ...surroundings, ...ready });
+}
+
+/** `baseline` is its name in messages. */
+export const provisionerOf =
+  (arms: readonly ScenarioArms[], baseline: string): Provision =>
+  async (arm, options) => {
+    const progress: TrialRunOptions['progress'] = (activity, detail) =>
+      options.progress?.(`${arm}: ${activity}`, detail);
+    try {
+      for (const one of arms) await prepareVersion(one[arm], { ...options, progress });
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      if (arm === 'baseline') throw baselineError(baseline, error);
+      return error.message;
+    }
+  };
