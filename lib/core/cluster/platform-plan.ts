@@ -18,6 +18,8 @@ export interface PlatformPlan {
   readonly startsServices?: true;
   /** The id of a service's container. By default, the run has named it. */
   containerOf?(placed: { readonly machine: string; readonly service: string }): string | undefined;
+  /** Set if the services of a machine share its files: how `shell` runs a command on it. */
+  shellOf?(run: string, machine: string): { readonly container: string; readonly enter: string };
   /** Why an `upgrade` step is impossible, if it is. Absent if the products' versions decide that. */
   refuseUpgrade?(step: {
     readonly version: string;

@@ -21,7 +21,10 @@ export interface ServiceState {
   readonly notRestarted?: string;
   /** Set if it has exited by itself since it was started after a fault. */
   readonly lastExit?: OwnExit | undefined;
-  /** Further details from the platform, for display. */
+  /**
+   * Further details from the platform. `container` is `running`, `paused`, `starting` until a supervisor
+   * considers it ready, or `restarting` while it waits for its restart policy.
+   */
   readonly facts?: Readonly<Record<string, Fact>>;
 }
 
@@ -107,6 +110,24 @@ export interface ServiceParts {
   readonly freezer: ServiceFreezer;
 }
 
+/** An init system that runs a service, and that alone decides whether it returns after a boot. */
+export interface Supervisor {
+  /** As proofs name it. */
+  readonly name: string;
+  /** Called before each fault that targets the service. */
+  beforeFault(): void;
+  /** Starts the service if a fault has ended it since the last boot, unless the supervisor is about to. */
+  heal(): Promise<void>;
+  /** The processes of the service that have this name. They may be in several cgroups. */
+  pidsOf(program: string): Promise<readonly number[]>;
+}
+
+export interface StopOptions {
+  readonly withinMs: number;
+  /** Until `start`, nothing on its machine can start it. */
+  readonly keepDown?: true;
+}
+
 /** One product process on one machine, with the actions that a fault or a system can take on it. */
 export interface Service extends Partial<ServiceParts> {
   readonly name: string;
@@ -119,14 +140,16 @@ export interface Service extends Partial<ServiceParts> {
    * refused.
    */
   readonly takesAddress?: true;
-  /** Starts it. On a machine without power, it starts when the power is back. */
+  /** Absent if it is a container. */
+  readonly supervisor?: Supervisor;
+  /** Starts it. On a machine without power, a container starts when the power is back. */
   start(): Promise<void>;
   /** Starts it in a new container. The next `start` is a usual one. */
   startWith?(changes: StartChanges): Promise<void>;
   /** Absent if its image cannot be replaced. */
   readonly upgrade?: ServiceUpgrade | undefined;
   /** Sends SIGTERM and waits. Rejects if it has not exited within `withinMs`. */
-  stop(options: { readonly withinMs: number }): Promise<void>;
+  stop(options: StopOptions): Promise<void>;
   /** SIGKILL: the process dies at once, the kernel closes its sockets, the page cache survives. */
   kill(): Promise<void>;
   /**
@@ -146,7 +169,7 @@ export interface Service extends Partial<ServiceParts> {
   /** Tries to connect from outside the machine, by default to the client port. */
   reach(port?: number): Promise<ConnectResult>;
   /** Asks the kernel whether one of its processes exists. Absent if the platform cannot do that. */
-  readonly hasProcess?: (pid: number) => boolean;
+  readonly hasProcess?: (pid: number) => boolean | Promise<boolean>;
   /**
    * Watches from outside the machine for the instant at which its process dies, if that is
    * observable.

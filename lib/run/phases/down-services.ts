@@ -30,6 +30,23 @@ export async function runningServicesOf(machines: readonly Machine[]): Promise<R
   return new Map(all.filter(([, { running }]) => running));
 }
 
+const POLL_MS = 200;
+
+/** Waits while a supervisor is starting a service, at most until a clock time. No client may depend on it. */
+export async function untilStarted(
+  roll: RunningServices,
+  dueAt: number,
+  { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal | undefined },
+): Promise<void> {
+  for (const service of roll.keys()) {
+    while (service.supervisor !== undefined && clock.now() < dueAt) {
+      const phase = (await service.state()).facts?.['container'];
+      if (phase !== 'starting' && phase !== 'restarting') break;
+      await clock.sleep(POLL_MS, signal);
+    }
+  }
+}
+
 /** The expected services that are down now, with their last log lines. */
 export async function downAmong(
   roll: RunningServices,
@@ -67,8 +84,8 @@ export async function downAmong(
         service: service.name,
         ...how,
         sinceMs: timeline.at(since),
-        // The lines from before a power cut do not explain why it was not started again.
-        lastLines: (how.notRestarted === undefined
+        // The lines from before a power cut do not explain why a container was not started again.
+        lastLines: (how.notRestarted === undefined || service.supervisor !== undefined
           ? ((await service.lastLines().catch(unlessRemoved)) ?? [])
           : []
         )
@@ -89,7 +106,7 @@ async function troubleOf(
   before: ServiceState,
   { clock }: DownCheckOptions,
 ): Promise<Trouble | undefined> {
-  const { running, exitCode, startedAt, endedAt, finished, notRestarted } = await service.state();
+  const { running, exitCode, startedAt, endedAt, finished, notRestarted, facts } = await service.state();
   if (finished === true) return undefined;
   const onClock = (wallTime = clock.wallTime()) => clock.now() - (clock.wallTime() - wallTime);
   if (!running)
@@ -99,6 +116,7 @@ async function troubleOf(
       since: onClock(endedAt),
       ...(notRestarted && { notRestarted }),
     };
+  if (facts?.['container'] === 'starting') return { state: 'silent', since: onClock(startedAt) };
   if (startedAt === before.startedAt || service.port === undefined) return undefined;
   if ((await service.reach()) === 'accepts') return undefined;
   return { state: 'silent', since: onClock(startedAt) };

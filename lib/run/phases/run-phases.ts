@@ -1,3 +1,4 @@
+import { untilStarted } from './down-services.ts';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Progress } from '../../core/async/progress.ts';
 import { seededRandom } from '../../core/async/random.ts';
@@ -311,6 +312,7 @@ async function sixPhases(
   const withinMs = Math.max(0, timing.recoverWithinMs - calmForMs);
   const settle = () => awaitHealthy({ ...witnesses, signal }, { forMs, withinMs });
   const calling = { clock, timeline, observers, fencing };
+  const dueAt = clock.now() + withinMs;
   let settled = await settle();
   // The cluster may not have noticed a short last fault or step yet.
   const unobservedMs = injectedAt + forMs - clock.now();
@@ -318,6 +320,7 @@ async function sixPhases(
     await clock.sleep(unobservedMs, signal);
     settled = await settle();
   }
+  await untilStarted(roll, dueAt, acting);
   let down = await downAmong(roll, calling);
   if (settled.steady && down.length > 0) {
     // It went down so recently that clients and observers have not noticed yet.

@@ -1,3 +1,4 @@
+import { managerOf } from './proofs.ts';
 import { z } from 'zod';
 import type { Proof } from '../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../core/model/fault.ts';
@@ -25,7 +26,7 @@ export const noneFault = fault({
       const now = await statesOf(services);
       return [...now].map(([service, { pid }]) => ({
         statement: `${nameOf(service)} is left alone (pid ${before.get(service)?.pid})`,
-        observedFrom: 'Docker',
+        observedFrom: managerOf(service),
         observed: `pid ${pid}`,
         holds: pid !== 0 && pid === before.get(service)?.pid,
       }));

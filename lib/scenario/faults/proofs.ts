@@ -9,6 +9,12 @@ import type { Proof } from '../../core/history/format/fault-events.ts';
 /** A service as a proof names it. */
 export const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
 
+/** What reports the state of a service. */
+export const managerOf = (service: Service | undefined): string => service?.supervisor?.name ?? 'Docker';
+
+/** Where a command next to a service runs. */
+export const placeOf = ({ supervisor }: Service): string => supervisor === undefined ? 'its container' : 'its control group';
+
 /** What was observed, and whether it confirms the proof's statement. */
 export interface Finding {
   readonly observed: string;
@@ -62,20 +68,28 @@ export async function statesOf(
  * once.
  */
 export async function proofOfStart(service: Service, before: ServiceState): Promise<Proof> {
-  const { running, pid, exitCode, startedAt, notRestarted } = await service.state();
+  const { running, pid, exitCode, startedAt, notRestarted, facts } = await service.state();
+  if (service.supervisor !== undefined && facts?.['container'] === 'restarting') {
+    return {
+      statement: `${nameOf(service)} is left to its restart policy`,
+      observedFrom: managerOf(service),
+      observed: `it ${await describeExit(service, exitCode)}`,
+      holds: true,
+    };
+  }
   // That is the deployment's result. The harness has done its part by restoring the power.
   if (notRestarted !== undefined) {
     return {
       statement: `${nameOf(service)} is not started, because ${notRestarted}`,
-      observedFrom: 'Docker',
+      observedFrom: managerOf(service),
       observed: running ? `pid ${pid}` : 'it is not running',
       holds: !running,
     };
   }
   return {
     statement: `${nameOf(service)} was started as another process than ${before.pid}`,
-    observedFrom: 'Docker',
-    observed: running ? `pid ${pid}` : `it ${await describeExit(service, exitCode)}`,
+    observedFrom: managerOf(service),
+    observed: running ? (pid === 0 ? 'its start is queued' : `pid ${pid}`) : `it ${await describeExit(service, exitCode)}`,
     holds: (running && pid !== before.pid) || startedAt !== before.startedAt,
   };
 }
@@ -104,7 +118,7 @@ export async function unlessExited(service: Service, prove: () => Promise<Proof>
   }
   return {
     statement: `the fault affects no process of ${nameOf(service)}`,
-    observedFrom: 'Docker',
+    observedFrom: managerOf(service),
     observed: `it ${await describeExit(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
     // A limit that was not lifted may have ended it.
     holds: !outOfMemory,
@@ -118,7 +132,7 @@ export async function unlessExited(service: Service, prove: () => Promise<Proof>
 export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): readonly Proof[] =>
   [...before].map(([service, { running, pid }]) => ({
     statement: `${nameOf(service)} ran before`,
-    observedFrom: 'Docker',
+    observedFrom: managerOf(service),
     observed: running ? `pid ${pid}` : 'it was not running',
     holds: running,
     ...(!running && { alreadyDown: true }),
@@ -127,6 +141,7 @@ export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): r
 /** Starts every service that is not running. This heals any fault that ended services. */
 export async function startStoppedServices(services: readonly Service[]): Promise<void> {
   for (const service of services) {
-    if (!(await service.state()).running) await service.start();
+    if (service.supervisor !== undefined) await service.supervisor.heal();
+    else if (!(await service.state()).running) await service.start();
   }
 }

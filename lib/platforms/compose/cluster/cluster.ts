@@ -1,3 +1,4 @@
+import { unescaped } from '../project/project.ts';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
@@ -15,7 +16,7 @@ import { type Inspected, inspectContainers } from '../../docker/private-network/
 import { declaredPorts, serviceIn } from '../project/project.ts';
 import { projectForRun } from '../project/rewrite.ts';
 import { copiedFilesOf } from '../project/storage.ts';
-import { startClientProcess } from './client-process.ts';
+import { startClientProcess } from '../../docker/api/client-process.ts';
 import { type ContainerLog, containerLog } from './container-log.ts';
 import { watchContainers } from './events.ts';
 import { buildHardware, type Hardware, type HardwareOptions } from './hardware.ts';
@@ -253,12 +254,16 @@ const clientStarter =
     const image = images.get(service);
     if (member === undefined || image === undefined)
       throw new RangeError(`${service} is not a client`);
+    const { entrypoint, command } = serviceIn(plan.project, service);
     return startClientProcess({
       docker,
       container: member.container,
-      image,
       onLine,
-      service: serviceIn(plan.project, service),
+      command: [
+    ...(entrypoint?.map(unescaped) ?? image.entrypoint),
+    // As in Docker, another entry point also drops the image's command.
+    ...(command?.map(unescaped) ?? (entrypoint ? [] : image.command)),
+  ],
       onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
     });
   };

@@ -16,6 +16,8 @@ import { statusOf } from './refusals.ts';
 export interface UserCommandOptions extends RunCommandOptions {
   /** A shell that the container is known to have. */
   readonly shell?: readonly string[];
+  /** A program of the container that runs the command elsewhere, in the same process group. */
+  readonly enter?: readonly string[];
 }
 
 /** How much of the end of a command's output is kept. */
@@ -30,13 +32,13 @@ export async function runUserCommand(
   docker: Docker,
   container: Docker.Container,
   command: UserCommand,
-  { withinMs, user, signal, shell = ['sh'] }: UserCommandOptions,
+  { withinMs, user, signal, shell = ['sh'], enter = [] }: UserCommandOptions,
 ): Promise<CommandResult> {
   let process: Docker.Exec;
   let streams: ReturnType<typeof demultiplex>;
   try {
     process = await container.exec({
-      Cmd: [...argumentsOf(command, shell)],
+      Cmd: [...enter, ...argumentsOf(command, shell)],
       AttachStdout: true,
       AttachStderr: true,
       ...(user !== undefined && { User: user }),

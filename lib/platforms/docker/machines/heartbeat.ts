@@ -15,11 +15,12 @@ export async function watchPulse(
   docker: Docker,
   container: Docker.Container,
   clock: Clock,
+  shell: readonly string[] = ['sh'],
 ): Promise<PulseWatch> {
   // It exits when its input closes, because Docker keeps reading its output even without a
   // listener.
   const beat = `while echo beat; do sleep ${BEAT_MS / 1_000}; done & read _; kill $!; wait`;
-  const { stream } = await startIn(container, ['sh', '-c', beat], clock, { input: 'open' });
+  const { stream } = await startIn(container, [...shell, '-c', beat], clock, { input: 'open' });
   const first = Promise.withResolvers<void>();
   let heardAt = Number.NaN;
   let gapMs = BEAT_MS;

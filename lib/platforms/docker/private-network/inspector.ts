@@ -36,7 +36,7 @@ export const inspectContainers = (
   },
 });
 
-const SOCKETS = ['ss', '-Htn', 'state', 'listening', 'state', 'established'];
+export const SOCKETS = ['ss', '-Htn', 'state', 'listening', 'state', 'established'];
 
 /** A longer `sleep` only keeps a container running. */
 const SHORT_SLEEP = /(^|\/)sleep (1\d\d|\d\d?(\.\d+)?)s?$/;
@@ -50,8 +50,7 @@ async function viewOf(one: Inspected, options: HelperOptions): Promise<readonly 
     const sockets = sharesNetwork
       ? await ownSockets(container, options)
       : (await agent.exec(SOCKETS)).output;
-    const { output } = await agent.exec(['ip', '-4', '-brief', 'address']);
-    const addresses = output.match(/[\d.]+(?=\/)/g) ?? [];
+    const addresses = await addressesAt(agent);
     const top: { Processes: string[][] | null } = await container.top();
     const isSleeping = (top.Processes ?? []).some((row) => SHORT_SLEEP.test(row.at(-1) ?? ''));
     return [{ id, declaredPorts, isSleeping, ...parseSockets(sockets, addresses) }];
@@ -60,6 +59,12 @@ async function viewOf(one: Inspected, options: HelperOptions): Promise<readonly 
     if (after.Status === 'running' && after.Pid === before.Pid) throw error;
     return [];
   }
+}
+
+/** The addresses of a network namespace, including virtual IPs. */
+export async function addressesAt(agent: Agent): Promise<readonly string[]> {
+  const { output } = await agent.exec(['ip', '-4', '-brief', 'address']);
+  return output.match(/[\d.]+(?=\/)/g) ?? [];
 }
 
 /** In a container that sees only the processes of this one, `ss -p` names an owner only for their sockets. */
@@ -89,7 +94,7 @@ async function ownSockets(
 }
 
 /** Parses the output of ss(8) in a network namespace with these addresses. */
-function parseSockets(
+export function parseSockets(
   output: string,
   addresses: readonly string[],
 ): Pick<ContainerView, 'listeners' | 'connections'> {
@@ -127,7 +132,7 @@ function parsed(socket: string): SocketAddress {
 
 const TABLE = 'inet blackstart_trace';
 
-async function trace(
+export async function trace(
   agent: Agent,
   { to, blocked, leastBytes }: TraceOptions,
   act: () => Promise<unknown>,

@@ -130,6 +130,7 @@ export async function injectAndHeal(
     await cluster.journal.finish(id);
   });
   const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault.needs));
+  for (const { supervisor } of context.services) supervisor?.beforeFault();
   const injectedAt = clock.wallTime();
   const active = await fault.inject(context).catch(async (error: unknown) => {
     // A scheduled run ends here and undoes everything. An interactive run continues, so the partial

@@ -1,3 +1,4 @@
+import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Service, ServiceState } from '../../../core/cluster/service.ts';
@@ -34,7 +35,7 @@ export function proofsOfBoot(
       const isOld = now.running && now.startedAt === startedAt;
       return {
         statement: `the earlier process of ${nameOf(service)} is gone`,
-        observedFrom: 'Docker',
+        observedFrom: managerOf(service),
         observed: now.running ? `pid ${now.pid}` : 'it is not running',
         holds: !isOld,
       };

@@ -1,3 +1,4 @@
+import { managerOf } from '../proofs.ts';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Service } from '../../../core/cluster/service.ts';
@@ -100,7 +101,7 @@ async function proofOfStayingOff(service: Service): Promise<Proof> {
   const { running, pid } = await service.state();
   return {
     statement: `${nameOf(service)} stays down until its fault is healed`,
-    observedFrom: 'Docker',
+    observedFrom: managerOf(service),
     observed: running ? `pid ${pid}` : 'it is not running',
     holds: true,
   };

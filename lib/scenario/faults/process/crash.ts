@@ -1,3 +1,4 @@
+import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
@@ -107,7 +108,7 @@ async function proofOfRunning(
   await awaitStartup(service, { clock });
   return {
     statement: `${nameOf(service)} runs`,
-    observedFrom: 'Docker',
+    observedFrom: managerOf(service),
     observed: `pid ${pid}`,
     holds: true,
   };
@@ -115,6 +116,8 @@ async function proofOfRunning(
 
 async function pidsIn(service: Service, program: string): Promise<readonly string[]> {
   if (!(await service.state()).running) return [];
+  if (service.supervisor !== undefined)
+ return (await service.supervisor.pidsOf(program.slice(0, NAME_LENGTH))).map(String);
   const { exitCode, output } = await service.exec([
     'sh',
     '-c',

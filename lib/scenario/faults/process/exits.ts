@@ -1,3 +1,4 @@
+import { managerOf } from '../proofs.ts';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import { KILLED_AT_STOP, type Service } from '../../../core/cluster/service.ts';
@@ -42,7 +43,7 @@ const STOP_WITHIN_MS = 60_000;
 export const watchingStops = (services: readonly Service[], clock: Clock): Promise<Instant> =>
   watchingDeaths(services, clock, () =>
     allAfterSettled(
-      services.map((service) => service.stop({ withinMs: STOP_WITHIN_MS }).catch(unlessKilled)),
+      services.map((service) => service.stop({ withinMs: STOP_WITHIN_MS, keepDown: true }).catch(unlessKilled)),
     ),
   );
 
@@ -71,8 +72,8 @@ export async function proofOfRefusal(service: Service, pidBefore = 0): Promise<P
   };
 }
 
-function proofOfNoProcess(service: Service, pid: number): Proof {
-  const isThere = service.hasProcess?.(pid);
+async function proofOfNoProcess(service: Service, pid: number): Promise<Proof> {
+  const isThere = await service.hasProcess?.(pid);
   return {
     statement: `process ${pid} of ${nameOf(service)} is gone`,
     observedFrom: 'the kernel of this host',
@@ -95,7 +96,7 @@ export async function proofOfEnd(
   const { running, exitCode } = await service.state();
   return {
     statement: `${nameOf(service)} ${how}`,
-    observedFrom: 'Docker',
+    observedFrom: managerOf(service),
     observed: running ? 'it runs' : `it ended with code ${exitCode}`,
     holds: !running && isExpected(exitCode),
   };

@@ -52,7 +52,8 @@ export const pauseFault = fault({
             unlessExited(service, async () => {
               const was = before.get(service);
               // A frozen machine that was fenced restarts instead of resuming.
-              return was === undefined || (await service.state()).pid === was.pid
+              const now = await service.state();
+return was === undefined || (now.pid === was.pid && now.startedAt === was.startedAt)
                 ? proofOfThaw(service, pulse, clock)
                 : proofOfStart(service, was);
             }),

@@ -1,3 +1,4 @@
+import { placeOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
@@ -89,7 +90,7 @@ export const clockSkewFault = fault({
       const caveat = isMeasurable ? '' : `; the ${what} can't be distinguished from zero`;
       return {
         statement: `the clock of ${nameOf(service)} shows a ${what}: ${Math.round(expected(at))} ms off, within ${Math.round(tolerance)} ms`,
-        observedFrom: 'a process in its container',
+        observedFrom: `a process in ${placeOf(service)}`,
         observed: `${Math.round(ms)} ms off, ${was === undefined ? 'unknown' : Math.round(was.ms)} ms before${caveat}`,
         holds: isMeasurable && isRight(was) && Math.abs(ms - expected(at)) <= tolerance,
       };
@@ -117,7 +118,7 @@ export const clockSkewFault = fault({
               const found = await offsetOf(service, clock);
               return {
                 statement: `the clock of ${nameOf(service)} is correct again`,
-                observedFrom: 'a process in its container',
+                observedFrom: `a process in ${placeOf(service)}`,
                 observed: `${Math.round(found.ms)} ms off`,
                 holds: isRight(found),
               };

@@ -1,3 +1,4 @@
+import { placeOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ServiceWith } from '../../../core/cluster/parts.ts';
@@ -55,7 +56,7 @@ export const cpuStarveFault = fault({
           const [was = Number.NaN, is = Number.NaN] = [before[index], now[index]];
           return {
             statement: `${nameOf(service)} gets at most ${cpus} CPUs`,
-            observedFrom: 'a busy loop in its container',
+            observedFrom: `a busy loop in ${placeOf(service)}`,
             observed: `${was.toFixed(2)} before, ${is.toFixed(3)} now`,
             ...seenInTime({
               isSeen: is > 0 && is <= 1.1 * cpus,
@@ -82,7 +83,7 @@ async function proofOfShare(service: ServiceWith<'limits'>, cpus: number): Promi
   const share = await service.limits.cpuShare({ forMs: MEASURED_MS });
   return {
     statement: `${nameOf(service)} gets more than ${cpus} CPUs again`,
-    observedFrom: 'a busy loop in its container',
+    observedFrom: `a busy loop in ${placeOf(service)}`,
     observed: share.toFixed(2),
     holds: share > NOT_STARVED_FACTOR * cpus,
   };

@@ -1,3 +1,4 @@
+import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ServiceWith } from '../../../core/cluster/parts.ts';
@@ -105,7 +106,7 @@ async function proofOfLimit(
   const { running, outOfMemory } = await service.state();
   if (!running) {
     const observed = outOfMemory ? 'the kernel killed it, out of memory' : 'it is not running';
-    return { statement, observedFrom: 'Docker', observed, holds: outOfMemory };
+    return { statement, observedFrom: managerOf(service), observed, holds: outOfMemory };
   }
   const now = await service.limits.memoryMiB();
   return {

@@ -1,3 +1,4 @@
+import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Service } from '../../../core/cluster/service.ts';
@@ -62,7 +63,7 @@ export function activeStep(
     proveHealed: async () =>
       outcomes.map((outcome) => ({
         statement: `the step was carried out on ${placeOfResult(outcome)}`,
-        observedFrom: 'Docker',
+        observedFrom: managerOf(machines[0]?.services[0]),
         observed: outcome.observed,
         holds: outcome.notTried !== true,
       })),

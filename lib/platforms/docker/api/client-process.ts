@@ -2,16 +2,13 @@ import { createInterface } from 'node:readline';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { ClientProcess } from '../../../core/cluster/machine.ts';
-import { demultiplex } from '../../docker/api/demultiplex.ts';
-import { startIn } from '../../docker/api/exec.ts';
-import { type ComposeService, unescaped } from '../project/project.ts';
-import type { ProjectImage } from './images.ts';
+import { demultiplex } from './demultiplex.ts';
+import { startIn } from './exec.ts';
 
 export interface ClientProcessOptions {
   readonly docker: Docker;
   readonly container: Docker.Container;
-  readonly service: ComposeService;
-  readonly image: ProjectImage;
+  readonly command: readonly string[];
   /** Returns false for a line that is no answer. */
   readonly onLine: (line: string) => boolean;
   /** Gets all other output. */
@@ -20,20 +17,8 @@ export interface ClientProcessOptions {
 
 /** Runs the entry point and the command of a client service once more, in its idle container. */
 export async function startClientProcess(options: ClientProcessOptions): Promise<ClientProcess> {
-  const {
-    docker,
-    container,
-    service: { entrypoint, command },
-    image,
-    onLine,
-    onLog,
-  } = options;
-  const args = [
-    ...(entrypoint?.map(unescaped) ?? image.entrypoint),
-    // As in Docker, another entry point also drops the image's command.
-    ...(command?.map(unescaped) ?? (entrypoint ? [] : image.command)),
-  ];
-  const { stream } = await startIn(container, args, monotonicClock, { input: 'open' });
+  const { docker, container, command, onLine, onLog } = options;
+  const { stream } = await startIn(container, command, monotonicClock, { input: 'open' });
   const outputs = demultiplex(docker, stream).map((input, index) => {
     const lines = createInterface({ input }).on('line', (line) => {
       if (index > 0 || !onLine(line)) onLog(line);

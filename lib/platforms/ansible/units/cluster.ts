@@ -1,0 +1,124 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { eventually, type PollResult } from '../../../core/async/eventually.ts';
+import { ATTACHED_SYSTEM as OTHERS } from '../../../core/cluster/attached-project.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-startup.ts';
+import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import type { BuiltCluster } from '../../docker/docker-platform.ts';
+import type { Guest } from '../machines/guest.ts';
+import { type ClientsOptions, startClients } from './clients.ts';
+import { allowHolds } from './drop-ins.ts';
+import { type InspectedMachine, inspectUnits } from './inspector.ts';
+import { processFinder } from './processes.ts';
+import { unitService } from './service.ts';
+import { connectSystemd } from './systemd.ts';
+
+export interface ClusterOptions extends ClientsOptions {
+  readonly guests: readonly Guest[];
+  /** By machine: the units that provisioning has left running. */
+  readonly running: ReadonlyMap<string, readonly string[]>;
+}
+
+/**
+ * Makes the units of booted machines their services, and waits until they run as after provisioning.
+ *
+ * @throws HarnessError `SERVICE_ENDED` if a unit fails, and `NOT_STARTED` if its start hangs
+ */
+export async function clusterOf(options: ClusterOptions, cleanUp: AsyncDisposableStack): Promise<BuiltCluster> {
+  const { plan, networks, guests, running } = options;
+  const connect = async (guest: Guest): Promise<InspectedMachine> => {
+    const { name } = guest.machine;
+    const planned = plan.containers.filter(({ machine }) => machine === name).map(({ service }) => service);
+    const systemd = cleanUp.use(await connectSystemd({ ...options, guest, planned, running: running.get(name) ?? [], mask: plan.mask }));
+    return { systemd, processesOf: processFinder(systemd) };
+  };
+  const [connected, startClient] = await allAfterSettled([allAfterSettled(guests.map(connect)), startClients(options)]);
+  const machines = connected.map((one): Machine => ({ ...machineOf(one, options), startClient }));
+  await untilRunning(machines.flatMap(({ services }) => services), options);
+  return {
+    machines,
+    clients: networks.clients,
+    inspector: {
+      ...inspectUnits(connected),
+      forward: networks.networkSwitch.forward,
+      runScript: async () => {
+        throw new UsageError('afterUp: expected a Compose project, found a playbook', { hint: 'Add the commands to `playbooks` or to `command`.' });
+      },
+    },
+  };
+}
+
+function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptions): Machine {
+  const { systemd, processesOf } = connected;
+  const { machine } = systemd.guest;
+  const { power, clock } = machine;
+  const planned = topology.machines.find(({ name }) => name === machine.name)?.services ?? [];
+  const holdsAllowed = systemd.perBoot(() => allowHolds(systemd));
+  const services = systemd.units.map((unit) => {
+    const { system = OTHERS, port = 0 } = planned.find(({ name }) => name === unit.name) ?? {};
+    return unitService({ systemd, unit, holdsAllowed, system, port: port || undefined, mask: plan.mask, processes: () => processesOf(unit) });
+  });
+  return {
+    ...machine,
+    services,
+    power: power && {
+      ...power,
+      restore: async (how) => {
+        const wasOn = power.isOn();
+        await power.restore(how);
+        if (wasOn || how?.services === 'stopped') return;
+        for (const service of services)
+          if (plan.operatorStarts?.includes(`${machine.name}/${service.name}`)) await service.start();
+      },
+    },
+    clock: clock && {
+      skew: async (skew) => {
+        if (skew !== undefined && systemd.isUp()) await assertSkewable(connected);
+        return clock.skew(skew);
+      },
+    },
+  };
+}
+
+/** The proof would be true of `date` even if no program of a unit had loaded the library. */
+async function assertSkewable({ systemd: { units, ask, guest }, processesOf }: InspectedMachine): Promise<void> {
+  for (const unit of units) {
+    const { workers } = await processesOf(unit);
+    const maps = await allAfterSettled(workers.map(({ pid }) => ask('read', `/proc/${pid}/maps`)));
+    if (maps.length === 0 || maps.some((one) => one.includes('wrong-clock'))) continue;
+    throw new UsageError(`clock-skew: expected a program in ${guest.machine.name}/${unit.name} that loads the library of this fault, found none`, {
+      hint: 'It cannot affect a static program, a container inside the machine, or a unit that sets or clears LD_PRELOAD.',
+    });
+  }
+}
+
+/** The boot of a saved disk is no part of the test, so a unit that is not enabled is started once. */
+async function untilRunning(services: readonly Service[], { plan, signal, isHostBusy, progress }: ClusterOptions): Promise<void> {
+  progress('waiting for the units to start');
+  for (const service of services) {
+    const { notRestarted } = await service.state();
+    if (notRestarted !== undefined) await service.start();
+  }
+  const waitsFor = async (service: Service): Promise<readonly string[]> => {
+    const { exitCode, notRestarted, facts = {} } = await service.state();
+    const { container: phase, restarts } = facts;
+    if (phase === 'running') return [];
+    if (phase !== 'exited' && Number(restarts) < CRASH_LOOP_RESTARTS) return [`${service.machine}/${service.name} is ${phase}`];
+    const exit = phase === 'exited' ? `exited with code ${exitCode}` : `exited ${restarts} times`;
+    const what = notRestarted === undefined ? exit : `did not start, because ${notRestarted}`;
+    throw exitedError(service, `on ${service.machine} ${what}`, await service.lastLines());
+  };
+  const poll = async (): Promise<PollResult<true>> => {
+    const waiting = (await allAfterSettled(services.map(waitsFor))).flat();
+    return waiting.length === 0 ? { done: true } : { state: waiting.join(', ') };
+  };
+  const hint = 'See the logs in the folder of this run. If the units need more time, raise `startWithin`.';
+  await eventually('every unit runs', poll, { clock: monotonicClock, withinMs: plan.startWithinMs, signal, isHostBusy, hint }).catch(
+    (cause: unknown) => {
+      if (codeOf(cause) !== 'TIMEOUT' || isHostBusy?.() === true) throw cause;
+      throw new HarnessError('NOT_STARTED', messageOf(cause), { hint, cause });
+    },
+  );
+}

@@ -1,0 +1,154 @@
+import { KILLED_AT_STOP, type Service, type StartChanges, type Supervisor } from '../../../core/cluster/service.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
+import type { PlacedUnit } from './cgroups.ts';
+import { changeStart, holdFile } from './drop-ins.ts';
+import { type InnerContainer, pidsOf, processesIn } from './processes.ts';
+import { type Process, propertiesOf } from './relay.ts';
+import { comesTrue } from './systemd.ts';
+
+export interface ControlOptions extends PlacedUnit {
+  /** Resolves when `allowHolds` has run in this boot. */
+  readonly holdsAllowed: () => Promise<void>;
+  readonly thaw: () => Promise<void>;
+}
+
+/** Starts and ends a unit. */
+export interface UnitControl extends Pick<Service, 'stop' | 'kill'>, Pick<Supervisor, 'beforeFault' | 'heal'> {
+  start(changes?: StartChanges): Promise<void>;
+  /** The processes of its containers that run although Blackstart has ended the unit. */
+  survivors(): Promise<readonly Process[]>;
+  /** Those that listen, and would start it. */
+  sockets(): Promise<readonly string[]>;
+}
+
+/** What Blackstart has done to a unit in one boot. */
+interface Orders {
+  isHeld: boolean;
+  /** Whether it ran when a fault began. Otherwise healing must not start it. */
+  ranAtFault: boolean;
+  /** Its sockets and the units that are bound to it. They stop and start with it. */
+  readonly companions: Set<string>;
+  containers: readonly InnerContainer[];
+  /** Resolves when the changes of the last start are removed. */
+  unchanged: Promise<unknown>;
+}
+
+const SIGKILLED = 137;
+const ENDS_WITHIN_MS = 10_000;
+/** The longest that a step may take. */
+const STARTS_WITHIN_MS = 3_600_000;
+
+export function unitControl({ systemd, unit, processes, holdsAllowed, thaw }: ControlOptions): UnitControl {
+  const { ask, isUp } = systemd;
+  const { id, tracker } = unit;
+  const orders = systemd.perBoot(
+    (): Orders => ({ isHeld: false, ranAtFault: false, companions: new Set(), containers: [], unchanged: Promise.resolve() }),
+  );
+  const phase = () => tracker.state().facts?.['container'];
+  const activeAmong = async (ids: readonly string[]): Promise<readonly string[]> => {
+    const all = await Promise.all(ids.map((one) => propertiesOf(ask, one)));
+    return all.filter(({ ActiveState: state }) => state === 'active').map(({ Id }) => Id);
+  };
+  const sockets = () => activeAmong(tracker.properties().TriggeredBy.filter(isSocket));
+  const survivors = async (): Promise<readonly Process[]> => {
+    const { containers } = orders();
+    return containers.length > 0 && isUp() ? processesIn(containers, await ask('processes')) : [];
+  };
+  const hold = async (): Promise<void> => {
+    await holdsAllowed();
+    orders().isHeld = true;
+    await ask('write', holdFile(unit), '');
+  };
+  const beforeEnd = async (): Promise<readonly number[]> => {
+    for (const one of [...(await sockets()), ...(await activeAmong(tracker.properties().BoundBy))]) orders().companions.add(one);
+    const { all, containers } = await processes();
+    if (all.length > 0) orders().containers = containers;
+    return pidsOf(all);
+  };
+  /** This job mode leaves the units that require it running, as its crash would. */
+  const orderStop = async (): Promise<void> => {
+    for (const one of [id, ...[...orders().companions].filter(isSocket)])
+      if ((await propertiesOf(ask, one)).ActiveState !== 'inactive' || tracker.properties().Job[0] !== 0)
+        await ask('manager', 'StopUnit', 'ss', one, 'ignore-requirements');
+  };
+  const isStopped = async (): Promise<boolean> =>
+    !isUp() ||
+    (/^(inactive|failed)$/.test(tracker.properties().ActiveState) && (await sockets()).length === 0);
+  const killAll = async (pids: readonly number[]): Promise<void> => {
+    await ask('kill', pids);
+    // On cgroup v1, a frozen process does not die.
+    await thaw();
+    await comesTrue(async () => !pidsOf(await ask('processes')).some((pid) => pids.includes(pid)), ENDS_WITHIN_MS);
+  };
+  /** systemd refuses a unit whose file or dependency is missing. That is the deployment's result. */
+  const request = (method: string, ...args: readonly string[]): Promise<unknown> =>
+    ask('manager', method, 's'.repeat(args.length), ...args).catch((error: unknown) => {
+      if (!(error instanceof HarnessError && / (not found|not loaded|is masked|bad unit file)/.test(error.message))) throw error;
+    });
+  const start = async (changes?: StartChanges): Promise<void> => {
+    const own = orders();
+    if (!isUp() || (tracker.state().running && !own.isHeld)) return;
+    await own.unchanged;
+    const restore = changes && (await changeStart(systemd, unit, changes));
+    await ask('remove', holdFile(unit));
+    [own.isHeld, own.containers] = [false, []];
+    unit.log.clear();
+    tracker.onStart();
+    const companions = [...own.companions];
+    own.companions.clear();
+    // systemd takes a unit with RemainAfterExit= for active, although its processes are gone.
+    const method = tracker.properties().SubState === 'exited' ? 'RestartUnit' : 'StartUnit';
+    for (const one of new Set([...companions.filter(isSocket), id, ...companions])) {
+      // Our own starts must not use up its StartLimitBurst=.
+      await request('ResetFailedUnit', one);
+      await request(one === id ? method : 'StartUnit', one, 'replace');
+    }
+    await ask('watch', unit.path);
+    if (restore === undefined) return;
+    own.unchanged = comesTrue(() => !isUp() || phase() !== 'starting', STARTS_WITHIN_MS).then(restore);
+    own.unchanged.catch(() => 'the next start in this boot reports it');
+  };
+  return {
+    start,
+    survivors,
+    sockets,
+    kill: async () => {
+      if (!isUp()) return;
+      await hold();
+      const pids = await beforeEnd();
+      tracker.onEnd(pids.length > 0 ? SIGKILLED : 0);
+      await killAll(pids);
+      // Until systemd has seen the exit, a stop would run ExecStop=.
+      await comesTrue(() => tracker.properties().MainPID === 0, ENDS_WITHIN_MS);
+      await orderStop();
+      await comesTrue(isStopped, ENDS_WITHIN_MS);
+    },
+    stop: async ({ withinMs, keepDown }) => {
+      if (!isUp()) return;
+      await (keepDown ? hold() : holdsAllowed());
+      orders().ranAtFault = false;
+      await beforeEnd();
+      tracker.onEnd(0);
+      await orderStop();
+      if (!(await comesTrue(isStopped, withinMs))) {
+        await killAll(pidsOf((await processes()).all));
+        await comesTrue(isStopped, ENDS_WITHIN_MS);
+      } else if (tracker.properties().Result !== 'timeout') return;
+      throw new HarnessError(KILLED_AT_STOP, `${unit.name} did not stop in time, and was killed`, {
+        hint: 'See its log in the folder of this run.',
+      });
+    },
+    beforeFault: () => {
+      orders().ranAtFault ||= phase() === 'running';
+      tracker.onFault();
+    },
+    heal: async () => {
+      // Until it has stopped, it is not known whether systemd restarts it.
+      await comesTrue(() => !isUp() || tracker.properties().ActiveState !== 'deactivating', ENDS_WITHIN_MS);
+      const { isHeld, ranAtFault } = orders();
+      if (isHeld || (ranAtFault && phase() === 'exited')) await start();
+    },
+  };
+}
+
+const isSocket = (id: string): boolean => id.endsWith('.socket');

@@ -1,0 +1,118 @@
+import { createInterface } from 'node:readline';
+import { stripVTControlCharacters } from 'node:util';
+import type Docker from 'dockerode';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { demultiplex } from '../../docker/api/demultiplex.ts';
+import { startIn } from '../../docker/api/exec.ts';
+import { ENTER, type Guest } from '../machines/guest.ts';
+import { objectIn } from './relay.ts';
+import { exitCodeOf } from './unit-state.ts';
+
+/** The service name for the lines of the journal that belong to no service. */
+export const JOURNAL = 'journal';
+
+export interface JournalEntry {
+  /** The unit that has logged it, or that systemd's message is about. */
+  readonly unit: string;
+  readonly program: string;
+  readonly invocation: string;
+  readonly lines: readonly string[];
+  /** `output` is the unit's own. The others are from systemd. */
+  readonly kind: 'output' | 'progress' | 'warning' | 'failure';
+  readonly exitCode: number | undefined;
+}
+
+const FIELDS =
+  'MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_PID,_SYSTEMD_UNIT,_SYSTEMD_INVOCATION_ID,UNIT,INVOCATION_ID,UNIT_RESULT,EXIT_CODE,EXIT_STATUS';
+
+/** journalctl would not notice a journal whose folder is created later. */
+const FOLLOW = `until [ -e /run/systemd/journal/flushed ] || [ $((tries += 1)) -gt 50 ]; do sleep 0.2; done
+exec journalctl --boot --follow --no-tail --all --output=json --output-fields=${FIELDS}`;
+
+/** Reports the journal of the current boot from its start, until the machine ends. */
+export async function followJournal(
+  docker: Docker,
+  { container }: Guest,
+  mask: (text: string) => string,
+  onEntry: (entry: JournalEntry) => void,
+): Promise<Disposable> {
+  const { stream } = await startIn(docker.getContainer(container), [ENTER, 'sh', '-c', FOLLOW], monotonicClock);
+  for (const input of demultiplex(docker, stream)) {
+    createInterface({ input }).on('line', (line) => {
+      const fields = line.startsWith('{') ? objectIn(line) : { MESSAGE: line, SYSLOG_IDENTIFIER: 'journalctl' };
+      const entry = fields && entryOf(fields, mask);
+      if (entry !== undefined) onEntry(entry);
+    });
+  }
+  return { [Symbol.dispose]: () => stream.destroy() };
+}
+
+const NOTICE = 5;
+
+/** See systemd.journal-fields(7). Ansible logs the arguments of each task, which may be secret. */
+export function entryOf(
+  fields: Readonly<Record<string, unknown>>,
+  mask: (text: string) => string,
+): JournalEntry | undefined {
+  const text = (name: string): string => {
+    const value = fields[name] ?? '';
+    // A value with control characters is a list of bytes.
+    return Array.isArray(value) ? Buffer.from(value).toString() : String(value);
+  };
+  const program = text('SYSLOG_IDENTIFIER');
+  if (/(^| )ansible-\S+ Invoked with /.test(`${program} ${text('MESSAGE')}`)) return undefined;
+  const ofSystemd = text('UNIT_RESULT') !== '' ? 'failure' : Number(text('PRIORITY')) <= NOTICE ? 'warning' : 'progress';
+  return {
+    program,
+    unit: text('UNIT') || text('_SYSTEMD_UNIT'),
+    invocation: text('INVOCATION_ID') || text('_SYSTEMD_INVOCATION_ID'),
+    lines: mask(stripVTControlCharacters(text('MESSAGE'))).trimEnd().split('\n'),
+    kind: text('_PID') === '1' ? ofSystemd : 'output',
+    exitCode: text('EXIT_CODE') === '' ? undefined : exitCodeOf(text('EXIT_CODE') === 'exited' ? 1 : 2, Number(text('EXIT_STATUS'))),
+  };
+}
+
+/** The end of a unit's log, as far as it explains a failure. */
+export interface UnitLog {
+  add(entry: JournalEntry): void;
+  /** The output of one start, and systemd's first warning about it. The later ones are consequences. */
+  lastLines(of: 'last start' | 'last failure'): readonly string[];
+  exitCode(): number | undefined;
+  hasFailure(): boolean;
+  clear(): void;
+}
+
+interface Start {
+  readonly invocation: string;
+  lines: readonly string[];
+  warning?: JournalEntry;
+}
+
+const LAST_LINES = 99;
+
+/** systemd's own lines about an exit and the next attempts would push the cause out of a short excerpt. */
+export function unitLog(): UnitLog {
+  let last: Start = { invocation: '', lines: [] };
+  let failed: Start | undefined;
+  return {
+    add: (entry) => {
+      const { invocation, kind, lines, exitCode } = entry;
+      if (!['', last.invocation, failed?.invocation].includes(invocation)) last = { invocation, lines: [] };
+      // The output of a process may arrive after the next start.
+      const start = invocation !== '' && invocation === failed?.invocation ? failed : last;
+      if (kind === 'output') start.lines = [...start.lines, ...lines].slice(-LAST_LINES);
+      else if (kind !== 'progress') start.warning ??= entry;
+      if (exitCode && start.warning?.exitCode === undefined) start.warning = entry;
+      if (kind === 'failure') failed = start;
+    },
+    lastLines: (of) => {
+      const { lines, warning } = of === 'last start' ? last : (failed ?? last);
+      return [...lines, ...(warning?.lines ?? [])];
+    },
+    exitCode: () => (failed ?? last).warning?.exitCode,
+    hasFailure: () => failed !== undefined,
+    clear: () => {
+      [last, failed] = [{ invocation: '', lines: [] }, undefined];
+    },
+  };
+}

@@ -1,0 +1,218 @@
+"""Gives Blackstart access to the systemd, the processes and the cgroups of one machine.
+
+It starts in the machine's launcher, and then joins the machine as its root. It needs no file of the
+machine, so it also works while the disk fails. Each line of its input and output is JSON:
+
+    [id, verb, ...arguments]  ->  {"id", "value"} or {"id", "error"}
+    {"path", "properties"}        whenever a watched unit changes
+"""
+
+import contextlib
+import ctypes
+import errno
+import itertools
+import json
+import os
+import select
+import signal
+import socket
+import time
+
+from jeepney import DBusAddress, HeaderFields, MessageType, Parser, new_method_call
+
+SYSTEMD = "org.freedesktop.systemd1"
+# JavaScript cannot hold this number, so it is -1 in JSON.
+INFINITY = 2**64 - 1
+
+
+def read(path):
+    with open(path, "rb") as file:
+        return file.read().decode(errors="replace")
+
+
+def write(path, text):
+    with open(path, "wb", buffering=0) as file:
+        file.write(text.encode())
+
+
+def for_each(items, act):
+    """Leaves out the processes and the files that have just disappeared."""
+    results = []
+    for item in items:
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):
+            results.append(act(item))
+    return results
+
+
+def all_pids():
+    return sorted(int(name) for name in os.listdir("/proc") if name.isdigit())
+
+
+def process(pid):
+    name, rest = read(f"/proc/{pid}/stat").split("(", 1)[1].rsplit(") ", 1)
+    # A process keeps its sockets until its last thread has ended.
+    if rest[0] == "Z" and len(os.listdir(f"/proc/{pid}/task")) == 1:
+        raise ProcessLookupError
+    return {"pid": pid, "name": name, "cgroups": read(f"/proc/{pid}/cgroup")}
+
+
+def open_files(pid):
+    return for_each(os.listdir(f"/proc/{pid}/fd"), lambda fd: os.readlink(f"/proc/{pid}/fd/{fd}"))
+
+
+VERBS = {
+    "read": lambda path: "".join(for_each([path], read)),
+    "write": lambda path, text: for_each([path], lambda one: write(one, text)),
+    "mkdir": lambda path: os.makedirs(path, exist_ok=True),
+    "remove": lambda path: for_each([path], os.unlink),
+    "processes": lambda: for_each(all_pids(), process),
+    "files": lambda pids: sum(for_each(pids, open_files), []),
+    "kill": lambda pids: for_each(pids, lambda pid: os.kill(pid, signal.SIGKILL)),
+}
+
+
+def emit(**message):
+    print(json.dumps(message, default=bytes.hex), flush=True)
+
+
+def plain(properties):
+    return {name: -1 if value == INFINITY else value for name, (_, value) in properties.items()}
+
+
+class Bus:
+    """A connection to systemd's own socket, which needs no D-Bus daemon and carries all signals."""
+
+    def __init__(self):
+        self.serials = itertools.count(1)
+        self.calls = {}
+        self.watched = {}
+        self.is_reloading = False
+        self.connect()
+
+    def connect(self):
+        """systemd closes the connection when it executes itself again, as after its own upgrade."""
+        while True:
+            try:
+                self.log_in()
+                break
+            except OSError:
+                time.sleep(0.1)
+        for serial in self.calls:
+            self.send(serial)
+        self.refresh()
+
+    def log_in(self):
+        self.parser = Parser()
+        self.socket = socket.socket(socket.AF_UNIX)
+        self.socket.connect("/run/systemd/private")
+        self.socket.sendall(b"\0AUTH EXTERNAL 30\r\nBEGIN\r\n")
+        if not self.socket.recv(len("OK \r\n") + 32, socket.MSG_WAITALL).startswith(b"OK"):
+            raise ConnectionError
+
+    def refresh(self):
+        self.is_reloading = False
+        for path in self.watched:
+            self.watch(None, path)
+
+    def send(self, serial):
+        with contextlib.suppress(ConnectionError):
+            self.socket.sendall(self.calls[serial][1].serialise(serial=serial))
+
+    def call(self, id, path, interface, method, signature, arguments, then):
+        address = DBusAddress(path, SYSTEMD, interface)
+        serial = next(self.serials)
+        self.calls[serial] = (id, new_method_call(address, method, signature or None, arguments), then)
+        self.send(serial)
+
+    def manager(self, id, method, signature, *arguments):
+        path = "/org/freedesktop/systemd1"
+        self.call(id, path, f"{SYSTEMD}.Manager", method, signature, arguments, lambda value=None: value)
+
+    def limit(self, id, unit, limits):
+        values = [(name, ("t", INFINITY if value < 0 else value)) for name, value in limits.items()]
+        self.manager(id, "SetUnitProperties", "sba(sv)", unit, True, values)
+
+    def properties(self, id, path, then=plain):
+        self.call(id, path, "org.freedesktop.DBus.Properties", "GetAll", "s", ("",), then)
+
+    def watch(self, id, path):
+        self.watched[path] = {}
+        self.properties(id, path, lambda found: emit(path=path, properties=plain(found)))
+
+    def receive(self):
+        data = b""
+        with contextlib.suppress(ConnectionError):
+            data = self.socket.recv(1 << 16)
+        if not data:
+            return self.connect()
+        for message in self.parser.feed(data):
+            fields, kind = message.header.fields, message.header.message_type
+            if kind == MessageType.signal:
+                self.on_signal(fields[HeaderFields.member], fields[HeaderFields.path], message.body)
+                continue
+            id, _, then = self.calls.pop(fields[HeaderFields.reply_serial])
+            if kind == MessageType.error:
+                emit(id=id, error=" ".join(message.body))
+            else:
+                emit(id=id, value=then(*message.body))
+
+    def on_signal(self, name, path, body):
+        if name == "Reloading":
+            self.is_reloading = body[0]
+            if not self.is_reloading:
+                self.refresh()
+        elif name == "PropertiesChanged" and path in self.watched and not self.is_reloading:
+            # One change has two signals: first for the service, and then for the unit.
+            self.watched[path].update(plain(body[1]))
+            if body[0] == f"{SYSTEMD}.Unit":
+                emit(path=path, properties=self.watched[path])
+                self.watched[path] = {}
+
+
+def join_machine():
+    statuses = for_each(all_pids(), lambda pid: (pid, read(f"/proc/{pid}/status")))
+    init = next(pid for pid, status in statuses if f"\nNSpid:\t{pid}\t1\n" in status)
+    kinds = ["user", "cgroup", "ipc", "uts", "net", "pid", "mnt"]
+    libc = ctypes.CDLL(None, use_errno=True)
+    os.setgroups([])
+    for namespace in [os.open(f"/proc/{init}/ns/{kind}", os.O_RDONLY) for kind in kinds]:
+        if libc.setns(namespace, 0) != 0:
+            raise OSError(ctypes.get_errno(), "setns")
+        os.close(namespace)
+    os.setgid(0)
+    os.setuid(0)
+    # A user's `pkill python3` must not end it.
+    PR_SET_NAME = 15
+    libc.prctl(PR_SET_NAME, b"blackstart")
+    # Only a child is in the machine's pid namespace.
+    if os.fork() != 0:
+        os.wait()
+        os._exit(0)
+
+
+def answer(bus, id, verb, *arguments):
+    if verb not in VERBS:
+        return getattr(bus, verb)(id, *arguments)
+    try:
+        emit(id=id, value=VERBS[verb](*arguments))
+    except OSError as error:
+        emit(id=id, error=errno.errorcode[error.errno])
+
+
+def main():
+    join_machine()
+    bus = Bus()
+    rest = b""
+    while True:
+        if bus.socket in select.select([0, bus.socket], [], [])[0]:
+            bus.receive()
+            continue
+        data = os.read(0, 1 << 16)
+        if not data:
+            return
+        *lines, rest = (rest + data).split(b"\n")
+        for line in lines:
+            answer(bus, *json.loads(line))
+
+
+main()

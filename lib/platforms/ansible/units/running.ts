@@ -1,0 +1,85 @@
+import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import type { Guest } from '../machines/guest.ts';
+import type { Ask } from './relay.ts';
+import type { UnitProperties } from './unit-state.ts';
+
+/** The units of the operating system, and those of Ansible's sessions. */
+const OF_SYSTEM = /^(systemd-.*|dbus(-broker)?|sshd?(@.*)?|user@.*|.*getty(@.*)?|blackstart-.*)$/;
+
+/** The long-running services of a machine, without `.service`. */
+export async function runningUnits(guest: Pick<Guest, 'exec'>): Promise<readonly string[]> {
+  const wanted = 'Id,Type,SubState,UnitFileState,TriggeredBy';
+  const { exitCode, output } = await guest.exec(['systemctl', 'show', `--property=${wanted}`, '*.service']);
+  if (exitCode !== 0) {
+    throw new HarnessError('SYSTEMD', `expected the units of a machine, found: ${output.trim()}`, {
+      hint: 'The image needs systemctl.',
+    });
+  }
+  return output
+    .split('\n\n')
+    .flatMap((block) => {
+      const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? '';
+      const name = value('Id').replace(/\.service$/, '');
+      const endsByItself =
+        value('Type') === 'oneshot' ||
+        value('UnitFileState') === 'transient' ||
+        value('TriggeredBy').includes('.timer') ||
+        // One connection of a socket with Accept=yes.
+        /@\d+-.*-/.test(name) ||
+        // Started on demand, such as PackageKit.
+        (value('Type') === 'dbus' && value('UnitFileState') === 'static');
+      return /^(running|start|reload)/.test(value('SubState')) && !endsByItself && !OF_SYSTEM.test(name) ? name : [];
+    })
+    .toSorted();
+}
+
+export interface WantedUnits {
+  /** The names in the plan, which may be aliases. */
+  readonly planned: readonly string[];
+  /** Those that provisioning has left running. */
+  readonly running: readonly string[];
+}
+
+export interface ChosenUnit {
+  /** The name of its service. */
+  readonly name: string;
+  /** Its own name in systemd, with `.service`. */
+  readonly id: string;
+  /** Its D-Bus object. */
+  readonly path: string;
+  readonly properties: UnitProperties;
+}
+
+/**
+ * The units that are a machine's services, in systemd's start order.
+ *
+ * @throws UsageError if a planned unit does not exist, or was not running after provisioning
+ */
+export async function chooseUnits({ machine }: Guest, ask: Ask, { planned, running }: WantedUnits): Promise<readonly ChosenUnit[]> {
+  const chosen = new Map<string, ChosenUnit>();
+  const refusal = (name: string, why: string): UsageError =>
+    new UsageError(
+      `${machine.name}: expected a running unit ${name}, but ${why}; provisioning has left running: ${running.join(', ') || 'no unit'}`,
+      { hint: 'Correct the name in `nodes`, `through` or `units`, or name only hosts that have this unit.' },
+    );
+  for (const name of new Set([...planned, ...running])) {
+    if (!/^[\w:.\\-]+(@[\w:.\\@-]+)?$/.test(name)) throw refusal(name, 'that is no name of a unit or an instance');
+    const path = await ask('manager', 'LoadUnit', 's', `${name}.service`);
+    const properties = await ask('properties', path);
+    const { Id: id, LoadState: load, SubState: state, TriggeredBy: triggers } = properties;
+    const same = chosen.get(id);
+    if (same !== undefined && planned.includes(name)) throw refusal(name, `it is the same unit as ${same.name}`);
+    if (!running.some((one) => `${one}.service` === id)) {
+      if (load === 'not-found') throw refusal(name, 'it does not exist');
+      if (state === 'exited') throw refusal(name, 'it has no process of its own');
+      if (state === 'dead' && properties.Job[0] === 0 && triggers.length === 0) throw refusal(name, 'it was not started');
+    }
+    if (same === undefined) chosen.set(id, { name, id, path, properties });
+  }
+  const ordered = (id: string): readonly ChosenUnit[] => {
+    const unit = chosen.get(id);
+    chosen.delete(id);
+    return unit === undefined ? [] : [...unit.properties.After.flatMap(ordered), unit];
+  };
+  return [...chosen.keys()].flatMap(ordered);
+}

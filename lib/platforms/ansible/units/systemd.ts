@@ -1,0 +1,120 @@
+import type Docker from 'dockerode';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import type { Building } from '../../docker/docker-platform.ts';
+import type { Guest } from '../machines/guest.ts';
+import { followJournal, JOURNAL, type JournalEntry, type UnitLog, unitLog } from './journal.ts';
+import { type Ask, type Relay, startRelay } from './relay.ts';
+import { type ChosenUnit, chooseUnits, type WantedUnits } from './running.ts';
+import { trackUnit, type UnitTracker } from './unit-state.ts';
+
+/** A unit that is a service of the run. */
+export interface Unit extends Omit<ChosenUnit, 'properties'> {
+  readonly tracker: UnitTracker;
+  readonly log: UnitLog;
+}
+
+/** The systemd of a machine, across its boots. */
+export interface Systemd extends Disposable {
+  readonly docker: Docker;
+  readonly guest: Guest;
+  readonly units: readonly Unit[];
+  readonly ask: Ask;
+  /** False from the start of a shutdown or a power cut until the next boot. */
+  isUp(): boolean;
+  /** Throws if the states of the units are no longer reported. */
+  assertConnected(): void;
+  /** Returns the getter of a value that is made anew in each boot. */
+  perBoot<T>(make: () => T): () => T;
+}
+
+export interface SystemdOptions extends Pick<Building, 'docker' | 'onLog'>, WantedUnits {
+  readonly guest: Guest;
+  readonly mask: (text: string) => string;
+}
+
+/** Follows the states and the logs of a machine's units. systemd pushes both, so a poll costs nothing. */
+export async function connectSystemd(options: SystemdOptions): Promise<Systemd> {
+  const { docker, guest, mask, onLog } = options;
+  let units: readonly Unit[] = [];
+  let power: 'on' | 'shutdown' | 'off' = 'on';
+  let streams = new DisposableStack();
+  let lost: Error | undefined;
+  const powerOff = (): void => {
+    power = 'off';
+    for (const { tracker } of units) tracker.onPowerOff();
+  };
+  const connect = async (): Promise<Relay> => {
+    const own = streams;
+    const started = await startRelay(docker, guest, (path, changed) => {
+      if (power !== 'off' && !own.disposed) units.find((one) => one.path === path)?.tracker.onChange(changed);
+    });
+    void started.ended.then((error) => {
+      if (own.disposed) return;
+      lost = error;
+      if (power === 'shutdown') powerOff();
+    });
+    return own.use(started);
+  };
+  const onEntry = (entry: JournalEntry): void => {
+    const unit = units.find(({ id }) => id === entry.unit);
+    unit?.log.add(entry);
+    for (const line of entry.lines)
+      onLog({ machine: guest.machine.name, service: unit?.name ?? JOURNAL, line: unit ? line : `${entry.program}: ${line}` });
+  };
+  const follow = async (): Promise<void> => {
+    await allAfterSettled(units.map(({ path }) => relay.ask('watch', path)));
+    streams.use(await followJournal(docker, guest, mask, onEntry));
+  };
+  let relay = await connect();
+  units = (await chooseUnits(guest, relay.ask, options)).map(({ properties, ...unit }) => ({
+    ...unit,
+    tracker: trackUnit(properties, monotonicClock),
+    log: unitLog(),
+  }));
+  await follow();
+  guest.onPower({
+    ending: (how) => {
+      if (how === 'cut' || lost !== undefined) powerOff();
+      else power = 'shutdown';
+    },
+    booted: async () => {
+      powerOff();
+      streams.dispose();
+      [streams, lost] = [new DisposableStack(), undefined];
+      for (const { log } of units) log.clear();
+      relay = await connect();
+      power = 'on';
+      await follow();
+    },
+  });
+  return {
+    docker,
+    guest,
+    units,
+    ask: (verb, ...args) => relay.ask(verb, ...args),
+    isUp: () => power === 'on' && lost === undefined,
+    assertConnected: () => {
+      if (lost !== undefined) throw lost;
+    },
+    perBoot: <T>(make: () => T) => {
+      let made: { readonly relay: Relay; readonly value: T } | undefined;
+      return () => {
+        if (made?.relay !== relay) made = { relay, value: make() };
+        return made.value;
+      };
+    },
+    [Symbol.dispose]: () => streams.dispose(),
+  };
+}
+
+/** Polls until a condition holds. Resolves to false if it does not in time. */
+export async function comesTrue(condition: () => boolean | Promise<boolean>, withinMs: number): Promise<boolean> {
+  const from = monotonicClock.now();
+  while (!(await condition())) {
+    const waitedMs = monotonicClock.now() - from;
+    if (waitedMs >= withinMs) return false;
+    await monotonicClock.sleep(Math.min(100, 5 + waitedMs / 10));
+  }
+  return true;
+}
