@@ -46,7 +46,9 @@ export function wasIdle(node: DownNode, history: History): boolean {
   const samples = history.events.of('harness').filter(({ t }) => t > from && t <= node.untilMs);
   // The units of a whole machine are measured together.
   const used = samples.flatMap(({ cpuUse }) =>
-    cpuUse ? (cpuUse.servicesPercent[nameOf(node)] ?? cpuUse.servicesPercent[node.machine] ?? 0) : [],
+    cpuUse
+      ? (cpuUse.servicesPercent[nameOf(node)] ?? cpuUse.servicesPercent[node.machine] ?? 0)
+      : [],
   );
   if (used.length * 2 <= samples.length) return false;
   return used.reduce((sum, percent) => sum + percent, 0) / used.length < IDLE_PERCENT;

@@ -106,7 +106,8 @@ async function troubleOf(
   before: ServiceState,
   { clock }: DownCheckOptions,
 ): Promise<Trouble | undefined> {
-  const { running, exitCode, startedAt, endedAt, finished, notRestarted, facts } = await service.state();
+  const { running, exitCode, startedAt, endedAt, finished, notRestarted, facts } =
+    await service.state();
   if (finished === true) return undefined;
   const onClock = (wallTime = clock.wallTime()) => clock.now() - (clock.wallTime() - wallTime);
   if (!running)

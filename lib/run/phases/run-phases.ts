@@ -1,4 +1,3 @@
-import { untilStarted } from './down-services.ts';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Progress } from '../../core/async/progress.ts';
 import { seededRandom } from '../../core/async/random.ts';
@@ -22,7 +21,7 @@ import { capabilitiesFor, checkSchedule, checkSetup } from './chaos/check-schedu
 import { runSchedule } from './chaos/run-schedule.ts';
 import { runSetup } from './chaos/run-setup.ts';
 import { crashLoopsAmong } from './crash-loops.ts';
-import { downAmong, runningServicesOf } from './down-services.ts';
+import { downAmong, runningServicesOf, untilStarted } from './down-services.ts';
 import { readEveryNode, repairSystems, restartEverything, startDownServices } from './final.ts';
 import { awaitHealthy, healthyForMs, steadyAtMostMs } from './health.ts';
 import { startLoadController } from './load/controller.ts';

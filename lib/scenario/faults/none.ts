@@ -1,10 +1,9 @@
-import { managerOf } from './proofs.ts';
 import { z } from 'zod';
 import type { Proof } from '../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../core/model/fault.ts';
 import { duration } from '../../core/schema/duration.ts';
 import { recipe } from '../../core/schema/recipe.ts';
-import { nameOf, statesOf } from './proofs.ts';
+import { managerOf, nameOf, statesOf } from './proofs.ts';
 
 /** The control: it does nothing, and that is verified like any other fault. */
 export const none = recipe({

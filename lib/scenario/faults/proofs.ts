@@ -10,10 +10,12 @@ import type { Proof } from '../../core/history/format/fault-events.ts';
 export const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
 
 /** What reports the state of a service. */
-export const managerOf = (service: Service | undefined): string => service?.supervisor?.name ?? 'Docker';
+export const managerOf = (service: Service | undefined): string =>
+  service?.supervisor?.name ?? 'Docker';
 
 /** Where a command next to a service runs. */
-export const placeOf = ({ supervisor }: Service): string => supervisor === undefined ? 'its container' : 'its control group';
+export const placeOf = ({ supervisor }: Service): string =>
+  supervisor === undefined ? 'its container' : 'its control group';
 
 /** What was observed, and whether it confirms the proof's statement. */
 export interface Finding {
@@ -89,7 +91,11 @@ export async function proofOfStart(service: Service, before: ServiceState): Prom
   return {
     statement: `${nameOf(service)} was started as another process than ${before.pid}`,
     observedFrom: managerOf(service),
-    observed: running ? (pid === 0 ? 'its start is queued' : `pid ${pid}`) : `it ${await describeExit(service, exitCode)}`,
+    observed: running
+      ? pid === 0
+        ? 'its start is queued'
+        : `pid ${pid}`
+      : `it ${await describeExit(service, exitCode)}`,
     holds: (running && pid !== before.pid) || startedAt !== before.startedAt,
   };
 }

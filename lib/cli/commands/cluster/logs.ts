@@ -2,9 +2,10 @@ import { createReadStream, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { logName } from '../../../core/cluster/service-startup.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { findCluster } from '../../../features/by-hand/clusters.ts';
-import { serviceNamed } from '../../../features/by-hand/services.ts';
+import { type MachineService, serviceNamed } from '../../../features/by-hand/services.ts';
 import { topologyOf } from '../../../features/by-hand/session-of.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 
@@ -22,14 +23,15 @@ export function logsCommand(): Command {
     .addHelpText('after', '\nExamples:\n  blackstart logs galera-1 --follow')
     .action(async (text: string, { name, follow }: ClusterFlags & { readonly follow?: true }) => {
       const cluster = findCluster(name, process.env);
-      const { machine, service } = serviceNamed(text, topologyOf(cluster.spec));
       const folder = cluster.daemon?.folder;
+      const { machine, service } =
+        loggedAs(text, folder) ?? serviceNamed(text, topologyOf(cluster.spec));
       if (folder === undefined) {
         throw new UsageError(`${cluster.name} has not started yet`, {
           hint: 'blackstart status shows its progress.',
         });
       }
-      const path = join(folder, `${machine}-${service}.log`);
+      const path = join(folder, logName({ machine, name: service }));
       let isRead = true;
       process.stdout.once('error', () => {
         isRead = false;
@@ -40,6 +42,15 @@ export function logsCommand(): Command {
         from = await print(path, from);
       }
     });
+}
+
+/** A whole machine also has logs that its topology does not name. */
+function loggedAs(text: string, folder: string | undefined): MachineService | undefined {
+  const [, machine, service] = /^([^/]+)\/([^/]+)$/.exec(text) ?? [];
+  if (folder === undefined || machine === undefined || service === undefined) return undefined;
+  return existsSync(join(folder, logName({ machine, name: service })))
+    ? { machine, service }
+    : undefined;
 }
 
 /** Prints the file from a byte offset and returns the next offset. */

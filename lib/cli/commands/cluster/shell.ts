@@ -1,10 +1,12 @@
 import { Command } from 'commander';
-import type Docker from 'dockerode';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { type Cluster, runningCluster } from '../../../features/by-hand/clusters.ts';
-import { type MachineService, serviceNamed } from '../../../features/by-hand/services.ts';
+import { serviceNamed } from '../../../features/by-hand/services.ts';
 import { topologyOf } from '../../../features/by-hand/session-of.ts';
-import { serviceContainer } from '../../../platforms/docker/api/container-names.ts';
+import {
+  machineContainerName,
+  serviceContainerName,
+} from '../../../platforms/docker/api/container-names.ts';
 import { runShell } from '../../../platforms/docker/api/shell.ts';
 import { connect } from '../../connect-docker.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
@@ -23,26 +25,41 @@ export function shellCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (text: string, command: readonly string[], { name }: ClusterFlags) => {
       const cluster = runningCluster(name, process.env);
-      const topology = topologyOf(cluster.spec);
-      const placed = serviceNamed(text, topology);
+      const { container, enter = [] } = placeOf(text, cluster);
       const { docker } = await connect();
-      const id = topology.platform?.containerOf?.(placed);
-      const container = id ? docker.getContainer(id) : containerOf(cluster, placed, docker);
       exit(
         await withProcessStreams((streams) =>
-          runShell(container, commandOrShell(command), streams),
+          runShell(
+            docker.getContainer(container),
+            [enter, commandOrShell(command)].flat(),
+            streams,
+          ),
         ),
       );
     });
 }
 
-/** The service's container in the cluster's run. */
-function containerOf(
-  { name, daemon }: Cluster,
-  placed: MachineService,
-  docker: Docker,
-): Docker.Container {
-  if (daemon?.run !== undefined) return serviceContainer(docker, daemon.run, placed);
+/** The container of a service, or that of a whole machine with the program that enters it. */
+function placeOf(
+  text: string,
+  cluster: Cluster,
+): { readonly container: string; readonly enter?: string } {
+  const topology = topologyOf(cluster.spec);
+  const { platform, machines } = topology;
+  if (platform?.shellOf !== undefined) {
+    const named = machines.find(({ name }) => name === text.split('/')[0]);
+    return platform.shellOf(runOf(cluster), named?.name ?? serviceNamed(text, topology).machine);
+  }
+  const placed = serviceNamed(text, topology);
+  return {
+    container:
+      platform?.containerOf?.(placed) ||
+      serviceContainerName(machineContainerName(runOf(cluster), placed.machine), placed.service),
+  };
+}
+
+function runOf({ name, daemon }: Cluster): string {
+  if (daemon?.run !== undefined) return daemon.run;
   throw new UsageError(`${name} has no machines yet`, {
     hint: 'blackstart status shows its progress.',
   });

@@ -1,8 +1,13 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
-import { type Limits, MEMORY_IN_USE, type ServiceFreezer, type ServiceLimits } from '../../../core/cluster/service.ts';
+import {
+  type Limits,
+  MEMORY_IN_USE,
+  type ServiceFreezer,
+  type ServiceLimits,
+} from '../../../core/cluster/service.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { cpuShare, watchPulse } from '../../docker/machines/heartbeat.ts';
-import { ENTER } from '../machines/guest.ts';
+import { BUSYBOX, ENTER } from '../machines/guest.ts';
 import { type Cgroup, cgroupOf, cgroupsOf, type UnitProcesses } from './processes.ts';
 import { comesTrue, type Systemd, type Unit } from './systemd.ts';
 
@@ -13,22 +18,37 @@ export interface PlacedUnit {
   readonly processes: () => Promise<UnitProcesses>;
 }
 
-/** It is not on the machine's disk. */
-const BUSYBOX = '/.blackstart/busybox';
-
-const JOIN = 'while [ "$1" != -- ]; do echo $$ > "$1/cgroup.procs" || exit 126; shift; done; shift; exec env "$@"';
+const JOIN =
+  'while [ "$1" != -- ]; do echo $$ > "$1/cgroup.procs" || exit 126; shift; done; shift; exec env "$@"';
 const STARTS_WITHIN_MS = 60_000;
 
 /** The start of a command in the machine that runs its arguments in the cgroups of a unit's worker. */
-export async function inCgroups({ systemd, unit, processes }: PlacedUnit): Promise<readonly string[]> {
-  await comesTrue(() => unit.tracker.state().facts?.['container'] !== 'starting' || unit.tracker.properties().MainPID > 0, STARTS_WITHIN_MS);
+export async function inCgroups({
+  systemd,
+  unit,
+  processes,
+}: PlacedUnit): Promise<readonly string[]> {
+  await comesTrue(
+    () =>
+      unit.tracker.state().facts?.['container'] !== 'starting' ||
+      unit.tracker.properties().MainPID > 0,
+    STARTS_WITHIN_MS,
+  );
   const [worker] = (await processes()).workers;
-  if (worker === undefined) throw new Error(`${systemd.guest.machine.name}/${unit.name} has no process`);
-  const paths = ['name=systemd', 'cpu', 'memory', 'freezer'].map((one) => cgroupOf(worker, one).path);
+  if (worker === undefined)
+    throw new Error(`${systemd.guest.machine.name}/${unit.name} has no process`);
+  const paths = ['name=systemd', 'cpu', 'memory', 'freezer'].map(
+    (one) => cgroupOf(worker, one).path,
+  );
   return [BUSYBOX, 'sh', '-c', JOIN, 'join', ...new Set(paths), '--'];
 }
 
-const shellIn = async (placed: PlacedUnit): Promise<readonly string[]> => [ENTER, ...(await inCgroups(placed)), BUSYBOX, 'sh'];
+const shellIn = async (placed: PlacedUnit): Promise<readonly string[]> => [
+  ENTER,
+  ...(await inCgroups(placed)),
+  BUSYBOX,
+  'sh',
+];
 
 const FREEZES_WITHIN_MS = 5_000;
 
@@ -51,12 +71,19 @@ export function unitFreezer(placed: PlacedUnit): ServiceFreezer & { isPaused(): 
     }, FREEZES_WITHIN_MS);
   };
   const set = ({ version, path }: Cgroup, state: 'FROZEN' | 'THAWED'): Promise<unknown> =>
-    version === 1 ? ask('write', `${path}/freezer.state`, state) : ask('write', `${path}/cgroup.freeze`, state === 'FROZEN' ? '1' : '0');
+    version === 1
+      ? ask('write', `${path}/freezer.state`, state)
+      : ask('write', `${path}/cgroup.freeze`, state === 'FROZEN' ? '1' : '0');
   return {
     isPaused: () => frozen().length > 0,
     watchPulse: async () => {
       await ownFreezer();
-      const pulse = await watchPulse(docker, docker.getContainer(guest.container), monotonicClock, await shellIn(placed));
+      const pulse = await watchPulse(
+        docker,
+        docker.getContainer(guest.container),
+        monotonicClock,
+        await shellIn(placed),
+      );
       return { ...pulse, reportedBy: 'a process in its control group' };
     },
     pause: async () => {
@@ -92,7 +119,9 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
       ...(cpus !== undefined && { CPUQuotaPerSecUSec: Math.round(cpus * 1e6) }),
       ...(memoryMiB !== undefined && { MemoryMax: Math.round(memoryMiB * MIB), MemorySwapMax: 0 }),
     };
-    const before = Object.entries(await ask('properties', unit.path)).filter(([name]) => name in wanted);
+    const before = Object.entries(await ask('properties', unit.path)).filter(
+      ([name]) => name in wanted,
+    );
     undo().push(() => tellSystemd(Object.fromEntries(before)));
     await tellSystemd(wanted);
   };
@@ -102,13 +131,18 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
     if (before === '') return;
     await ask('write', path, String(value)).catch((cause: unknown) => {
       if (!messageOf(cause).endsWith('EBUSY')) throw cause;
-      throw new HarnessError(MEMORY_IN_USE, `${unit.name} uses more memory than its new limit`, { hint: 'Choose a higher limit.', cause });
+      throw new HarnessError(MEMORY_IN_USE, `${unit.name} uses more memory than its new limit`, {
+        hint: 'Choose a higher limit.',
+        cause,
+      });
     });
     undo().push(() => ask('write', path, before));
   };
   const limitCpu = ({ version, path }: Cgroup, cpus: number): Promise<void> => {
     const quota = Math.round(cpus * PERIOD_US);
-    return version === 1 ? write(`${path}/cpu.cfs_quota_us`, quota) : write(`${path}/cpu.max`, `${quota} ${PERIOD_US}`);
+    return version === 1
+      ? write(`${path}/cpu.cfs_quota_us`, quota)
+      : write(`${path}/cpu.max`, `${quota} ${PERIOD_US}`);
   };
   const limitMemory = async (cgroup: Cgroup, bytes: number): Promise<void> => {
     await write(`${cgroup.path}/memory.swap.max`, 0);
@@ -121,20 +155,30 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
       if (cpus === undefined && memoryMiB === undefined) return;
       const { contained } = await processes();
       if (contained.length === 0) await limitUnit({ cpus, memoryMiB });
-      if (cpus !== undefined) for (const one of cgroupsOf(contained, 'cpu')) await limitCpu(one, cpus);
+      if (cpus !== undefined)
+        for (const one of cgroupsOf(contained, 'cpu')) await limitCpu(one, cpus);
       if (memoryMiB === undefined) return;
       // Also for a unit: on cgroup v1, systemd ignores a refusal and leaves swap unlimited.
       for (const one of cgroupsOf((await processes()).workers, 'memory'))
-        if (contained.length > 0 || one.path.endsWith(unit.id)) await limitMemory(one, Math.round(memoryMiB * MIB));
+        if (contained.length > 0 || one.path.endsWith(unit.id))
+          await limitMemory(one, Math.round(memoryMiB * MIB));
     },
     memoryMiB: async () => {
       const [cgroup] = cgroupsOf((await processes()).workers, 'memory');
       // A unit has no cgroup between two starts.
-      const bytes = Number((cgroup && (await ask('read', memoryFile(cgroup)))) || (await ask('properties', unit.path)).MemoryMax);
+      const bytes = Number(
+        (cgroup && (await ask('read', memoryFile(cgroup)))) ||
+          (await ask('properties', unit.path)).MemoryMax,
+      );
       return bytes >= 0 && bytes < UNLIMITED ? bytes / MIB : undefined;
     },
-    cpuShare: async (how) => cpuShare(docker, docker.getContainer(guest.container), { ...how, shell: await shellIn(placed) }),
+    cpuShare: async (how) =>
+      cpuShare(docker, docker.getContainer(guest.container), {
+        ...how,
+        shell: await shellIn(placed),
+      }),
   };
 }
 
-const memoryFile = ({ version, path }: Cgroup): string => `${path}/${version === 1 ? 'memory.limit_in_bytes' : 'memory.max'}`;
+const memoryFile = ({ version, path }: Cgroup): string =>
+  `${path}/${version === 1 ? 'memory.limit_in_bytes' : 'memory.max'}`;

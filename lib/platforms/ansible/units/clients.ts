@@ -15,7 +15,14 @@ export interface ClientsOptions extends Building {
 }
 
 /** Starts an idle container for each of the user's own clients, on the clients' side of the network. */
-export async function startClients({ docker, plan, networks, labels, imageOf, onLog }: ClientsOptions): Promise<StartClient> {
+export async function startClients({
+  docker,
+  plan,
+  networks,
+  labels,
+  imageOf,
+  onLog,
+}: ClientsOptions): Promise<StartClient> {
   const planned = plan.containers.filter(({ machine }) => machine === CLIENTS);
   const clients = await allAfterSettled(
     planned.map(async ({ service, namespace }) => {
@@ -33,7 +40,10 @@ export async function startClients({ docker, plan, networks, labels, imageOf, on
           CgroupParent: await cgroupParent(docker),
         },
       });
-      await container.putArchive(await networks.networkSwitch.container.getArchive({ path: '/tools/busybox' }), { path: '/' });
+      await container.putArchive(
+        await networks.networkSwitch.container.getArchive({ path: '/tools/busybox' }),
+        { path: '/' },
+      );
       await container.start();
       const { Entrypoint: entrypoint, Cmd: args } = (await docker.getImage(image).inspect()).Config;
       return { service, container, command: [entrypoint ?? [], args ?? []].flat() };
@@ -44,6 +54,11 @@ export async function startClients({ docker, plan, networks, labels, imageOf, on
     if (client === undefined) throw new RangeError(`${name} is not a client`);
     // It becomes a part of the name of a file.
     const service = name.replaceAll('/', '-');
-    return startClientProcess({ ...client, docker, onLine, onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }) });
+    return startClientProcess({
+      ...client,
+      docker,
+      onLine,
+      onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
+    });
   };
 }

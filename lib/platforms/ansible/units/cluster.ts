@@ -26,17 +26,36 @@ export interface ClusterOptions extends ClientsOptions {
  *
  * @throws HarnessError `SERVICE_ENDED` if a unit fails, and `NOT_STARTED` if its start hangs
  */
-export async function clusterOf(options: ClusterOptions, cleanUp: AsyncDisposableStack): Promise<BuiltCluster> {
+export async function clusterOf(
+  options: ClusterOptions,
+  cleanUp: AsyncDisposableStack,
+): Promise<BuiltCluster> {
   const { plan, networks, guests, running } = options;
   const connect = async (guest: Guest): Promise<InspectedMachine> => {
     const { name } = guest.machine;
-    const planned = plan.containers.filter(({ machine }) => machine === name).map(({ service }) => service);
-    const systemd = cleanUp.use(await connectSystemd({ ...options, guest, planned, running: running.get(name) ?? [], mask: plan.mask }));
+    const planned = plan.containers
+      .filter(({ machine }) => machine === name)
+      .map(({ service }) => service);
+    const systemd = cleanUp.use(
+      await connectSystemd({
+        ...options,
+        guest,
+        planned,
+        running: running.get(name) ?? [],
+        mask: plan.mask,
+      }),
+    );
     return { systemd, processesOf: processFinder(systemd) };
   };
-  const [connected, startClient] = await allAfterSettled([allAfterSettled(guests.map(connect)), startClients(options)]);
+  const [connected, startClient] = await allAfterSettled([
+    allAfterSettled(guests.map(connect)),
+    startClients(options),
+  ]);
   const machines = connected.map((one): Machine => ({ ...machineOf(one, options), startClient }));
-  await untilRunning(machines.flatMap(({ services }) => services), options);
+  await untilRunning(
+    machines.flatMap(({ services }) => services),
+    options,
+  );
   return {
     machines,
     clients: networks.clients,
@@ -44,7 +63,9 @@ export async function clusterOf(options: ClusterOptions, cleanUp: AsyncDisposabl
       ...inspectUnits(connected),
       forward: networks.networkSwitch.forward,
       runScript: async () => {
-        throw new UsageError('afterUp: expected a Compose project, found a playbook', { hint: 'Add the commands to `playbooks` or to `command`.' });
+        throw new UsageError('afterUp: expected a Compose project, found a playbook', {
+          hint: 'Add the commands to `playbooks` or to `command`.',
+        });
       },
     },
   };
@@ -58,7 +79,15 @@ function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptio
   const holdsAllowed = systemd.perBoot(() => allowHolds(systemd));
   const services = systemd.units.map((unit) => {
     const { system = OTHERS, port = 0 } = planned.find(({ name }) => name === unit.name) ?? {};
-    return unitService({ systemd, unit, holdsAllowed, system, port: port || undefined, mask: plan.mask, processes: () => processesOf(unit) });
+    return unitService({
+      systemd,
+      unit,
+      holdsAllowed,
+      system,
+      port: port || undefined,
+      mask: plan.mask,
+      processes: () => processesOf(unit),
+    });
   });
   return {
     ...machine,
@@ -70,7 +99,8 @@ function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptio
         await power.restore(how);
         if (wasOn || how?.services === 'stopped') return;
         for (const service of services)
-          if (plan.operatorStarts?.includes(`${machine.name}/${service.name}`)) await service.start();
+          if (plan.operatorStarts?.includes(`${machine.name}/${service.name}`))
+            await service.start();
       },
     },
     clock: clock && {
@@ -83,19 +113,28 @@ function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptio
 }
 
 /** The proof would be true of `date` even if no program of a unit had loaded the library. */
-async function assertSkewable({ systemd: { units, ask, guest }, processesOf }: InspectedMachine): Promise<void> {
+async function assertSkewable({
+  systemd: { units, ask, guest },
+  processesOf,
+}: InspectedMachine): Promise<void> {
   for (const unit of units) {
     const { workers } = await processesOf(unit);
     const maps = await allAfterSettled(workers.map(({ pid }) => ask('read', `/proc/${pid}/maps`)));
     if (maps.length === 0 || maps.some((one) => one.includes('wrong-clock'))) continue;
-    throw new UsageError(`clock-skew: expected a program in ${guest.machine.name}/${unit.name} that loads the library of this fault, found none`, {
-      hint: 'It cannot affect a static program, a container inside the machine, or a unit that sets or clears LD_PRELOAD.',
-    });
+    throw new UsageError(
+      `clock-skew: expected a program in ${guest.machine.name}/${unit.name} that loads the library of this fault, found none`,
+      {
+        hint: 'It cannot affect a static program, a container inside the machine, or a unit that sets or clears LD_PRELOAD.',
+      },
+    );
   }
 }
 
 /** The boot of a saved disk is no part of the test, so a unit that is not enabled is started once. */
-async function untilRunning(services: readonly Service[], { plan, signal, isHostBusy, progress }: ClusterOptions): Promise<void> {
+async function untilRunning(
+  services: readonly Service[],
+  { plan, signal, isHostBusy, progress }: ClusterOptions,
+): Promise<void> {
   progress('waiting for the units to start');
   for (const service of services) {
     const { notRestarted } = await service.state();
@@ -105,7 +144,8 @@ async function untilRunning(services: readonly Service[], { plan, signal, isHost
     const { exitCode, notRestarted, facts = {} } = await service.state();
     const { container: phase, restarts } = facts;
     if (phase === 'running') return [];
-    if (phase !== 'exited' && Number(restarts) < CRASH_LOOP_RESTARTS) return [`${service.machine}/${service.name} is ${phase}`];
+    if (phase !== 'exited' && Number(restarts) < CRASH_LOOP_RESTARTS)
+      return [`${service.machine}/${service.name} is ${phase}`];
     const exit = phase === 'exited' ? `exited with code ${exitCode}` : `exited ${restarts} times`;
     const what = notRestarted === undefined ? exit : `did not start, because ${notRestarted}`;
     throw exitedError(service, `on ${service.machine} ${what}`, await service.lastLines());
@@ -114,11 +154,16 @@ async function untilRunning(services: readonly Service[], { plan, signal, isHost
     const waiting = (await allAfterSettled(services.map(waitsFor))).flat();
     return waiting.length === 0 ? { done: true } : { state: waiting.join(', ') };
   };
-  const hint = 'See the logs in the folder of this run. If the units need more time, raise `startWithin`.';
-  await eventually('every unit runs', poll, { clock: monotonicClock, withinMs: plan.startWithinMs, signal, isHostBusy, hint }).catch(
-    (cause: unknown) => {
-      if (codeOf(cause) !== 'TIMEOUT' || isHostBusy?.() === true) throw cause;
-      throw new HarnessError('NOT_STARTED', messageOf(cause), { hint, cause });
-    },
-  );
+  const hint =
+    'See the logs in the folder of this run. If the units need more time, raise `startWithin`.';
+  await eventually('every unit runs', poll, {
+    clock: monotonicClock,
+    withinMs: plan.startWithinMs,
+    signal,
+    isHostBusy,
+    hint,
+  }).catch((cause: unknown) => {
+    if (codeOf(cause) !== 'TIMEOUT' || isHostBusy?.() === true) throw cause;
+    throw new HarnessError('NOT_STARTED', messageOf(cause), { hint, cause });
+  });
 }

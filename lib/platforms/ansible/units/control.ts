@@ -1,4 +1,9 @@
-import { KILLED_AT_STOP, type Service, type StartChanges, type Supervisor } from '../../../core/cluster/service.ts';
+import {
+  KILLED_AT_STOP,
+  type Service,
+  type StartChanges,
+  type Supervisor,
+} from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import type { PlacedUnit } from './cgroups.ts';
 import { changeStart, holdFile } from './drop-ins.ts';
@@ -13,7 +18,9 @@ export interface ControlOptions extends PlacedUnit {
 }
 
 /** Starts and ends a unit. */
-export interface UnitControl extends Pick<Service, 'stop' | 'kill'>, Pick<Supervisor, 'beforeFault' | 'heal'> {
+export interface UnitControl
+  extends Pick<Service, 'stop' | 'kill'>,
+    Pick<Supervisor, 'beforeFault' | 'heal'> {
   start(changes?: StartChanges): Promise<void>;
   /** The processes of its containers that run although Blackstart has ended the unit. */
   survivors(): Promise<readonly Process[]>;
@@ -38,11 +45,23 @@ const ENDS_WITHIN_MS = 10_000;
 /** The longest that a step may take. */
 const STARTS_WITHIN_MS = 3_600_000;
 
-export function unitControl({ systemd, unit, processes, holdsAllowed, thaw }: ControlOptions): UnitControl {
+export function unitControl({
+  systemd,
+  unit,
+  processes,
+  holdsAllowed,
+  thaw,
+}: ControlOptions): UnitControl {
   const { ask, isUp } = systemd;
   const { id, tracker } = unit;
   const orders = systemd.perBoot(
-    (): Orders => ({ isHeld: false, ranAtFault: false, companions: new Set(), containers: [], unchanged: Promise.resolve() }),
+    (): Orders => ({
+      isHeld: false,
+      ranAtFault: false,
+      companions: new Set(),
+      containers: [],
+      unchanged: Promise.resolve(),
+    }),
   );
   const phase = () => tracker.state().facts?.['container'];
   const activeAmong = async (ids: readonly string[]): Promise<readonly string[]> => {
@@ -60,7 +79,8 @@ export function unitControl({ systemd, unit, processes, holdsAllowed, thaw }: Co
     await ask('write', holdFile(unit), '');
   };
   const beforeEnd = async (): Promise<readonly number[]> => {
-    for (const one of [...(await sockets()), ...(await activeAmong(tracker.properties().BoundBy))]) orders().companions.add(one);
+    for (const one of [...(await sockets()), ...(await activeAmong(tracker.properties().BoundBy))])
+      orders().companions.add(one);
     const { all, containers } = await processes();
     if (all.length > 0) orders().containers = containers;
     return pidsOf(all);
@@ -68,22 +88,35 @@ export function unitControl({ systemd, unit, processes, holdsAllowed, thaw }: Co
   /** This job mode leaves the units that require it running, as its crash would. */
   const orderStop = async (): Promise<void> => {
     for (const one of [id, ...[...orders().companions].filter(isSocket)])
-      if ((await propertiesOf(ask, one)).ActiveState !== 'inactive' || tracker.properties().Job[0] !== 0)
+      if (
+        (await propertiesOf(ask, one)).ActiveState !== 'inactive' ||
+        tracker.properties().Job[0] !== 0
+      )
         await ask('manager', 'StopUnit', 'ss', one, 'ignore-requirements');
   };
   const isStopped = async (): Promise<boolean> =>
     !isUp() ||
-    (/^(inactive|failed)$/.test(tracker.properties().ActiveState) && (await sockets()).length === 0);
+    (/^(inactive|failed)$/.test(tracker.properties().ActiveState) &&
+      (await sockets()).length === 0);
   const killAll = async (pids: readonly number[]): Promise<void> => {
     await ask('kill', pids);
     // On cgroup v1, a frozen process does not die.
     await thaw();
-    await comesTrue(async () => !pidsOf(await ask('processes')).some((pid) => pids.includes(pid)), ENDS_WITHIN_MS);
+    await comesTrue(
+      async () => !pidsOf(await ask('processes')).some((pid) => pids.includes(pid)),
+      ENDS_WITHIN_MS,
+    );
   };
   /** systemd refuses a unit whose file or dependency is missing. That is the deployment's result. */
   const request = (method: string, ...args: readonly string[]): Promise<unknown> =>
     ask('manager', method, 's'.repeat(args.length), ...args).catch((error: unknown) => {
-      if (!(error instanceof HarnessError && / (not found|not loaded|is masked|bad unit file)/.test(error.message))) throw error;
+      if (
+        !(
+          error instanceof HarnessError &&
+          / (not found|not loaded|is masked|bad unit file)/.test(error.message)
+        )
+      )
+        throw error;
     });
   const start = async (changes?: StartChanges): Promise<void> => {
     const own = orders();
@@ -105,7 +138,9 @@ export function unitControl({ systemd, unit, processes, holdsAllowed, thaw }: Co
     }
     await ask('watch', unit.path);
     if (restore === undefined) return;
-    own.unchanged = comesTrue(() => !isUp() || phase() !== 'starting', STARTS_WITHIN_MS).then(restore);
+    own.unchanged = comesTrue(() => !isUp() || phase() !== 'starting', STARTS_WITHIN_MS).then(
+      restore,
+    );
     own.unchanged.catch(() => 'the next start in this boot reports it');
   };
   return {
@@ -144,7 +179,10 @@ export function unitControl({ systemd, unit, processes, holdsAllowed, thaw }: Co
     },
     heal: async () => {
       // Until it has stopped, it is not known whether systemd restarts it.
-      await comesTrue(() => !isUp() || tracker.properties().ActiveState !== 'deactivating', ENDS_WITHIN_MS);
+      await comesTrue(
+        () => !isUp() || tracker.properties().ActiveState !== 'deactivating',
+        ENDS_WITHIN_MS,
+      );
       const { isHeld, ranAtFault } = orders();
       if (isHeld || (ranAtFault && phase() === 'exited')) await start();
     },

@@ -12,7 +12,12 @@ export const holdFile = (unit: Unit): string => `${folderOf(unit)}/kept-down-by-
 /** Makes the units respect their `holdFile`. This needs a reload, so it is done once for all of them. */
 export async function allowHolds({ units, ask }: Systemd): Promise<void> {
   for (const unit of units) {
-    const lines = ['[Unit]', `ConditionPathExists=!${holdFile(unit)}`, 'RefuseManualStart=no', 'RefuseManualStop=no'];
+    const lines = [
+      '[Unit]',
+      `ConditionPathExists=!${holdFile(unit)}`,
+      'RefuseManualStart=no',
+      'RefuseManualStop=no',
+    ];
     await ask('mkdir', folderOf(unit));
     await ask('write', `${folderOf(unit)}/zz-blackstart-hold.conf`, `${lines.join('\n')}\n`);
   }
@@ -20,16 +25,24 @@ export async function allowHolds({ units, ask }: Systemd): Promise<void> {
 }
 
 /** Adds arguments and variables to a unit. Resolves to a function that removes them. */
-export async function changeStart({ ask }: Systemd, unit: Unit, changes: StartChanges): Promise<() => Promise<void>> {
+export async function changeStart(
+  { ask }: Systemd,
+  unit: Unit,
+  changes: StartChanges,
+): Promise<() => Promise<void>> {
   const base = `${folderOf(unit)}/zz-blackstart-start`;
   const [command] = (await ask('properties', unit.path)).ExecStartEx ?? [];
   const lines = [
     '[Service]',
     // Environment= would lose against the unit's own files.
     `EnvironmentFile=${base.replaceAll('\\', '\\\\')}.env`,
-    ...(changes.arguments.length === 0 ? [] : ['ExecStart=', `ExecStart=${commandLine(command, changes.arguments)}`]),
+    ...(changes.arguments.length === 0
+      ? []
+      : ['ExecStart=', `ExecStart=${commandLine(command, changes.arguments)}`]),
   ];
-  const variables = Object.entries(changes.environment).map(([name, value]) => `${name}="${value.replaceAll(/["\\`$]/g, '\\$&')}"\n`);
+  const variables = Object.entries(changes.environment).map(
+    ([name, value]) => `${name}="${value.replaceAll(/["\\`$]/g, '\\$&')}"\n`,
+  );
   await ask('mkdir', folderOf(unit));
   await ask('write', `${base}.env`, variables.join(''));
   await ask('write', `${base}.conf`, `${lines.join('\n')}\n`);
@@ -52,10 +65,14 @@ const PREFIXES: Readonly<Record<string, string>> = {
 /** systemd still expands the variables of the unit's command, but none in the added arguments. */
 function commandLine(command: ExecCommand | undefined, added: readonly string[]): string {
   if (command === undefined) {
-    throw new UsageError('start-service: expected systemd 243 or later for `arguments`', { hint: 'Use `environment` instead.' });
+    throw new UsageError('start-service: expected systemd 243 or later for `arguments`', {
+      hint: 'Use `environment` instead.',
+    });
   }
   const [path, argv, flags] = command;
-  const literal = flags.includes('no-env-expand') ? added : added.map((one) => one.split('$').join('$$'));
+  const literal = flags.includes('no-env-expand')
+    ? added
+    : added.map((one) => one.split('$').join('$$'));
   return [`${flags.map((flag) => PREFIXES[flag] ?? '').join('')}@${path}`, ...argv, ...literal]
     .map((word) => JSON.stringify(word).replaceAll('%', '%%'))
     .join(' ');

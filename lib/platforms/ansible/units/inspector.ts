@@ -1,6 +1,11 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ContainerView, Inspector } from '../../../core/deployment/inspector.ts';
-import { addressesAt, parseSockets, SOCKETS, trace } from '../../docker/private-network/inspector.ts';
+import {
+  addressesAt,
+  parseSockets,
+  SOCKETS,
+  trace,
+} from '../../docker/private-network/inspector.ts';
 import { type InnerContainer, type ProcessesOf, pidsOf } from './processes.ts';
 import type { Systemd } from './systemd.ts';
 
@@ -10,7 +15,9 @@ export interface InspectedMachine {
 }
 
 /** Asks the kernel about the sockets of each unit. Traffic is traced for the whole machine of a unit. */
-export const inspectUnits = (all: readonly InspectedMachine[]): Pick<Inspector, 'containers' | 'trace'> => ({
+export const inspectUnits = (
+  all: readonly InspectedMachine[],
+): Pick<Inspector, 'containers' | 'trace'> => ({
   containers: async () => (await allAfterSettled(all.map(viewsOf))).flat(),
   trace: (how, act) => {
     const sender = all.find(({ systemd }) => how.from.startsWith(`${systemd.guest.machine.name}/`));
@@ -19,30 +26,49 @@ export const inspectUnits = (all: readonly InspectedMachine[]): Pick<Inspector, 
   },
 });
 
-async function viewsOf({ systemd: { guest, units, ask }, processesOf }: InspectedMachine): Promise<readonly ContainerView[]> {
+async function viewsOf({
+  systemd: { guest, units, ask },
+  processesOf,
+}: InspectedMachine): Promise<readonly ContainerView[]> {
   const addresses = await addressesAt(guest.agent);
   const sockets = (await guest.agent.exec([...SOCKETS, '--extended'])).output.split('\n');
   const running = await allAfterSettled(
-    units.filter(({ tracker }) => tracker.state().running).map(async (unit) => ({ unit, ...(await processesOf(unit)) })),
+    units
+      .filter(({ tracker }) => tracker.state().running)
+      .map(async (unit) => ({ unit, ...(await processesOf(unit)) })),
   );
   // Docker's own unit stands for all containers. It gets the ports that no other unit has.
-  const isEngine = ({ own }: (typeof running)[number]): number => Number(own.some(({ name }) => name === 'dockerd'));
+  const isEngine = ({ own }: (typeof running)[number]): number =>
+    Number(own.some(({ name }) => name === 'dockerd'));
   const taken = new Set<string>();
   const views: ContainerView[] = [];
-  for (const { unit, all, containers } of running.toSorted((one, other) => isEngine(one) - isEngine(other))) {
-    const files = new Set(await ask('files', pidsOf(all.filter(({ name }) => name !== 'docker-proxy'))));
+  for (const { unit, all, containers } of running.toSorted(
+    (one, other) => isEngine(one) - isEngine(other),
+  )) {
+    const files = new Set(
+      await ask('files', pidsOf(all.filter(({ name }) => name !== 'docker-proxy'))),
+    );
     const rows = [
       ...sockets.filter((row) => files.has(`socket:[${/ ino:(\d+)/.exec(row)?.[1]}]`)),
       ...containers.flatMap(publishedPorts),
     ].filter((row) => !taken.has(row));
     for (const row of rows) taken.add(row);
-    views.push({ id: `${guest.machine.name}/${unit.name}`, declaredPorts: [], isSleeping: false, ...parseSockets(rows.join('\n'), addresses) });
+    views.push({
+      id: `${guest.machine.name}/${unit.name}`,
+      declaredPorts: [],
+      isSleeping: false,
+      ...parseSockets(rows.join('\n'), addresses),
+    });
   }
   return views;
 }
 
 /** As rows of ss(8). Docker shows neighbouring ports as a range. */
 const publishedPorts = ({ ports }: InnerContainer): readonly string[] =>
-  [...ports.matchAll(/([\d.]+):(\d+)(?:-(\d+))?->[\d-]+\/tcp/g)].flatMap(([, address, first, last = first]) =>
-    Array.from({ length: Number(last) - Number(first) + 1 }, (_, index) => `LISTEN 0 0 ${address}:${Number(first) + index} *:*`),
+  [...ports.matchAll(/([\d.]+):(\d+)(?:-(\d+))?->[\d-]+\/tcp/g)].flatMap(
+    ([, address, first, last = first]) =>
+      Array.from(
+        { length: Number(last) - Number(first) + 1 },
+        (_, index) => `LISTEN 0 0 ${address}:${Number(first) + index} *:*`,
+      ),
   );

@@ -36,10 +36,16 @@ export async function followJournal(
   mask: (text: string) => string,
   onEntry: (entry: JournalEntry) => void,
 ): Promise<Disposable> {
-  const { stream } = await startIn(docker.getContainer(container), [ENTER, 'sh', '-c', FOLLOW], monotonicClock);
+  const { stream } = await startIn(
+    docker.getContainer(container),
+    [ENTER, 'sh', '-c', FOLLOW],
+    monotonicClock,
+  );
   for (const input of demultiplex(docker, stream)) {
     createInterface({ input }).on('line', (line) => {
-      const fields = line.startsWith('{') ? objectIn(line) : { MESSAGE: line, SYSLOG_IDENTIFIER: 'journalctl' };
+      const fields = line.startsWith('{')
+        ? objectIn(line)
+        : { MESSAGE: line, SYSLOG_IDENTIFIER: 'journalctl' };
       const entry = fields && entryOf(fields, mask);
       if (entry !== undefined) onEntry(entry);
     });
@@ -61,14 +67,24 @@ export function entryOf(
   };
   const program = text('SYSLOG_IDENTIFIER');
   if (/(^| )ansible-\S+ Invoked with /.test(`${program} ${text('MESSAGE')}`)) return undefined;
-  const ofSystemd = text('UNIT_RESULT') !== '' ? 'failure' : Number(text('PRIORITY')) <= NOTICE ? 'warning' : 'progress';
+  const ofSystemd =
+    text('UNIT_RESULT') !== ''
+      ? 'failure'
+      : Number(text('PRIORITY')) <= NOTICE
+        ? 'warning'
+        : 'progress';
   return {
     program,
     unit: text('UNIT') || text('_SYSTEMD_UNIT'),
     invocation: text('INVOCATION_ID') || text('_SYSTEMD_INVOCATION_ID'),
-    lines: mask(stripVTControlCharacters(text('MESSAGE'))).trimEnd().split('\n'),
+    lines: mask(stripVTControlCharacters(text('MESSAGE')))
+      .trimEnd()
+      .split('\n'),
     kind: text('_PID') === '1' ? ofSystemd : 'output',
-    exitCode: text('EXIT_CODE') === '' ? undefined : exitCodeOf(text('EXIT_CODE') === 'exited' ? 1 : 2, Number(text('EXIT_STATUS'))),
+    exitCode:
+      text('EXIT_CODE') === ''
+        ? undefined
+        : exitCodeOf(text('EXIT_CODE') === 'exited' ? 1 : 2, Number(text('EXIT_STATUS'))),
   };
 }
 
@@ -97,7 +113,8 @@ export function unitLog(): UnitLog {
   return {
     add: (entry) => {
       const { invocation, kind, lines, exitCode } = entry;
-      if (!['', last.invocation, failed?.invocation].includes(invocation)) last = { invocation, lines: [] };
+      if (!['', last.invocation, failed?.invocation].includes(invocation))
+        last = { invocation, lines: [] };
       // The output of a process may arrive after the next start.
       const start = invocation !== '' && invocation === failed?.invocation ? failed : last;
       if (kind === 'output') start.lines = [...start.lines, ...lines].slice(-LAST_LINES);

@@ -28,16 +28,26 @@ export type ProcessesOf = (unit: Unit) => Promise<UnitProcesses>;
 const ENGINE = /^(dockerd|docker|docker-compose|podman|conmon)$/;
 
 export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
-  const known = perBoot(() => ({ ids: new Set<string>(), list: Promise.resolve<readonly InnerContainer[]>([]) }));
+  const known = perBoot(() => ({
+    ids: new Set<string>(),
+    list: Promise.resolve<readonly InnerContainer[]>([]),
+  }));
   const askEngine = async (): Promise<readonly InnerContainer[]> => {
-    const script = 'exec "$(command -v docker || echo podman)" ps --all --no-trunc --format "{{.ID}} {{.Names}} {{.Ports}}"';
+    const script =
+      'exec "$(command -v docker || echo podman)" ps --all --no-trunc --format "{{.ID}} {{.Names}} {{.Ports}}"';
     const { exitCode, output } = await guest.exec(['sh', '-c', script]);
     if (exitCode === 0)
-      return [...output.matchAll(/^(\w{64}) (\S+) ?(.*)$/gm)].map(([, id = '', name = '', ports = '']) => ({ id, name, ports }));
+      return [...output.matchAll(/^(\w{64}) (\S+) ?(.*)$/gm)].map(
+        ([, id = '', name = '', ports = '']) => ({ id, name, ports }),
+      );
     known().ids.clear();
-    throw new HarnessError('SYSTEMD', `${guest.machine.name}: expected its containers, found: ${output.trim()}`, {
-      hint: 'A fault on a unit that runs a container needs `docker ps` or `podman ps` in the machine.',
-    });
+    throw new HarnessError(
+      'SYSTEMD',
+      `${guest.machine.name}: expected its containers, found: ${output.trim()}`,
+      {
+        hint: 'A fault on a unit that runs a container needs `docker ps` or `podman ps` in the machine.',
+      },
+    );
   };
   /** The engine is asked only about new containers, because a fault may have stopped it. */
   const containersAmong = (processes: readonly Process[]): Promise<readonly InnerContainer[]> => {
@@ -53,24 +63,41 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
       .filter((one) => cgroupOf(one, 'name=systemd').path.split('/').includes(id))
       .toSorted((one, other) => isMain(other) - isMain(one));
     const commands = await allAfterSettled(
-      own.filter(({ name }) => ENGINE.test(name)).map(async ({ pid }) => (await ask('read', `/proc/${pid}/cmdline`)).split('\0')),
+      own
+        .filter(({ name }) => ENGINE.test(name))
+        .map(async ({ pid }) => (await ask('read', `/proc/${pid}/cmdline`)).split('\0')),
     );
-    const containers = commands.length === 0 ? [] : wrappedBy(commands, await containersAmong(processes));
+    const containers =
+      commands.length === 0 ? [] : wrappedBy(commands, await containersAmong(processes));
     const contained = processesIn(containers, processes).filter((one) => !own.includes(one));
-    return { own, containers, contained, all: [...own, ...contained], workers: contained.length > 0 ? contained : own };
+    return {
+      own,
+      containers,
+      contained,
+      all: [...own, ...contained],
+      workers: contained.length > 0 ? contained : own,
+    };
   };
 }
 
 /** A command that names no container, such as `dockerd` or `docker compose up`, stands for all. */
-export function wrappedBy(commands: readonly (readonly string[])[], all: readonly InnerContainer[]): readonly InnerContainer[] {
+export function wrappedBy(
+  commands: readonly (readonly string[])[],
+  all: readonly InnerContainer[],
+): readonly InnerContainer[] {
   const wrapped = commands.flatMap(([program = '', ...args]) => {
     const words = args.flatMap((one) => one.split('='));
-    const verb = /dockerd$|conmon$/.exec(program)?.[0] ?? words.find((one) => /^(start|run|up|attach|wait|exec)$/.test(one));
+    const verb =
+      /dockerd$|conmon$/.exec(program)?.[0] ??
+      words.find((one) => /^(start|run|up|attach|wait|exec)$/.test(one));
     if (verb === undefined || verb === 'exec') return [];
     if (verb === 'up' || verb === 'dockerd') return all;
     // The other words of `run` are an image, a command and volumes, which may have the name of another container.
-    const names = verb === 'run' ? words.filter((_, index) => words[index - 1] === '--name') : words;
-    const named = all.filter(({ id, name }) => names.some((one) => one === name || (one.length >= 12 && id.startsWith(one))));
+    const names =
+      verb === 'run' ? words.filter((_, index) => words[index - 1] === '--name') : words;
+    const named = all.filter(({ id, name }) =>
+      names.some((one) => one === name || (one.length >= 12 && id.startsWith(one))),
+    );
     return named.length > 0 ? named : all;
   });
   return [...new Set(wrapped)];
@@ -79,7 +106,10 @@ export function wrappedBy(commands: readonly (readonly string[])[], all: readonl
 const containerOf = ({ cgroups }: Process): string | undefined =>
   /^\d+:[^:]*:(?!\/\.\.).*\/(?:docker[/-]|libpod-)([\da-f]{64})/m.exec(cgroups)?.[1];
 
-export const processesIn = (containers: readonly InnerContainer[], processes: readonly Process[]): readonly Process[] =>
+export const processesIn = (
+  containers: readonly InnerContainer[],
+  processes: readonly Process[],
+): readonly Process[] =>
   processes.filter((one) => containers.some(({ id }) => id === containerOf(one)));
 
 export interface Cgroup {
@@ -92,12 +122,16 @@ export interface Cgroup {
 export function cgroupOf({ cgroups }: Process, controller: string): Cgroup {
   const lines = [...cgroups.matchAll(/^\d+:([^:]*):(.*)$/gm)];
   const own = lines.find(([, names]) => names?.split(',').includes(controller));
-  if (own !== undefined) return { version: 1, path: `/sys/fs/cgroup/${controller.replace('name=', '')}${own[2]}` };
+  if (own !== undefined)
+    return { version: 1, path: `/sys/fs/cgroup/${controller.replace('name=', '')}${own[2]}` };
   return { version: 2, path: `/sys/fs/cgroup${lines.find(([, names]) => names === '')?.[2]}` };
 }
 
 export const cgroupsOf = (processes: readonly Process[], controller: string): readonly Cgroup[] => [
-  ...new Map(processes.map((one) => cgroupOf(one, controller)).map((one) => [one.path, one])).values(),
+  ...new Map(
+    processes.map((one) => cgroupOf(one, controller)).map((one) => [one.path, one]),
+  ).values(),
 ];
 
-export const pidsOf = (processes: readonly Process[]): readonly number[] => processes.map(({ pid }) => pid);
+export const pidsOf = (processes: readonly Process[]): readonly number[] =>
+  processes.map(({ pid }) => pid);

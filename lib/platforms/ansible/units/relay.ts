@@ -56,7 +56,9 @@ export async function startRelay(
   onChange: (path: string, properties: Partial<UnitProperties>) => void,
 ): Promise<Relay> {
   const command = ['python3', '-Ic', readFileSync(join(import.meta.dirname, 'relay.py'), 'utf8')];
-  const { stream } = await startIn(docker.getContainer(container), command, monotonicClock, { input: 'open' });
+  const { stream } = await startIn(docker.getContainer(container), command, monotonicClock, {
+    input: 'open',
+  });
   const open = new Map<number, (answer: { value?: unknown; error?: string }) => void>();
   const failure = (what: string): HarnessError =>
     new HarnessError('SYSTEMD', `${machine.name}: ${what}`, {
@@ -80,11 +82,18 @@ export async function startRelay(
     const id = requests;
     const what = `${verb} ${args[0] ?? ''}`;
     const answer = new Promise((resolve, reject) => {
-      open.set(id, ({ value, error }) => (error === undefined ? resolve(value) : reject(failure(`${what}: ${error}`))));
+      open.set(id, ({ value, error }) =>
+        error === undefined ? resolve(value) : reject(failure(`${what}: ${error}`)),
+      );
       void ended.then(reject);
     });
     stream.write(`${JSON.stringify([id, verb, ...args])}\n`);
-    return withTimeout(monotonicClock, answer, ANSWERS_WITHIN_MS, `${what} on ${machine.name}`).finally(() => open.delete(id));
+    return withTimeout(
+      monotonicClock,
+      answer,
+      ANSWERS_WITHIN_MS,
+      `${what} on ${machine.name}`,
+    ).finally(() => open.delete(id));
   };
   return { ask: ask as Ask, ended, [Symbol.dispose]: () => stream.destroy() };
 }

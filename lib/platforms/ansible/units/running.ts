@@ -9,7 +9,12 @@ const OF_SYSTEM = /^(systemd-.*|dbus(-broker)?|sshd?(@.*)?|user@.*|.*getty(@.*)?
 /** The long-running services of a machine, without `.service`. */
 export async function runningUnits(guest: Pick<Guest, 'exec'>): Promise<readonly string[]> {
   const wanted = 'Id,Type,SubState,UnitFileState,TriggeredBy';
-  const { exitCode, output } = await guest.exec(['systemctl', 'show', `--property=${wanted}`, '*.service']);
+  const { exitCode, output } = await guest.exec([
+    'systemctl',
+    'show',
+    `--property=${wanted}`,
+    '*.service',
+  ]);
   if (exitCode !== 0) {
     throw new HarnessError('SYSTEMD', `expected the units of a machine, found: ${output.trim()}`, {
       hint: 'The image needs systemctl.',
@@ -18,7 +23,8 @@ export async function runningUnits(guest: Pick<Guest, 'exec'>): Promise<readonly
   return output
     .split('\n\n')
     .flatMap((block) => {
-      const value = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? '';
+      const value = (key: string): string =>
+        new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? '';
       const name = value('Id').replace(/\.service$/, '');
       const endsByItself =
         value('Type') === 'oneshot' ||
@@ -28,7 +34,11 @@ export async function runningUnits(guest: Pick<Guest, 'exec'>): Promise<readonly
         /@\d+-.*-/.test(name) ||
         // Started on demand, such as PackageKit.
         (value('Type') === 'dbus' && value('UnitFileState') === 'static');
-      return /^(running|start|reload)/.test(value('SubState')) && !endsByItself && !OF_SYSTEM.test(name) ? name : [];
+      return /^(running|start|reload)/.test(value('SubState')) &&
+        !endsByItself &&
+        !OF_SYSTEM.test(name)
+        ? name
+        : [];
     })
     .toSorted();
 }
@@ -55,24 +65,33 @@ export interface ChosenUnit {
  *
  * @throws UsageError if a planned unit does not exist, or was not running after provisioning
  */
-export async function chooseUnits({ machine }: Guest, ask: Ask, { planned, running }: WantedUnits): Promise<readonly ChosenUnit[]> {
+export async function chooseUnits(
+  { machine }: Guest,
+  ask: Ask,
+  { planned, running }: WantedUnits,
+): Promise<readonly ChosenUnit[]> {
   const chosen = new Map<string, ChosenUnit>();
   const refusal = (name: string, why: string): UsageError =>
     new UsageError(
       `${machine.name}: expected a running unit ${name}, but ${why}; provisioning has left running: ${running.join(', ') || 'no unit'}`,
-      { hint: 'Correct the name in `nodes`, `through` or `units`, or name only hosts that have this unit.' },
+      {
+        hint: 'Correct the name in `nodes`, `through` or `units`, or name only hosts that have this unit.',
+      },
     );
   for (const name of new Set([...planned, ...running])) {
-    if (!/^[\w:.\\-]+(@[\w:.\\@-]+)?$/.test(name)) throw refusal(name, 'that is no name of a unit or an instance');
+    if (!/^[\w:.\\-]+(@[\w:.\\@-]+)?$/.test(name))
+      throw refusal(name, 'that is no name of a unit or an instance');
     const path = await ask('manager', 'LoadUnit', 's', `${name}.service`);
     const properties = await ask('properties', path);
     const { Id: id, LoadState: load, SubState: state, TriggeredBy: triggers } = properties;
     const same = chosen.get(id);
-    if (same !== undefined && planned.includes(name)) throw refusal(name, `it is the same unit as ${same.name}`);
+    if (same !== undefined && planned.includes(name))
+      throw refusal(name, `it is the same unit as ${same.name}`);
     if (!running.some((one) => `${one}.service` === id)) {
       if (load === 'not-found') throw refusal(name, 'it does not exist');
       if (state === 'exited') throw refusal(name, 'it has no process of its own');
-      if (state === 'dead' && properties.Job[0] === 0 && triggers.length === 0) throw refusal(name, 'it was not started');
+      if (state === 'dead' && properties.Job[0] === 0 && triggers.length === 0)
+        throw refusal(name, 'it was not started');
     }
     if (same === undefined) chosen.set(id, { name, id, path, properties });
   }

@@ -7,7 +7,9 @@ import { type ControlOptions, unitControl } from './control.ts';
 import { pidsOf } from './processes.ts';
 import { comesTrue } from './systemd.ts';
 
-export interface UnitServiceOptions extends Omit<ControlOptions, 'thaw'>, Pick<Service, 'system' | 'port'> {
+export interface UnitServiceOptions
+  extends Omit<ControlOptions, 'thaw'>,
+    Pick<Service, 'system' | 'port'> {
   readonly mask: (text: string) => string;
 }
 
@@ -30,14 +32,29 @@ export function unitService(options: UnitServiceOptions): Service {
       const facts = { ...state.facts, ...(freezer.isPaused() && { container: 'paused' }) };
       // An init script may have no main process.
       const isUnknown = state.pid === 0 && state.facts?.['container'] === 'running';
-      return { ...state, facts, pid: isUnknown ? ((await processes()).own[0]?.pid ?? 0) : state.pid };
+      return {
+        ...state,
+        facts,
+        pid: isUnknown ? ((await processes()).own[0]?.pid ?? 0) : state.pid,
+      };
     }
     const [survivor] = await control.survivors();
     if (survivor !== undefined) return { ...state, running: true, pid: survivor.pid };
-    const { SubState: step, UnitFileState: file, ConditionTimestampMonotonic: triedAt } = tracker.properties();
-    const isIdle = step === 'dead' && (state.notRestarted === undefined || (file !== 'enabled' && triedAt === 0));
+    const {
+      SubState: step,
+      UnitFileState: file,
+      ConditionTimestampMonotonic: triedAt,
+    } = tracker.properties();
+    const isIdle =
+      step === 'dead' &&
+      (state.notRestarted === undefined || (file !== 'enabled' && triedAt === 0));
     if (!isIdle || (await control.sockets()).length === 0) return state;
-    return { ...state, finished: true, notRestarted: 'its socket starts it on demand', facts: { container: 'running' } };
+    return {
+      ...state,
+      finished: true,
+      notRestarted: 'its socket starts it on demand',
+      facts: { container: 'running' },
+    };
   };
   return {
     name,
@@ -54,7 +71,8 @@ export function unitService(options: UnitServiceOptions): Service {
       name: 'systemd',
       beforeFault: control.beforeFault,
       heal: control.heal,
-      pidsOf: async (program) => pidsOf((await processes()).all.filter((one) => one.name === program)),
+      pidsOf: async (program) =>
+        pidsOf((await processes()).all.filter((one) => one.name === program)),
     },
     state: async () => {
       const reported = (): ServiceState => {
@@ -70,18 +88,27 @@ export function unitService(options: UnitServiceOptions): Service {
     },
     lastLines: async () => {
       const { facts, lastExit } = tracker.state();
-      if (facts?.['container'] === 'running' && lastExit === undefined) return log.lastLines('last start');
+      if (facts?.['container'] === 'running' && lastExit === undefined)
+        return log.lastLines('last start');
       // The journal arrives later than the state.
-      await comesTrue(() => !systemd.isUp() || tracker.properties().Result === 'success' || log.hasFailure(), LOGGED_WITHIN_MS);
+      await comesTrue(
+        () => !systemd.isUp() || tracker.properties().Result === 'success' || log.hasFailure(),
+        LOGGED_WITHIN_MS,
+      );
       return log.lastLines('last failure');
     },
     exec: async (command) => guest.exec([...(await inCgroups(options)), ...command]),
     // As an operator's command, it is outside the unit, which it may restart.
     run: async (command, { user, ...how }) => {
-      const { exitCode, output } = await runUserCommand(docker, docker.getContainer(guest.container), command, {
-        ...how,
-        enter: [ENTER, ...(user === undefined ? [] : ['sh', '-c', AS_USER, user])],
-      });
+      const { exitCode, output } = await runUserCommand(
+        docker,
+        docker.getContainer(guest.container),
+        command,
+        {
+          ...how,
+          enter: [ENTER, ...(user === undefined ? [] : ['sh', '-c', AS_USER, user])],
+        },
+      );
       return { exitCode, output: mask(output) };
     },
     reach: (wanted = port) => {

@@ -47,7 +47,8 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
   const connect = async (): Promise<Relay> => {
     const own = streams;
     const started = await startRelay(docker, guest, (path, changed) => {
-      if (power !== 'off' && !own.disposed) units.find((one) => one.path === path)?.tracker.onChange(changed);
+      if (power !== 'off' && !own.disposed)
+        units.find((one) => one.path === path)?.tracker.onChange(changed);
     });
     void started.ended.then((error) => {
       if (own.disposed) return;
@@ -60,7 +61,11 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
     const unit = units.find(({ id }) => id === entry.unit);
     unit?.log.add(entry);
     for (const line of entry.lines)
-      onLog({ machine: guest.machine.name, service: unit?.name ?? JOURNAL, line: unit ? line : `${entry.program}: ${line}` });
+      onLog({
+        machine: guest.machine.name,
+        service: unit?.name ?? JOURNAL,
+        line: unit ? line : `${entry.program}: ${line}`,
+      });
   };
   const follow = async (): Promise<void> => {
     await allAfterSettled(units.map(({ path }) => relay.ask('watch', path)));
@@ -109,7 +114,10 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
 }
 
 /** Polls until a condition holds. Resolves to false if it does not in time. */
-export async function comesTrue(condition: () => boolean | Promise<boolean>, withinMs: number): Promise<boolean> {
+export async function comesTrue(
+  condition: () => boolean | Promise<boolean>,
+  withinMs: number,
+): Promise<boolean> {
   const from = monotonicClock.now();
   while (!(await condition())) {
     const waitedMs = monotonicClock.now() - from;

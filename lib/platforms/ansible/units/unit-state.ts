@@ -28,7 +28,11 @@ export interface UnitProperties {
   readonly MemorySwapMax: number;
 }
 
-export type ExecCommand = readonly [path: string, argv: readonly string[], flags: readonly string[]];
+export type ExecCommand = readonly [
+  path: string,
+  argv: readonly string[],
+  flags: readonly string[],
+];
 
 /** Follows systemd's reports about a unit. Times are ours, because a machine's clock may be skewed. */
 export interface UnitTracker {
@@ -50,7 +54,8 @@ export interface UnitTracker {
 const LOST = 255;
 
 /** `code` is CLD_EXITED or a kind of signal, as in waitid(2). */
-export const exitCodeOf = (code: number, status: number): number => (code === 1 ? status : 128 + status);
+export const exitCodeOf = (code: number, status: number): number =>
+  code === 1 ? status : 128 + status;
 
 export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
   let unit = first;
@@ -70,10 +75,16 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
   };
   const isRunning = (): boolean => phase() === 'running' || phase() === 'starting';
   const countExit = (): void => {
-    const isOwn = unit.SubState.includes('auto-restart') || (unit.ActiveState === 'failed' && !hasJob(unit));
+    const isOwn =
+      unit.SubState.includes('auto-restart') || (unit.ActiveState === 'failed' && !hasJob(unit));
     if (!isOwn || isExitCounted || orderedExit !== undefined || watchedSince === undefined) return;
     const at = clock.now();
-    lastExit = { number: (lastExit?.number ?? 0) + 1, code: mainExit, at, afterMs: at - watchedSince };
+    lastExit = {
+      number: (lastExit?.number ?? 0) + 1,
+      code: mainExit,
+      at,
+      afterMs: at - watchedSince,
+    };
     [isExitCounted, watchedSince] = [true, at];
   };
   const onStart = (): void => {
@@ -112,7 +123,9 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
       return {
         running,
         pid: running ? unit.MainPID || unit.ControlPID : 0,
-        exitCode: running ? undefined : (mainExit ?? orderedExit ?? controlExit ?? (unit.Result === 'success' ? 0 : 1)),
+        exitCode: running
+          ? undefined
+          : (mainExit ?? orderedExit ?? controlExit ?? (unit.Result === 'success' ? 0 : 1)),
         outOfMemory: unit.Result === 'oom-kill',
         startedAt,
         ...(endedAt !== undefined && { endedAt: clock.wallTime() - (clock.now() - endedAt) }),
@@ -149,5 +162,7 @@ function whyNotStarted(unit: UnitProperties): string {
   if (unit.LoadState !== 'loaded') return 'its unit file is invalid';
   if (unit.ConditionTimestampMonotonic > 0)
     return `${unit.ConditionResult ? 'an assertion' : 'a condition'} of its unit is not met`;
-  return unit.UnitFileState === 'enabled' ? 'a dependency of its unit is not met' : 'its unit is not enabled';
+  return unit.UnitFileState === 'enabled'
+    ? 'a dependency of its unit is not met'
+    : 'its unit is not enabled';
 }

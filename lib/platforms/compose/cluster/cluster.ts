@@ -1,4 +1,3 @@
-import { unescaped } from '../project/project.ts';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
@@ -10,13 +9,13 @@ import type { Inspector } from '../../../core/deployment/inspector.ts';
 import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import type { Cluster, ProvisionOptions } from '../../../core/model/platform.ts';
 import type { Topology } from '../../../core/model/topology.ts';
+import { startClientProcess } from '../../docker/api/client-process.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
-import { declaredPorts, serviceIn } from '../project/project.ts';
+import { declaredPorts, serviceIn, unescaped } from '../project/project.ts';
 import { projectForRun } from '../project/rewrite.ts';
 import { copiedFilesOf } from '../project/storage.ts';
-import { startClientProcess } from '../../docker/api/client-process.ts';
 import { type ContainerLog, containerLog } from './container-log.ts';
 import { watchContainers } from './events.ts';
 import { buildHardware, type Hardware, type HardwareOptions } from './hardware.ts';
@@ -260,10 +259,10 @@ const clientStarter =
       container: member.container,
       onLine,
       command: [
-    ...(entrypoint?.map(unescaped) ?? image.entrypoint),
-    // As in Docker, another entry point also drops the image's command.
-    ...(command?.map(unescaped) ?? (entrypoint ? [] : image.command)),
-  ],
+        ...(entrypoint?.map(unescaped) ?? image.entrypoint),
+        // As in Docker, another entry point also drops the image's command.
+        ...(command?.map(unescaped) ?? (entrypoint ? [] : image.command)),
+      ],
       onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
     });
   };

@@ -3,6 +3,7 @@ import type Docker from 'dockerode';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { machineContainer } from '../api/container-names.ts';
 import { demultiplex } from '../api/demultiplex.ts';
+import { exec } from '../api/exec.ts';
 import { mergePcap } from './merge-pcap.ts';
 import { tcpdump } from './tcpdump.ts';
 
@@ -27,11 +28,21 @@ export async function startCapture(
   docker: Docker,
   { run, machine, peers }: CaptureOptions,
 ): Promise<Capture> {
-  const address = await linkAddress(machineContainer(docker, run, machine));
-  const command = tcpdump(['-i', 'eth0', '-U', '-w', '-', `ether host ${address}`]);
+  const own = await linkOf(docker, machineContainer(docker, run, machine));
   const captures = await Promise.all(
     peers.map(async (peer) => {
-      const process = await machineContainer(docker, run, peer).exec({
+      const container = machineContainer(docker, run, peer);
+      const { device } = await linkOf(docker, container);
+      // A virtual IP may move, but the MAC address does not. A peer in another subnet sees only the IP address.
+      const command = tcpdump([
+        '-i',
+        device,
+        '-U',
+        '-w',
+        '-',
+        `ether host ${own.mac} or ip host ${own.address}`,
+      ]);
+      const process = await container.exec({
         Cmd: [...command],
         AttachStdin: true,
         AttachStdout: true,
@@ -52,14 +63,16 @@ export async function startCapture(
   };
 }
 
-/**
- * The MAC address on the container's only network. IP addresses may move, but this one does not.
- */
-async function linkAddress(container: Docker.Container): Promise<string> {
-  const { Name, NetworkSettings } = await container.inspect();
-  const [network] = Object.values(NetworkSettings.Networks);
-  if (network?.MacAddress) return network.MacAddress;
-  throw new HarnessError('CAPTURE', `expected a network of ${Name}, found none`, {
+/** The first interface of a machine. Docker does not know those of a private network. */
+async function linkOf(
+  docker: Docker,
+  container: Docker.Container,
+): Promise<Readonly<Record<'device' | 'mac' | 'address', string>>> {
+  const { output } = await exec(docker, container, ['ip', 'address', 'show', 'type', 'veth']);
+  const [, device, mac, address] =
+    /^\d+: ([^@:]+).*?link\/ether (\S+).*?inet ([\d.]+)/s.exec(output) ?? [];
+  if (device && mac && address) return { device, mac, address };
+  throw new HarnessError('CAPTURE', `expected a network of ${container.id}, found none`, {
     hint: 'blackstart status shows whether it is up.',
   });
 }

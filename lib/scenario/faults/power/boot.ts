@@ -1,9 +1,8 @@
-import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Service, ServiceState } from '../../../core/cluster/service.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
-import { nameOf, proofsOfStart } from '../proofs.ts';
+import { managerOf, nameOf, proofsOfStart } from '../proofs.ts';
 
 const services = z.enum(['started', 'stopped']);
 

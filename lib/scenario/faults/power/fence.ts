@@ -1,4 +1,3 @@
-import { managerOf } from '../proofs.ts';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Service } from '../../../core/cluster/service.ts';
@@ -8,7 +7,7 @@ import { directionKey } from '../../../core/history/links.ts';
 import type { FencingContext } from '../../../core/model/fencing.ts';
 import { directionsOf, observersOf, probeConnectivity } from '../network/connectivity.ts';
 import { proofOfEnd } from '../process/exits.ts';
-import { nameOf, proofOfStart, statesOf } from '../proofs.ts';
+import { managerOf, nameOf, proofOfStart, statesOf } from '../proofs.ts';
 import type { Outlet } from './outlet.ts';
 
 /** A machine that the power switch keeps off. */

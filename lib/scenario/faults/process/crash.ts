@@ -1,4 +1,3 @@
-import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
@@ -9,7 +8,14 @@ import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { awaitProof, nameOf, proofOfStart, startStoppedServices, statesOf } from '../proofs.ts';
+import {
+  awaitProof,
+  managerOf,
+  nameOf,
+  proofOfStart,
+  startStoppedServices,
+  statesOf,
+} from '../proofs.ts';
 
 const settings = z.strictObject({
   program: z
@@ -117,7 +123,7 @@ async function proofOfRunning(
 async function pidsIn(service: Service, program: string): Promise<readonly string[]> {
   if (!(await service.state()).running) return [];
   if (service.supervisor !== undefined)
- return (await service.supervisor.pidsOf(program.slice(0, NAME_LENGTH))).map(String);
+    return (await service.supervisor.pidsOf(program.slice(0, NAME_LENGTH))).map(String);
   const { exitCode, output } = await service.exec([
     'sh',
     '-c',

@@ -1,11 +1,10 @@
-import { managerOf } from '../proofs.ts';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import { KILLED_AT_STOP, type Service } from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import type { Instant } from '../../../core/history/instant.ts';
-import { nameOf } from '../proofs.ts';
+import { managerOf, nameOf } from '../proofs.ts';
 
 /** How long to wait for the exit of a process to be observed. */
 const SEEN_WITHIN_MS = 2_000;
@@ -43,7 +42,9 @@ const STOP_WITHIN_MS = 60_000;
 export const watchingStops = (services: readonly Service[], clock: Clock): Promise<Instant> =>
   watchingDeaths(services, clock, () =>
     allAfterSettled(
-      services.map((service) => service.stop({ withinMs: STOP_WITHIN_MS, keepDown: true }).catch(unlessKilled)),
+      services.map((service) =>
+        service.stop({ withinMs: STOP_WITHIN_MS, keepDown: true }).catch(unlessKilled),
+      ),
     ),
   );
 

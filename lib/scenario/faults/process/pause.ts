@@ -53,7 +53,7 @@ export const pauseFault = fault({
               const was = before.get(service);
               // A frozen machine that was fenced restarts instead of resuming.
               const now = await service.state();
-return was === undefined || (now.pid === was.pid && now.startedAt === was.startedAt)
+              return was === undefined || (now.pid === was.pid && now.startedAt === was.startedAt)
                 ? proofOfThaw(service, pulse, clock)
                 : proofOfStart(service, was);
             }),

@@ -1,4 +1,3 @@
-import { placeOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
@@ -8,7 +7,7 @@ import { firstInstant } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration, signedDuration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { nameOf, proofsOfHavingRun, statesOf, unlessExited } from '../proofs.ts';
+import { nameOf, placeOf, proofsOfHavingRun, statesOf, unlessExited } from '../proofs.ts';
 
 const settingsSchema = z
   .strictObject({ jumpMs: z.number(), drift: z.number().min(-0.9).max(9) })

@@ -1,4 +1,3 @@
-import { placeOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ServiceWith } from '../../../core/cluster/parts.ts';
@@ -7,7 +6,7 @@ import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { nameOf, seenInTime, unlessExited } from '../proofs.ts';
+import { nameOf, placeOf, seenInTime, unlessExited } from '../proofs.ts';
 
 const settingsSchema = z.strictObject({
   cpus: z

@@ -1,4 +1,3 @@
-import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ServiceWith } from '../../../core/cluster/parts.ts';
@@ -10,7 +9,7 @@ import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { proofOfEnd } from '../process/exits.ts';
-import { nameOf, startStoppedServices, unlessExited } from '../proofs.ts';
+import { managerOf, nameOf, startStoppedServices, unlessExited } from '../proofs.ts';
 
 const settingsSchema = z.strictObject({
   memoryMiB: z.number().min(8).describe('The memory limit of each service.'),

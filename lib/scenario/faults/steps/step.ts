@@ -1,10 +1,10 @@
-import { managerOf } from '../proofs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Service } from '../../../core/cluster/service.ts';
 import { placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
 import type { ActiveFault, FaultContext } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
+import { managerOf } from '../proofs.ts';
 
 export const DEFAULT_WITHIN_MS = 60_000;
 
