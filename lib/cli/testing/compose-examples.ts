@@ -1,4 +1,4 @@
-import { cpSync, existsSync, mkdirSync, renameSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { silent } from '../../core/async/progress.ts';
@@ -10,6 +10,7 @@ import { runProgram } from '../../platforms/docker/host/run-program.ts';
 import { IMAGES_FOLDER, RUNNER } from '../../platforms/docker/images/built-in.ts';
 import { type Ready, setUp } from '../../platforms/docker/setup/set-up.ts';
 import { setUpFor } from '../../run/preflight/set-up-docker.ts';
+import { changedExample } from './example-repository.ts';
 import { runInProcess } from './run-in-process.ts';
 
 export const EXAMPLES = join(packageFolder, 'examples', 'compose');
@@ -68,23 +69,7 @@ export async function gateExample(
   change: 'harmful' | 'harmless',
   ...argv: readonly string[]
 ): Promise<GateOutcome> {
-  const top = temporaryFolder();
-  const cwd = join(top, name);
-  cpSync(EXAMPLES, top, { recursive: true });
-  const git = (...args: readonly string[]) =>
-    runProgram('git', [
-      '-C',
-      top,
-      '-c',
-      'user.name=test',
-      '-c',
-      'user.email=test@localhost',
-      ...args,
-    ]);
-  await git('init');
-  await git('add', '--all');
-  await git('commit', '--message', 'today');
-  await git('apply', '--directory', name, join(cwd, 'changes', `${change}.patch`));
+  const cwd = await changedExample(EXAMPLES, name, change);
   const env = { XDG_CACHE_HOME: temporaryFolder() };
   const { stdout, stderr } = await runInProcess(['gate', '--baseline', 'HEAD', '--json', ...argv], {
     cwd,
