@@ -85,6 +85,12 @@ export async function bootGuest(
     await power.shutDown();
     if (how === 'reboot') await power.restore();
   };
+  const services = () => [
+    ...new Set([
+      ...units.map(({ service }) => service),
+      ...listeners.flatMap((one) => one.units ?? []),
+    ]),
+  ];
   const power = machinePower({
     machine: name,
     network: connected.network,
@@ -94,8 +100,7 @@ export async function bootGuest(
     renewNetwork: renew,
     stop: () => end('shutdown'),
     kill: () => end('cut'),
-    start: (how) =>
-      boot({ skipped: how?.services === 'stopped' ? units.map(({ service }) => service) : [] }),
+    start: (how) => boot({ skipped: how?.services === 'stopped' ? services() : [] }),
   });
   const next = <T>(act: () => Promise<T>): Promise<T> => inTurn(() => ownReboot.then(act));
   const inGuest: Guest['exec'] = (command) =>

@@ -14,7 +14,12 @@ export interface Guest {
   /** Runs a command as its root. Rejects if it has no power. */
   exec(command: readonly string[]): Promise<ExecResult>;
   /** `booted` is awaited after each boot, as soon as systemd answers. `ending` before the processes end. */
-  onPower(listener: { booted(): Promise<void>; ending(how: 'cut' | 'shutdown'): void }): void;
+  onPower(listener: {
+    /** Besides those of the plan, the units that a boot with `services: 'stopped'` does not start. */
+    readonly units?: readonly string[];
+    booted(): Promise<void>;
+    ending(how: 'cut' | 'shutdown'): void;
+  }): void;
 }
 
 /** In a guest's container, this program runs its arguments inside the guest. */
