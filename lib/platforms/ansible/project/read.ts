@@ -1,11 +1,11 @@
 import { join, relative } from 'node:path';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
-import { allParts } from '../../../core/cluster/parts.ts';
 import type { Refusal } from '../../../core/cluster/platform-plan.ts';
 import type { UserProject } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
+import { shellOf, unitParts } from '../units/parts.ts';
 import { inventoryOf } from './answers.ts';
 import { clientFolder, clientsIn, placeClients } from './clients.ts';
 import { copiedFiles } from './copy.ts';
@@ -74,7 +74,8 @@ export function readProject(
       return {
         ...plan,
         name: 'ansible',
-        parts: { has: [...allParts, 'playbook'] },
+        parts: unitParts,
+        shellOf,
         images: ['ansible', ...new Set(builtIn), ...clientFolders.values()],
         startsServices: true,
         isRouted: true,

@@ -13,10 +13,3 @@ export const serviceContainerName = (machineContainer: string, service: string):
 /** The container that owns the network namespace of a machine. */
 export const machineContainer = (docker: Docker, run: string, machine: string): Docker.Container =>
   docker.getContainer(machineContainerName(run, machine));
-
-export const serviceContainer = (
-  docker: Docker,
-  run: string,
-  { machine, service }: { readonly machine: string; readonly service: string },
-): Docker.Container =>
-  docker.getContainer(serviceContainerName(machineContainerName(run, machine), service));
