@@ -28,7 +28,7 @@ const OWN_FILES: Record<string, Record<string, string>> = {
   },
 };
 
-// lib/cli/own-project.smoke.test.ts has the examples that need Compose.
+// lib/cli/own-project.smoke.test.ts has the examples that need Compose, and read.docker.test.ts those for Ansible.
 test.for(examples.filter(({ kind }) => kind === 'scenario' || kind === 'comparison'))(
   'the example at $place passes a dry run',
   async ({ page, text, kind }) => {

@@ -1,4 +1,4 @@
-# Gates every change of a Compose project, and runs its scenarios each night.
+# Gates every change of a playbook or a Compose project, and runs its scenarios each night.
 # Give the project's secrets to the job with `env`.
 name: blackstart
 
@@ -14,7 +14,7 @@ permissions:
   contents: read
 
 env:
-  # The folder with blackstart.yaml. Compose does not get this variable, because your files may have their own.
+  # The folder with blackstart.yaml. Blackstart does not get this variable, because your files may have their own.
   PROJECT: "."
   # Where npm gets Blackstart. For a private repository, see docs/ci/README.md in Blackstart's folder.
   BLACKSTART_SOURCE: "" # TODO: Blackstart's git URL as git+URL#COMMIT, or its tarball in this repository as ./PATH

@@ -1,10 +1,10 @@
-# Gates every change of a Compose project, and runs its scenarios in scheduled pipelines.
+# Gates every change of a playbook or a Compose project, and runs its scenarios in scheduled pipelines.
 # Give the project's secrets as CI/CD variables.
 #
-# Use a runner with the shell executor, on a Linux machine with Docker, Compose and Node 20 or later.
+# Use a runner with the shell executor, on a Linux machine with Docker, Node 20 or later, and Compose if you use it.
 # It must run one job at a time: `limit = 1` in its config.toml.
 variables:
-  # The folder with blackstart.yaml. Compose does not get this variable, because your files may have their own.
+  # The folder with blackstart.yaml. Blackstart does not get this variable, because your files may have their own.
   PROJECT: "."
   # Where npm gets Blackstart. For a private repository, see docs/ci/README.md in Blackstart's folder.
   BLACKSTART_SOURCE: "" # TODO: Blackstart's git URL as git+URL#COMMIT, or its tarball in this repository as ./PATH

@@ -8,8 +8,8 @@ export interface YamlExample {
   readonly place: string;
   readonly page: string;
   readonly text: string;
-  /** A `project` is a scenario file for a Compose project. A `fragment` is not a whole file of Blackstart's. */
-  readonly kind: 'scenario' | 'project' | 'comparison' | 'fragment';
+  /** A `project` is a scenario file for a Compose project, and a `playbook` one for Ansible. A `fragment` is not a whole file of Blackstart's. */
+  readonly kind: 'scenario' | 'project' | 'playbook' | 'comparison' | 'fragment';
 }
 
 /** Every YAML block of the manual, and every YAML file that a page writes with `cat`. */
@@ -29,5 +29,6 @@ export function yamlExamples(): readonly YamlExample[] {
 function kindOf(text: string): YamlExample['kind'] {
   if (/^topologies:/m.test(text)) return 'comparison';
   if (!/^(name|title|schedule|scenarios):/m.test(text)) return 'fragment';
+  if (/^topology:[\s{]*ansible:/m.test(text)) return 'playbook';
   return /^topology:[\s{]*compose:/m.test(text) ? 'project' : 'scenario';
 }

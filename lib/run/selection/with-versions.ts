@@ -35,7 +35,7 @@ export function withVersions(scenario: Scenario, choices: VersionChoices = {}): 
       {
         hint:
           systems.length === 0
-            ? 'A Compose project names its images in its own file.'
+            ? 'Your deployment names its versions in its own files.'
             : `Name the system, as in ${systems[0]}=${choices['']}.`,
       },
     );

@@ -101,7 +101,7 @@ Examples:
   blackstart compare databases --only galera,kill    one cell of that table
   blackstart compare ours.yaml                       your own topologies and faults
   blackstart compare a/blackstart.yaml b/blackstart.yaml
-                                                     two Compose projects`;
+                                                     two deployments of your own`;
 
 function planOf({ title, candidates }: Comparison, { json }: CompareFlags): string {
   const topologies = candidates.map(({ name }) => name);

@@ -50,20 +50,10 @@ export function initCommand(): Command {
 
 async function init(given: readonly string[], flags: InitFlags): Promise<void> {
   const { ci, force } = flags;
-  const platform =
-    deploymentPlatforms.find((one) => one.init.owns?.(given, flags)) ??
-    deploymentPlatforms.find((one) => one.init.owns === undefined);
-  if (platform === undefined) throw new RangeError('no platform takes these files');
-  if (platform.init.servicesKey !== undefined && (!flags.start || flags.afterUp !== undefined)) {
-    const { project, page } = platform.wording;
-    throw new UsageError(`init: expected neither --no-start nor --after-up for a ${project}`, {
-      hint: `Only the running machines show its services; see ${page}.`,
-    });
-  }
-  const read = { ...platform.init.propose(given, flags), platform };
   const pipelines = ci === undefined ? [] : [pipelineFor(ci)];
   // A file that the user has edited is kept if only the pipeline is asked for.
   const keepsFile = ci !== undefined && force !== true && existsSync(PROJECT_FILE);
+  const read = keepsFile ? undefined : propose(given, flags);
   const paths = [...(keepsFile ? [] : [PROJECT_FILE]), ...pipelines.map(({ path }) => path)];
   const taken = paths.filter((path) => force !== true && existsSync(path));
   if (taken.length > 0) {
@@ -74,7 +64,7 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
       },
     );
   }
-  const own = keepsFile ? undefined : projectFileFor(read, await find(read, flags));
+  const own = read && projectFileFor(read, await find(read, flags));
   const files = [
     ...(own === undefined ? [] : [{ path: PROJECT_FILE, text: own.text }]),
     ...pipelines,
@@ -100,6 +90,24 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
       `  next: ${marked.length > 0 ? 'check those lines, then ' : ''}blackstart run`,
     ].join('\n'),
   );
+}
+
+function propose(given: readonly string[], flags: InitFlags): Proposed {
+  const platform =
+    deploymentPlatforms.find((one) => one.init.owns?.(given, flags)) ??
+    deploymentPlatforms.find((one) => one.init.owns === undefined);
+  if (platform === undefined) throw new RangeError('no platform takes these files');
+  const ofOthers = deploymentPlatforms
+    .flatMap((one) => (one === platform ? [] : Object.keys(one.init.flags)))
+    .map((flag) => new Option(flag))
+    .flatMap((option) => (flags[option.attributeName()] === undefined ? [] : `--${option.name()}`));
+  const ofFiles = [flags.start ? [] : '--no-start', flags.afterUp ? '--after-up' : []].flat();
+  const [unfit] = [...ofOthers, ...(platform.init.servicesKey === undefined ? [] : ofFiles)];
+  if (unfit !== undefined) {
+    const { project, page } = platform.wording;
+    throw new UsageError(`init: expected no ${unfit} for a ${project}`, { hint: `See ${page}.` });
+  }
+  return { ...platform.init.propose(given, flags), platform };
 }
 
 /** Asks the running project, or else reads its files and says why. */

@@ -102,7 +102,7 @@ async function confirmAll({ length }: readonly Scenario[]): Promise<void> {
   const question = `This folder has no blackstart.yaml. Run all ${length} built-in scenarios?\nThat takes hours, and many of them are expected to fail.`;
   if (await askExplicitly(question)) return;
   throw new UsageError('no scenario was run', {
-    hint: 'Name a scenario from `blackstart list`, or write blackstart.yaml for a Compose project with `blackstart init`.',
+    hint: 'Name a scenario from `blackstart list`, or write blackstart.yaml for your deployment with `blackstart init`.',
   });
 }
 

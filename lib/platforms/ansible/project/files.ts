@@ -19,8 +19,10 @@ export interface ProjectFiles {
 const LOCAL =
   /^(\.(git|hg|svn|ssh|vagrant|terraform|tox|idea|vscode|DS_Store|\w+_cache)|node_modules|__pycache__)$|\.(retry|swp)$/;
 
-/** Blackstart's own files and its redirected output. They would make each run provision again. */
-const OWN = /^(reports|blackstart.*\.ya?ml|.*\.(log|out))$/;
+/** Blackstart's own files, its pipelines and its redirected output. They would make runs provision again. */
+const isOwn = (path: string): boolean =>
+  /^(reports|blackstart\.yaml|\.github|\.gitlab-ci\.yml|.*\.(log|out))$/.test(basename(path)) ||
+  (/\.ya?ml$/.test(path) && /^topology:[\s{]*ansible:/m.test(smallTextAt(path) ?? ''));
 
 /** An entry that shows a folder to be a virtual environment, or to hold reports. */
 const MARKER = /^(pyvenv\.cfg|conda-meta|runs\.jsonl)$|^([a-z]+-)?\d{8}-\d{6}-[a-z\d]{6}(-|$)/;
@@ -56,8 +58,8 @@ export function projectFiles(
     const [real, stats] = [realpathSync.native(path), statSync(path)];
     const parent = above.at(-1);
     const isLink = parent !== undefined && real !== join(parent, basename(path));
-    const isOwn = dirname(path) === workingFolder && OWN.test(basename(path));
-    if (parent !== undefined && (isOwn || unwanted.has(real))) return [];
+    const isLeftOut = unwanted.has(real) || (dirname(path) === workingFolder && isOwn(path));
+    if (parent !== undefined && isLeftOut) return [];
     if (isLink && above.includes(real)) return add(path, 0);
     if (stats.isFile() && isUsersKey(relative(root, path), real)) keys.add(path);
     if (keys.has(path) || !(stats.isFile() || stats.isDirectory())) return [];

@@ -19,8 +19,8 @@ with open(sys.argv[1]) as given:
 ADDRESS = re.compile(r"(?<![\d.])(?:\d{1,3}\.){3}\d{1,3}(?!\.?\d)")
 INLINE_VAULT = re.compile(r"\$ANSIBLE_VAULT;\S+(?:\s+[0-9a-f]+(?=\s|$))+")
 MAGIC = re.compile(
-    r"(vars|hostvars|groups|group_names|omit|environment|play_hosts|playbook_dir|role_names"
-    r"|inventory_(dir|file)|ansible_(play_\w+|\w*role_names|version|facts|inventory_sources))$"
+    r"(vars|hostvars|groups|group_names|omit|environment|play_hosts|playbook_dir|role_(names?|path|uuid)"
+    r"|inventory_(dir|file)|ansible_(play_\w+|\w*role_names?|version|facts|inventory_sources))$"
 )
 MOST_LEAVES = 2000
 MOST_FILE_BYTES = 2**20

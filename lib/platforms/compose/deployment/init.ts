@@ -42,7 +42,7 @@ function composeFiles(
     throw new UsageError(
       `init: expected a Compose file, found no ${absent[0] ?? `${USUAL_NAMES[0]} in ${resolve(first)}`}`,
       {
-        hint: 'Give the path of the file: blackstart init deploy/compose.yaml.',
+        hint: 'Give the path of the file: blackstart init deploy/compose.yaml. For Ansible, give the playbook.',
       },
     );
   }

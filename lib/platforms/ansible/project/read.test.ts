@@ -1,0 +1,133 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { usersSystem } from '../../../core/model/topology.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { candidatesIn } from '../../../deployment/init/running/candidates.ts';
+import { namesOf } from '../../../deployment/init/running/settings.ts';
+import { deploymentTopology } from '../../../deployment/topology.ts';
+import { projectDifferences } from '../../../features/gate/diff/project/differences.ts';
+import { deploymentIn } from '../../index.ts';
+import { ansibleDeployment } from './index.ts';
+import { writtenOptions } from './init.ts';
+import type { ProjectOptions } from './options.ts';
+import { readProject } from './read.ts';
+import { hostAt, inventoryWith } from './testing/literal-inventory.ts';
+
+const variables = {
+  'users.0.name': 'app',
+  'users.0.password': 'first-7f3a',
+  'users.0.update_password': 'always',
+  tls_key: '/etc/ssl/db.key',
+};
+
+const inventory = inventoryWith({
+  hosts: [
+    hostAt('lb1', 'lb1', { 'users.0.password': 'other-7f3a' }),
+    hostAt('db1', 'db1', variables),
+    hostAt('db2', 'db2', variables),
+    hostAt('idle'),
+  ],
+  groups: { all: ['lb1', 'db1', 'db2', 'idle'], galera: ['db1', 'db2'], lb: ['lb1'] },
+  vaulted: ['in-the-vault'],
+});
+
+const read = (options: ProjectOptions) => readProject(options, () => inventory);
+const build = deploymentTopology({ ...ansibleDeployment, read });
+const db = { protocol: 'mysql', nodes: ['galera/mariadb'], password: '$users.0.password' } as const;
+
+const topologyWith = (options: Partial<Parameters<typeof build>[0]>, files = {}) =>
+  build({ folders: [temporaryFolder(files)], command: 'true', systems: { db }, ...options });
+
+test('a unit of the same name on another machine is neither a node nor a proxy', () => {
+  const topology = topologyWith({
+    units: ['lb1/mariadb.service', 'db2/haproxy'],
+    systems: { db: { ...db, through: 'lb/haproxy:3307', port: { 'db2/mariadb': 3310 } } },
+  });
+  expect(usersSystem(topology, 'db')).toEqual({
+    nodes: ['db1/mariadb', 'db2/mariadb'],
+    proxies: ['lb1/haproxy'],
+  });
+  expect(
+    topology.machines.map(({ name, services }) => [
+      name,
+      ...services.map((one) => `${one.name} ${one.system} ${one.port}`),
+    ]),
+  ).toEqual([
+    ['lb1', 'mariadb project 0', 'haproxy project 3307'],
+    ['db1', 'mariadb db 3306'],
+    ['db2', 'mariadb db 3310', 'haproxy project 0'],
+    ['idle'],
+  ]);
+});
+
+test('a password is that of the nodes, and all passwords are secret', () => {
+  const { passwords, secrets } = deploymentIn(topologyWith({})).plan;
+  expect(passwords.get('db')).toEqual(['first-7f3a']);
+  expect(new Set(secrets)).toEqual(new Set(['first-7f3a', 'other-7f3a', 'in-the-vault']));
+});
+
+test.for([
+  [{ units: ['galeria/haproxy'] }, "did you mean 'galera'?"],
+  [{ units: ['haproxy'] }, 'expected a host or a group with a unit'],
+  [{ systems: { db: { ...db, nodes: ['mariadb'] } } }, "found 'mariadb'"],
+  [{ systems: { db: { ...db, password: '$constructor' } } }, 'expected a value for $constructor'],
+  [{ systems: { db: { protocol: 'client', nodes: db.nodes, client: 'x' } } }, 'Dockerfile'],
+  [{ playbooks: ['site.yml'] }, 'found both'],
+  [{ vaultPasswordFile: 'absent' }, 'expected a file with a credential'],
+] as const)('the options %j are refused', ([options, message]) => {
+  expect(() => topologyWith(options)).toThrow(message);
+});
+
+test('init finds a login in a list of users', () => {
+  const found = candidatesIn(read({ folders: [temporaryFolder()], command: 'true' }), []);
+  expect(found.user).toContainEqual({ value: 'app', reference: '$users.0.name' });
+  expect(found.password).toContainEqual({ value: 'first-7f3a', reference: '$users.0.password' });
+});
+
+test('init names a group only if it means all its hosts', () => {
+  const deployment = deploymentIn(topologyWith({ units: ['db1/cron', 'lb1/mariadb'] }));
+  const servers = ['db1/mariadb', 'db2/mariadb', 'db1/cron'].map((id) => ({ id }));
+  expect(namesOf(servers, deployment)).toEqual(['galera/mariadb', 'db1/cron']);
+  expect(namesOf(servers.slice(0, 1), deployment)).toEqual(['db1/mariadb']);
+});
+
+test('--set takes texts, lists and maps', () => {
+  const set = ['limit=db:!db3', 'arguments=[-f, 1]', 'arguments=-ea=b', 'networks={a/8: eth1}'];
+  expect(writtenOptions([], { set })).toEqual({
+    limit: 'db:!db3',
+    arguments: ['-f', '1', '-ea=b'],
+    networks: { 'a/8': 'eth1' },
+  });
+  expect(() => writtenOptions([], { set: ['limt=a'] })).toThrow("did you mean 'limit'?");
+});
+
+test('init tells a playbook from a Compose file', () => {
+  const files = { a: '\uFEFF# ours\r\n---\r\n- hosts: all\r\n', b: 'services:\n- a' };
+  const folder = temporaryFolder(files);
+  const owns = (name: string) => ansibleDeployment.init.owns?.([join(folder, name)], {});
+  expect(['a', 'b', '.'].map(owns)).toEqual([true, false, false]);
+});
+
+test('the gate and the shards see every changed file and option, and show no vault', async () => {
+  const armOf = (value: number, options = {}) => {
+    const files = { 'roles/a.yml': `flush: ${value}\n`, vault: `$ANSIBLE_VAULT;1.1\n${value}` };
+    return { ...deploymentIn(topologyWith(options, files)), images: new Map() };
+  };
+  const [old, same, now] = [armOf(1), armOf(1), armOf(2, { arguments: ['-b'] })];
+  const compared = (arm: typeof old) =>
+    projectDifferences(old, arm, { baseline: old.plan.folder, candidate: arm.plan.folder });
+  expect(compared(same)).toMatchObject({ changesRuns: false, differences: [] });
+  expect(compared(armOf(1, { image: 'debian-13' })).changesRuns).toBe(true);
+  expect(compared(now)).toMatchObject({
+    changesRuns: true,
+    differences: [
+      { setting: 'provisioning.options.arguments', status: 'exercised' },
+      { file: 'roles/a.yml', status: 'exercised' },
+      { file: 'vault', status: 'exercised' },
+    ],
+    changes: [{ path: 'resolved.yaml' }, { path: 'roles/a.yml' }],
+  });
+  const partsOf = ({ platform, plan }: typeof old) => platform.shardParts(plan, async () => '');
+  expect(await partsOf(same)).toEqual(await partsOf(old));
+  expect(await partsOf(armOf(2))).not.toEqual(await partsOf(old));
+});
