@@ -14,7 +14,8 @@ import { type Refused, refusalError } from './refusal.ts';
 
 const ROOT = '/project';
 const VAULT_PASSWORD = '/ask/vault-password';
-const LIMIT_SECONDS = 110;
+const LIMIT_SECONDS = 600;
+const LIFE_SECONDS = LIMIT_SECONDS + 60;
 /** The exit code of `timeout` when the time is up. */
 const TIMED_OUT = 124;
 
@@ -30,7 +31,7 @@ export async function askInContainer(
   const folder = join(ROOT, provisioner.workingFolder);
   const container = await docker.createContainer({
     Image: image,
-    Cmd: ['sleep', String(LIMIT_SECONDS + 60)],
+    Cmd: ['sleep', String(LIFE_SECONDS)],
     WorkingDir: folder,
     Labels: helperRun('inventory').labels,
     Env: [
@@ -53,7 +54,7 @@ export async function askInContainer(
     await container.start();
     await container.putArchive(Readable.from(archiveOf(provisioner)), { path: '/' });
     const command = `timeout -k 5 ${LIMIT_SECONDS} python3 /ask/inventory.py /ask/question /ask/answer`;
-    const { exitCode, output } = await exec(docker, container, command.split(' '));
+    const { exitCode, output } = await exec(docker, container, command.split(' '), { withinMs: LIFE_SECONDS * 1_000 });
     if (exitCode !== 0) throw noAnswer(exitCode, output);
     const answer: { inventory: Inventory } | { refusal: Refused } = JSON.parse(
       (await exec(docker, container, ['cat', '/ask/answer'])).output,

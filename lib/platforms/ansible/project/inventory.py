@@ -36,7 +36,7 @@ class Refusal(Exception):
 def read():
     from ansible import context
 
-    loader, inventory, manager = start()
+    loader, inventory, manager, unread = start()
     texts = dict(small_texts())
     in_vault = open_vaults(texts, loader)
     everyone = inventory.get_hosts("all")
@@ -70,6 +70,7 @@ def read():
     mentions = "\n".join([*texts.values(), *others, *(value for _, value in pairs)])
     return {
         "hosts": hosts,
+        "unread": unread,
         "groups": {
             group: [one["name"] for one in hosts if one["name"] in members]
             for group, members in inventory.get_groups_dict().items()
@@ -105,20 +106,32 @@ def start():
         add_all_plugin_dirs(folder)
     AnsibleCollectionConfig.playbook_paths = folders
 
-    # Ansible only warns of why each of its plugins could not read an inventory.
-    failures = []
-    Display().error_as_warning = lambda msg, exception, **_: failures.append(exception)
+    # Ansible only warns of an inventory that it cannot read, once for each of its plugins.
+    failures, unread = {}, []
+
+    def warning(msg, *_, **__):
+        source = re.match(r"Unable to parse (.*) as an inventory source", msg)
+        if source and failures:
+            is_yaml = re.search(r"\.(ya?ml|json)$", source[1]) or "YAML" in str(failures.get("ini"))
+            is_plugin = "Plugin configuration" in str(failures.get("yaml"))
+            meant = "auto" if is_plugin else "yaml" if is_yaml else "ini"
+            why = explain(failures.get("script") or failures.get(meant) or failures.popitem()[1])
+            path = os.path.relpath(source[1])
+            unread.append(why if why.startswith(path) else f"{path}: {why}")
+            failures.clear()
+
+    Display().warning = warning
+    Display().error_as_warning = lambda msg, exception, **_: failures.update(
+        dict.fromkeys(re.findall(r"inventory with '.*?(\w+)' plugin", msg or ""), exception)
+    )
     try:
         loader, inventory, manager = cli._play_prereqs()
     except AnsibleError as error:
         if "No inventory was parsed" not in str(error):
             raise
-        reasons = [explain(one) for one in failures]
-        meant = [one for one in reasons if ("'yaml'" if re.search(r"\.(ya?ml|json)\b", one) else "'ini'") in one]
-        script = [one for one in reasons if "'script'" in one]
-        raise Refusal("invalid", "; ".join(script + meant or reasons)) if reasons else Refusal("empty", "")
+        raise Refusal("invalid" if unread else "empty", "; ".join(unread))
     HostVars(inventory=inventory, variable_manager=manager, loader=loader)
-    return loader, inventory, manager
+    return loader, inventory, manager, unread
 
 
 def small_texts():
@@ -275,9 +288,9 @@ def explain(error):
     while cause is not None:
         source = getattr(cause, "obj", None)
         origin = source if isinstance(source, Origin) else Origin.get_tag(source)
-        if origin is not None and origin.path:
+        if place is None and origin is not None and origin.path:
             place = os.path.relpath(origin.path) + (f":{origin.line_num}" if origin.line_num else "")
-        cause = cause.__cause__
+        cause = cause.__cause__ or cause.__context__
     return f"{place}: {error}" if place else str(error)
 
 

@@ -14,6 +14,8 @@ export interface InventoryHost {
 export interface Inventory {
   /** Those within the limit, without the control node. */
   readonly hosts: readonly InventoryHost[];
+  /** The inventories that Ansible ignores because it cannot parse them, each with its error. */
+  readonly unread: readonly string[];
   /** The same hosts by group. */
   readonly groups: Readonly<Record<string, readonly string[]>>;
   /** The vault passwords, and every value that they decrypt. */

@@ -48,7 +48,8 @@ users: [{ name: app, password: "{{ vault_word }}", host: "{{ ansible_facts.fqdn 
 test('Ansible reports the hosts and variables, and is asked again only after a change', () => {
   const top = temporaryFolder({
     'deploy/ansible.cfg':
-      '[defaults]\ninventory=hosts,more.sh\nroles_path=../roles\nvault_password_file=pass\nremote_user=ops\n',
+      '[defaults]\ninventory=hosts,more.sh,bad.yml\nroles_path=../roles\nvault_password_file=pass\nremote_user=ops\n',
+    'deploy/bad.yml': 'all: a: b',
     'deploy/pass': 'open-sesame\n',
     'deploy/hosts': 'localhost\n[db]\ndb[1:3].lan:2222\n',
     'deploy/more.sh': `#!/bin/sh\necho '{"lb": ["192.0.2.9"], "_meta": {"hostvars": {}}}'`,
@@ -85,6 +86,7 @@ test('Ansible reports the hosts and variables, and is asked again only after a c
       { name: 'db2.lan', host: '192.0.2.2' },
       { name: '192.0.2.9', host: '192.0.2.9', port: 22 },
     ],
+    unread: [expect.stringMatching(/^bad.yml:1: .*YAML parsing failed/)],
     groups: { db: ['db1.lan', 'db2.lan'], lb: ['192.0.2.9'] },
     vaulted: ['open-sesame', 'rose-petal', 'tiger-lily'],
   });
@@ -101,7 +103,7 @@ test('Ansible reports the hosts and variables, and is asked again only after a c
 
 test.for<[string, Record<string, string>, string[], RegExp]>([
   ['an empty inventory', { hosts: '' }, [], /a host besides localhost, found none/],
-  ['a broken inventory', { hosts: 'a\n[db\n' }, [], /rejects the project: .*hosts.*\[db/],
+  ['a broken inventory', { hosts: 'a\n[db\n' }, [], /rejects the project: hosts: Failed to parse/],
   ['too many hosts', { hosts: 'db[1:500]' }, [], /at most 16 hosts, found 500/],
   ['an unknown limit', {}, ['limit=web'], /matches a host or a group, found 'web'/],
   ['an unknown argument', {}, ['arguments=--nope'], /unrecognized arguments: --nope/],
@@ -113,7 +115,12 @@ test.for<[string, Record<string, string>, string[], RegExp]>([
     /a password that opens the vault/,
   ],
   ['broken YAML', { 'group_vars/all': 'a: 1\nb: c: d\n' }, [], /group_vars\/all:2: YAML/],
-  ['a missing role', { 'site.yml': '- { hosts: all, roles: [db] }' }, [], /role 'db' was not found/],
+  [
+    'a missing role',
+    { 'site.yml': '- { hosts: all, roles: [db] }' },
+    [],
+    /role 'db' was not found/,
+  ],
   [
     'a missing collection',
     { 'site.yml': '- { hosts: all, tasks: [{ our.own.thing: {} }] }' },
@@ -124,7 +131,6 @@ test.for<[string, Record<string, string>, string[], RegExp]>([
   const cwd = temporaryFolder({ hosts: 'db1', 'site.yml': '- hosts: all', ...files });
   const words = ['init', 'site.yml', '-i', 'hosts', ...settings.flatMap((one) => ['--set', one])];
   const { status, stderr } = await runInProcess(words, { cwd });
-  console.log(stderr); // DEBUG
   expect(stderr.trim().split('\n')).toEqual([
     expect.stringMatching(message),
     expect.stringContaining('next:'),

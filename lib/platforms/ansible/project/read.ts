@@ -81,7 +81,10 @@ export function readProject(
         isRouted: true,
         refusePlaybook: (file) => refusePlaybook(file, provisioner),
         source: { ...provisioner, files: undefined, hosts },
-        notes: keys.length === 0 ? [] : [`Ansible does not get your SSH keys: ${shortList(keys)}`],
+        notes: [
+          ...inventory.unread.map((why) => `Ansible ignores the inventory ${plan.mask(why)}`),
+          ...(keys.length === 0 ? [] : [`Ansible does not get your SSH keys: ${shortList(keys)}`]),
+        ],
         provisioner,
         hosts,
         clientFolders,

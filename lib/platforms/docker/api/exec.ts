@@ -15,12 +15,12 @@ export const exec = (
   docker: Docker,
   container: Docker.Container,
   command: readonly string[],
-  options: Pick<StartOptions, 'user'> = {},
+  options: Pick<StartOptions, 'user'> & { readonly withinMs?: number } = {},
 ): Promise<ExecResult> =>
   withTimeout(
     monotonicClock,
     run(docker, container, command, options),
-    ENDS_WITHIN_MS,
+    options.withinMs ?? ENDS_WITHIN_MS,
     `'${command.join(' ')}' in a container`,
   );
 

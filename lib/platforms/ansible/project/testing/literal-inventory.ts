@@ -8,6 +8,7 @@ export const hostAt = (
 
 export const inventoryWith = (given: Partial<Inventory>): Inventory => ({
   hosts: [],
+  unread: [],
   groups: {},
   vaulted: [],
   addresses: [],
