@@ -100,12 +100,12 @@ async function untilLoggedIn(
 function assertAliveSince(): (service: Service) => Promise<void> {
   const restartsAtFirst = new Map<Service, number>();
   return async (service) => {
-    const { running, exitCode, facts = {} } = await service.state();
+    const { running, finished, exitCode, facts = {} } = await service.state();
     const restarts = Number(facts['restarts']);
     const before = restartsAtFirst.get(service) ?? restarts;
     restartsAtFirst.set(service, before);
     const isLooping = restarts - before >= CRASH_LOOP_RESTARTS;
-    if (!isLooping && (running || facts['container'] === 'restarting')) return;
+    if (!isLooping && (running || finished || facts['container'] === 'restarting')) return;
     const what = isLooping ? `exited ${restarts} times` : `exited with code ${exitCode}`;
     throw exitedError(service, what, await service.lastLines());
   };

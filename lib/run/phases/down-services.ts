@@ -95,7 +95,7 @@ export async function downAmong(
   );
 }
 
-interface Trouble extends Pick<DownService, 'state' | 'exitCode' | 'notRestarted'> {
+interface Trouble extends Pick<DownService, 'state' | 'exitCode' | 'notRestarted' | 'crashLoop'> {
   /** A clock time. */
   readonly since: number;
 }
@@ -106,7 +106,7 @@ async function troubleOf(
   before: ServiceState,
   { clock }: DownCheckOptions,
 ): Promise<Trouble | undefined> {
-  const { running, exitCode, startedAt, endedAt, finished, notRestarted, facts } =
+  const { running, exitCode, startedAt, endedAt, finished, notRestarted, lastExit, facts } =
     await service.state();
   if (finished === true) return undefined;
   const onClock = (wallTime = clock.wallTime()) => clock.now() - (clock.wallTime() - wallTime);
@@ -117,10 +117,20 @@ async function troubleOf(
       since: onClock(endedAt),
       ...(notRestarted && { notRestarted }),
     };
-  if (facts?.['container'] === 'starting') return { state: 'silent', since: onClock(startedAt) };
-  if (startedAt === before.startedAt || service.port === undefined) return undefined;
-  if ((await service.reach()) === 'accepts') return undefined;
-  return { state: 'silent', since: onClock(startedAt) };
+  if (facts?.['container'] !== 'starting') {
+    if (startedAt === before.startedAt || service.port === undefined) return undefined;
+    if ((await service.reach()) === 'accepts') return undefined;
+  }
+  const since = onClock(startedAt);
+  // A unit may spend nearly all of a crash loop in its start. A slow host does not explain that.
+  const isLooping =
+    service.supervisor &&
+    lastExit &&
+    lastExit.number > 2 &&
+    clock.now() - lastExit.at < 1.5 * lastExit.afterMs;
+  return isLooping
+    ? { state: 'exited', exitCode: lastExit.code, crashLoop: true, since }
+    : { state: 'silent', since };
 }
 
 function observedTrouble({ latest, downSince }: Observer, machine: string): Trouble | undefined {

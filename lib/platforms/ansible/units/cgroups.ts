@@ -19,7 +19,7 @@ export interface PlacedUnit {
 }
 
 const JOIN =
-  'while [ "$1" != -- ]; do echo $$ > "$1/cgroup.procs" || exit 126; shift; done; shift; exec env "$@"';
+  'while [ "$1" != -- ]; do echo $$ > "$1/cgroup.procs" || exit 126; shift; done; shift; exec "$@"';
 const STARTS_WITHIN_MS = 60_000;
 
 /** The start of a command in the machine that runs its arguments in the cgroups of a unit's worker. */

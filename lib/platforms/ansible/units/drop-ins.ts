@@ -1,5 +1,6 @@
 import type { StartChanges } from '../../../core/cluster/service.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { HOLD } from './journal.ts';
 import type { Systemd, Unit } from './systemd.ts';
 import type { ExecCommand } from './unit-state.ts';
 
@@ -7,7 +8,7 @@ import type { ExecCommand } from './unit-state.ts';
 const folderOf = ({ id }: Unit): string => `/run/systemd/system/${id}.d`;
 
 /** While this file exists, nothing can start the unit: no Restart=, no socket, and no other unit. */
-export const holdFile = (unit: Unit): string => `${folderOf(unit)}/kept-down-by-blackstart`;
+export const holdFile = (unit: Unit): string => `${folderOf(unit)}/${HOLD}`;
 
 /** Makes the units respect their `holdFile`. This needs a reload, so it is done once for all of them. */
 export async function allowHolds({ units, ask }: Systemd): Promise<void> {

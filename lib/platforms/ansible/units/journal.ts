@@ -11,6 +11,9 @@ import { exitCodeOf } from './unit-state.ts';
 /** The service name for the lines of the journal that belong to no service. */
 export const JOURNAL = 'journal';
 
+/** The name of the file that keeps a unit down. systemd logs each start that it prevents. */
+export const HOLD = 'kept-down-by-blackstart';
+
 export interface JournalEntry {
   /** The unit that has logged it, or that systemd's message is about. */
   readonly unit: string;
@@ -67,6 +70,7 @@ export function entryOf(
   };
   const program = text('SYSLOG_IDENTIFIER');
   if (/(^| )ansible-\S+ Invoked with /.test(`${program} ${text('MESSAGE')}`)) return undefined;
+  if (text('MESSAGE').includes(HOLD)) return undefined;
   const ofSystemd =
     text('UNIT_RESULT') !== ''
       ? 'failure'

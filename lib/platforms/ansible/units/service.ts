@@ -97,7 +97,9 @@ export function unitService(options: UnitServiceOptions): Service {
       );
       return log.lastLines('last failure');
     },
-    exec: async (command) => guest.exec([...(await inCgroups(options)), ...command]),
+    // Our shell would prefer its built-in programs, which clock skew does not affect.
+    exec: async (command) =>
+      guest.exec([...(await inCgroups(options)), '/usr/bin/env', ...command]),
     // As an operator's command, it is outside the unit, which it may restart.
     run: async (command, { user, ...how }) => {
       const { exitCode, output } = await runUserCommand(

@@ -79,6 +79,7 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
   }));
   await follow();
   guest.onPower({
+    units: units.map(({ id }) => id.replace(/\.service$/, '')),
     ending: (how) => {
       if (how === 'cut' || lost !== undefined) powerOff();
       else power = 'shutdown';

@@ -69,14 +69,17 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
   let watchedSince: number | undefined;
   let lastExit: OwnExit | undefined;
   let isExitCounted = false;
+  let wasActive = false;
   const phase = (): Phase => {
     const now = hasPower ? phaseOf(unit) : 'exited';
     return orderedExit !== undefined && now !== 'running' && unit.MainPID === 0 ? 'exited' : now;
   };
   const isRunning = (): boolean => phase() === 'running' || phase() === 'starting';
   const countExit = (): void => {
+    // A unit may also fail while an operator restarts it.
     const isOwn =
-      unit.SubState.includes('auto-restart') || (unit.ActiveState === 'failed' && !hasJob(unit));
+      unit.SubState.includes('auto-restart') ||
+      (unit.ActiveState === 'failed' && !(wasActive && hasJob(unit)));
     if (!isOwn || isExitCounted || orderedExit !== undefined || watchedSince === undefined) return;
     const at = clock.now();
     lastExit = {
@@ -112,8 +115,9 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
       unit = { ...unit, ...changed };
       if (/[^0]/.test(unit.InvocationID) && unit.InvocationID !== invocation) {
         [invocation, startedAt] = [unit.InvocationID, clock.wallTime()];
-        [mainExit, orderedExit, isExitCounted] = [undefined, undefined, false];
+        [mainExit, orderedExit, isExitCounted, wasActive] = [undefined, undefined, false, false];
       }
+      wasActive ||= unit.ActiveState === 'active';
       if (unit.ExecMainCode !== 0) mainExit = exitCodeOf(unit.ExecMainCode, unit.ExecMainStatus);
       endedAt = isRunning() ? undefined : (endedAt ?? clock.now());
       countExit();

@@ -31,7 +31,9 @@ export async function powerOffWithProofs(
   const all = await statesOf(services);
   // A service that a step has stopped need not have run.
   const states = new Map(
-    [...all].filter(([service, { running }]) => running || expectedServices.has(service)),
+    [...all].filter(
+      ([service, { running, finished }]) => running || (expectedServices.has(service) && !finished),
+    ),
   );
   if (atBoot === 'stopped') for (const service of services) expectedServices.delete(service);
   const before = await probeConnectivity(observers, clock);
