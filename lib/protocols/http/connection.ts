@@ -28,7 +28,7 @@ export async function connectHttp(endpoint: Endpoint, withinMs: number): Promise
       return answer;
     },
     get closed() {
-      return announced || socket.destroyed || socket.readableEnded;
+      return announced || !socket.writable || socket.readableEnded;
     },
     destroy: () => {
       agent.destroy();
