@@ -19,6 +19,8 @@ export interface UserProject extends Pick<DeploymentPlan, 'folder' | 'wording'> 
   /** Where else `init` searches for logins. Of the `others`, only configuration files are read. */
   searched(): {
     readonly variables: readonly (readonly [name: string, value: string])[];
+    /** The names of users that no variable has as its value. */
+    readonly users?: readonly string[];
     readonly definitions: readonly string[];
     readonly others: readonly string[];
   };

@@ -83,12 +83,13 @@ export function candidatesIn(read: UserProject, scriptPaths: readonly string[]):
         .map(([, value = '']) => ({ value, reference: value })),
     );
   const present = (all: readonly Candidate[]) =>
-    all.filter(({ value }) => value !== '' && !/^\$[{($]/.test(value));
+    all.filter(({ value }) => value !== '' && !/^\$[{($]|^\{\{/.test(value));
   return {
     user: present([
       ...accounts,
       ...named(/USER(_?NAME)?$|LOGIN$/i),
       ...secrets.filter(({ reference }) => /user/i.test(reference.secret)),
+      ...(searched.users ?? []).map((value) => ({ value, reference: value })),
       ...literals(USER),
     ]),
     password: present([...named(PASSWORD_NAME), ...secrets, ...options, ...inFiles]),

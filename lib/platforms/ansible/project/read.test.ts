@@ -12,6 +12,7 @@ import { writtenOptions } from './init.ts';
 import type { ProjectOptions } from './options.ts';
 import { readProject } from './read.ts';
 import { hostAt, inventoryWith } from './testing/literal-inventory.ts';
+import { likelyUsers } from './variables.ts';
 
 const variables = {
   'users.0.name': 'app',
@@ -82,6 +83,12 @@ test('init finds a login in a list of users', () => {
   const found = candidatesIn(read({ folders: [temporaryFolder()], command: 'true' }), []);
   expect(found.user).toContainEqual({ value: 'app', reference: '$users.0.name' });
   expect(found.password).toContainEqual({ value: 'first-7f3a', reference: '$users.0.password' });
+});
+
+test('init finds a user that only a task or the name of its password has', () => {
+  const hosts = [hostAt('db1', 'db1', { db_shop_password: 'x' })];
+  const task = '- name: Add it\n  mysql_user:\n    name: web\n    password: "{{ a }}"';
+  expect(likelyUsers(inventoryWith({ hosts }), [task])).toEqual(['web', 'shop']);
 });
 
 test('init names a group only if it means all its hosts', () => {

@@ -4,6 +4,7 @@ import type { Refusal } from '../../../core/cluster/platform-plan.ts';
 import type { UserProject } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { shortList } from '../../../core/text/short-list.ts';
+import { textOf } from '../../../core/user-files/mounted-files.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
 import { shellOf, unitParts } from '../units/parts.ts';
 import { inventoryOf } from './answers.ts';
@@ -15,7 +16,7 @@ import { planNetwork } from './network.ts';
 import type { ProjectOptions } from './options.ts';
 import { placeUnits } from './placement.ts';
 import { findFiles } from './provisioner.ts';
-import { loginVariables, secretsOf, variableOf } from './variables.ts';
+import { likelyUsers, loginVariables, secretsOf, variableOf } from './variables.ts';
 import { WORDING } from './wording.ts';
 
 /** The plan, with what only a comparison needs. */
@@ -36,6 +37,7 @@ export function readProject(
   const hosts = planHosts(inventory.hosts, options);
   const folder = join(provisioner.root, provisioner.workingFolder);
   const { units = [], image } = options;
+  const files = copiedFiles(provisioner).map(([, file]) => file);
   const builtIn = hosts.map((one) => one.image).filter((one) => !one.startsWith(OWN_IMAGE));
   return {
     folder,
@@ -43,10 +45,20 @@ export function readProject(
     wording: WORDING,
     settings: { ...settingsOf(provisioner), ...(image !== undefined && { image }) },
     services: [],
-    files: copiedFiles(provisioner).map(([, file]) => file),
+    files,
     variable: (path, own) => variableOf(inventory, path, own),
     secret: () => undefined,
-    searched: () => ({ variables: loginVariables(inventory), definitions: [], others: [] }),
+    searched: () => ({
+      variables: loginVariables(inventory),
+      users: likelyUsers(
+        inventory,
+        files.flatMap(
+          (file) => (isOwnTask(relative(provisioner.root, file.path)) && textOf(file)) || [],
+        ),
+      ),
+      definitions: [],
+      others: [],
+    }),
     secrets: (credentials) => secretsOf(inventory, credentials),
     // A name without a unit may be the address in `through`.
     place: ({ named, clients }) => [
@@ -93,6 +105,10 @@ export function readProject(
     },
   };
 }
+
+/** The tests of a role have users of their own. */
+const isOwnTask = (path: string): boolean =>
+  /\.(ya?ml|j2)$/.test(path) && !/\/(tests?|molecule)\//.test(path);
 
 /** The command and the arguments are left out, because they may have secrets. */
 function settingsOf(provisioner: Provisioner): Readonly<Record<string, string>> {

@@ -19,6 +19,16 @@ export function variableOf(
 export const loginVariables = (inventory: Inventory): readonly Variable[] =>
   variablesIn(inventory).filter(([path, value]) => !/^ansible_/.test(path) && !PLACE.test(value));
 
+/** A name shortly before a password, in the arguments of a task or in a template. */
+const BEFORE_PASSWORD =
+  /\b(?:name|user|username)"?[:=] *["']?([\w.-]+)(?=(?:["',\r\n]| \w+=)[^}]{0,120}?\bpassword"?[:=])/g;
+
+/** A task often has the user as plain text, and only its password as a variable such as `app_password`. */
+export const likelyUsers = (inventory: Inventory, texts: readonly string[]): readonly string[] => [
+  ...texts.flatMap((text) => [...text.matchAll(BEFORE_PASSWORD)].map(([, name = '']) => name)),
+  ...loginVariables(inventory).flatMap(([path]) => /([a-z\d]+)_pass(word)?$/.exec(path)?.[1] ?? []),
+];
+
 /** All values of the vault, and those of variables with a name like a password's. */
 export const secretsOf = (
   inventory: Inventory,
