@@ -23,6 +23,8 @@ export interface PlaybookResult extends CommandResult {
   readonly failedTasks: readonly FailedTask[];
   /** The hosts on which a task was tried. Undefined if the provisioner does not report that. */
   readonly hosts: readonly string[] | undefined;
+  /** The hosts on which a task reported a change, if that is known. */
+  readonly changedHosts?: readonly string[] | undefined;
 }
 
 export interface FailedTask {

@@ -13,6 +13,7 @@ export const stepResultSchema = z.object({
     .array(z.string())
     .optional()
     .describe('For a playbook: the services that were restarted or stopped while it ran.'),
+  changed: z.boolean().optional().describe('For a playbook: whether a task reported a change.'),
   failure: z.string().optional().describe('Why the step failed. Absent if it succeeded.'),
   timedOut: z.literal(true).optional().describe('It failed because it reached its time limit.'),
 });

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest';
+import { at } from '../../../core/model/schedule.ts';
+import { all } from '../../../core/model/target.ts';
+import { reportOf } from '../../../core/verdict/report.ts';
+import { measures } from '../../../judge/measures/index.ts';
+import { runInMemory } from '../../../platforms/simulated/run-in-memory.ts';
 import { virtualClock } from '../../../platforms/simulated/virtual-clock.ts';
+import { playbook } from '../../../scenario/faults/steps/playbook.ts';
 import type { PlannedRollout } from '../plan/plan.ts';
 import { gateConsole } from '../report/console.ts';
 import { gateHtml } from '../report/html.ts';
@@ -14,6 +20,7 @@ import {
 } from '../testing/simulated-gate.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import { runGate } from './run-gate.ts';
+import { gateTrialOf } from './trial.ts';
 
 interface Case {
   readonly planned?: Partial<PlannedRollout>;
@@ -72,6 +79,36 @@ test('the rollout runs before the candidate is provisioned, and is in every repo
   ])
     expect(text).toMatch(/rollout: pass: .*writes is 0.*db1\/sql/);
 });
+
+test.for([
+  [[], /its rollout changed nothing on any of them$/],
+  [['toy-2'], /restarted no unit$/],
+  [undefined, /restarted no unit$/],
+] as const)(
+  'a pass says what a playbook has done that changed %j',
+  async ([changedHosts, words]) => {
+    const { history } = await runInMemory({
+      playbook: async () => ({
+        exitCode: 0,
+        output: '',
+        failedTasks: [],
+        hosts: undefined,
+        changedHosts,
+      }),
+      schedule: [at(0, playbook(), all())],
+    });
+    const trial = gateTrialOf(reportOf(history, measures), {
+      scenario: 'rollout',
+      arm: 'candidate',
+      pair: 0,
+      seed: 1,
+    });
+    expect(await gate({ trial })).toMatchObject({
+      kind: 'pass',
+      because: expect.stringMatching(words),
+    });
+  },
+);
 
 const gap = { because: 'no limit', next: 'Add one.' };
 

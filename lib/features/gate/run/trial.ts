@@ -33,7 +33,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     heldUp,
     onSlowHost,
     bypassed,
-    ...restartsIn(report),
+    ...playbookEffectsIn(report),
     notInEffect: reportedSettings(history).flatMap(({ others }) => others),
     verdict: verdict.kind,
     because: verdict.because,
@@ -57,13 +57,17 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   };
 }
 
-function restartsIn({ history }: Report): Pick<GateTrial, 'restarted'> {
-  const lists = history.events
+function playbookEffectsIn({ history }: Report): Pick<GateTrial, 'restarted' | 'changedNothing'> {
+  const played = history.events
     .of('healed')
     .flatMap(({ results = [] }) => results)
-    .map(({ machine, restarted }) => restarted?.map((service) => `${machine}/${service}`))
-    .filter((list) => list !== undefined);
-  return lists.length === 0 ? {} : { restarted: lists.flat() };
+    .filter((result) => result.restarted !== undefined);
+  if (played.length === 0) return {};
+  const restarted = played.flatMap(({ machine, restarted: own = [] }) =>
+    own.map((service) => `${machine}/${service}`),
+  );
+  const isIdle = restarted.length === 0 && played.every(({ changed }) => changed === false);
+  return { restarted, ...(isIdle && { changedNothing: true }) };
 }
 
 /**

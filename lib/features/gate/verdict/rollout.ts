@@ -1,3 +1,4 @@
+import { shortList } from '../../../core/text/short-list.ts';
 import type { GatePlan, PlannedRollout } from '../plan/plan.ts';
 import { isHarnessError } from './early-verdict.ts';
 import type { Conclusion, GateJudgement } from './judgement.ts';
@@ -51,7 +52,10 @@ export function withRollouts(
     first('fail') ??
     (judgement.kind === 'fail' ? undefined : first('error')) ??
     (judgement.kind === 'pass' ? first('unknown') : undefined);
-  if (deciding === undefined) return judgement;
+  if (deciding === undefined) {
+    if (judgement.kind !== 'pass' || results.length === 0) return judgement;
+    return { ...judgement, because: `${judgement.because}. ${effectOf(results)}` };
+  }
   const { kind, because, next, evidence } = deciding;
   return {
     ...judgement,
@@ -61,4 +65,13 @@ export function withRollouts(
     next,
     evidence,
   };
+}
+
+/** A rollout that has done little has shown little, so a pass says what it did. */
+function effectOf(results: readonly RolloutResult[]): string {
+  const runs = results.flatMap(({ evidence }) => evidence.map(({ trial }) => trial));
+  if (runs.every(({ changedNothing }) => changedNothing))
+    return 'Not shown: that the change reaches these machines, because its rollout changed nothing on any of them';
+  const units = runs.flatMap(({ restarted = [] }) => restarted);
+  return `The rollout passed, and restarted ${units.length === 0 ? 'no unit' : shortList(units)}`;
 }

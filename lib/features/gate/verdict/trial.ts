@@ -34,6 +34,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly notInEffect?: EffectiveSettings['others'];
   /** If it ran a playbook: the services that were restarted or stopped, as `machine/service`. */
   readonly restarted?: readonly string[];
+  /** Set if that playbook reported no change, and restarted nothing. */
+  readonly changedNothing?: true;
   readonly samples: readonly Sample[];
   /** The command that runs its scenario again. */
   readonly replay: string;

@@ -103,6 +103,7 @@ async function play(context: FaultContext, settings: Settings): Promise<readonly
       // There is one output for all machines.
       ...(index === 0 && fieldsOf(result)),
       restarted: own,
+      ...(result.changedHosts && { changed: result.changedHosts.includes(machine) }),
       ...(failures.get(machine) ?? outcomeOfRestarts(own, settings)),
     };
   });
@@ -135,7 +136,10 @@ function failuresOf(
   }
   if (failedTasks.length > 0) {
     return new Map(
-      failedTasks.map(({ task, host, error }) => [host, failed(`task '${task}' failed: ${error}`)]),
+      failedTasks.map(({ task, host, error }) => [
+        host,
+        failed(`task '${task}' failed: ${error.replaceAll(/\s*\n\s*/g, ' ')}`),
+      ]),
     );
   }
   if (exitCode !== undefined) {
