@@ -8,7 +8,7 @@ import {
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { cpuShare, watchPulse } from '../../docker/machines/heartbeat.ts';
 import { BUSYBOX, ENTER } from '../machines/guest.ts';
-import { type Cgroup, cgroupOf, cgroupsOf, type UnitProcesses } from './processes.ts';
+import { type Cgroup, cgroupOf, cgroupsOf, pidsOf, type UnitProcesses } from './processes.ts';
 import { comesTrue, type Systemd, type Unit } from './systemd.ts';
 
 /** A unit on its machine. */
@@ -50,26 +50,31 @@ const shellIn = async (placed: PlacedUnit): Promise<readonly string[]> => [
   'sh',
 ];
 
-const FREEZES_WITHIN_MS = 5_000;
+const MOVES_WITHIN_MS = 5_000;
+
+/**
+ * On cgroup v1, gives a unit its own cgroup for a controller, and resolves to it. systemd does not use
+ * the freezer, and cannot move the processes of other users in a user namespace.
+ */
+async function gather({ systemd: { ask }, unit, processes }: PlacedUnit, controller: string): Promise<readonly Cgroup[]> {
+  const [first] = (await processes()).own;
+  if (first === undefined || cgroupOf(first, controller).version === 2) return [];
+  const path = `/sys/fs/cgroup/${controller}${(await ask('properties', unit.path)).ControlGroup}`;
+  await ask('mkdir', path);
+  // A process may fork while the others are moved.
+  await comesTrue(async () => {
+    const outside = (await processes()).own.filter((one) => cgroupOf(one, controller).path !== path);
+    await ask('move', path, pidsOf(outside));
+    return outside.length === 0;
+  }, MOVES_WITHIN_MS);
+  return [{ version: 1, path }];
+}
 
 /** `systemctl freeze` needs cgroup v2, and would stop systemd from reacting as it does to a process that hangs. */
 export function unitFreezer(placed: PlacedUnit): ServiceFreezer & { isPaused(): boolean } {
-  const { systemd, unit, processes } = placed;
+  const { systemd, processes } = placed;
   const { docker, guest, ask } = systemd;
   const frozen = systemd.perBoot((): Cgroup[] => []);
-  /** On cgroup v1, systemd does not use the freezer. A process may fork while the others are moved. */
-  const ownFreezer = async (): Promise<void> => {
-    const folder = `/sys/fs/cgroup/freezer/${unit.id}`;
-    await comesTrue(async () => {
-      const outside = (await processes()).own.filter((one) => {
-        const { version, path } = cgroupOf(one, 'freezer');
-        return version === 1 && path !== folder;
-      });
-      if (outside.length > 0) await ask('mkdir', folder);
-      for (const { pid } of outside) await ask('write', `${folder}/cgroup.procs`, String(pid));
-      return outside.length === 0;
-    }, FREEZES_WITHIN_MS);
-  };
   const set = ({ version, path }: Cgroup, state: 'FROZEN' | 'THAWED'): Promise<unknown> =>
     version === 1
       ? ask('write', `${path}/freezer.state`, state)
@@ -77,7 +82,7 @@ export function unitFreezer(placed: PlacedUnit): ServiceFreezer & { isPaused(): 
   return {
     isPaused: () => frozen().length > 0,
     watchPulse: async () => {
-      await ownFreezer();
+      await gather(placed, 'freezer');
       const pulse = await watchPulse(
         docker,
         docker.getContainer(guest.container),
@@ -87,7 +92,7 @@ export function unitFreezer(placed: PlacedUnit): ServiceFreezer & { isPaused(): 
       return { ...pulse, reportedBy: 'a process in its control group' };
     },
     pause: async () => {
-      await ownFreezer();
+      await gather(placed, 'freezer');
       for (const cgroup of cgroupsOf((await processes()).all, 'freezer')) {
         frozen().push(cgroup);
         await set(cgroup, 'FROZEN');
@@ -154,9 +159,11 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
       for (const step of undo().splice(0).toReversed()) if (systemd.isUp()) await step();
       if (cpus === undefined && memoryMiB === undefined) return;
       const { contained } = await processes();
+      if (cpus !== undefined) {
+        const cgroups = contained.length > 0 ? cgroupsOf(contained, 'cpu') : await gather(placed, 'cpu');
+        for (const one of cgroups) await limitCpu(one, cpus);
+      }
       if (contained.length === 0) await limitUnit({ cpus, memoryMiB });
-      if (cpus !== undefined)
-        for (const one of cgroupsOf(contained, 'cpu')) await limitCpu(one, cpus);
       if (memoryMiB === undefined) return;
       // Also for a unit: on cgroup v1, systemd ignores a refusal and leaves swap unlimited.
       for (const one of cgroupsOf((await processes()).workers, 'memory'))

@@ -32,6 +32,9 @@ const FIELDS =
 const FOLLOW = `until [ -e /run/systemd/journal/flushed ] || [ $((tries += 1)) -gt 50 ]; do sleep 0.2; done
 exec journalctl --boot --follow --no-tail --all --output=json --output-fields=${FIELDS}`;
 
+/** At a shutdown, systemd would wait for minutes for the exit of a process that is not its own child. */
+const AS_ORPHAN = `${ENTER} sh -c "($0) &" | cat`;
+
 /** Reports the journal of the current boot from its start, until the machine ends. */
 export async function followJournal(
   docker: Docker,
@@ -41,7 +44,7 @@ export async function followJournal(
 ): Promise<Disposable> {
   const { stream } = await startIn(
     docker.getContainer(container),
-    [ENTER, 'sh', '-c', FOLLOW],
+    ['sh', '-c', AS_ORPHAN, FOLLOW],
     monotonicClock,
   );
   for (const input of demultiplex(docker, stream)) {

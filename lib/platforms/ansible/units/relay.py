@@ -24,6 +24,8 @@ SYSTEMD = "org.freedesktop.systemd1"
 # JavaScript cannot hold this number, so it is -1 in JSON.
 INFINITY = 2**64 - 1
 
+libc = ctypes.CDLL(None, use_errno=True)
+
 
 def read(path):
     with open(path, "rb") as file:
@@ -60,6 +62,16 @@ def open_files(pid):
     return for_each(os.listdir(f"/proc/{pid}/fd"), lambda fd: os.readlink(f"/proc/{pid}/fd/{fd}"))
 
 
+def move(pid, cgroup):
+    """In a user namespace, cgroup v1 lets only a process's own user move it. The file belongs to root."""
+    os.seteuid(int(read(f"/proc/{pid}/status").split("\nUid:")[1].split()[0]))
+    try:
+        libc.setfsuid(0)
+        write(f"{cgroup}/cgroup.procs", str(pid))
+    finally:
+        os.seteuid(0)
+
+
 VERBS = {
     "read": lambda path: "".join(for_each([path], read)),
     "write": lambda path, text: for_each([path], lambda one: write(one, text)),
@@ -67,6 +79,7 @@ VERBS = {
     "remove": lambda path: for_each([path], os.unlink),
     "processes": lambda: for_each(all_pids(), process),
     "files": lambda pids: sum(for_each(pids, open_files), []),
+    "move": lambda cgroup, pids: for_each(pids, lambda pid: move(pid, cgroup)),
     "kill": lambda pids: for_each(pids, lambda pid: os.kill(pid, signal.SIGKILL)),
 }
 
@@ -173,7 +186,6 @@ def join_machine():
     statuses = for_each(all_pids(), lambda pid: (pid, read(f"/proc/{pid}/status")))
     init = next(pid for pid, status in statuses if f"\nNSpid:\t{pid}\t1\n" in status)
     kinds = ["user", "cgroup", "ipc", "uts", "net", "pid", "mnt"]
-    libc = ctypes.CDLL(None, use_errno=True)
     os.setgroups([])
     for namespace in [os.open(f"/proc/{init}/ns/{kind}", os.O_RDONLY) for kind in kinds]:
         if libc.setns(namespace, 0) != 0:
@@ -184,9 +196,15 @@ def join_machine():
     # A user's `pkill python3` must not end it.
     PR_SET_NAME = 15
     libc.prctl(PR_SET_NAME, b"blackstart")
-    # Only a child is in the machine's pid namespace.
+    # Only a child is in the machine's pid namespace. It must be an orphan: at a shutdown, systemd
+    # would wait for minutes for the exit of a process that is not its own child.
+    ended, alive = os.pipe()
     if os.fork() != 0:
+        os.close(alive)
         os.wait()
+        os.read(ended, 1)
+        os._exit(0)
+    if os.fork() != 0:
         os._exit(0)
 
 

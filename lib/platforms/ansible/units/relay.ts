@@ -27,6 +27,7 @@ interface Verbs {
   processes(): readonly Process[];
   /** The targets of their file descriptors. */
   files(pids: readonly number[]): readonly string[];
+  move(cgroup: string, pids: readonly number[]): unknown;
   kill(pids: readonly number[]): unknown;
   /** Calls a method of systemd's manager, see org.freedesktop.systemd1(5). Most return an object path. */
   manager(method: string, signature: string, ...args: readonly string[]): string;

@@ -16,6 +16,7 @@ export interface UnitProperties {
   readonly After: readonly string[];
   readonly BoundBy: readonly string[];
   readonly TriggeredBy: readonly string[];
+  readonly ControlGroup: string;
   readonly MainPID: number;
   readonly ControlPID: number;
   readonly Result: string;
