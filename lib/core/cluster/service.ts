@@ -15,7 +15,7 @@ export interface ServiceState {
   readonly startedAt?: number;
   /** When its process ended, in ms of wall time; absent while it runs. */
   readonly endedAt?: number;
-  /** Set if it is a one-off job that has done its work. It is not down. */
+  /** Set if it is a one-off job that has done its work, or waits for its socket. It is not down. */
   readonly finished?: true;
   /** Why it is not started when its machine has power again. Absent if it is. */
   readonly notRestarted?: string;

@@ -87,7 +87,8 @@ export function unitControl({
   };
   /** This job mode leaves the units that require it running, as its crash would. */
   const orderStop = async (): Promise<void> => {
-    for (const one of [id, ...[...orders().companions].filter(isSocket)])
+    // The sockets come first, or a waiting connection would start it again.
+    for (const one of [...[...orders().companions].filter(isSocket), id])
       if (
         (await propertiesOf(ask, one)).ActiveState !== 'inactive' ||
         tracker.properties().Job[0] !== 0

@@ -6,7 +6,7 @@ import type { UndoStack } from '../../../core/async/undo.ts';
 import { beginWait } from '../../../core/async/waits.ts';
 import type { Capability } from '../../../core/cluster/capability.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
-import type { Service } from '../../../core/cluster/service.ts';
+import type { Service, ServiceState } from '../../../core/cluster/service.ts';
 import { awaitStartup } from '../../../core/cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { extentOf } from '../../../core/history/fault-extent.ts';
@@ -116,10 +116,10 @@ export async function injectAndHeal(
     );
     return await performStep(fault, all, { ...options, place });
   }
-  const idle = fault.affects === 'services' ? await stoppedAmong(all.services) : [];
-  const context = { ...all, services: all.services.filter((service) => !idle.includes(service)) };
-  if (context.services.length === 0 && idle.length > 0) {
-    const proofs = idle.map(alreadyDownProof);
+  const idle = await stoppedAmong(fault.affects === 'services' ? all.services : []);
+  const context = { ...all, services: all.services.filter((service) => !idle.has(service)) };
+  if (context.services.length === 0 && idle.size > 0) {
+    const proofs = [...idle.keys()].map(alreadyDownProof);
     recorder.record({ t: timeline.now(), type: 'injected', ...place, uncertaintyMs: 0, proofs });
     return;
   }
@@ -157,7 +157,7 @@ export async function injectAndHeal(
     provenAt: timeline.now(),
     ...moment,
     proofs: [
-      ...idle.map(alreadyDownProof),
+      ...[...idle].flatMap(([service, { finished }]) => (finished ? [] : alreadyDownProof(service))),
       ...missing,
       ...ofFault,
       ...(onMissedTick ? [] : ofTick),
@@ -246,9 +246,9 @@ const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
  * The services that are not running, after another fault or their own failure. A fault cannot
  * affect them.
  */
-async function stoppedAmong(services: readonly Service[]): Promise<readonly Service[]> {
-  const states = await Promise.all(services.map((service) => service.state()));
-  return services.filter((_, index) => states[index]?.running === false);
+async function stoppedAmong(services: readonly Service[]): Promise<ReadonlyMap<Service, ServiceState>> {
+  const states = await Promise.all(services.map(async (one) => [one, await one.state()] as const));
+  return new Map(states.filter(([, { running }]) => !running));
 }
 
 /** A fault on disks without data has no effect, and must not count as survived. */
