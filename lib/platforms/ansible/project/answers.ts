@@ -59,7 +59,7 @@ function keyOf(provisioner: Provisioner): string {
     .digest('hex');
 }
 
-/** A topology is built synchronously, and Docker's client is not. The child bounds its own waits. */
+/** A topology is built synchronously, and Docker's client is not. The child limits its own waits. */
 function ask(provisioner: Provisioner): Reply {
   const main = join(import.meta.dirname, `ask-main${extname(import.meta.filename)}`);
   const { status, signal, stdout } = spawnSync(process.execPath, [main], {
