@@ -20,7 +20,7 @@ export const commonOptions = ({ page, start }: Wording) =>
     afterUp: file
       .exactOptional()
       .describe(
-        `A shell script that forms the clusters after \`${start}\`; see docs/init.md. Default: no script.`,
+        `A shell script that forms the clusters after \`${start}\`; only for Compose (docs/init.md). Default: no script.`,
       ),
     operatorStarts: names
       .exactOptional()

@@ -66,7 +66,7 @@ export const wireOptions = {
     ),
   through: z
     .string()
-    .regex(/^[\w.-]+(\/[\w.@-]+)?:\d{1,5}$/, {
+    .regex(/^[\w.-]+:\d{1,5}$|^[\w.-]+\/[\w.@-]+:\d{1,5}$/, {
       error: 'expected a service or a virtual IP with a port, such as haproxy:3306',
     })
     .exactOptional()

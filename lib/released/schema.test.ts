@@ -50,6 +50,7 @@ test.for<[string, Schema, Schema]>([
   ],
   ['a higher minimum', { minimum: 0 }, { minimum: 1 }],
   ['a new maximum', {}, { maximum: 9 }],
+  ['an alternative removed from a pattern', { pattern: '^a|^b' }, { pattern: '^a' }],
   ['a new pattern', { type: 'string' }, { type: 'string', pattern: '^a' }],
 ])('the comparison finds %s, and accepts the reverse change', ([, wide, narrow]) => {
   expect(narrowings(wide, narrow)).not.toEqual([]);
@@ -90,6 +91,7 @@ function isNarrower(keyword: string, then: Schema, today: Schema): boolean {
   const [before, now] = [then.additionalProperties, today.additionalProperties];
   if (keyword === 'additionalProperties' && typeof before === 'object' && typeof now === 'object')
     return narrowings(before, now).length > 0;
+  if (keyword === 'pattern') return !`${today[keyword]}|`.startsWith(`${then[keyword]}|`);
   if (keyword === 'required') return !today.required?.every((key) => then.required?.includes(key));
   if (keyword === 'enum') return !then.enum?.every((word) => today.enum?.includes(word));
   if (/^(min|exclusiveMin)/.test(keyword))

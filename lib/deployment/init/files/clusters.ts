@@ -104,7 +104,7 @@ function clientCluster(candidates: readonly Recognised[]): GuessedCluster {
       {
         key: 'client',
         value: 'client',
-        todo: 'add a service that runs your client (docs/compose-client.md), and check `nodes`',
+        todo: 'add your client to the project (docs/compose-client.md), and check `nodes`',
       },
       {
         key: 'roles',
