@@ -5,6 +5,7 @@ import { builtInPlatform } from '../../lib/platforms/built-in/platform.ts';
 import { IMAGES_FOLDER } from '../../lib/platforms/docker/images/built-in.ts';
 import { probeCapabilities } from '../../lib/platforms/docker/setup/capabilities.ts';
 import { type Ready, setUp } from '../../lib/platforms/docker/setup/set-up.ts';
+import { ansibleStarts } from './ansible-start.ts';
 import { calibrate } from './calibration/calibrate.ts';
 import { calibrationReport } from './calibration/report.ts';
 import { METRONOME } from './calibration/servers.ts';
@@ -19,6 +20,8 @@ import { distributionTimes } from './shards/distribution.ts';
 import { mergeTime } from './shards/merge-time.ts';
 
 const USAGE = `npm run bench                 cpu, flush, calibration and logs, in a few minutes
+npm run bench -- ansible [blackstart.yaml]
+                              provisioning compared with ansible-playbook, and the boot from the cache
 npm run bench -- calibration  the error of reported recovery times
 npm run bench -- compose      the start of a Compose project, compared with docker compose up --wait
 npm run bench -- flush        the cost of the simulated drive cache
@@ -42,6 +45,7 @@ const [part, ...chosen] = process.argv.slice(2);
 
 const benchmarks = new Map<string, () => Promise<string>>([
   ['gate', () => gateTimes(chosen, note)],
+  ['ansible', () => ansibleStarts(note, chosen[0])],
   ['compose', () => composeStarts(note)],
   ['cpu', () => cpuReport({ chosen, note })],
   ['logs', logRanking],

@@ -13,6 +13,10 @@ export interface Timing {
 export async function timed(repeats: number, work: () => Promise<number>): Promise<Timing> {
   const times: number[] = [];
   for (let round = 0; round < repeats; round += 1) times.push(await work());
+  return timingOf(times);
+}
+
+export function timingOf(times: readonly number[]): Timing {
   const sorted = times.toSorted((one, other) => one - other);
   return {
     medianMs: sorted[Math.floor(sorted.length / 2)] ?? Number.NaN,

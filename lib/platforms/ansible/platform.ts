@@ -1,6 +1,7 @@
 import { rmSync } from 'node:fs';
 import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
+import { codeOf } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { digest } from '../../core/text/digest.ts';
 import type { Environment } from '../docker/api/endpoint.ts';
@@ -98,7 +99,9 @@ const clusterFrom =
       from: entry,
       firstBoot: new Map(saved.state.machines.map((one) => [one.machine, one])),
     };
-    const booted = await boot(building, { env, ...(known.way !== 'image' && clones) }, cleanUp);
+    const booted = await boot(building, { env, ...(known.way !== 'image' && clones) }, cleanUp).catch((error: unknown) => {
+ const hangs = known.way !== 'image' && codeOf(error) === 'TIMEOUT';
+ throw hangs ? new UnusableClones(['their boot did not end']) : error; });
     const { start, running, notes, written } = await restore(booted, saved, known);
     if (start.way !== known.way) writeStart(entry, start);
     return {
@@ -132,7 +135,7 @@ async function boot(
   return { ...common, ...started };
 }
 
-function ansiblePlan(plan: PlatformPlan | undefined): AnsiblePlan {
+export function ansiblePlan(plan: PlatformPlan | undefined): AnsiblePlan {
   if (plan?.name !== 'ansible') throw new RangeError('expected the plan of an inventory');
   return plan as AnsiblePlan;
 }

@@ -6,6 +6,8 @@ import type { Booted } from './booted.ts';
 import type { Start } from './entry.ts';
 import { type Provisioned, provision, runProvisioner } from './provision.ts';
 
+export const AWAITING_SERVICES = 'waiting for the services of the provisioned machines';
+
 /** The clones do not reach the provisioned state. The run must begin again, with `start`. */
 export class UnusableClones extends Error {
   readonly start: Start;
@@ -29,7 +31,7 @@ export async function restore(
 ): Promise<Provisioned & { readonly start: Start }> {
   if (start.way === 'image') return { ...(await provision(booted)), start };
   if (start.way === 'boot') {
-    booted.progress('waiting for the services of the provisioned machines');
+    booted.progress(AWAITING_SERVICES);
     const difference = await awaitState(booted, saved.state);
     if (difference === undefined) return { ...saved, start };
     return restore(booted, saved, { way: 'repeat', reasons: [`after a boot, ${difference}`] });

@@ -104,7 +104,7 @@ async function follow(
   };
 }
 
-function commandOf({
+export function commandOf({
   command,
   playbooks,
   inventories,
@@ -112,17 +112,13 @@ function commandOf({
   arguments: more,
 }: Provisioner): readonly string[] {
   if (command !== undefined) return ['bash', '-c', command, 'bash', ...more];
-  const own = [
+  return [
     'ansible-playbook',
     ...playbooks.map(inProject),
     ...inventories.map((one) => `--inventory=${inProject(one)}`),
     ...(limit === undefined ? [] : [`--limit=${limit}`]),
     ...more.filter((one) => !PROMPTS.includes(one)),
   ];
-  // Ansible would miss a role of the last playbook only after it has run the others.
-  return playbooks.length > 1
-    ? ['sh', '-c', '"$@" --syntax-check && exec "$@"', 'sh', ...own]
-    : own;
 }
 
 async function answerLogin(

@@ -1,0 +1,97 @@
+import { mkdtempDisposableSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import { silent } from '../../../core/async/progress.ts';
+import type { PlaybookRequest } from '../../../core/cluster/playbook.ts';
+import type { Cluster } from '../../../core/model/platform.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { deploymentTopology } from '../../../deployment/topology.ts';
+import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
+import { prepare } from '../platform.ts';
+import { ansibleDeployment } from '../project/index.ts';
+import { optionsFor, startPrepared } from '../testing/provisioned.ts';
+import { playbookOf, TINY_PROJECT, webTasks } from '../testing/tiny-project.ts';
+
+vi.setConfig({ testTimeout: 600_000 });
+const cache = mkdtempDisposableSync(join(tmpdir(), 'blackstart-test-'));
+afterAll(() => cache.remove());
+
+/** `runs` counts how often provisioning has run. */
+async function prepared(files: Readonly<Record<string, string>>, options: object = {}) {
+  const folder = temporaryFolder({ ...TINY_PROJECT, ...files });
+  const topology = deploymentTopology(ansibleDeployment)({ ...optionsFor(folder), limit: 'web1', ...options });
+  let runs = 0;
+  const progress = (activity: string, detail?: string): void => {
+    if (activity.startsWith('running ') && detail === undefined) runs += 1;
+  };
+  const ready = await setUpFor([topology], { env: process.env, progress: silent });
+  const platform = await prepare(topology, { ...ready, env: { XDG_CACHE_HOME: cache.path }, progress });
+  return { runs: () => runs, start: () => startPrepared(platform, topology, progress) };
+}
+
+const sh = async ({ machines }: Cluster, script: string) => (await machines[0]?.services[0]?.exec(['sh', '-c', script]))?.output.trim();
+const step = (file: string, withinMs = 120_000): PlaybookRequest => ({ file, withinMs, arguments: [], machines: undefined, revision: undefined });
+
+test('a copy of a project starts from the same disks, in the state and with the notes of provisioning', async () => {
+  const generate = (dest: string) => `\n    - copy: { dest: ${dest}, content: "{{ lookup('password', 'generated/db') }}" }`;
+  const files = {
+    'group_vars/all.yml': 'web_enabled: false',
+    'site.yml': playbookOf(`${webTasks()}${generate('/srv/first')}
+    - shell: |
+        printf '[Socket]\\nListenStream=8080\\n[Install]\\nWantedBy=sockets.target' > /etc/systemd/system/web.socket
+        systemctl enable web.socket
+    - name: Tune
+      ansible.posix.sysctl: { name: "{{ item.key }}", value: "{{ item.value }}" }
+      with_dict: { vm.swappiness: ${readFileSync('/proc/sys/vm/swappiness', 'utf8').trim()}, net.ipv4.ip_nonlocal_bind: 1 }
+    - name: Load
+      community.general.modprobe: { name: blackstart_test }
+`),
+    'again.yml': playbookOf(generate('/srv/second')),
+    'typo.yml': playbookOf('\n    - ansible.posix.sysctl: { name: vm.swapiness, value: 1 }'),
+    'role.yml': playbookOf('\n    - include_role: { name: acme.database }'),
+    'slow.yml': playbookOf('\n    - command: sleep 600'),
+  };
+  expect((await prepared(files)).runs()).toBe(1);
+  const copy = await prepared({ ...files, 'blackstart.yaml': 'name: new' }, { units: ['web1/web'] });
+  await using cluster = await copy.start();
+  expect.soft(copy.runs()).toBe(0);
+  expect.soft(cluster.notes).toEqual([expect.stringContaining("'Tune' could not change vm.swappiness on web1"), expect.stringContaining("'Load' could not change kernel modules on web1")]);
+  expect.soft(await sh(cluster, 'systemctl is-active web web.socket; systemctl is-enabled web web.socket; sysctl -n net.ipv4.ip_nonlocal_bind')).toBe('active\ninactive\ndisabled\nenabled\n1');
+  expect.soft(await cluster.playbook?.(step('again.yml'))).toMatchObject({ exitCode: 0, hosts: ['web1'] });
+  expect.soft(await sh(cluster, 'cmp /srv/first /srv/second && echo same')).toBe('same');
+  expect.soft((await cluster.playbook?.(step('typo.yml')))?.failedTasks[0]?.error).toContain('swapiness');
+  expect.soft((await cluster.playbook?.(step('role.yml')))?.output).toContain('ansible-galaxy role install -p roles acme.database');
+  expect.soft(await cluster.playbook?.(step('slow.yml', 3_000))).toMatchObject({ exitCode: undefined });
+});
+
+const NEEDS_FILE = webTasks('ExecStartPre=/bin/cat /run/needed');
+
+test('provisioning is repeated on clones that lack a file in /run', async () => {
+  const project = await prepared({ 'site.yml': playbookOf(`\n    - command: touch /run/needed${NEEDS_FILE}`) });
+  await using cluster = await project.start();
+  expect(cluster.notes).toEqual(['Provisioning was repeated on the cached disks: after a boot, web.service failed on web1.']);
+  expect(await sh(cluster, 'systemctl is-active web')).toBe('active');
+});
+
+test('a command that works only once provisions each run from the image, and the cache remembers that', async () => {
+  const command = "scp inventory web1:/srv && ssh web1 -i missing 'mkdir /once && systemd-run --unit web sleep infinity'";
+  const project = await prepared({}, { playbooks: [], command });
+  for (const runs of [3, 4]) {
+    await using cluster = await project.start();
+    expect(cluster.notes?.join()).toMatch(/from their image.*web.service was not active.*File exists/);
+    expect(await sh(cluster, 'systemctl is-active web')).toBe('active');
+    expect(project.runs()).toBe(runs);
+  }
+});
+
+test('a failure names the task that was neither ignored nor rescued, and the log', async () => {
+  const site = playbookOf(`
+    - { fail: { msg: ignored }, ignore_errors: true }
+    - { block: [{ fail: { msg: rescued } }], rescue: [{ debug: {} }] }
+    - { name: Read it, command: cat /missing }`);
+  const error = await prepared({ 'site.yml': site }).catch((thrown) => thrown);
+  expect(error.message).toMatch(/^the task 'Read it' failed on web1: .*\/missing: No such file or directory$/);
+  expect(error.code).toBe('USAGE');
+  expect(readFileSync(error.hint.split('log: ')[1], 'utf8')).toContain('PLAY RECAP');
+});

@@ -1,0 +1,61 @@
+import { globSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { silent } from '../../lib/core/async/progress.ts';
+import { packageFolder } from '../../lib/core/package-folder.ts';
+import { shellQuote } from '../../lib/core/text/shell-quote.ts';
+import { monotonicClock } from '../../lib/core/async/clock.ts';
+import { ansiblePlan, prepare } from '../../lib/platforms/ansible/platform.ts';
+import { OWN } from '../../lib/platforms/ansible/provisioning/controller.ts';
+import { AWAITING_SERVICES } from '../../lib/platforms/ansible/provisioning/restore.ts';
+import { commandOf } from '../../lib/platforms/ansible/provisioning/run-ansible.ts';
+import { startPrepared } from '../../lib/platforms/ansible/testing/provisioned.ts';
+import { setUpFor } from '../../lib/run/preflight/set-up-docker.ts';
+import { readScenario } from '../../lib/scenario/files/read-scenario.ts';
+import { timingTable } from './tables.ts';
+import { elapsed, timed, timingOf } from './timing.ts';
+
+const EXAMPLE = join(packageFolder, 'examples/ansible/rabbitmq/blackstart.yaml');
+const ROUNDS = 3;
+const AT_MOST_TIMES = 1.2;
+
+/** Provisioning beside ansible-playbook alone on such machines, and the boot from the cached disks. */
+export async function ansibleStarts(note: (what: string) => void, file: string = EXAMPLE): Promise<string> {
+  const { topology } = readScenario(file);
+  const plan = ansiblePlan(topology.platform);
+  using cache = mkdtempDisposableSync(join(tmpdir(), 'blackstart-bench-'));
+  const surroundings = { env: { ...process.env, XDG_CACHE_HOME: cache.path }, progress: silent };
+  const options = { ...(await setUpFor([topology], surroundings)), ...surroundings };
+
+  note('ansible-playbook alone');
+  // Without its settings, Blackstart's plugin is off. This also makes the disk of the image, which all projects share.
+  const command = `rm ${OWN}/settings.json; time -p ${commandOf(plan.provisioner).map(shellQuote).join(' ')}`;
+  const platform = { ...plan, provisioner: { ...plan.provisioner, command } };
+  const plain = await timed(1, async () => {
+    await prepare({ ...topology, platform }, options);
+    const [log = ''] = globSync(join(cache.path, '**/*.log'));
+    return Number(/^real (.+)/m.exec(readFileSync(log, 'utf8'))?.[1]) * 1_000;
+  });
+  note('provisioning');
+  const ours = await timed(1, () => elapsed(() => prepare(topology, options)));
+  note('starts from the cache');
+  const prepared = await prepare(topology, options);
+  const boots: number[] = [];
+  const start = await timed(ROUNDS, async () => {
+    const startedAt = monotonicClock.now();
+    await using _ = await startPrepared(prepared, topology, (activity) => {
+      if (activity === AWAITING_SERVICES) boots.push(monotonicClock.now() - startedAt);
+    });
+    return monotonicClock.now() - startedAt;
+  });
+  const times = ours.medianMs / plain.medianMs;
+  return [
+    timingTable([
+      { what: 'ansible-playbook alone, on booted machines', timing: plain },
+      { what: 'provisioning, with the boot and the saving of the disks', timing: ours },
+      { what: `boot of ${plan.hosts.length} machines from the cache, until systemd answers`, timing: timingOf(boots) },
+      { what: 'the same, until their services run', timing: start },
+    ]),
+    `Provisioning takes ${times.toFixed(2)} times as long; the target of ${AT_MOST_TIMES} is ${times <= AT_MOST_TIMES ? 'met' : 'missed'}.`,
+  ].join('\n');
+}
