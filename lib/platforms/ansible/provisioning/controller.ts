@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs';
+import { globSync, readFileSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type Docker from 'dockerode';
@@ -109,10 +109,14 @@ function archiveOf(
     ssh_config: sshConfig(plan),
     newer: newer.map((file) => `.${inProject(file)}\n`).join(''),
     written,
-    vault: vaultPasswordFile && readFileSync(vaultPasswordFile),
   };
   for (const [name, content] of Object.entries(own))
     if (content !== undefined) archive.entry({ name: `${OWN}/${name}`, mode: 0o600 }, content);
+  if (vaultPasswordFile !== undefined) {
+    // Ansible runs an executable one.
+    const mode = statSync(vaultPasswordFile).mode & 0o700;
+    archive.entry({ name: `${OWN}/vault`, mode }, readFileSync(vaultPasswordFile));
+  }
   archive.entry({ name: CA_BUNDLE }, trustedCertificates(env));
   archive.finalize();
   return buffer(archive);

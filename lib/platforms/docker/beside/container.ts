@@ -55,7 +55,8 @@ export async function besideContainer(options: ContainerOptions): Promise<Beside
       return { id, folder, isCopy: mounts.some(({ Name }) => Name === COPIES) };
   }
   const name = `blackstart-beside-${randomBytes(5).toString('hex')}`;
-  const copies = (await seesFolders(options)) ? undefined : await folderForCopies(docker);
+  const copies = (await seesFolders(options)) ? undefined : await folderOfVolume(docker, COPIES);
+  const state = await folderOfVolume(docker, STATE);
   const isCopy = copies !== undefined;
   const folder = isCopy ? posix.join(copies, name, basename(folders[0])) : pathAtEngine(folders[0]);
   const container = await docker.createContainer({
@@ -63,6 +64,7 @@ export async function besideContainer(options: ContainerOptions): Promise<Beside
     Image: image,
     Labels: { [LABEL]: key },
     WorkingDir: folder,
+    Env: [`XDG_CACHE_HOME=${state}/cache`],
     Cmd: ['beside', 'stay', ...(isCopy ? [posix.dirname(folder)] : [])],
     Volumes: hasOwnModules && !isCopy ? { [`${folder}/node_modules`]: {} } : {},
     HostConfig: {
@@ -79,6 +81,7 @@ export async function besideContainer(options: ContainerOptions): Promise<Beside
         '/sys/fs/cgroup:/sys/fs/cgroup:ro',
         // The record of faults in attached projects must outlive a container that is killed.
         `${STATE}:/root/.local/state`,
+        `${STATE}:${state}`,
         ...(isCopy ? [`${COPIES}:${copies}`] : []),
       ],
     } as Docker.HostConfig,
@@ -87,10 +90,10 @@ export async function besideContainer(options: ContainerOptions): Promise<Beside
   return { id: container.id, folder, isCopy };
 }
 
-/** The volume's path on Docker's host. The container has it at the same path, so that a Compose project can mount its files. */
-async function folderForCopies(docker: Docker): Promise<string> {
-  await docker.createVolume({ Name: COPIES });
-  return (await docker.getVolume(COPIES).inspect()).Mountpoint;
+/** The volume's path on Docker's host. The container has it at the same path, so that other containers can mount its files. */
+async function folderOfVolume(docker: Docker, name: string): Promise<string> {
+  await docker.createVolume({ Name: name });
+  return (await docker.getVolume(name).inspect()).Mountpoint;
 }
 
 const mountsOf = (folders: readonly string[]): Docker.MountConfig =>
