@@ -7,9 +7,10 @@ from ansible.executor.task_executor import TaskExecutor
 from ansible.plugins.callback import CallbackBase
 
 FOLDER = '/run/blackstart'
-SYSCTL_ERROR = re.compile(r'sysctl: .*')
+SYSCTL_ERROR = re.compile(r'(?<!Failed to reload )sysctl: .*')
 DENIED_KEY = re.compile(r'permission denied on key "([^"]+)"|setting key "([^"]+)".*: (?:Operation not permitted|Read-only)')
 MISSING_KEY = re.compile(r'cannot stat /proc/sys/(\S+): No such file')
+OF_MODULES = ('net/bridge/', 'net/ipv4/vs/')
 ONE_COMMAND = re.compile(r'(?:\S*/)?([\w-]+)[^;&|`$\n]*')
 NO_RIGHT = re.compile(r'Operation not permitted|Not superuser')
 
@@ -28,11 +29,13 @@ def error_of(result):
 
 
 def host_key(error, settings):
-    """The key in an error of sysctl, if only the host has it. A misspelt key exists nowhere."""
+    """The key in an error of sysctl, if only the host or a kernel module has it. A misspelt key exists nowhere."""
     if denied := DENIED_KEY.search(error):
         return denied[1] or denied[2]
     missing = MISSING_KEY.search(error)
-    return missing[1].replace('/', '.') if missing and missing[1] in settings['hostSysctls'] else None
+    if missing and (missing[1] in settings['hostSysctls'] or missing[1].startswith(OF_MODULES)):
+        return missing[1].replace('/', '.')
+    return None
 
 
 def impossible_part(task, result, settings):
@@ -44,6 +47,10 @@ def impossible_part(task, result, settings):
         program = command and command[1]
     if program == 'sysctl':
         keys = [host_key(error, settings) for error in SYSCTL_ERROR.findall(error_of(result))]
+        name = str(task.args.get('name'))
+        # Without a reload, the module only writes its file.
+        if not result.get('failed') and not result.get('skipped') and re.fullmatch(r'vm\.\w+', name):
+            keys = [name]
         if keys and all(keys):
             return 'kernel settings' if task.no_log else ', '.join(dict.fromkeys(keys))
     if not result.get('failed'):

@@ -123,7 +123,7 @@ function archiveOf(
 }
 
 /** Some of them do not exist in a machine's network namespace. */
-const hostSysctls = (): readonly string[] => globSync('net/*/*', { cwd: '/proc/sys' });
+const hostSysctls = (): readonly string[] => globSync(['net/*', 'net/*/*'], { cwd: '/proc/sys' });
 
 function sshConfig({ hosts, namespaces }: AnsiblePlan): string {
   const entries = hosts.map(({ name, user, sshPort }) => {

@@ -75,8 +75,8 @@ test('provisioning is repeated on clones that lack a file in /run', async () => 
 });
 
 test('a command that works only once provisions each run from the image, and the cache remembers that', async () => {
-  const command = "scp inventory web1:/srv && ssh web1 -i missing 'mkdir /once && systemd-run --unit web sleep infinity'";
-  const project = await prepared({}, { playbooks: [], command });
+  const command = "scp web.service web1:/run/systemd/system && ssh web1 -i missing 'mkdir /once && systemctl start web'";
+  const project = await prepared({ 'web.service': '[Service]\nExecStart=/bin/sleep infinity' }, { playbooks: [], command });
   for (const runs of [3, 4]) {
     await using cluster = await project.start();
     expect(cluster.notes?.join()).toMatch(/from their image.*web.service was not active.*File exists/);
