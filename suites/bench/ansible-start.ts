@@ -1,10 +1,10 @@
 import { globSync, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { monotonicClock } from '../../lib/core/async/clock.ts';
 import { silent } from '../../lib/core/async/progress.ts';
 import { packageFolder } from '../../lib/core/package-folder.ts';
 import { shellQuote } from '../../lib/core/text/shell-quote.ts';
-import { monotonicClock } from '../../lib/core/async/clock.ts';
 import { ansiblePlan, prepare } from '../../lib/platforms/ansible/platform.ts';
 import { OWN } from '../../lib/platforms/ansible/provisioning/controller.ts';
 import { AWAITING_SERVICES } from '../../lib/platforms/ansible/provisioning/restore.ts';
@@ -20,7 +20,10 @@ const ROUNDS = 3;
 const AT_MOST_TIMES = 1.2;
 
 /** Provisioning beside ansible-playbook alone on such machines, and the boot from the cached disks. */
-export async function ansibleStarts(note: (what: string) => void, file: string = EXAMPLE): Promise<string> {
+export async function ansibleStarts(
+  note: (what: string) => void,
+  file: string = EXAMPLE,
+): Promise<string> {
   const { topology } = readScenario(file);
   const plan = ansiblePlan(topology.platform);
   using cache = mkdtempDisposableSync(join(tmpdir(), 'blackstart-bench-'));
@@ -53,7 +56,10 @@ export async function ansibleStarts(note: (what: string) => void, file: string =
     timingTable([
       { what: 'ansible-playbook alone, on booted machines', timing: plain },
       { what: 'provisioning, with the boot and the saving of the disks', timing: ours },
-      { what: `boot of ${plan.hosts.length} machines from the cache, until systemd answers`, timing: timingOf(boots) },
+      {
+        what: `boot of ${plan.hosts.length} machines from the cache, until systemd answers`,
+        timing: timingOf(boots),
+      },
       { what: 'the same, until their services run', timing: start },
     ]),
     `Provisioning takes ${times.toFixed(2)} times as long; the target of ${AT_MOST_TIMES} is ${times <= AT_MOST_TIMES ? 'met' : 'missed'}.`,

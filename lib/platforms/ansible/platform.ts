@@ -99,9 +99,14 @@ const clusterFrom =
       from: entry,
       firstBoot: new Map(saved.state.machines.map((one) => [one.machine, one])),
     };
-    const booted = await boot(building, { env, ...(known.way !== 'image' && clones) }, cleanUp).catch((error: unknown) => {
- const hangs = known.way !== 'image' && codeOf(error) === 'TIMEOUT';
- throw hangs ? new UnusableClones(['their boot did not end']) : error; });
+    const booted = await boot(
+      building,
+      { env, ...(known.way !== 'image' && clones) },
+      cleanUp,
+    ).catch((error: unknown) => {
+      const hangs = known.way !== 'image' && codeOf(error) === 'TIMEOUT';
+      throw hangs ? new UnusableClones(['their boot did not end']) : error;
+    });
     const { start, running, notes, written } = await restore(booted, saved, known);
     if (start.way !== known.way) writeStart(entry, start);
     return {

@@ -1,5 +1,13 @@
 import { randomBytes } from 'node:crypto';
-import { globSync, mkdirSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  globSync,
+  mkdirSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
@@ -13,7 +21,8 @@ function emptyCache(limit = '') {
   return { env, root, progress: silent, names: () => readdirSync(root).sort() };
 }
 
-const oneMiB = async (folder: string) => writeFileSync(join(folder, 'disk'), randomBytes(2 ** 20), { flush: true });
+const oneMiB = async (folder: string) =>
+  writeFileSync(join(folder, 'disk'), randomBytes(2 ** 20), { flush: true });
 
 test('two callers make an entry once, and only its owner can read it', async () => {
   const [cache, make] = [emptyCache(), vi.fn(oneMiB)];
@@ -25,8 +34,13 @@ test('two callers make an entry once, and only its owner can read it', async () 
 
 test('neither a failure nor a dead process leaves an entry or a lock', async () => {
   const cache = emptyCache();
-  mkdirSync(join(cache.root, `a.${encodeURIComponent(`${hostname()}/earlier-boot/1/1`)}.unfinished`), { recursive: true });
-  await expect(cached('a', (folder) => oneMiB(folder).then(() => Promise.reject(new Error('no'))), cache)).rejects.toThrow('no');
+  mkdirSync(
+    join(cache.root, `a.${encodeURIComponent(`${hostname()}/earlier-boot/1/1`)}.unfinished`),
+    { recursive: true },
+  );
+  await expect(
+    cached('a', (folder) => oneMiB(folder).then(() => Promise.reject(new Error('no'))), cache),
+  ).rejects.toThrow('no');
   expect(cache.names()).toEqual([]);
 });
 
@@ -44,5 +58,7 @@ test('the limit removes the oldest entry, and clearing all but those in use', as
 });
 
 test('a limit must be a number', async () => {
-  await expect(cached('a', oneMiB, emptyCache('5G'))).rejects.toThrow("expected a number, found '5G'");
+  await expect(cached('a', oneMiB, emptyCache('5G'))).rejects.toThrow(
+    "expected a number, found '5G'",
+  );
 });

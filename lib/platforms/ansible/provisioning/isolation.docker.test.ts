@@ -32,31 +32,61 @@ class Handler(http.server.BaseHTTPRequestHandler):
 for port in (22, 2222, 8001, 3128, 8000):
     threading.Thread(target=http.server.ThreadingHTTPServer(('', port), Handler).serve_forever).start()`;
 
-test('a playbook reaches only its machines and the listed sources, and shows no secret', { timeout: 900_000 }, async () => {
-  const ready = await setUp({ images: ['machine', 'ansible', 'host'], folder: IMAGES_FOLDER, env: process.env, progress: silent });
+test('a playbook reaches only its machines and the listed sources, and shows no secret', {
+  timeout: 900_000,
+}, async () => {
+  const ready = await setUp({
+    images: ['machine', 'ansible', 'host'],
+    folder: IMAGES_FOLDER,
+    env: process.env,
+    progress: silent,
+  });
   const { docker } = ready;
   const { run, labels } = helperRun('listeners');
   onTestFinished(() => removeRun(docker, run));
   const listen = async (network: string) => {
-    const container = await docker.createContainer({ Image: ready.images.get('ansible'), Cmd: ['python3', '-c', LISTENER], Labels: labels, HostConfig: { NetworkMode: network } });
+    const container = await docker.createContainer({
+      Image: ready.images.get('ansible'),
+      Cmd: ['python3', '-c', LISTENER],
+      Labels: labels,
+      HostConfig: { NetworkMode: network },
+    });
     await container.start();
     const address = (await container.inspect()).NetworkSettings.Networks[network]?.IPAddress;
-    const sh = async (script: string) => (await exec(docker, container, ['sh', '-ec', script])).output;
-    await expect.poll(async () => (await fetch(`http://${address}:8000/control`)).text(), { timeout: 60_000 }).toBe('ok');
+    const sh = async (script: string) =>
+      (await exec(docker, container, ['sh', '-ec', script])).output;
+    await expect
+      .poll(async () => (await fetch(`http://${address}:8000/control`)).text(), { timeout: 60_000 })
+      .toBe('ok');
     return { address, sh };
   };
   await docker.createNetwork({ Name: run, Labels: labels });
-  const [production, unselected, source] = await Promise.all([listen(run), listen(run), listen('bridge')]);
+  const [production, unselected, source] = await Promise.all([
+    listen(run),
+    listen(run),
+    listen('bridge'),
+  ]);
   const outside = temporaryFolder({
     password: 'open-sesame-42',
-    'ca.pem': await source.sh('openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:a.vendor.test -keyout /key -out /crt 2> /dev/null; cat /crt'),
+    'ca.pem': await source.sh(
+      'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:a.vendor.test -keyout /key -out /crt 2> /dev/null; cat /crt',
+    ),
   });
   const curl = (url: string) => `curl -sS -m 5 ${url}`;
-  const forbidden = [`${source.address}:8001`, `${unselected.address}:8000`, `${production.address}:8000`, 'unlisted.test', 'a.vendor.test:8001'];
+  const forbidden = [
+    `${source.address}:8001`,
+    `${unselected.address}:8000`,
+    `${production.address}:8000`,
+    'unlisted.test',
+    'a.vendor.test:8001',
+  ];
   const folder = temporaryFolder({
-    'ansible.cfg': '[defaults]\nhost_key_checking = true\nprivate_key_file = ~/.ssh/production\nask_pass = true\n[ssh_connection]\nssh_args = -F missing.cfg -o StrictHostKeyChecking=yes\n',
+    'ansible.cfg':
+      '[defaults]\nhost_key_checking = true\nprivate_key_file = ~/.ssh/production\nask_pass = true\n[ssh_connection]\nssh_args = -F missing.cfg -o StrictHostKeyChecking=yes\n',
     inventory: `[web]\nweb1 ansible_host=${production.address} ansible_port=2222 ansible_password=not-this-1 ansible_ssh_common_args='-o ProxyJump=${unselected.address}'\nweb2 ansible_host=${unselected.address}\n`,
-    'group_vars/all.yml': await source.sh(`echo open-sesame-42 > /p; echo 'greeting: ${SECRET}' > /v; ansible-vault encrypt --vault-password-file /p /v > /dev/null 2>&1; cat /v`),
+    'group_vars/all.yml': await source.sh(
+      `echo open-sesame-42 > /p; echo 'greeting: ${SECRET}' > /v; ansible-vault encrypt --vault-password-file /p /v > /dev/null 2>&1; cat /v`,
+    ),
     'site.yml': playbookOf(`${webTasks()}
     - command: printenv SUDO_USER
       register: login
@@ -80,26 +110,68 @@ test('a playbook reaches only its machines and the listed sources, and shows no 
 `),
   });
   const proxy = `http://me:pw@${source.address}:3128`;
-  const env = { XDG_CACHE_HOME: outside, DOCKER_CONFIG: outside, NODE_EXTRA_CA_CERTS: join(outside, 'ca.pem'), BLACKSTART_DEBIAN_MIRROR: 'http://mirror.test/d', http_proxy: proxy, https_proxy: proxy, no_proxy: source.address };
-  const topology = deploymentTopology(ansibleDeployment)({ ...optionsFor(folder), limit: 'web1', vaultPasswordFile: join(outside, 'password'), packageSources: [`${source.address}:8000`, '*.vendor.test'], mayFail: ['Greet'] });
-  await using cluster = await startPrepared(await prepare(topology, { ...ready, env, progress: silent }), topology);
-  expect.soft(cluster.notes).toEqual(["The task 'Greet' failed on web1, which mayFail allows: says ***"]);
+  const env = {
+    XDG_CACHE_HOME: outside,
+    DOCKER_CONFIG: outside,
+    NODE_EXTRA_CA_CERTS: join(outside, 'ca.pem'),
+    BLACKSTART_DEBIAN_MIRROR: 'http://mirror.test/d',
+    http_proxy: proxy,
+    https_proxy: proxy,
+    no_proxy: source.address,
+  };
+  const topology = deploymentTopology(ansibleDeployment)({
+    ...optionsFor(folder),
+    limit: 'web1',
+    vaultPasswordFile: join(outside, 'password'),
+    packageSources: [`${source.address}:8000`, '*.vendor.test'],
+    mayFail: ['Greet'],
+  });
+  await using cluster = await startPrepared(
+    await prepare(topology, { ...ready, env, progress: silent }),
+    topology,
+  );
+  expect
+    .soft(cluster.notes)
+    .toEqual(["The task 'Greet' failed on web1, which mayFail allows: says ***"]);
 
-  const step = await cluster.playbook?.({ file: 'download.yml', arguments: [], machines: undefined, revision: undefined, withinMs: 120_000 });
-  expect.soft(step?.failedTasks).toEqual([{ task: 'Download', host: 'web1', error: expect.stringContaining('says ***') }]);
+  const step = await cluster.playbook?.({
+    file: 'download.yml',
+    arguments: [],
+    machines: undefined,
+    revision: undefined,
+    withinMs: 120_000,
+  });
+  expect
+    .soft(step?.failedTasks)
+    .toEqual([{ task: 'Download', host: 'web1', error: expect.stringContaining('says ***') }]);
   expect.soft(step?.output).toContain(`packageSources: [unlisted.test, ${source.address}:8001]`);
 
-  const inMachine = (script: string) => cluster.machines[0]?.services[0]?.exec(['sh', '-c', script]);
+  const inMachine = (script: string) =>
+    cluster.machines[0]?.services[0]?.exec(['sh', '-c', script]);
   expect.soft((await inMachine(curl('localhost:8080/file')))?.output).toBe('ok');
   expect.soft((await inMachine(curl(`${source.address}:8000/late`)))?.exitCode).toBe(7);
   expect.soft((await inMachine(curl('a.vendor.test/late')))?.exitCode).toBe(6);
   expect.soft((await inMachine('grep -Rl blackstart /etc/ssl /usr/local/share'))?.output).toBe('');
 
-  for (const { sh } of [production, unselected]) expect.soft(await sh('cat /heard')).toBe('port 8000\n/control\n');
-  expect.soft(new Set((await source.sh('cat /heard')).trim().split('\n'))).toEqual(
-    new Set(['port 8000', 'port 3128', '/control', '/direct', `a.vendor.test:443 Basic ${btoa('me:pw')}`, '/tls', '/controller', 'http://mirror.test:80/d/pool']),
-  );
-  const logs = globSync(join(outside, 'blackstart/**/*.{log,json}')).map((path) => readFileSync(path, 'utf8')).join();
+  for (const { sh } of [production, unselected])
+    expect.soft(await sh('cat /heard')).toBe('port 8000\n/control\n');
+  expect
+    .soft(new Set((await source.sh('cat /heard')).trim().split('\n')))
+    .toEqual(
+      new Set([
+        'port 8000',
+        'port 3128',
+        '/control',
+        '/direct',
+        `a.vendor.test:443 Basic ${btoa('me:pw')}`,
+        '/tls',
+        '/controller',
+        'http://mirror.test:80/d/pool',
+      ]),
+    );
+  const logs = globSync(join(outside, 'blackstart/**/*.{log,json}'))
+    .map((path) => readFileSync(path, 'utf8'))
+    .join();
   expect.soft(logs).toContain('"msg": "says ***"');
   expect.soft(logs).toContain('package proxy: reached a.vendor.test');
   expect.soft(logs + JSON.stringify(step)).not.toContain(SECRET);

@@ -6,21 +6,39 @@ const failed: Outcome = {
   output: '',
   logFile: '/a.log',
   requests: [],
-  events: ['db2', 'db1'].map((host) => ({ type: 'failed', task: 'Install', host, error: 'Failed to update\napt cache' })),
+  events: ['db2', 'db1'].map((host) => ({
+    type: 'failed',
+    task: 'Install',
+    host,
+    error: 'Failed to update\napt cache',
+  })),
 };
 
 test('a refused host is named although the error does not name it', () => {
-  const { message, hint } = failureOf({ ...failed, requests: [{ outcome: 'refused', host: 'repo.test', error: '' }] });
-  expect(message).toBe("the task 'Install' failed on db1, db2: Failed to update apt cache; the machines were not allowed to reach repo.test");
+  const { message, hint } = failureOf({
+    ...failed,
+    requests: [{ outcome: 'refused', host: 'repo.test', error: '' }],
+  });
+  expect(message).toBe(
+    "the task 'Install' failed on db1, db2: Failed to update apt cache; the machines were not allowed to reach repo.test",
+  );
   expect(hint).toContain('packageSources: [repo.test]');
 });
 
 test('a listed source that is down is no mistake in the playbook', () => {
   expect(failureOf(failed).code).toBe('USAGE');
-  expect(failureOf({ ...failed, requests: [{ outcome: 'unreachable', host: 'repo.test', error: 'timed out' }] }).code).toBe('PROVISION');
+  expect(
+    failureOf({
+      ...failed,
+      requests: [{ outcome: 'unreachable', host: 'repo.test', error: 'timed out' }],
+    }).code,
+  ).toBe('PROVISION');
 });
 
 test('a missing collection comes with the command that installs it', () => {
-  const output = "[ERROR]: couldn't resolve module/action 'acme.db.user'. This often indicates a misspelling\n";
-  expect(failureOf({ ...failed, events: [], output }).hint).toContain('collection install -p collections acme.db`');
+  const output =
+    "[ERROR]: couldn't resolve module/action 'acme.db.user'. This often indicates a misspelling\n";
+  expect(failureOf({ ...failed, events: [], output }).hint).toContain(
+    'collection install -p collections acme.db`',
+  );
 });

@@ -20,21 +20,37 @@ afterAll(() => cache.remove());
 /** `runs` counts how often provisioning has run. */
 async function prepared(files: Readonly<Record<string, string>>, options: object = {}) {
   const folder = temporaryFolder({ ...TINY_PROJECT, ...files });
-  const topology = deploymentTopology(ansibleDeployment)({ ...optionsFor(folder), limit: 'web1', ...options });
+  const topology = deploymentTopology(ansibleDeployment)({
+    ...optionsFor(folder),
+    limit: 'web1',
+    ...options,
+  });
   let runs = 0;
   const progress = (activity: string, detail?: string): void => {
     if (activity.startsWith('running ') && detail === undefined) runs += 1;
   };
   const ready = await setUpFor([topology], { env: process.env, progress: silent });
-  const platform = await prepare(topology, { ...ready, env: { XDG_CACHE_HOME: cache.path }, progress });
+  const platform = await prepare(topology, {
+    ...ready,
+    env: { XDG_CACHE_HOME: cache.path },
+    progress,
+  });
   return { runs: () => runs, start: () => startPrepared(platform, topology, progress) };
 }
 
-const sh = async ({ machines }: Cluster, script: string) => (await machines[0]?.services[0]?.exec(['sh', '-c', script]))?.output.trim();
-const step = (file: string, withinMs = 120_000): PlaybookRequest => ({ file, withinMs, arguments: [], machines: undefined, revision: undefined });
+const sh = async ({ machines }: Cluster, script: string) =>
+  (await machines[0]?.services[0]?.exec(['sh', '-c', script]))?.output.trim();
+const step = (file: string, withinMs = 120_000): PlaybookRequest => ({
+  file,
+  withinMs,
+  arguments: [],
+  machines: undefined,
+  revision: undefined,
+});
 
 test('a copy of a project starts from the same disks, in the state and with the notes of provisioning', async () => {
-  const generate = (dest: string) => `\n    - copy: { dest: ${dest}, content: "{{ lookup('password', 'generated/db') }}" }`;
+  const generate = (dest: string) =>
+    `\n    - copy: { dest: ${dest}, content: "{{ lookup('password', 'generated/db') }}" }`;
   const files = {
     'group_vars/all.yml': 'web_enabled: false',
     'site.yml': playbookOf(`${webTasks()}${generate('/srv/first')}
@@ -53,33 +69,66 @@ test('a copy of a project starts from the same disks, in the state and with the 
     'slow.yml': playbookOf('\n    - command: sleep 600'),
   };
   expect((await prepared(files)).runs()).toBe(1);
-  const copy = await prepared({ ...files, 'blackstart.yaml': 'name: new' }, { units: ['web1/web'] });
+  const copy = await prepared(
+    { ...files, 'blackstart.yaml': 'name: new' },
+    { units: ['web1/web'] },
+  );
   await using cluster = await copy.start();
   expect.soft(copy.runs()).toBe(0);
-  expect.soft(cluster.notes).toEqual([expect.stringContaining("'Tune' could not change vm.swappiness on web1"), expect.stringContaining("'Load' could not change kernel modules on web1")]);
-  expect.soft(await sh(cluster, 'systemctl is-active web web.socket; systemctl is-enabled web web.socket; sysctl -n net.ipv4.ip_nonlocal_bind')).toBe('active\ninactive\ndisabled\nenabled\n1');
-  expect.soft(await cluster.playbook?.(step('again.yml'))).toMatchObject({ exitCode: 0, hosts: ['web1'] });
+  expect
+    .soft(cluster.notes)
+    .toEqual([
+      expect.stringContaining("'Tune' could not change vm.swappiness on web1"),
+      expect.stringContaining("'Load' could not change kernel modules on web1"),
+    ]);
+  expect
+    .soft(
+      await sh(
+        cluster,
+        'systemctl is-active web web.socket; systemctl is-enabled web web.socket; sysctl -n net.ipv4.ip_nonlocal_bind',
+      ),
+    )
+    .toBe('active\ninactive\ndisabled\nenabled\n1');
+  expect
+    .soft(await cluster.playbook?.(step('again.yml')))
+    .toMatchObject({ exitCode: 0, hosts: ['web1'] });
   expect.soft(await sh(cluster, 'cmp /srv/first /srv/second && echo same')).toBe('same');
-  expect.soft((await cluster.playbook?.(step('typo.yml')))?.failedTasks[0]?.error).toContain('swapiness');
-  expect.soft((await cluster.playbook?.(step('role.yml')))?.output).toContain('ansible-galaxy role install -p roles acme.database');
-  expect.soft(await cluster.playbook?.(step('slow.yml', 3_000))).toMatchObject({ exitCode: undefined });
+  expect
+    .soft((await cluster.playbook?.(step('typo.yml')))?.failedTasks[0]?.error)
+    .toContain('swapiness');
+  expect
+    .soft((await cluster.playbook?.(step('role.yml')))?.output)
+    .toContain('ansible-galaxy role install -p roles acme.database');
+  expect
+    .soft(await cluster.playbook?.(step('slow.yml', 3_000)))
+    .toMatchObject({ exitCode: undefined });
 });
 
 const NEEDS_FILE = webTasks('ExecStartPre=/bin/cat /run/needed');
 
 test('provisioning is repeated on clones that lack a file in /run', async () => {
-  const project = await prepared({ 'site.yml': playbookOf(`\n    - command: touch /run/needed${NEEDS_FILE}`) });
+  const project = await prepared({
+    'site.yml': playbookOf(`\n    - command: touch /run/needed${NEEDS_FILE}`),
+  });
   await using cluster = await project.start();
-  expect(cluster.notes).toEqual(['Provisioning was repeated on the cached disks: after a boot, web.service failed on web1.']);
+  expect(cluster.notes).toEqual([
+    'Provisioning was repeated on the cached disks: after a boot, web.service failed on web1.',
+  ]);
   expect(await sh(cluster, 'systemctl is-active web')).toBe('active');
 });
 
 test('a command that works only once provisions each run from the image, and the cache remembers that', async () => {
-  const command = "scp web.service web1:/run/systemd/system && ssh web1 -i missing 'mkdir /once && systemctl start web'";
-  const project = await prepared({ 'web.service': '[Service]\nExecStart=/bin/sleep infinity' }, { playbooks: [], command });
+  const command =
+    "scp web.service web1:/run/systemd/system && ssh web1 -i missing 'mkdir /once && systemctl start web'";
+  const project = await prepared(
+    { 'web.service': '[Service]\nExecStart=/bin/sleep infinity' },
+    { playbooks: [], command },
+  );
   for (const runs of [3, 4]) {
     await using cluster = await project.start();
-    expect(cluster.notes?.join()).toMatch(/from their image.*web.service was not active.*File exists/);
+    expect(cluster.notes?.join()).toMatch(
+      /from their image.*web.service was not active.*File exists/,
+    );
     expect(await sh(cluster, 'systemctl is-active web')).toBe('active');
     expect(project.runs()).toBe(runs);
   }
@@ -91,7 +140,9 @@ test('a failure names the task that was neither ignored nor rescued, and the log
     - { block: [{ fail: { msg: rescued } }], rescue: [{ debug: {} }] }
     - { name: Read it, command: cat /missing }`);
   const error = await prepared({ 'site.yml': site }).catch((thrown) => thrown);
-  expect(error.message).toMatch(/^the task 'Read it' failed on web1: .*\/missing: No such file or directory$/);
+  expect(error.message).toMatch(
+    /^the task 'Read it' failed on web1: .*\/missing: No such file or directory$/,
+  );
   expect(error.code).toBe('USAGE');
   expect(readFileSync(error.hint.split('log: ')[1], 'utf8')).toContain('PLAY RECAP');
 });

@@ -10,8 +10,17 @@ test('a first boot wants what ran, and holds back what is enabled and never ran'
     'Id=loop.service ActiveState=activating NRestarts=9',
     'Id=user@0.service ActiveState=active',
   ];
-  const sockets = ['0: 00000000:0CEA 00000000:0000 0A', '1: 00000000:A001 00000000:0000 0A', '2: 0B00000A:0CEA 0C00000A:9000 01', '3: 0100007F:0CEA 0100007F:9000 01'];
-  const text = [units.join('\n\n').replaceAll(' ', '\n'), sockets.join('\n'), 'net/ipv4/ip_forward:1'].join('\n===\n');
+  const sockets = [
+    '0: 00000000:0CEA 00000000:0000 0A',
+    '1: 00000000:A001 00000000:0000 0A',
+    '2: 0B00000A:0CEA 0C00000A:9000 01',
+    '3: 0100007F:0CEA 0100007F:9000 01',
+  ];
+  const text = [
+    units.join('\n\n').replaceAll(' ', '\n'),
+    sockets.join('\n'),
+    'net/ipv4/ip_forward:1',
+  ].join('\n===\n');
   expect(parseState('db1', text)).toMatchObject({
     active: ['db.service', 'managed.service'],
     wanted: ['db.service'],

@@ -6,7 +6,11 @@ import { helperRun } from '../../docker/api/labels.ts';
 import type { PreparedPlatform } from '../../docker/driver.ts';
 
 /** Starts the machines of a prepared topology, as a run with a power cut does. */
-export const startPrepared = (prepared: PreparedPlatform, topology: Topology, progress: Progress = silent): Promise<Cluster> =>
+export const startPrepared = (
+  prepared: PreparedPlatform,
+  topology: Topology,
+  progress: Progress = silent,
+): Promise<Cluster> =>
   prepared.open({ keep: 'no' }).provision(topology, {
     run: helperRun('test').run,
     progress,
