@@ -117,4 +117,4 @@ class CallbackModule(CallbackBase):
         for host, failure in self.last_failures.items():
             if stats.failures.get(host) or stats.dark.get(host):
                 emit('failed', host=host, **failure)
-        emit('recap', hosts=list(stats.processed))
+        emit('recap', hosts=list(stats.processed), changed=list(stats.changed))

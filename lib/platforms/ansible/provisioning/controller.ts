@@ -29,7 +29,7 @@ export interface Controller {
   written(): Promise<Buffer>;
 }
 
-/** They win over ansible.cfg. Nobody can answer a prompt, and the log has one format. */
+/** They win over ansible.cfg. There is no terminal for a prompt, and the log has one format. */
 const SETTINGS = {
   ANSIBLE_ASK_PASS: 'false',
   ANSIBLE_ASK_VAULT_PASS: 'false',

@@ -63,7 +63,9 @@ test('a copy of a project starts from the same disks, in the state and with the 
     - name: Load
       community.general.modprobe: { name: blackstart_test }
 `),
-    'again.yml': playbookOf(generate('/srv/second')),
+    'again.yml': playbookOf(
+      `${generate('/srv/second')}\n    - service: { name: web, enabled: true }`,
+    ),
     'typo.yml': playbookOf('\n    - ansible.posix.sysctl: { name: vm.swapiness, value: 1 }'),
     'role.yml': playbookOf('\n    - include_role: { name: acme.database }'),
     'slow.yml': playbookOf('\n    - command: sleep 600'),
@@ -88,11 +90,13 @@ test('a copy of a project starts from the same disks, in the state and with the 
         'systemctl is-active web web.socket; systemctl is-enabled web web.socket; sysctl -n net.ipv4.ip_nonlocal_bind',
       ),
     )
-    .toBe('active\ninactive\ndisabled\nenabled\n1');
+    .toBe('active\ninactive\nenabled-runtime\nenabled\n1');
   expect
     .soft(await cluster.playbook?.(step('again.yml')))
-    .toMatchObject({ exitCode: 0, hosts: ['web1'] });
-  expect.soft(await sh(cluster, 'cmp /srv/first /srv/second && echo same')).toBe('same');
+    .toMatchObject({ exitCode: 0, hosts: ['web1'], changedHosts: ['web1'] });
+  expect
+    .soft(await sh(cluster, 'cmp /srv/first /srv/second && systemctl is-enabled web'))
+    .toBe('enabled');
   expect
     .soft((await cluster.playbook?.(step('typo.yml')))?.failedTasks[0]?.error)
     .toContain('swapiness');

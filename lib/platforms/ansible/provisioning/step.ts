@@ -40,6 +40,8 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
     const failure = exitCode === 0 ? undefined : failureOf(outcome);
     if (failure !== undefined && !(failure instanceof UsageError)) throw failure;
     const recaps = events.filter((one) => one.type === 'recap');
+    const inRecaps = (list: 'hosts' | 'changed') =>
+      recaps.length === 0 ? undefined : [...new Set(recaps.flatMap((one) => one[list]))];
     return {
       exitCode,
       output: [
@@ -50,7 +52,8 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
       failedTasks: events
         .filter((one) => one.type === 'failed')
         .map(({ task, host, error }) => ({ task, host, error })),
-      hosts: recaps.length === 0 ? undefined : [...new Set(recaps.flatMap(({ hosts }) => hosts))],
+      hosts: inRecaps('hosts'),
+      changedHosts: inRecaps('changed'),
     };
   };
 }
