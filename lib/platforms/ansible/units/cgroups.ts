@@ -56,14 +56,19 @@ const MOVES_WITHIN_MS = 5_000;
  * On cgroup v1, gives a unit its own cgroup for a controller, and resolves to it. systemd does not use
  * the freezer, and cannot move the processes of other users in a user namespace.
  */
-async function gather({ systemd: { ask }, unit, processes }: PlacedUnit, controller: string): Promise<readonly Cgroup[]> {
+async function gather(
+  { systemd: { ask }, unit, processes }: PlacedUnit,
+  controller: string,
+): Promise<readonly Cgroup[]> {
   const [first] = (await processes()).own;
   if (first === undefined || cgroupOf(first, controller).version === 2) return [];
   const path = `/sys/fs/cgroup/${controller}${(await ask('properties', unit.path)).ControlGroup}`;
   await ask('mkdir', path);
   // A process may fork while the others are moved.
   await comesTrue(async () => {
-    const outside = (await processes()).own.filter((one) => cgroupOf(one, controller).path !== path);
+    const outside = (await processes()).own.filter(
+      (one) => cgroupOf(one, controller).path !== path,
+    );
     await ask('move', path, pidsOf(outside));
     return outside.length === 0;
   }, MOVES_WITHIN_MS);
@@ -114,7 +119,7 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
   const { systemd, unit, processes } = placed;
   const { docker, guest, ask } = systemd;
   const undo = systemd.perBoot((): (() => Promise<unknown>)[] => []);
-  const tellSystemd = async (limits: Readonly<Record<string, number>>): Promise<void> => {
+  const setProperties = async (limits: Readonly<Record<string, number>>): Promise<void> => {
     await ask('limit', unit.id, limits);
     // It has applied them when it answers the next call.
     await ask('manager', 'LoadUnit', 's', unit.id);
@@ -127,8 +132,8 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
     const before = Object.entries(await ask('properties', unit.path)).filter(
       ([name]) => name in wanted,
     );
-    undo().push(() => tellSystemd(Object.fromEntries(before)));
-    await tellSystemd(wanted);
+    undo().push(() => setProperties(Object.fromEntries(before)));
+    await setProperties(wanted);
   };
   const write = async (path: string, value: string | number): Promise<void> => {
     const before = (await ask('read', path)).trim();
@@ -160,7 +165,8 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
       if (cpus === undefined && memoryMiB === undefined) return;
       const { contained } = await processes();
       if (cpus !== undefined) {
-        const cgroups = contained.length > 0 ? cgroupsOf(contained, 'cpu') : await gather(placed, 'cpu');
+        const cgroups =
+          contained.length > 0 ? cgroupsOf(contained, 'cpu') : await gather(placed, 'cpu');
         for (const one of cgroups) await limitCpu(one, cpus);
       }
       if (contained.length === 0) await limitUnit({ cpus, memoryMiB });

@@ -37,7 +37,7 @@ async function viewsOf({
       .filter(({ tracker }) => tracker.state().running)
       .map(async (unit) => ({ unit, ...(await processesOf(unit)) })),
   );
-  // Docker's own unit stands for all containers. It gets the ports that no other unit has.
+  // Docker's own unit covers all containers. It gets the ports that no other unit has.
   const isEngine = ({ own }: (typeof running)[number]): number =>
     Number(own.some(({ name }) => name === 'dockerd'));
   const taken = new Set<string>();

@@ -7,7 +7,7 @@ import type { Systemd, Unit } from './systemd.ts';
 export interface UnitProcesses {
   /** Those in its cgroup, with the main process first. */
   readonly own: readonly Process[];
-  /** The containers that it stands for. Their processes are not in its cgroup. */
+  /** The containers that it covers. Their processes are not in its cgroup. */
   readonly containers: readonly InnerContainer[];
   readonly contained: readonly Process[];
   readonly all: readonly Process[];
@@ -49,7 +49,7 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
       },
     );
   };
-  /** The engine is asked only about new containers, because a fault may have stopped it. */
+  /** Docker is asked only about new containers, because a fault may have stopped it. */
   const containersAmong = (processes: readonly Process[]): Promise<readonly InnerContainer[]> => {
     const ids = new Set(processes.flatMap((one) => containerOf(one) ?? []));
     const cache = known();
@@ -80,7 +80,7 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
   };
 }
 
-/** A command that names no container, such as `dockerd` or `docker compose up`, stands for all. */
+/** A command that names no container, such as `dockerd` or `docker compose up`, covers all. */
 export function wrappedBy(
   commands: readonly (readonly string[])[],
   all: readonly InnerContainer[],

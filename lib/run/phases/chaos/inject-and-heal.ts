@@ -157,7 +157,9 @@ export async function injectAndHeal(
     provenAt: timeline.now(),
     ...moment,
     proofs: [
-      ...[...idle].flatMap(([service, { finished }]) => (finished ? [] : alreadyDownProof(service))),
+      ...[...idle].flatMap(([service, { finished }]) =>
+        finished ? [] : alreadyDownProof(service),
+      ),
       ...missing,
       ...ofFault,
       ...(onMissedTick ? [] : ofTick),
@@ -246,7 +248,9 @@ const nameOf = ({ machine, name }: Service): string => `${machine}/${name}`;
  * The services that are not running, after another fault or their own failure. A fault cannot
  * affect them.
  */
-async function stoppedAmong(services: readonly Service[]): Promise<ReadonlyMap<Service, ServiceState>> {
+async function stoppedAmong(
+  services: readonly Service[],
+): Promise<ReadonlyMap<Service, ServiceState>> {
   const states = await Promise.all(services.map(async (one) => [one, await one.state()] as const));
   return new Map(states.filter(([, { running }]) => !running));
 }

@@ -97,7 +97,11 @@ export const clockSkewFault = fault({
     return {
       ...instant,
       prove: async () => {
-        const proofs = [...proofsOfHavingRun(new Map([...down].filter(([, { finished }]) => !finished || services.length === 0)))];
+        const proofs = [
+          ...proofsOfHavingRun(
+            new Map([...down].filter(([, { finished }]) => !finished || services.length === 0)),
+          ),
+        ];
         if (jumpMs !== 0) {
           for (const service of services) {
             proofs.push(await proof(service, 'jump', (at) => expected(at) - jumpMs));
