@@ -2,6 +2,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { serialQueue } from '../../../core/async/serial-queue.ts';
 import { harnessAddress } from '../../../core/cluster/addresses.ts';
 import type { Identity, Skew } from '../../../core/cluster/machine.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
 import { exec } from '../../docker/api/exec.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import type { Building } from '../../docker/docker-platform.ts';
@@ -81,7 +82,11 @@ export async function bootGuest(
     if (how === 'shutdown') await own.shutDown();
     await own.kill();
   };
-  const afterOwnShutdown = async (how: 'reboot' | 'off'): Promise<void> => {
+  const afterOwnShutdown = async (how: Awaited<Launcher['ended']>): Promise<void> => {
+    if (how === 'killed')
+      throw new HarnessError('POWER', `${name} was killed, and not by a fault`, {
+        hint: 'This host may have run out of memory. See `dmesg`.',
+      });
     await power.shutDown();
     if (how === 'reboot') await power.restore();
   };
@@ -110,6 +115,7 @@ export async function bootGuest(
     inTurn(async () => {
       launcher?.[Symbol.dispose]();
       launcher = undefined;
+      await ownReboot;
     }),
   );
   await boot(options.firstBoot);

@@ -36,15 +36,15 @@ export interface LaunchOptions extends Building, BootUnits {
 
 /** One boot of a machine. Disposing of it thaws its units, so that its container can be removed. */
 export interface Launcher extends Disposable {
-  readonly ended: Promise<'reboot' | 'off'>;
+  readonly ended: Promise<'reboot' | 'off' | 'killed'>;
   /** Resolves when it has shut down, or when an operator would give up waiting. */
   shutDown(): Promise<void>;
   kill(): Promise<void>;
 }
 
 const WITHIN_MS = 180_000;
-/** See images/machine/guest/launch-guest. */
-const REBOOT_CODE = 129;
+/** By exit code. See images/machine/guest/launch-guest. */
+const ENDS: Readonly<Record<number, 'reboot' | 'killed'>> = { 129: 'reboot', 137: 'killed' };
 
 /** Boots a machine, and waits until systemd answers. */
 export async function launch(options: LaunchOptions): Promise<Launcher> {
@@ -60,8 +60,8 @@ export async function launch(options: LaunchOptions): Promise<Launcher> {
     );
   });
   const ended: Launcher['ended'] = container.wait().then(
-    ({ StatusCode: code }) => (code === REBOOT_CODE ? 'reboot' : 'off'),
-    () => 'off',
+    ({ StatusCode: code }) => ENDS[code] ?? 'off',
+    () => 'killed',
   );
   const agent = await untilSystemdAnswers(container, options).catch(async (cause: unknown) => {
     if ((await within(monotonicClock, 1_000, ended)) === 'late') throw cause;

@@ -1,4 +1,5 @@
 import type { Capability } from '../../../../core/cluster/capability.ts';
+import type { Topology } from '../../../../core/model/topology.ts';
 import { helperRun } from '../../../docker/api/labels.ts';
 import { removeRun } from '../../../docker/cleanup/leftovers.ts';
 import { startDiskStore } from '../../../docker/disks/store.ts';
@@ -18,7 +19,7 @@ export interface LiteralOptions
 export async function literalGuests(
   options: LiteralOptions,
   cleanUp: AsyncDisposableStack,
-): Promise<Guests> {
+): Promise<Guests & GuestsOptions> {
   const { docker, images, needs = [] } = options;
   const { run, labels } = helperRun('guests');
   cleanUp.defer(() => removeRun(docker, run));
@@ -32,11 +33,13 @@ export async function literalGuests(
     medium: 'memory',
     disks,
   });
-  const building: Omit<GuestsOptions, 'topology'> = {
+  const topology: Partial<Topology> = { machines: [] };
+  const building: GuestsOptions = {
     ...options,
     run,
     labels,
     imageOf,
+    topology: topology as Topology,
     plan: planOf(options),
     needs: new Set(needs),
     diskStore: store.then((started) => cleanUp.use(started)),
@@ -47,7 +50,7 @@ export async function literalGuests(
     onLog: () => undefined,
     onContainer: () => undefined,
   };
-  return startGuests(building as GuestsOptions, cleanUp);
+  return { ...building, ...(await startGuests(building, cleanUp)) };
 }
 
 function planOf({ addresses, image = 'host', diskMiB = 8_192 }: LiteralOptions): AnsiblePlan {
@@ -58,6 +61,8 @@ function planOf({ addresses, image = 'host', diskMiB = 8_192 }: LiteralOptions):
   }));
   const networks = [...new Set(machines.map(({ network }) => network))];
   const plan: Partial<AnsiblePlan> = {
+    mask: (text) => text,
+    startWithinMs: 300_000,
     isRouted: true,
     reachable: addresses,
     hosts: machines.map(({ name }) => ({ name, image, diskMiB, user: 'root', sshPort: 22 })),
