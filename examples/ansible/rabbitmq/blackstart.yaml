@@ -19,7 +19,7 @@ scenarios:
   - name: mq-failover
     title: The machine with the leader of the queue loses power
     workloads:
-      - queue: { on: mq, name: mq, ratePerSecond: 50, clients: 3 }
+      - queue: { on: mq, name: mq, ratePerSecond: 20, clients: 3 }
     schedule:
       - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: primary, of: mq } }
     expect:

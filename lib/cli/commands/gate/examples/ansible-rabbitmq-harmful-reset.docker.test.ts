@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { gateAnsibleExample } from '../../../testing/ansible-examples.ts';
+import { GATE_WITHIN } from '../../../testing/compose-examples.ts';
+
+test('a handler that clears the data fails', GATE_WITHIN, async () => {
+  expect(await gateAnsibleExample('rabbitmq', 'harmful-reset')).toMatchObject({
+    verdict: 'fail',
+    because: expect.stringMatching(/^the rollout .*(lost-writes|longest-outage)/),
+    rollouts: [{ verdict: 'fail' }],
+  });
+});
