@@ -54,6 +54,6 @@ export async function inspectProject(
     script,
     own.init,
   );
-  progress('removing the containers');
+  progress('removing the machines');
   return findings;
 }

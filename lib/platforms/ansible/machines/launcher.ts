@@ -161,8 +161,9 @@ async function untilSystemdAnswers(
   const agent = await startAgent(docker, container, { finally: 'thaw-guest' });
   const poll = async (): Promise<PollResult<true>> => {
     const { exitCode, output } = await agent.exec([ENTER, 'systemctl', 'list-jobs', '--full']);
-    const isPending = skipped.some((unit) => output.includes(` ${withType(unit)} `));
-    return exitCode === 0 && !isPending ? { done: true } : { state: output.trim() };
+    if (exitCode !== 0) return { state: output.trim() };
+    const pending = skipped.find((unit) => output.includes(` ${withType(unit)} `));
+    return pending === undefined ? { done: true } : { state: `${pending} is still queued` };
   };
   await eventually(`systemd runs on ${host.name}`, poll, {
     clock: monotonicClock,

@@ -40,7 +40,7 @@ export function refusalError({ kind, text, vaulted }: Refused): UsageError {
           })
         : new UsageError(`${WORDING.rejected}: ${said}`, {
             hint: /not found|couldn't resolve|could not find|unable to retrieve/i.test(text)
-              ? `Ansible has only a copy of the project. Install roles and collections into it; see ${WORDING.page}#files.`
+              ? `Ansible has only a copy of the project. Install roles and collections into it, such as with \`ansible-galaxy role install -r requirements.yml -p roles\`; see ${WORDING.page}#files.`
               : 'Fix that file. Ansible reads it without a network, and without the variables of your shell.',
           });
   }

@@ -58,8 +58,11 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
     return own.use(started);
   };
   const onEntry = (entry: JournalEntry): void => {
-    const unit = units.find(({ id }) => id === entry.unit);
-    unit?.log.add(entry);
+    const own = units.find(({ id }) => id === entry.unit);
+    own?.log.add(entry);
+    // The socket of a unit may be why it cannot start.
+    const unit =
+      own ?? units.find(({ tracker }) => tracker.properties().TriggeredBy.includes(entry.unit));
     for (const line of entry.lines)
       onLog({
         machine: guest.machine.name,
