@@ -1,0 +1,99 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { runInProcess } from '../../../cli/testing/run-in-process.ts';
+import { packageFolder } from '../../../core/package-folder.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { downNodesIn } from '../../../core/verdict/down-nodes.ts';
+import { judgeFile } from '../../../run/store/judge-file.ts';
+import { faultsAndSteps } from '../../../scenario/faults/index.ts';
+
+const FIXTURE = join(packageFolder, 'fixtures', 'ansible-units');
+const SCENARIOS = readFileSync(join(FIXTURE, 'blackstart.yaml'), 'utf8');
+
+function project(scenarios = SCENARIOS): string {
+  const cwd = join(temporaryFolder(), 'units');
+  cpSync(FIXTURE, cwd, { recursive: true });
+  writeFileSync(join(cwd, 'blackstart.yaml'), scenarios);
+  return cwd;
+}
+
+/** Runs a scenario, and asserts that each of its faults and steps was proven and healed. */
+async function run(name: string) {
+  const cwd = project();
+  const { status, stdout, stderr } = await runInProcess(['run', name], { cwd });
+  const output = stdout + stderr;
+  expect(status, output).toBeLessThan(3);
+  const { history } = await judgeFile(join(cwd, 'reports', 'latest', 'history.jsonl'));
+  const { events, header } = history;
+  expect(events.of('healed').length, output).toBe(header.schedule.length);
+  const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
+  expect(proofs.filter(({ holds }) => !holds)).toEqual([]);
+  expect(JSON.stringify(proofs)).not.toMatch(/Docker|container/);
+  const down = Object.fromEntries(downNodesIn(history).map((one) => [one.service, one]));
+  return { status, output, events, down };
+}
+
+test('the scenarios have every fault, and every step that acts on units', () => {
+  const missing = faultsAndSteps.filter(
+    ({ kind }) => !new RegExp(`(fault|step): ({ )?${kind}[: ]`).test(SCENARIOS),
+  );
+  expect(missing.map(({ kind }) => kind)).toEqual(['upgrade', 'playbook']);
+});
+
+test('faults and steps work on units, and a killed one stays down despite Restart= and its socket', async () => {
+  const { status, output, events } = await run('processes');
+  expect(status, output).toBe(0);
+  const from = events.of('injected')[1]?.provenAt ?? Number.NaN;
+  const startedAt = events
+    .of('log')
+    .find(({ t, line }) => t > from && line === 'the store is ready')?.t;
+  expect(startedAt).toBeGreaterThan(events.of('healed')[1]?.orderedAt ?? Number.NaN);
+});
+
+test('faults work on whole machines, and stores that flush lose nothing', async () => {
+  const { status, output } = await run('machines');
+  expect(status, output).toBe(0);
+});
+
+test('stores that do not flush lose acknowledged writes in a power cut', async () => {
+  const { status, output } = await run('unsynced');
+  expect(output).toContain('fail: lost-writes');
+  expect(status).toBe(1);
+});
+
+test('a wiped machine can get the data of another', async () => {
+  const { events, down } = await run('disks');
+  const [one, other] = events.of('final-read').map(({ elements = [] }) => elements.length);
+  expect(one).toBeGreaterThan((other ?? Number.NaN) + 10);
+  expect(down).toEqual({});
+});
+
+test('units that systemd does not bring back fail the run, each with its cause', async () => {
+  const { status, output, down } = await run('stays-down');
+  expect(down).toMatchObject({
+    numbers: { state: 'exited', exitCode: 3 },
+    'idle@a': { notRestarted: 'its unit is not enabled' },
+    'idle@b': { state: 'exited', exitCode: 1 },
+    'idle@c': { state: 'silent' },
+  });
+  expect(output).toContain('fail: nodes-down');
+  expect(output).toContain('| Address already in use');
+  expect(status).toBe(1);
+});
+
+test('a crash loop fails the run, and a unit that starts slowly, on demand or by an operator does not', async () => {
+  const { status, output, down } = await run('crash-loop');
+  expect(Object.keys(down)).toEqual(['idle@b']);
+  expect(output).toContain('| No licence');
+  expect(status).toBe(1);
+});
+
+test('a unit that does not exist gets one message with those that do', async () => {
+  const cwd = project(SCENARIOS.replace('stores/idle@a', 'stores/idel'));
+  const { stdout, stderr } = await runInProcess(['run', 'unsynced'], { cwd });
+  expect(stdout + stderr).toContain(
+    'idel, but it does not exist; provisioning has left running: idle@a, idle@b, idle@c, store, web',
+  );
+  expect(stdout + stderr).not.toContain('bug in Blackstart');
+});
