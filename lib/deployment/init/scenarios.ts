@@ -44,17 +44,18 @@ const restartLines = (cluster: FoundCluster, target: string): readonly string[] 
 /** Each fault outlasts the limit unless clients are served, so a cluster that only waits for its node fails. */
 function failoverLines(cluster: FoundCluster): readonly string[] {
   const { name, hasLeader } = cluster;
+  const hasVirtualIp = isIPv4(throughHost(cluster) ?? '');
   const serving = `{ role: serving, of: ${name} }`;
   // The leader of a queue carries all messages, whichever nodes the clients are connected to.
   const busiest = hasLeader ? `{ role: primary, of: ${name} }` : serving;
   return scenario(cluster, {
     name: `${name}-failover`,
-    title: `The node that serves ${name} is killed, is partitioned, and loses power`,
+    title: `The node that serves ${name} is killed, is partitioned, and loses power${hasVirtualIp ? '; then the owner of the virtual IP loses power' : ''}`,
     faults: [
       `{ kill: { downFor: 60s } }, until: served, target: ${serving}`,
       `{ partition: { lasts: 60s } }, until: served, target: ${busiest}`,
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
-      ...(isIPv4(throughHost(cluster) ?? '')
+      ...(hasVirtualIp
         ? [
             '{ power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project }',
           ]

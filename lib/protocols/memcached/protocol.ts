@@ -11,7 +11,7 @@ import { firstOf, serverOn } from '../servers.ts';
 import { memcachedCache } from './cache.ts';
 import { get, MEMCACHED_PORT } from './commands.ts';
 import { memcachedRedundancy } from './redundancy.ts';
-import { hashClient } from './settings.ts';
+import { hashClient, type MemcachedClient } from './settings.ts';
 import { watchMemcached } from './watch.ts';
 
 const memcachedOptions = z.strictObject({ protocol: z.literal('memcached'), ...wireOptions });
@@ -47,6 +47,9 @@ export const memcached = {
   },
 } satisfies WireProtocol<MemcachedOptions>;
 
+/** A client that waited for its dead hosts would add up to two minutes of its own to the downtime. */
+const CLIENT: MemcachedClient = { ...hashClient, allDead: 'asks-all-again' };
+
 /** memcached's text protocol. Clients choose a server, or a proxy, by the key. */
 function memcachedSystem({ nodes, entries, endpointOf }: Members): ProtocolSystem {
   return {
@@ -64,7 +67,7 @@ function memcachedSystem({ nodes, entries, endpointOf }: Members): ProtocolSyste
     redundancy: memcachedRedundancy,
     roles: [],
     dataModels: {
-      cache: memcachedCache(hashClient, (machines) =>
+      cache: memcachedCache(CLIENT, (machines) =>
         (entries.length > 0 ? entries : nodes).map((server) =>
           endpointOf(server, firstOf(machines)),
         ),
