@@ -78,3 +78,21 @@ test.each([
     });
   },
 );
+
+test('an unknown redundancy is not reported as lost while no node answers', async () => {
+  const events = await observed({
+    watch: ({ name }) => {
+      let polls = 0;
+      return {
+        observe: async () => ({ ...primary(name), reachable: polls++ !== 1 }),
+        [Symbol.asyncDispose]: async () => undefined,
+      };
+    },
+    redundancy: (seen) =>
+      seen.values().some(({ reachable }) => reachable)
+        ? { full: true, detail: 'some run', known: false }
+        : { full: false, detail: 'no primary' },
+  });
+  expect(events.filter((one) => one.type === 'observation' && !one.reachable)).toHaveLength(3);
+  expect(events.filter(({ type }) => type === 'redundancy')).toEqual([]);
+});

@@ -62,15 +62,19 @@ export function startObserver(options: ObserverOptions): Observer {
   const startedAt = clock.now();
   const stopping = new AbortController();
   let reported: (Redundancy & { readonly since: number; readonly reportedAt: number }) | undefined;
+  let isUnknown = false;
 
   const report = (): void => {
     if (latest.size < machines.length) return;
     const now = clock.now();
     const observations = inOrder(machines, latest);
     const { full, detail, known } = namingUnanswered(system.redundancy(observations), observations);
+    // Only an answer shows whether the redundancy may be read. Otherwise its loss would be recorded, and not its return.
+    const isAnswered = observations.values().some(({ reachable }) => reachable);
+    isUnknown = known === false || (isUnknown && !isAnswered);
     const changed = reported?.full !== full || reported.detail !== detail;
     if (reported !== undefined && !changed && now - reported.reportedAt < REPEAT_MS) return;
-    if (known !== false) {
+    if (!isUnknown) {
       recorder.record({
         t: timeline.at(now),
         type: 'redundancy',
