@@ -10,6 +10,8 @@ export const MAX_MOUNTED = { files: 20_000, mib: 512 };
 export interface MountedFile {
   readonly path: string;
   readonly stats: Stats;
+  /** Those of its copy, if that does not keep the owner and the mode. */
+  readonly permissions?: string;
 }
 
 /** These files and folders with their contents, within the same limits. */
@@ -116,5 +118,5 @@ export function smallTextAt(path: string): string | undefined {
 }
 
 /** The permissions of a mounted file, as `ls -n` shows them. A container sees the owner's number too. */
-export const permissionsOf = ({ stats: { mode, uid, gid } }: MountedFile): string =>
-  `${(mode & 0o7777).toString(8)} ${uid}:${gid}`;
+export const permissionsOf = ({ stats: { mode, uid, gid }, permissions }: MountedFile): string =>
+  permissions ?? `${(mode & 0o7777).toString(8)} ${uid}:${gid}`;

@@ -13,7 +13,8 @@ export const copiedFiles = ({ root, files }: Copied): readonly InputFile[] =>
   files.map((name) => {
     const path = join(root, name);
     const stats = statSync(path);
-    return [name, { path, stats: stats.isDirectory() ? lstatSync(path) : stats }];
+    const file = { path, stats: stats.isDirectory() ? lstatSync(path) : stats };
+    return [name, { ...file, permissions: modeOf(file).toString(8) }];
   });
 
 /** Equal for equal copies, wherever the project lies. */

@@ -1,8 +1,9 @@
-import { symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { chmodSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
-import { copyDigest } from './copy.ts';
+import { permissionsOf } from '../../../core/user-files/mounted-files.ts';
+import { copiedFiles, copyDigest } from './copy.ts';
 import { findFiles } from './provisioner.ts';
 
 const KEY = '-----BEGIN OPENSSH PRIVATE KEY-----\n';
@@ -56,4 +57,15 @@ test('a project that is too large is refused', () => {
   const folder = temporaryFolder({ 'disk.img': '' });
   truncateSync(join(folder, 'disk.img'), 2 ** 33);
   expect(() => filesIn(folder)).toThrow(/512 MiB, found more at .*disk\.img/);
+});
+
+test('two copies differ in their permissions only as git records them', () => {
+  const root = temporaryFolder({ 644: '', 664: '', 775: '' });
+  const files = ['644', '664', '775'];
+  for (const mode of files) chmodSync(join(root, mode), mode);
+  expect(copiedFiles({ root, files }).map(([, file]) => permissionsOf(file))).toEqual([
+    '644',
+    '644',
+    '755',
+  ]);
 });
