@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
@@ -33,6 +33,15 @@ test('the limit of the rollout is the baseline’s smallest, whatever the candid
   expect(JSON.parse(stdout).plan.rollouts).toEqual([
     { name: 'rollout', canRun: true, limits: [{ workload: 'db', atMostMs: 20_000 }] },
   ]);
+});
+
+test('a baseline without blackstart.yaml gets the limits of all scenarios, also with --scenario', async () => {
+  const baseline = galeraWith();
+  rmSync(join(baseline, 'blackstart.yaml'));
+  expect(await dryRun(baseline, galeraWith(change), '--scenario', 'blackout')).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^rollout: .* 20.00 s for db$/m),
+  });
 });
 
 test('a dry run provisions nothing', async () => {

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import type { ProjectFolders } from '../../../core/deployment/versions.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
@@ -11,7 +12,13 @@ import { chooseScenarios } from '../../../run/selection/suites.ts';
 import { withTopologyOptions } from '../../../scenario/files/changed-scenario.ts';
 import { readScenarios } from '../../../scenario/files/read-scenario.ts';
 import { exercised } from '../diff/project/differences.ts';
-import { type KeptScenarios, keptScenarios, optionsOf, pathsAt } from './project-scenarios.ts';
+import {
+  type KeptScenarios,
+  keptScenarios,
+  optionsOf,
+  pathsAt,
+  type ScenarioArms,
+} from './project-scenarios.ts';
 
 /** The scenarios of a gate, the changes of blackstart.yaml, and where the two versions lie. */
 export interface ProjectArms extends KeptScenarios {
@@ -75,13 +82,21 @@ export function projectArms(
   const edits = changedTree(join(folder, PROJECT_FILE), join(folders.candidate, PROJECT_FILE));
   return {
     folders,
-    baselines: own.length > 0 ? own : arms.map((one) => one.baseline),
+    baselines: own.length > 0 ? own : candidates.flatMap((one) => onBaseline(one, arms)),
     arms: [...arms, ...kept.arms],
     differences:
       kept.differences.length > 0
         ? kept.differences
         : edits.map(({ change }) => exercised({ file: PROJECT_FILE, change })),
   };
+}
+
+/** A scenario on the baseline's topology. Empty if no chosen scenario shares its own. */
+function onBaseline(scenario: Scenario, arms: readonly ScenarioArms[]): readonly Scenario[] {
+  const arm = arms.find(({ candidate }) =>
+    isDeepStrictEqual(optionsOf(candidate), optionsOf(scenario)),
+  );
+  return arm === undefined ? [] : [{ ...scenario, topology: arm.baseline.topology }];
 }
 
 function assertSamePlatform(own: readonly Scenario[], candidates: readonly Scenario[]): void {

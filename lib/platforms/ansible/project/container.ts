@@ -54,7 +54,9 @@ export async function askInContainer(
     await container.start();
     await container.putArchive(Readable.from(archiveOf(provisioner)), { path: '/' });
     const command = `timeout -k 5 ${LIMIT_SECONDS} python3 /ask/inventory.py /ask/question /ask/answer`;
-    const { exitCode, output } = await exec(docker, container, command.split(' '), { withinMs: LIFE_SECONDS * 1_000 });
+    const { exitCode, output } = await exec(docker, container, command.split(' '), {
+      withinMs: LIFE_SECONDS * 1_000,
+    });
     if (exitCode !== 0) throw noAnswer(exitCode, output);
     const answer: { inventory: Inventory } | { refusal: Refused } = JSON.parse(
       (await exec(docker, container, ['cat', '/ask/answer'])).output,
