@@ -10,9 +10,8 @@ import type { Building } from '../../docker/docker-platform.ts';
 
 /** A container that makes, copies or changes disks. */
 export interface DiskHelper extends AsyncDisposable {
-  readonly container: Docker.Container;
   /** Resolves to the output of a command, and rejects if it fails. */
-  run(command: readonly string[]): Promise<string>;
+  run(command: readonly string[], input?: NodeJS.ReadableStream): Promise<string>;
 }
 
 /** A command may copy many GiB. */
@@ -29,10 +28,12 @@ export async function startDiskHelper(
   });
   await container.start();
   return {
-    container,
-    run: async (command) => {
+    run: async (command, input) => {
       const what = command.slice(0, 2).join(' ');
-      const { process, stream } = await startIn(container, command, monotonicClock);
+      const { process, stream } = await startIn(container, command, monotonicClock, {
+        input: input === undefined ? 'none' : 'open',
+      });
+      input?.once('error', () => stream.end()).pipe(stream);
       const reading = Promise.all(demultiplex(docker, stream).map((one) => text(one)));
       const output = (await withTimeout(monotonicClock, reading, ENDS_WITHIN_MS, what))
         .join('')

@@ -64,22 +64,24 @@ async function makeRoot(
 ): Promise<void> {
   const { docker, labels, progress } = options;
   progress(`making a disk of ${tag}`);
-  await using helper = await startDiskHelper(options, { Binds: [`${to}:/place`] });
+  await using helper = await startDiskHelper(options, {
+    Binds: [`${to}:/place`],
+    Tmpfs: { '/mnt': '' },
+  });
   const source = await docker.createContainer({
     Image: tag,
     Entrypoint: ['true'],
     Labels: { ...labels },
   });
-  await helper.run(['mkdir', '/mnt/root']);
-  await helper.container.putArchive(await source.export(), { path: '/mnt/root' });
-  await source.remove({ v: true });
-  await helper.run(['guest-disk', 'make', ROOT, String(diskMiB)]).catch((cause: unknown) => {
+  const files = await source.export();
+  await helper.run(['guest-disk', 'make', ROOT, String(diskMiB)], files).catch((cause: unknown) => {
     if (!/Could not allocate|too (big|small)/.test(messageOf(cause))) throw cause;
     throw new UsageError(`diskSize: expected room for the files of ${tag}, found ${diskMiB} MiB`, {
       hint: 'Make it larger. Only written data takes space.',
       cause,
     });
   });
+  await source.remove({ v: true });
 }
 
 /** Copies the disks that `saveSnapshots` has written into the disk store. */

@@ -73,7 +73,7 @@ test('a machine has no device, sysctl or cgroup of the host', async () => {
     'find /proc/sys /proc/sysrq-trigger /sys -xdev -type f -writable 2> /dev/null || true',
   );
   const namespaced =
-    /^\/proc\/sys\/(net|user|fs\/mqueue|kernel\/(shm|msg|sem|auto_msgmni|ns_last_pid|pid_max|random\/boot_id))|^\/sys\/devices\/virtual\/net\//;
+    /^\/proc\/sys\/(net|user|fs\/mqueue|kernel\/(shm|msg|sem|auto_msgmni|ns_last_pid|pid_max))|^\/sys\/devices\/virtual\/net\//;
   expect(writable.split('\n').filter((path) => !namespaced.test(path))).toEqual([]);
   // Its trees begin below its own container, so they have neither the host's root nor another machine.
   expect(
@@ -103,6 +103,7 @@ test('only what was synced survives a power cut', async () => {
 
 test('a reboot from inside keeps all files, and nothing else', async () => {
   const [before, id] = [await sh(m1, VOLATILE), await sh(m1, BOOT_ID)];
+  const openShell = m1.exec(['sleep', 'infinity']);
   const events: string[] = [];
   m1.onPower({ booted: async () => void events.push('booted'), ending: (how) => events.push(how) });
   await sh(
@@ -110,6 +111,7 @@ test('a reboot from inside keeps all files, and nothing else', async () => {
     `${SET_VOLATILE}; echo unsynced > /etc/c; systemd-run sh -c 'sleep 1; shutdown -r now'`,
   );
   await expect.poll(() => events, { timeout: 120_000 }).toEqual(['shutdown', 'booted']);
+  expect((await openShell).exitCode).toBe(137);
   expect(await sh(m1, `${VOLATILE}; cat /etc/c`)).toBe(`${before}\nunsynced`);
   expect(await sh(m1, BOOT_ID)).not.toBe(id);
 });
