@@ -1,7 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Proof } from '../core/history/format/fault-events.ts';
 import { faults } from '../scenario/faults/index.ts';
-import { startVirtualMachine, type VirtualMachine } from './testing/virtual-machine.ts';
+import {
+  helperScript,
+  startVirtualMachine,
+  type VirtualMachine,
+} from './testing/virtual-machine.ts';
 
 // `npm run test:hosts`. Emulation is slow and uneven, so these tests assert proofs, and no times or verdicts.
 
@@ -86,6 +90,25 @@ test('doctor finds everything that faults need', async () => {
   const output = await must('user', 'blackstart doctor');
   expect(output).not.toMatch(/✘|CAP_SYS_RESOURCE|absent/);
   expect(output).toContain('✔ socket-destroy');
+});
+
+test('a whole machine loses its power, and its unit is paused and limited', async () => {
+  const { install, run } = helperScript(
+    ['literal-guests', 'print-unit-faults'].map(
+      (name) => `lib/platforms/ansible/machines/testing/${name}.ts`,
+    ),
+  );
+  await vm.load('host');
+  await must('root', install);
+  expect((await must('user', run)).split('\n')).toEqual([
+    'cgroups: cgroup2fs',
+    'writable of the host:',
+    'paused: frozen 1',
+    'resumed: frozen 0',
+    `limited: 10000 100000 ${32 * 2 ** 20} 0`,
+    'after the power cut: synced active',
+  ]);
+  expect(await must('root', 'docker ps --all --quiet; losetup --list')).toBe('');
 });
 
 const [lasts, downFor, offFor] = ['3s', '1s', '2s'];

@@ -9,6 +9,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { stripTypeScriptTypes } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
@@ -18,12 +19,15 @@ import { helperRun } from '../../platforms/docker/api/labels.ts';
 import { withoutNetwork } from '../../platforms/docker/api/no-network.ts';
 import { removeRun } from '../../platforms/docker/cleanup/leftovers.ts';
 import { runProgram } from '../../platforms/docker/host/run-program.ts';
+import { saveImages } from '../../platforms/docker/images/archive.ts';
 import { IMAGES_FOLDER } from '../../platforms/docker/images/built-in.ts';
 import { copyPackage } from '../../platforms/docker/images/package-copy.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 
 /** Debian 13 under emulation, with the built package and the images of the ledger. */
 export interface VirtualMachine extends AsyncDisposable {
+  /** Gives its Docker another built-in image. */
+  load(image: string): Promise<void>;
   /** Runs a script in the home folder of a user. `user` is in the group docker, and `outsider` is not. */
   run(
     user: 'root' | 'user' | 'outsider',
@@ -33,12 +37,7 @@ export interface VirtualMachine extends AsyncDisposable {
 
 export async function startVirtualMachine(): Promise<VirtualMachine> {
   const image = join(import.meta.dirname, 'virtual-machine');
-  const { docker, base, images } = await setUp({
-    images: [image],
-    folder: IMAGES_FOLDER,
-    env: process.env,
-    progress: console.error,
-  });
+  const { docker, base, images } = await withImage(image);
   await using cleanUp = new AsyncDisposableStack();
   const share = cleanUp.use(mkdtempDisposableSync(join(tmpdir(), 'blackstart-vm-'))).path;
   chmodSync(share, 0o755);
@@ -55,7 +54,16 @@ export async function startVirtualMachine(): Promise<VirtualMachine> {
   await container.start();
   let jobs = 0;
   const kept = cleanUp.move();
-  return {
+  const vm: VirtualMachine = {
+    load: async (name) => {
+      await saveImages(
+        docker,
+        [(await withImage(name)).images.get(name) ?? ''],
+        join(share, 'image.tar'),
+      );
+      const { code, output } = await vm.run('root', 'docker load --input /share/image.tar');
+      if (code !== 0) throw new Error(output);
+    },
     run: async (user, script) => {
       jobs += 1;
       const job = join(share, String(jobs));
@@ -79,6 +87,23 @@ export async function startVirtualMachine(): Promise<VirtualMachine> {
     },
     [Symbol.asyncDispose]: () => kept.disposeAsync(),
   };
+  return vm;
+}
+
+const withImage = (image: string) =>
+  setUp({ images: [image], folder: IMAGES_FOLDER, env: process.env, progress: console.error });
+
+/** Scripts that add test helpers to the built package, which has none, and run the last of them. */
+export function helperScript(files: readonly string[]): {
+  readonly install: string;
+  readonly run: string;
+} {
+  const built = (file = '') => `/opt/blackstart/${file.replace(/ts$/, 'js')}`;
+  const lines = files.map((file) => {
+    const code = stripTypeScriptTypes(readFileSync(join(packageFolder, file), 'utf8'));
+    return `echo ${shellQuote(code.replaceAll(".ts';", ".js';"))} > ${built(file)}`;
+  });
+  return { install: lines.join('\n'), run: `node ${built(files.at(-1))}` };
 }
 
 /** The package is built first, because stripping types takes minutes under emulation. */
