@@ -9,7 +9,7 @@ import type { PlacedUnit } from './cgroups.ts';
 import { changeStart, holdFile } from './drop-ins.ts';
 import { type InnerContainer, pidsOf, processesIn } from './processes.ts';
 import { type Process, propertiesOf } from './relay.ts';
-import { comesTrue } from './systemd.ts';
+import { activeAmong, comesTrue, isSocket } from './systemd.ts';
 
 export interface ControlOptions extends PlacedUnit {
   /** Resolves when `allowHolds` has run in this boot. */
@@ -64,11 +64,7 @@ export function unitControl({
     }),
   );
   const phase = () => tracker.state().facts?.['container'];
-  const activeAmong = async (ids: readonly string[]): Promise<readonly string[]> => {
-    const all = await Promise.all(ids.map((one) => propertiesOf(ask, one)));
-    return all.filter(({ ActiveState: state }) => state === 'active').map(({ Id }) => Id);
-  };
-  const sockets = () => activeAmong(tracker.properties().TriggeredBy.filter(isSocket));
+  const sockets = () => activeAmong(ask, tracker.properties().TriggeredBy.filter(isSocket));
   const survivors = async (): Promise<readonly Process[]> => {
     const { containers } = orders();
     return containers.length > 0 && isUp() ? processesIn(containers, await ask('processes')) : [];
@@ -79,7 +75,10 @@ export function unitControl({
     await ask('write', holdFile(unit), '');
   };
   const beforeEnd = async (): Promise<readonly number[]> => {
-    for (const one of [...(await sockets()), ...(await activeAmong(tracker.properties().BoundBy))])
+    for (const one of [
+      ...(await sockets()),
+      ...(await activeAmong(ask, tracker.properties().BoundBy)),
+    ])
       orders().companions.add(one);
     const { all, containers } = await processes();
     if (all.length > 0) orders().containers = containers;
@@ -128,7 +127,7 @@ export function unitControl({
     [own.isHeld, own.containers] = [false, []];
     unit.log.clear();
     tracker.onStart();
-    const companions = [...own.companions];
+    const companions = [...own.companions, ...unit.usualSockets];
     own.companions.clear();
     // systemd takes a unit with RemainAfterExit= for active, although its processes are gone.
     const method = tracker.properties().SubState === 'exited' ? 'RestartUnit' : 'StartUnit';
@@ -189,5 +188,3 @@ export function unitControl({
     },
   };
 }
-
-const isSocket = (id: string): boolean => id.endsWith('.socket');

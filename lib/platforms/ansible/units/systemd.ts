@@ -4,12 +4,14 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import type { Guest } from '../machines/guest.ts';
 import { followJournal, JOURNAL, type JournalEntry, type UnitLog, unitLog } from './journal.ts';
-import { type Ask, type Relay, startRelay } from './relay.ts';
+import { type Ask, propertiesOf, type Relay, startRelay } from './relay.ts';
 import { type ChosenUnit, chooseUnits, type WantedUnits } from './running.ts';
 import { trackUnit, type UnitTracker } from './unit-state.ts';
 
 /** A unit that is a service of the run. */
 export interface Unit extends Omit<ChosenUnit, 'properties'> {
+  /** Its sockets that provisioning has left active. */
+  readonly usualSockets: readonly string[];
   readonly tracker: UnitTracker;
   readonly log: UnitLog;
 }
@@ -75,14 +77,21 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
     streams.use(await followJournal(docker, guest, mask, onEntry));
   };
   let relay = await connect();
-  units = (await chooseUnits(guest, relay.ask, options)).map(({ properties, ...unit }) => ({
-    ...unit,
-    tracker: trackUnit(properties, monotonicClock),
-    log: unitLog(),
-  }));
+  units = await allAfterSettled(
+    (await chooseUnits(guest, relay.ask, options)).map(async ({ properties, ...unit }) => ({
+      ...unit,
+      usualSockets: await activeAmong(relay.ask, properties.TriggeredBy.filter(isSocket)),
+      tracker: trackUnit(properties, monotonicClock),
+      log: unitLog(),
+    })),
+  );
   await follow();
   guest.onPower({
-    units: units.map(({ id }) => id.replace(/\.service$/, '')),
+    // A client's connection to a socket would start its unit.
+    units: units.flatMap(({ id, tracker }) => [
+      id.replace(/\.service$/, ''),
+      ...tracker.properties().TriggeredBy.filter(isSocket),
+    ]),
     ending: (how) => {
       if (how === 'cut' || lost !== undefined) powerOff();
       else power = 'shutdown';
@@ -117,6 +126,14 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
   };
 }
 
+export async function activeAmong(
+  ask: Relay['ask'],
+  ids: readonly string[],
+): Promise<readonly string[]> {
+  const all = await Promise.all(ids.map((one) => propertiesOf(ask, one)));
+  return all.filter(({ ActiveState: state }) => state === 'active').map(({ Id }) => Id);
+}
+
 /** Polls until a condition holds. Resolves to false if it does not in time. */
 export async function comesTrue(
   condition: () => boolean | Promise<boolean>,
@@ -130,3 +147,5 @@ export async function comesTrue(
   }
   return true;
 }
+
+export const isSocket = (id: string): boolean => id.endsWith('.socket');
