@@ -45,7 +45,7 @@ const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> =
   'Run scenarios:': {
     init: {
       description:
-        'find the clusters of a playbook or a Compose project, and write blackstart.yaml (docs/init.md)',
+        'find the clusters in your own project and write blackstart.yaml (docs/init.md)',
       load: async () => (await import('./commands/run/init.ts')).initCommand(),
     },
     list: {
