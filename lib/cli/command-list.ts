@@ -44,8 +44,7 @@ const SET_UP = 'Set up and maintain:';
 const groups: Readonly<Record<string, Readonly<Record<string, CommandEntry>>>> = {
   'Run scenarios:': {
     init: {
-      description:
-        'find the clusters in your own project and write blackstart.yaml (docs/init.md)',
+      description: 'find the clusters in your own project and write blackstart.yaml (docs/init.md)',
       load: async () => (await import('./commands/run/init.ts')).initCommand(),
     },
     list: {
