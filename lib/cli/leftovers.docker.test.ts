@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
+import { removeAbandonedRuns } from '../platforms/docker/cleanup/leftovers.ts';
 import { setUp } from '../platforms/docker/setup/set-up.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { spawnBlackstart } from './testing/spawn-blackstart.ts';
@@ -95,6 +96,20 @@ test('a run that is terminated during its faults undoes them in reverse order an
   const results = JSON.parse(readFileSync(join(reports, 'latest', 'results.json'), 'utf8'));
   expect(results).toMatchObject({ verdict: 'error' });
   expect(readFileSync(join(reports, 'latest', 'report.html'), 'utf8')).toContain('SIGTERM');
+  expect(await leftBehind(docker)).toEqual([]);
+});
+
+test('runs that start together can all remove what a killed run left', async () => {
+  const words = ['run', 'havoc', '--suites', fixtureFolder('suites'), '--reports', reports];
+  const { child, ended, says } = spawnBlackstart(words);
+  await says('injecting faults');
+  child.kill('SIGKILL');
+  await ended;
+  const results = await Promise.allSettled(
+    [1, 2, 3].map(() => removeAbandonedRuns(docker, { kept: 'leave' })),
+  );
+  for (const result of results)
+    expect(result).toEqual({ status: 'fulfilled', value: [expect.anything()] });
   expect(await leftBehind(docker)).toEqual([]);
 });
 

@@ -1,10 +1,11 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
-import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
 import { labels } from '../api/labels.ts';
 import { type OwnerState, ownerState } from '../api/owner.ts';
 import { detachLoops, type OwnedLoop, ownedLoops, ownerStateOfLoops } from './loop-devices.ts';
+import { untilGone } from './until-gone.ts';
 
 const REMOVED_WITHIN_MS = 120_000;
 
@@ -97,19 +98,19 @@ async function removeInOrder(docker: Docker, leftovers: Leftovers): Promise<void
   const hooks = ofCompose.filter(({ Labels }) => !(labels.run in Labels)).map(({ Id }) => Id);
   for (const group of [hooks, containers, diskStores]) {
     await Promise.all(
-      group.map((id) => docker.getContainer(id).remove({ force: true, v: true }).catch(unlessGone)),
+      group.map((id) => untilGone(() => docker.getContainer(id).remove({ force: true, v: true }))),
     );
   }
   // A volume for a data folder is bound inside its machine's disk volume, and must be removed first.
   // Its name sorts after the disk's, `<machine>-disk`.
   for (const name of volumes.toSorted().reverse()) {
-    await docker.getVolume(name).remove().catch(unlessGone);
+    await untilGone(() => docker.getVolume(name).remove());
   }
   await detach(
     docker,
     ownedLoops().filter((loop) => loop.run === run),
   );
-  await Promise.all(networks.map((id) => docker.getNetwork(id).remove().catch(unlessGone)));
+  await Promise.all(networks.map((id) => untilGone(() => docker.getNetwork(id).remove())));
 }
 
 /**
@@ -145,12 +146,4 @@ export async function removeAbandonedRuns(
   const toRemove = dead.filter((leftovers) => kept === 'remove' || !leftovers.kept);
   for (const leftovers of toRemove) await removeLeftovers(docker, leftovers);
   return toRemove;
-}
-
-/** Ignores 404 (another clean-up was faster) and 409 (the removal is already in progress). */
-function unlessGone(error: unknown): void {
-  const status = error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
-  if (status === 404) return;
-  if (status === 409 && /already in progress/.test(messageOf(error))) return;
-  throw error;
 }
