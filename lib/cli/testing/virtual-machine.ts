@@ -11,7 +11,7 @@ import {
 } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { shellQuote } from '../../core/text/shell-quote.ts';
@@ -101,7 +101,7 @@ export function helperScript(files: readonly string[]): {
   const built = (file = '') => `/opt/blackstart/${file.replace(/ts$/, 'js')}`;
   const lines = files.map((file) => {
     const code = stripTypeScriptTypes(readFileSync(join(packageFolder, file), 'utf8'));
-    return `echo ${shellQuote(code.replaceAll(".ts';", ".js';"))} > ${built(file)}`;
+    return `mkdir -p ${dirname(built(file))}\necho ${shellQuote(code.replaceAll(".ts';", ".js';"))} > ${built(file)}`;
   });
   return { install: lines.join('\n'), run: `node ${built(files.at(-1))}` };
 }
