@@ -21,7 +21,11 @@ import { type PlannedTargets, planFaults } from './phases/chaos/plan-faults.ts';
 import { type PhaseSpans, phaseSpans } from './phases/durations.ts';
 import { headerOf } from './phases/header.ts';
 import { dataModelOf } from './phases/load/data-model.ts';
-import { type CapabilityStatus, checkCapabilities } from './preflight/capabilities.ts';
+import {
+  type CapabilityChecker,
+  type CapabilityStatus,
+  capabilityChecker,
+} from './preflight/capabilities.ts';
 import { checkDiskFaults } from './preflight/check-disk-faults.ts';
 import { refusalOf } from './preflight/check-scenario.ts';
 import { configured } from './prepare-run.ts';
@@ -71,6 +75,8 @@ export interface PlanOptions {
   readonly versions?: VersionChoices | undefined;
   readonly reports?: string;
   readonly env?: Environment;
+  /** Several plans can share one. */
+  readonly checkCapabilities?: CapabilityChecker;
 }
 
 /** Makes all checks that a run makes before it starts, and starts nothing. */
@@ -84,6 +90,7 @@ export async function planRun(
     versions,
     reports = 'reports',
     env = process.env,
+    checkCapabilities = capabilityChecker(env),
   }: PlanOptions = {},
 ): Promise<RunPlan> {
   const scenario = configured(wanted, { config, profile, versions });
@@ -124,7 +131,7 @@ export async function planRun(
     refused,
     warnings: overlayWarnings(wanted),
     memoryMiB: needsOf(topology).memoryMiB,
-    host: await checkCapabilities(needs, env),
+    host: await checkCapabilities(needs),
     spans: phaseSpans(scenario, jitters),
     earlier: await earlierRuns(reports, { scenario: scenario.name, topology: topology.name }),
   };

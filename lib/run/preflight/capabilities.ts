@@ -17,16 +17,27 @@ export interface CapabilityStatus {
   readonly remedy?: string;
 }
 
+export type CapabilityChecker = (
+  needs: ReadonlySet<Capability>,
+) => Promise<readonly CapabilityStatus[]>;
+
 /**
  * Tests the needed capabilities if Docker and the machine image are already available. It changes
- * nothing.
+ * nothing. The test starts a container, so a checker makes it only once.
  */
-export async function checkCapabilities(
-  needs: ReadonlySet<Capability>,
-  env: Environment,
-): Promise<readonly CapabilityStatus[]> {
-  if (needs.size === 0) return [];
-  const lacking = await tryOut(env);
+export function capabilityChecker(env: Environment): CapabilityChecker {
+  let lacking: Promise<Lacking> | undefined;
+  return async (needs) => {
+    if (needs.size === 0) return [];
+    lacking ??= tryOut(env);
+    return statusesOf(needs, await lacking);
+  };
+}
+
+/** The capabilities that the kernel lacks, or the reason why they could not be tested. */
+type Lacking = ReadonlyMap<Capability, string> | string;
+
+function statusesOf(needs: ReadonlySet<Capability>, lacking: Lacking): readonly CapabilityStatus[] {
   return [...needs].map((capability): CapabilityStatus => {
     if (typeof lacking === 'string') return { capability, status: 'not-tried', because: lacking };
     const because = lacking.get(capability);
@@ -36,8 +47,7 @@ export async function checkCapabilities(
   });
 }
 
-/** The capabilities that the kernel lacks, or the reason why they could not be tested. */
-async function tryOut(env: Environment): Promise<ReadonlyMap<Capability, string> | string> {
+async function tryOut(env: Environment): Promise<Lacking> {
   const { host } = resolveEndpoint(env);
   const docker = connectDocker(resolveEndpoint(env));
   if (!(await ping(docker)).answers) return `no Docker Engine answers at ${host}`;

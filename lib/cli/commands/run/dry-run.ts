@@ -2,6 +2,7 @@ import type { Configs } from '../../../configuration/text/with-config.ts';
 import { problemsOf } from '../../../core/errors/collect-problems.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { planRun } from '../../../run/plan-run.ts';
+import { capabilityChecker } from '../../../run/preflight/capabilities.ts';
 import { choicesOf, type VersionFlags } from '../../options/versions.ts';
 import { planJson } from './plan-json.ts';
 import { planReport } from './plan-report.ts';
@@ -18,6 +19,7 @@ export interface DryRunFlags extends VersionFlags {
 /** `blackstart run --dry-run`: prints the plan of each run. With `--json` it prints a list. A refused plan is a usage error. */
 export async function dryRun(scenarios: readonly Scenario[], flags: DryRunFlags): Promise<void> {
   const { seed, config, profile, suites, reports, json } = flags;
+  const checkCapabilities = capabilityChecker(process.env);
   const plans = [];
   for (const scenario of scenarios) {
     plans.push(
@@ -28,6 +30,7 @@ export async function dryRun(scenarios: readonly Scenario[], flags: DryRunFlags)
         suites,
         reports,
         versions: choicesOf(flags),
+        checkCapabilities,
       }),
     );
   }
