@@ -2,7 +2,7 @@
 // in place of TypeScript. `npm run build` writes to dist, `npm run build -- <folder>` elsewhere.
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 /** The files that the code reads at run time, and the documentation. */
@@ -14,6 +14,7 @@ const copied = [
   'fixtures',
   'images',
   'lib',
+  'reports/sample/mutations.jsonl',
   'reports/sample/report.html',
   'reports/sample/report.png',
   'ARCHITECTURE.md',
@@ -21,6 +22,20 @@ const copied = [
   'CONTRIBUTING.md',
   'LICENSE',
   'README.md',
+];
+
+/** What only tests and benchmarks read in `fixtures`. */
+const testData = [
+  'ansible-units',
+  'field',
+  'gate-bench.json',
+  'gate-times.json',
+  'histories',
+  'mutation-outages',
+  'protocols',
+  'released',
+  'slow-changes',
+  'suites',
 ];
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -72,11 +87,12 @@ function compile(target) {
   process.exit(1);
 }
 
-/** Leaves out TypeScript sources (except the examples, which users copy) and test-only fixtures. */
+/** Leaves out TypeScript sources, test helpers and test data. Users copy the examples, so those stay whole. */
 function belongs(path) {
-  const isSource = path.endsWith('.ts') || path.endsWith('tsconfig.json');
-  const isExample = path.startsWith(join(root, 'examples'));
-  return (isExample || !isSource) && path !== join(root, 'fixtures', 'released');
+  const name = basename(path);
+  if (path.startsWith(join(root, 'examples'))) return true;
+  if (dirname(path) === join(root, 'fixtures')) return !testData.includes(name);
+  return !name.endsWith('.ts') && !['testing', 'tsconfig.json'].includes(name);
 }
 
 /** The checkout's package.json without development fields, and with exports of the built files. */
