@@ -68,11 +68,20 @@ export function sampledTrialOf(report: Report, { key, samples, folder }: Sampled
   return {
     ...run,
     verdict: report.verdict.kind,
-    because: report.verdict.because,
+    because: reasonOf(report),
     samples: whole,
     totals: filterResults(ofRun, (one) => inSamples.some((found) => isSame(found, one))),
     ...filterResults(ofRun, (one) => !inSamples.some((found) => isSame(found, one))),
   };
+}
+
+/** A sampled run gets the limits of a fault with that fault, so it may have no assertions although its scenario has. */
+function reasonOf({ history, verdict }: Report): string {
+  const { kind, judgements, inconclusiveReasons, because } = verdict;
+  const isUnjudged = kind === 'unknown' && judgements.length + inconclusiveReasons.length === 0;
+  return isUnjudged && history.events.of('ordered').length === 0
+    ? 'no fault was injected into this cluster'
+    : because;
 }
 
 const NOTHING: Results = { assertions: [], findings: [] };

@@ -106,6 +106,15 @@ test('a cluster that does not recover takes no further sample', async () => {
   expect(trial.samples).toMatchObject([{ notRecovered: expect.stringContaining('last state') }]);
 });
 
+test('a cluster that gets no fault says so, and not that its scenario lacks assertions', async () => {
+  const { trial } = await sampled([], { expect: [rto.all.atMost(seconds(2))] });
+  expect(trial).toMatchObject({
+    verdict: 'unknown',
+    because: 'no fault was injected into this cluster',
+  });
+  expect((await sampled([0], { expect: [] })).trial.because).toBe('the scenario has no assertions');
+});
+
 test('a fault that is not proven gives a sample without any time', async () => {
   const { trial } = await sampled([0], { dials: { faults: 'ignored' } });
   expect(trial.samples).toMatchObject([{ isProven: false }]);
