@@ -31,3 +31,12 @@ test('file extensions in a folder match in any case, and dot files are skipped',
   const scenarios = await namedScenarios([folder], undefined);
   expect(scenarios.map(({ name }) => name).toSorted()).toEqual(['one', 'other']);
 });
+
+test.for([
+  ['kill.ts', '--suites .'],
+  ['ours/kill.js', '--suites ours'],
+] as const)('the program %s gets the hint %s', async ([path, hint]) => {
+  await expect(namedScenarios([path], undefined)).rejects.toMatchObject({
+    hint: expect.stringContaining(hint),
+  });
+});

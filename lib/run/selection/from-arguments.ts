@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { PROJECT_FILE } from '../../core/user-files/project-file.ts';
@@ -62,7 +62,9 @@ function eachOf(
 
 /** No scenario name has this form. */
 const isPath = (name: string): boolean =>
-  isFileReference(name) || name === '.' || name.includes('/');
+  isFileReference(name) || isProgram(name) || name === '.' || name.includes('/');
+
+const isProgram = (path: string): boolean => /\.[jt]s$/.test(path) && !isFolder(path);
 
 const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
@@ -71,6 +73,11 @@ const isFolder = (path: string): boolean => existsSync(path) && statSync(path).i
  * skipped.
  */
 function filesAt(path: string): readonly string[] {
+  if (isProgram(path)) {
+    throw new UsageError(`${path}: expected a YAML or JSON file, found a program`, {
+      hint: `For the scenarios that it exports, name its folder: --suites ${dirname(path)}`,
+    });
+  }
   if (!isFolder(path)) return [path];
   const files = readdirSync(path)
     .filter((name) => isFileReference(name) && !name.startsWith('.'))
