@@ -36,7 +36,7 @@ function unknownProtocol(system: unknown): string {
 export const systemsSchema = z.record(z.string().regex(/^[a-z][a-z0-9-]*$/), systemSchema);
 
 /** The options that a deployment has on every platform. */
-export const commonOptions = ({ page, start }: Wording) =>
+export const commonOptions = ({ page }: Wording) =>
   z.strictObject({
     systems: systemsSchema.describe(
       `The clusters in the project, by the name that workloads and targets use; see ${page}.`,
@@ -44,7 +44,7 @@ export const commonOptions = ({ page, start }: Wording) =>
     afterUp: file
       .exactOptional()
       .describe(
-        `A shell script that forms the clusters after \`${start}\`; only for Compose (docs/init.md). Default: no script.`,
+        'Only for Compose: a shell script that forms the clusters (docs/init.md). Default: no script.',
       ),
     operatorStarts: names
       .exactOptional()
