@@ -46,7 +46,7 @@ export const etcdPower = chaos('etcd-power', {
 
 export const etcdCutOff = chaos('etcd-cut-off', {
   ...common,
-  title: 'The etcd leader is partitioned from its peers and from clients',
+  title: 'The etcd leader is partitioned from its peers',
   schedule: [at(seconds(1), partition({ lasts: seconds(8) }), role('primary'))],
   expect: [within, ...sound],
 });
