@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { lostAnElection } from '../support/redis-elections.ts';
+import { lostAnElection, oneCandidate } from '../support/redis-elections.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import { smokeRedis, smokeRedisCutOff } from './scenarios.ts';
 
@@ -10,6 +10,6 @@ test(
 
 test(
   'the harness detects the writes that a Redis primary loses when it is partitioned with its clients',
-  fails(smokeRedisCutOff, ['rpo', 'lost-writes']),
+  fails(smokeRedisCutOff, ['rpo', 'lost-writes'], { forcing: oneCandidate }),
   (report) => expect(firstValue(report, 'rpo')).toBeGreaterThan(12_000),
 );

@@ -1,4 +1,4 @@
-import { predictRedisLoss } from '../../lib/index.ts';
+import { exec, named, predictRedisLoss, type Scenario, service } from '../../lib/index.ts';
 import { loggedBy } from './logs.ts';
 import type { Variation } from './outcome.ts';
 
@@ -11,4 +11,17 @@ export const lostAnElection: Variation = (report) => {
     failsBy: [],
     mayFail: [{ measure: 'rto.all', atMost: maxMs + lostElectionMs }],
   };
+};
+
+/**
+ * Only the sentinel of redis-2 starts elections, so the votes cannot split. The others never reach
+ * their quorum, but still report the primary as down, and vote. The faults must spare that sentinel.
+ */
+export const oneCandidate: Pick<Scenario, 'setup'> = {
+  setup: [
+    {
+      step: exec({ command: 'redis-cli -e -p 26379 sentinel set mymaster quorum 4' }),
+      target: service('sentinel', named('redis-1', 'redis-3')),
+    },
+  ],
 };

@@ -1,9 +1,12 @@
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test as register, type TestContext } from 'vitest';
+import { shellQuote } from '../../lib/core/text/shell-quote.ts';
 import type { Report } from '../../lib/core/verdict/report.ts';
 import { consoleReport, heldUpByHost, type Scenario } from '../../lib/index.ts';
+import { newSeed } from '../../lib/run/run-id.ts';
 import { runScenario } from '../../lib/run/run-scenario.ts';
+import { savedScenarioPath } from '../../lib/run/selection/save.ts';
 import { skipNotes } from '../runner/test-result.ts';
 import { outageLogs } from './outage-logs.ts';
 import { differences, type Outcome, type Variation } from './outcome.ts';
@@ -19,19 +22,21 @@ export interface ExpectedResult {
   readonly failsBy: readonly string[];
   /** Another way in which the product may behave, with the verdict that the run must then have. */
   readonly or?: Variation;
+  /** Replaces parts of the scenario in this test, so that the product can behave in only one way. */
+  readonly forcing?: Partial<Pick<Scenario, 'setup' | 'schedule'>>;
 }
 
 /** Expects every assertion to pass, with a conclusive run. */
 export const passes = (
   scenario: Scenario,
-  more: Pick<ExpectedResult, 'or'> = {},
+  more: Pick<ExpectedResult, 'or' | 'forcing'> = {},
 ): ExpectedResult => ({ scenario, failsBy: [], ...more });
 
 /** Expects a known bad configuration to fail on exactly these measures, with a conclusive run. */
 export const fails = (
   scenario: Scenario,
   failsBy: readonly [string, ...string[]],
-  more: Pick<ExpectedResult, 'or'> = {},
+  more: Pick<ExpectedResult, 'or' | 'forcing'> = {},
 ): ExpectedResult => ({ scenario, failsBy, ...more });
 
 const expectedResults: ExpectedResult[] = [];
@@ -74,14 +79,20 @@ export function test(
  * is skipped, with a note that `npm test` counts.
  */
 async function runOrSkip(
-  { scenario, failsBy }: ExpectedResult,
+  { scenario, failsBy, forcing }: ExpectedResult,
   context: TestContext,
 ): Promise<Report> {
   // The command that repeats the run must name a subfolder, as `blackstart run` does not search them.
   const folder = dirname(context.task.file.name);
-  const { report } = await runScenario(scenario, {
+  const seed = newSeed();
+  const replay = (run: string): string =>
+    `blackstart run ${shellQuote(savedScenarioPath(run))} --seed ${seed}`;
+  const forced = { ...scenario, ...forcing };
+  const { report } = await runScenario(forced, {
+    seed,
     progress: console.error,
     ...(folder === 'suites/smoke' && { suites: folder }),
+    ...(forcing && { replay }),
   });
   // Many kernels lack IPVS. Any other missing capability fails the test, because a fault needs it.
   if (report.verdict.kind === 'skipped' && scenario.topology.needs?.includes('ipvs')) {
