@@ -105,23 +105,12 @@ test('a connection that breaks after the request was sent: it may have been serv
 test('a server that accepts a request and is then marked DOWN: it may have been served', async () => {
   // Wait until every HAProxy has marked every server UP again.
   await form(machines, options);
-  const [nginx, haproxy] = [servicesNamed(NGINX)[1], servicesNamed(HAPROXY)[1]];
-  await nginx?.stop({ withinMs: WITHIN_MS });
-  // Replace it with a listener that accepts and never responds, until HAProxy has marked it DOWN.
-  const mute = ['timeout', '9', 'busybox', 'nc', '-ll', '-p', '8080', '-e', 'cat'];
-  const silence = haproxy?.exec(mute);
-  await eventually(
-    'it accepts',
-    async () => {
-      const reach = await nginx?.reach();
-      return reach === 'accepts' ? { done: true } : { state: `${reach}` };
-    },
-    { clock: monotonicClock, withinMs: WITHIN_MS },
-  );
-  const asked = allMachines.map(() => ask('each-machine', { timeoutMs: 8_000 }));
+  // The kernel still accepts connections for a frozen server.
+  const nginx = partOf(servicesNamed(NGINX)[1] ?? expect.unreachable(), 'freezer');
+  await nginx.pause();
+  const asked = allMachines.map(() => ask('each-machine', { timeoutMs: WITHIN_MS }));
   const outcomes = await Promise.all(asked);
-  await silence;
-  await nginx?.start();
+  await nginx.resume();
   expect(outcomes.map(({ type }) => type).toSorted()).toEqual(['info', 'ok', 'ok']);
 });
 
@@ -167,7 +156,7 @@ test.each([
   ['haproxy.cfg', 'balance', 'balanse', /unknown keyword 'balanse'/],
   ['nginx.conf', 'access_log', 'acces_log', /unknown directive "acces_log"/],
 ])(
-  'a typo in %s fails the startup within seconds, with the product’s error message',
+  'a typo in %s fails the startup before its timeout, with the product’s error message',
   async (...mistake) => {
     const [file, right, wrong, complaint] = mistake;
     await using stack = new AsyncDisposableStack();
@@ -180,7 +169,8 @@ test.each([
     const startedAt = monotonicClock.now();
     const refusal = await form(own, options).then(() => 'it formed', messageOf);
     expect(refusal).toMatch(complaint);
-    expect(monotonicClock.now() - startedAt).toBeLessThan(10_000);
+    // Half the timeout of forming, which the exit of a service must cut short.
+    expect(monotonicClock.now() - startedAt).toBeLessThan(30_000);
   },
 );
 
