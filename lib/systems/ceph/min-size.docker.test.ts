@@ -141,9 +141,11 @@ test('the setting that speeds up startup is removed once the cluster has formed'
   const log = await command({ prefix: 'config log', num: 9 });
   expect(JSON.stringify(log)).toContain('mon/paxos_propose_interval');
   const asok = '/run/ceph/ceph-mon.ceph-2.asok';
-  const ask = ['ceph', '--admin-daemon', asok, 'config', 'get', 'paxos_propose_interval'];
-  const { output } = await service('ceph-2', 'mon').exec(ask);
-  expect(JSON.parse(output)).toEqual({ paxos_propose_interval: '1.000000' });
+  for (const form of ['--admin-daemon', 'daemon']) {
+    const ask = ['ceph', form, asok, 'config', 'get', 'paxos_propose_interval'];
+    const { output } = await service('ceph-2', 'mon').exec(ask);
+    expect(output).toContain('"paxos_propose_interval": "1.000000"');
+  }
 });
 
 test('a write to a missing pool definitely fails, because nothing was sent', async () => {
