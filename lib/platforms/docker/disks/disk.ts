@@ -16,6 +16,7 @@ import { exec } from '../api/exec.ts';
 import { withoutNetwork } from '../api/no-network.ts';
 import { unlessAlready } from '../api/refusals.ts';
 import { readIfThere } from '../host/read-if-there.ts';
+import { aheadOfServices } from '../machines/cpu-shares.ts';
 import type { DiskStore } from './store.ts';
 import { moveLayers } from './writable-layers.ts';
 
@@ -95,7 +96,8 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     name: `${name}-keeper`,
     Image: image,
     Labels: { ...labels },
-    ...withoutNetwork({ Binds: [`${volume}:/disk:nocopy`] }),
+    // The test reads and writes run here. Their wait for a CPU would count as a wait for the disk.
+    ...withoutNetwork({ Binds: [`${volume}:/disk:nocopy`], ...(await aheadOfServices(docker)) }),
   });
   const mount = async () => {
     await mounter.start().catch(unlessAlready);

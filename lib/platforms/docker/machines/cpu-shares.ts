@@ -1,4 +1,5 @@
 import type Docker from 'dockerode';
+import { cgroupParent } from './cgroup-parent.ts';
 
 /** The default CPU shares of a program or a container. */
 const PROGRAM = 1_024;
@@ -10,6 +11,12 @@ export const BUILD_SHARES = AHEAD;
 
 /** For simulated drives and links, because real hardware does not wait for its machine's CPUs. */
 export const HARDWARE_SHARES = 128 * PROGRAM;
+
+/** Lets a container go before the services. Shares count only among the groups of one parent. */
+export async function aheadOfServices(docker: Docker): Promise<Docker.HostConfig> {
+  const parent = await cgroupParent(docker);
+  return { CpuShares: HARDWARE_SHARES, ...(parent !== undefined && { CgroupParent: parent }) };
+}
 
 export interface SharesContext {
   /** Whether it yields CPU to the services of another cluster. */

@@ -1,6 +1,5 @@
 import type Docker from 'dockerode';
-import { cgroupParent } from '../machines/cgroup-parent.ts';
-import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
+import { aheadOfServices } from '../machines/cpu-shares.ts';
 import type { LinkDegrader } from './machine-network.ts';
 
 const TUN = '/dev/net/tun';
@@ -17,12 +16,10 @@ export async function helperSettings(
   docker: Docker,
   degrader: LinkDegrader,
 ): Promise<Docker.HostConfig> {
-  const parent = await cgroupParent(docker);
   return {
     ...agentRights(degrader),
     // Delaying packets and measuring the delay need real-time priority, which CONFIG_RT_GROUP_SCHED
     // denies to containers. High CPU shares replace it.
-    CpuShares: HARDWARE_SHARES,
-    ...(parent !== undefined && { CgroupParent: parent }),
+    ...(await aheadOfServices(docker)),
   };
 }

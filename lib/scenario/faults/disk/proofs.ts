@@ -1,10 +1,11 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import type { DiskProbeResult, MachineDisk } from '../../../core/cluster/disk.ts';
+import { type DiskProbeResult, type MachineDisk, NO_ANSWER } from '../../../core/cluster/disk.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import type { ActiveFault, FaultContext } from '../../../core/model/fault.ts';
+import { seenInTime } from '../proofs.ts';
 
 const OBSERVER = 'a process that uses the disk';
 
@@ -43,7 +44,7 @@ export async function changeDisks(
  * Verifies that a test read or write succeeded before the fault and now has the expected outcome.
  */
 export function proofOfTrial(
-  { name }: Machine,
+  { name }: Pick<Machine, 'name'>,
   what: 'write' | 'read',
   before: DiskProbeResult,
   now: DiskProbeResult,
@@ -53,7 +54,10 @@ export function proofOfTrial(
     statement: `a ${what} on the disk of ${name} ends in ${wanted.join(' or ')}`,
     observedFrom: OBSERVER,
     observed: `${before.outcome} before, ${now.outcome} now`,
-    holds: before.outcome === 'ok' && wanted.includes(now.outcome),
+    ...seenInTime({
+      isSeen: ['ok', NO_ANSWER].includes(before.outcome) && wanted.includes(now.outcome),
+      isInTime: before.outcome === 'ok',
+    }),
   };
 }
 
