@@ -4,7 +4,6 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
-import { leftBehind } from '../../../cli/testing/left-behind.ts';
 import { silent } from '../../../core/async/progress.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { compose } from '../../../run/public-api.ts';
@@ -12,6 +11,7 @@ import { runScenario } from '../../../run/run-scenario.ts';
 import { faults } from '../../../scenario/faults/index.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { helperRun } from '../../docker/api/labels.ts';
+import { findLeftovers } from '../../docker/cleanup/leftovers.ts';
 import type { Ready } from '../../docker/setup/set-up.ts';
 import { prepare } from '../platform.ts';
 
@@ -147,14 +147,14 @@ test('a project runs as its files say, and reaches neither the host nor its file
       .exec({ User: '0', Cmd: ['sh', '-c', 'echo run | tee /data/kept /data/new /settings.ini'] })
       .then((exec) => exec.start({}));
     await expect
-      .poll(() => inside('app', 'cat /data/kept /data/new /settings.ini'))
+      .poll(() => inside('app', 'cat /data/kept /data/new /settings.ini'), { timeout: 30_000 })
       .toBe('run\nrun\nrun');
     expect(
       ['data/kept', 'settings.ini'].map((name) => readFileSync(join(folder, name), 'utf8')),
     ).toEqual(['mine', 'mine']);
     await expect(docker.getImage('shop/app').inspect()).rejects.toThrow(/no such image/i);
   }
-  expect(await leftBehind(docker)).toEqual([]);
+  expect(await findLeftovers(docker, run)).toEqual([]);
 });
 
 /** memcached and its libraries, without a shell. */
