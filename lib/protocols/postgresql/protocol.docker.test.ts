@@ -58,13 +58,18 @@ test('an asynchronous standby that repmgr promotes lacks acknowledged writes', a
   const env = { CLIENTS: 'hostssl', FAILOVER: 'automatic' };
   const cwd = await protocolProject('postgresql', { certificateFor, env });
   const pg = { ...found, tls: { ca: 'certs/ca.pem' } };
+  const target = { named: ['pg1'] };
+  const stopSending = 'kill -STOP $(psql -Atc "SELECT pid FROM pg_stat_replication")';
+  const partition = { lasts: '120s', clients: 'with-others' };
   const result = await run(
     cwd,
     { files: ['compose.yaml'], systems: { pg } },
     {
       workloads: [{ set: load }],
       schedule: [
-        { at: '3s', fault: { partition: { lasts: '30s' } }, target: { role: 'primary', of: 'pg' } },
+        { at: '1s', step: { exec: { command: stopSending } }, target },
+        { at: '2s after previous', fault: { partition }, until: 'served', target },
+        { at: 'after previous', step: { wait: { until: 'primary' } }, target },
       ],
       timing: { recoverWithinMs: '5s' },
       expect: ['nothing-lost', 'two-primaries.never'],
@@ -73,4 +78,13 @@ test('an asynchronous standby that repmgr promotes lacks acknowledged writes', a
   expect(judged(result), result.output).toEqual(
     expect.arrayContaining(['lost-writes fail', 'two-primaries fail']),
   );
+  const [old = new Set(), promoted = new Set()] = nodes.map(
+    (node) =>
+      new Set(
+        result.history.events.of('final-read').find(({ machine }) => machine === node)?.elements,
+      ),
+  );
+  expect(promoted.size).toBeGreaterThan(0);
+  // Each client may have had one write without an answer.
+  expect(old.difference(promoted).size).toBeGreaterThan(load.clients);
 });
