@@ -31,9 +31,15 @@ test(
   passes(redisPower, { or: lostAnElection }),
 );
 
+/** A power cut right after a flush loses nothing. */
+const betweenFlushes = redisBlackStart.schedule.map((injection) => ({
+  ...injection,
+  tick: { of: 'appendfsync', afterMs: 300 },
+}));
+
 test(
   'machines that flush once a second lose acknowledged elements when all lose power',
-  fails(redisBlackStart, ['lost-writes']),
+  fails(redisBlackStart, ['lost-writes'], { forcing: { schedule: betweenFlushes } }),
 );
 
 test(
