@@ -96,6 +96,26 @@ describe('lost objects', () => {
     });
   });
 
+  test.each<[string, readonly LiteralOperation[]]>([
+    ['absent', [read(5, null)]],
+    ['in an older version', [read(5, 1), read(5, 0)]],
+    ['back after its deletion', [erase(5), read(5, 1)]],
+  ])('the loss is unknown if an object was %s, and was then overwritten', (_, operations) => {
+    const history = [write(5, 0), write(5, 1), ...operations, write(5, 9)];
+    expect(measure(lostWrites, history, held([[5, 9]]))).toMatchObject({
+      status: 'unknown',
+      reason: expect.stringContaining('object 5, which was then overwritten'),
+    });
+  });
+
+  test('a write that one read missed and a later read returned is not lost', () => {
+    const history = [write(5, 1), read(5, null), read(5, 1), write(5, 9)];
+    expect(measure(lostWrites, history, held([[5, 9]]))).toMatchObject({
+      status: 'known',
+      value: 0,
+    });
+  });
+
   test('a deleted object that reappears counts as a lost deletion', () => {
     const found = measure(lostWrites, [...written, erase(6)], held(sound));
     expect(found).toMatchObject({ value: 1, evidence: expect.arrayContaining([7]) });

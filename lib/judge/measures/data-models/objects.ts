@@ -61,8 +61,24 @@ function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
     gone: [...new Set(gone.map(({ probe }) => probe))],
     note: [loss.note, ...kindsOf(outdated)].join('; '),
     notApplicable: whyNeverLost(writes),
-    missing,
+    missing: missing ?? (loss.value === 0 ? overwrittenLoss(judged) : undefined),
   };
+}
+
+/**
+ * Says why the final reads prove nothing, if a read missed an acknowledged write and no later read
+ * returned it. The write may have been lost, or only late, before the next one replaced it.
+ */
+function overwrittenLoss(judged: readonly Judged[]): string | undefined {
+  const byWrite = Map.groupBy(judged, ({ held }) => held);
+  const missed = judged.find(({ read, staleFor, deletedBy }) => {
+    const write = staleFor ?? deletedBy;
+    return write && !byWrite.get(write)?.some((one) => one.read.invokedAt > read.invokedAt);
+  });
+  return (
+    missed &&
+    `a read missed an acknowledged write of object ${missed.name}, which was then overwritten; raise \`names\` or \`blocks\` of the workload`
+  );
 }
 
 function isLost({ held, staleFor, deletedBy }: Judged): boolean {
