@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
-import { InTurnSequencer } from './suites/runner/sequencer.ts';
+import { TimedSequencer } from './suites/runner/sequencer.ts';
 
 /** Suites that need the whole host. */
 const ALONE = [
@@ -42,7 +42,7 @@ export default defineConfig({
   test: {
     // What a test logs is printed only if it fails.
     silent: 'passed-only',
-    sequence: { sequencer: InTurnSequencer },
+    sequence: { sequencer: TimedSequencer },
     coverage: {
       provider: 'v8',
       include: ['lib/**/*.ts'],

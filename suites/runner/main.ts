@@ -11,7 +11,7 @@ import { selectionFrom, USAGE } from './selection.ts';
 import { beginShard } from './shard.ts';
 import { type Step, stepsFor } from './steps.ts';
 import { type Outcome, summarize } from './summary.ts';
-import { RESULTS_FILE, type TestResult } from './test-result.ts';
+import { type FileTime, RESULTS_FILE, type TestResult } from './test-result.ts';
 
 const folder = join('reports', '.tests');
 
@@ -69,7 +69,7 @@ async function run(step: Step, deadline: Deadline | undefined): Promise<Outcome>
   const broken = failed ? (timedOut ? stopped : ended) : undefined;
   const seconds = ((performance.now() - startedAt) / 1_000).toFixed(1);
   console.log(`== ${name}: ${seconds} s${broken === undefined ? '' : `, ${broken}`}`);
-  return { step: name, broken, tests: results === undefined ? undefined : read(file) };
+  return { step: name, broken, ...(results === undefined ? { tests: undefined } : read(file)) };
 }
 
 /** Killed workers leave their containers running. */
@@ -78,11 +78,15 @@ async function removeStoppedClusters(): Promise<void> {
   if ((await ping(docker)).answers) await removeAbandonedRuns(docker, { kept: 'leave' });
 }
 
-function read(file: string): readonly TestResult[] {
-  if (!existsSync(file)) return [];
+function read(file: string): Pick<Outcome, 'tests' | 'times'> {
+  if (!existsSync(file)) return { tests: [] };
   const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
-  const results = lines.map((line): TestResult => JSON.parse(line));
-  return [...new Map(results.map((result) => [result.id, result])).values()];
+  const all = lines.map((line): TestResult | FileTime => JSON.parse(line));
+  const results = all.filter((one) => 'id' in one);
+  return {
+    tests: [...new Map(results.map((result) => [result.id, result])).values()],
+    times: all.filter((one) => 'seconds' in one),
+  };
 }
 
 try {

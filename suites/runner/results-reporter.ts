@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import type { Reporter, SerializedError, TestCase, TestModule } from 'vitest/node';
-import { RESULTS_FILE, type TestResult } from './test-result.ts';
+import { type FileTime, RESULTS_FILE, type TestResult } from './test-result.ts';
 
 /** For `npm test`: writes the result of each test to a file as soon as it ends. */
 // biome-ignore lint/style/noDefaultExport: vitest loads a reporter from the default export
@@ -23,8 +23,11 @@ export default class ResultsReporter implements Reporter {
     });
   }
 
-  /** Errors outside of tests: a file that does not load, a hook of several tests. */
   onTestModuleEnd(module: TestModule): void {
+    const { collectDuration, duration } = module.diagnostic();
+    const seconds = Math.round((collectDuration + duration) / 1_000);
+    keep({ file: module.relativeModuleId, seconds });
+    // Errors outside of tests: a file that does not load, a hook of several tests.
     const errors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
     if (errors.length > 0) keep(failure(module.relativeModuleId, errors));
   }
@@ -54,7 +57,7 @@ function formatError({ message, stack = '', cause, hint }: SerializedError): str
   return cause === undefined ? text : `${text}\ncaused by ${formatError(cause)}`;
 }
 
-function keep(result: TestResult): void {
+function keep(result: TestResult | FileTime): void {
   const file = process.env[RESULTS_FILE];
   if (file !== undefined) appendFileSync(file, `${JSON.stringify(result)}\n`);
 }

@@ -1,6 +1,6 @@
 import { countsLine, type ShardTests } from '../../lib/features/shards/commands/tests.ts';
 import { isSkipped, skipNoteOf, skipsByReason, tooManySkips } from './skips.ts';
-import type { TestResult } from './test-result.ts';
+import type { FileTime, TestResult } from './test-result.ts';
 
 /** The result of a step of `npm test`. */
 export interface Outcome {
@@ -9,6 +9,7 @@ export interface Outcome {
   readonly broken: string | undefined;
   /** Undefined for a step without tests, which counts as one test. */
   readonly tests: readonly TestResult[] | undefined;
+  readonly times?: readonly FileTime[];
 }
 
 export interface Summary extends ShardTests {
@@ -42,6 +43,9 @@ export function summarize(outcomes: readonly Outcome[]): Summary {
     ],
     succeeded: failures.length === 0,
     ...results,
+    fileSeconds: Object.fromEntries(
+      outcomes.flatMap(({ times = [] }) => times.map(({ file, seconds }) => [file, seconds])),
+    ),
   };
 }
 

@@ -13,6 +13,12 @@ export interface TestResult {
   readonly errors: readonly string[];
 }
 
+/** Another line of a results file: how long a test file took, with its hooks. */
+export interface FileTime {
+  readonly file: string;
+  readonly seconds: number;
+}
+
 /** The environment variable that gives the reporter its file. */
 export const RESULTS_FILE = 'BLACKSTART_TEST_RESULTS';
 

@@ -9,6 +9,8 @@ export interface ShardTests {
   readonly skips?: Readonly<Record<string, number>>;
   /** Each failed test, with the start of its error. */
   readonly failures: readonly string[];
+  /** The time of each test file. A shard of an earlier release lacks it. */
+  readonly fileSeconds?: Readonly<Record<string, number>>;
 }
 
 export const combineTests: Combine<ShardTests> = (shards, { conclude }) => {
@@ -20,7 +22,10 @@ export const combineTests: Combine<ShardTests> = (shards, { conclude }) => {
   const skips: Record<string, number> = {};
   for (const [reason, count] of all.flatMap((one) => Object.entries(one.skips ?? {})))
     skips[reason] = (skips[reason] ?? 0) + count;
-  const value = { passed, skipped, skips, failures };
+  const fileSeconds = Object.fromEntries(
+    all.flatMap((one) => Object.entries(one.fileSeconds ?? {})),
+  );
+  const value = { passed, skipped, skips, failures, fileSeconds };
   const because = countsLine(value);
   const text = failures.map((failure) => `failed: ${failure}`).join('\n\n');
   return {

@@ -224,6 +224,18 @@ function withoutRuns(verdict: 'pass' | 'fail' | 'unknown'): Ending {
 
 const passingTests: Ending = ['pass', { passed: 1, skipped: 0, failures: [] }];
 
+test('shards of tests add up to one line, and keep the time of each file', () => {
+  const timed = (file: string, seconds: number): Ending => [
+    'pass',
+    { passed: 2, skipped: 0, failures: [], fileSeconds: { [file]: seconds } },
+  ];
+  const { files } = merged('test', timed('a', 7), passingTests, timed('b', 90));
+  expect(JSON.parse(readFileSync(files.json, 'utf8'))).toMatchObject({
+    because: '5 passed, 0 failed',
+    fileSeconds: { a: 7, b: 90 },
+  });
+});
+
 test.for([
   ['fail', withoutRuns('fail')],
   ['unknown', withoutRuns('unknown')],
