@@ -19,9 +19,17 @@ const answers: Readonly<Record<string, string>> = {
 /** A node of Redis Cluster shows only after the login what it is. */
 const byAnswer = serverKinds.filter(({ spoken }) => spoken !== 'redis-cluster');
 
+const spokenBy = (bytes = ''): string | undefined =>
+  serverKinds.find(({ signature }) => signature.answers(bytes))?.spoken;
+
 test.for(byAnswer)('$spoken is the first kind that matches its answer', ({ spoken }) => {
-  const found = serverKinds.find(({ signature }) => signature.answers(answers[spoken] ?? ''));
-  expect(found?.spoken).toBe(spoken);
+  expect(spokenBy(answers[spoken])).toBe(spoken);
+});
+
+test('no number of a reply makes MongoDB look like the greeting or the refusal of MySQL', () => {
+  for (let low = 0; low < 256; low += 1)
+    expect(spokenBy(`T\x01\0\0${String.fromCharCode(low)}\x01\0\0INIT\x01\0\0\0`)).toBe('mongodb');
+  expect(spokenBy('\x17\0\0\0\xff\x10\x04Too many connections')).toBe('mysql');
 });
 
 test.for(protocols)('the workload of $name exists', ({ workload }) => {

@@ -26,8 +26,9 @@ export const mysql = {
   signature: {
     product: /mariadb|mysql|percona(?!.*(mongo|postgres))|galera|pxc/,
     ports: [SQL_PORT],
-    // Packet 0 has the protocol version 10, or an error.
-    answers: (bytes) => ['\0\0\x0a', '\0\0\xff'].includes(bytes.slice(2, 5)),
+    // Packet 0 has the protocol version 10, or an error, and then text. A reply of MongoDB can begin
+    // alike, but has the highest byte of a counter there.
+    answers: (bytes) => ['\0\0\x0a', '\0\0\xff'].includes(bytes.slice(2, 5)) && bytes[7] !== '\0',
     logins: ({ users, passwords }) => {
       const plain = loginsOf(['root', ...users], passwords);
       // MySQL begins without TLS, and demands it only at the login.
