@@ -233,7 +233,6 @@ export const controls: readonly Control[] = [
       lastCopyDestroyed('min_size 2: a single copy acknowledges no write'),
       cell('ceph/basic', 'ceph-blackout'),
     ],
-    open: 'No fault destroys a disk, so a separate test shows this loss on a real cluster, not a scenario with measures.',
   },
   {
     truth:
