@@ -22,7 +22,7 @@ import { agentObserver } from '../docker/network/observer.ts';
 import { watchPackets } from '../docker/network/watch-packets.ts';
 import type { HostBook, KnownHost } from './host-book.ts';
 import { type NetworkStack, startNetworkStack } from './network-stack.ts';
-import { type DockerService, dockerService } from './service.ts';
+import { type DockerService, dockerService, type InTurn } from './service.ts';
 import { bindsOf } from './shared-folder.ts';
 
 export interface DockerMachineOptions extends Building {
@@ -216,6 +216,15 @@ function servicesOf(
       volumes.splice(0, data.length).map((volume, index) => `${volume}:${data[index]}`),
     ]),
   );
+  const sharing = plan.services.flatMap((one) =>
+    one.seesDataOf ? [one.name, one.seesDataOf] : [],
+  );
+  let latest: Promise<unknown> = Promise.resolve();
+  const inTurn: InTurn = (create) => {
+    const created = latest.then(create, create);
+    latest = created;
+    return created;
+  };
   return plan.services.map((service) =>
     dockerService({
       docker,
@@ -236,6 +245,7 @@ function servicesOf(
         ...bindsOf(shared, service.sharedFolder),
         ...[service.name, service.seesDataOf ?? ''].flatMap((owner) => dataBinds.get(owner) ?? []),
       ],
+      inTurn: sharing.includes(service.name) ? inTurn : undefined,
       layersOn: isUserDefined(service) ? disk : undefined,
       onLog,
       onContainer: (id) => options.onContainer(id, `${self.name}/${service.name}`),

@@ -36,7 +36,12 @@ export interface DockerServiceOptions extends ServiceContainerOptions {
   readonly tagOf?: (name: string) => string | undefined;
   /** The disk for the writable layers of its containers. Built-in products write only to their volumes. */
   readonly layersOn?: Pick<PoweredDisk, 'takeLayers'> | undefined;
+  /** For services that share a volume. Docker fills it from the image, and fails if it does that twice at once. */
+  readonly inTurn?: InTurn | undefined;
 }
+
+/** Creates a container after those that were asked for earlier. */
+export type InTurn = (create: () => Promise<Docker.Container>) => Promise<Docker.Container>;
 
 /** A service that loses power together with its machine. */
 export interface DockerService extends Service {
@@ -69,7 +74,7 @@ const REPEAT_SIGTERM_AFTER_MS = 1_000;
 
 /** A service in its own container, which is created at the first start and reused until it is outdated. */
 export function dockerService(options: DockerServiceOptions): DockerService {
-  const { docker, clock, plan, self, onLog } = options;
+  const { docker, clock, plan, self, onLog, inTurn = (create) => create() } = options;
   let { image } = options;
   let container: Docker.Container | undefined;
   let power: 'on' | 'off' = 'on';
@@ -112,13 +117,11 @@ export function dockerService(options: DockerServiceOptions): DockerService {
     }
     if (container === undefined) {
       forgetLines();
-      container = await startServiceContainer(
-        { ...options, image, onCreated },
-        {
-          shares: await sharesOf(docker, yields),
-          disk,
-          ...changes,
-        },
+      container = await inTurn(async () =>
+        startServiceContainer(
+          { ...options, image, onCreated },
+          { shares: await sharesOf(docker, yields), disk, ...changes },
+        ),
       );
       isOutdated = changes !== undefined;
       options.onContainer(container.id);
