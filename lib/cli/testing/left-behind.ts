@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import type Docker from 'dockerode';
 import { labels } from '../../platforms/docker/api/labels.ts';
-import { ownerState } from '../../platforms/docker/api/owner.ts';
+import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
 import { ownedLoops } from '../../platforms/docker/cleanup/loop-devices.ts';
 import { readIfThere } from '../../platforms/docker/host/read-if-there.ts';
 
@@ -12,11 +12,17 @@ interface Resource {
 }
 
 /**
- * For tests: everything of Blackstart on this host that no living process owns. It deliberately
- * searches in more ways than the clean-up does: by name and image, in the mounts of every process,
- * and among the running programs.
+ * For tests: everything of Blackstart on this host that no other living process owns. Call it when
+ * the runs of this process have ended. It deliberately searches in more ways than the clean-up does:
+ * by name and image, in the mounts of every process, and among the running programs.
  */
 export async function leftBehind(docker: Docker): Promise<readonly string[]> {
+  // A search is not atomic. It also finds what another run removes just before its process ends.
+  const [first, second] = [await search(docker), await search(docker)];
+  return [...first.intersection(second)];
+}
+
+async function search(docker: Docker): Promise<ReadonlySet<string>> {
   // Other runs start and end meanwhile, so read the owners both before and after the search.
   const before = await labelledResources(docker);
   const [loops, mounted, running] = [ownedLoops(), mounts(), programs()];
@@ -43,8 +49,9 @@ export async function leftBehind(docker: Docker): Promise<readonly string[]> {
       owner: ownerIn(cgroup) ?? '',
     })),
   ];
-  const left = things.filter(({ owner }) => ownerState(owner) !== 'alive');
-  return [...new Set(left.map(({ what }) => what))];
+  const self = thisProcess();
+  const left = things.filter(({ owner }) => owner === self || ownerState(owner) !== 'alive');
+  return new Set(left.map(({ what }) => what));
 }
 
 interface Labelled extends Resource {
