@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { lostAnElection } from '../support/redis-elections.ts';
+import { lostAnElection, oneCandidate } from '../support/redis-elections.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
@@ -19,7 +19,7 @@ const named = ({ history }: Report): ReadonlySet<unknown> =>
 
 test(
   'a primary that is killed, stopped or hangs is replaced in time, and no element is lost',
-  passes(redisProcess, { or: lostAnElection }),
+  passes(redisProcess, { forcing: oneCandidate }),
   (report) => {
     // A frozen primary resumes as a primary, and is reconfigured only 8 s later.
     expect(firstValue(report, 'two-primaries')).toBeGreaterThan(1_000);
@@ -44,7 +44,7 @@ test(
 
 test(
   'a primary that is partitioned with its clients loses every write that it acknowledges meanwhile',
-  fails(redisIsolated, ['rpo', 'linearizability', 'two-primaries']),
+  fails(redisIsolated, ['rpo', 'linearizability', 'two-primaries'], { forcing: oneCandidate }),
   (report) => {
     expect(firstValue(report, 'rpo')).toBeGreaterThan(13_000);
     expect(firstValue(report, 'linearizability')).toBeGreaterThan(0);
@@ -54,7 +54,7 @@ test(
 
 test(
   'a primary that requires a replica loses only the writes within the predicted window',
-  passes(redisMinReplicas),
+  passes(redisMinReplicas, { forcing: oneCandidate }),
   (report) => expect(firstValue(report, 'lost-writes')).toBeGreaterThan(0),
 );
 

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { loggedBy } from '../support/logs.ts';
 import type { Outcome } from '../support/outcome.ts';
+import { oneCandidate } from '../support/redis-elections.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import { redisDiskFull, redisDiskReadOnly, redisHalfIll, redisLongStall } from './nightly.ts';
@@ -12,14 +13,17 @@ test(
 
 test(
   'a primary with a stalled disk is replaced late, and resumes as a second primary',
-  fails(redisLongStall, ['two-primaries'], { or: keptWriting }),
+  fails(redisLongStall, ['two-primaries'], { forcing: oneCandidate, or: keptWriting }),
 );
 
-test('a primary whose disk is full is replaced like a dead one', passes(redisDiskFull));
+test(
+  'a primary whose disk is full is replaced like a dead one',
+  passes(redisDiskFull, { forcing: oneCandidate }),
+);
 
 test(
   'a primary whose disk becomes read-only is replaced like a dead one',
-  passes(redisDiskReadOnly, { or: refusedItsFile }),
+  passes(redisDiskReadOnly, { forcing: oneCandidate, or: refusedItsFile }),
 );
 
 /**
