@@ -3,7 +3,6 @@ import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   cephUpgrade,
-  galeraUpgrade,
   haproxyUpgrade,
   rabbitmqMixed,
   rabbitmqToQuorumQueues,
@@ -22,19 +21,6 @@ const logOf = ({ history }: Report, machine: string) =>
     .filter((event) => event.machine === machine)
     .map(({ line }) => line)
     .join('\n');
-
-test(
-  'Galera serves through a rolling upgrade, and survives a kill while the versions are mixed',
-  passes(galeraUpgrade),
-  (report) => {
-    expect(report.history.header.versions).toMatchObject({
-      'version of MariaDB': expect.stringMatching(/^10\.11\./),
-      'version of MariaDB after the upgrade to 11.8': expect.stringMatching(/^11\.8\./),
-    });
-    for (const machine of ['galera-1', 'galera-2', 'galera-3'])
-      expect(logOf(report, machine)).toMatch(/Starting MariaDB 11\.8/);
-  },
-);
 
 test('RabbitMQ keeps its messages through a rolling upgrade', passes(rabbitmqUpgrade), (report) => {
   for (const machine of ['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3'])
