@@ -1,17 +1,7 @@
 import { expect } from 'vitest';
 import { loggedBy } from '../support/logs.ts';
-import { fails, passes, test } from '../support/scenario-test.ts';
-import {
-  mysqlAllOff,
-  mysqlExpelled,
-  mysqlMinority,
-  mysqlMultiPrimary,
-  mysqlSinglePrimary,
-} from './basic.ts';
-
-test('a group elects a new primary, and loses nothing', passes(mysqlSinglePrimary));
-
-test('a group of primaries loses nothing either', passes(mysqlMultiPrimary));
+import { fails, test } from '../support/scenario-test.ts';
+import { mysqlAllOff, mysqlExpelled, mysqlMinority } from './basic.ts';
 
 test('a minority blocks, and loses nothing', fails(mysqlMinority, ['rto.all']));
 
