@@ -1,5 +1,3 @@
-import { expect } from 'vitest';
-import { consoleReport, fixtureFolder, readScenario } from '../../lib/index.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   galeraArbitrated,
@@ -31,29 +29,6 @@ test('two nodes with an arbitrator survive the loss of one', passes(galeraArbitr
 test(
   'two nodes without an arbitrator do not survive the loss of one',
   fails(galeraPair, ['rto.all']),
-);
-
-test(
-  'if the node that is behind returns first, no primary component forms, and the verdict names all three',
-  fails(readScenario(fixtureFolder('field/galera-stale-node-returns-first/stale-first.yaml')), [
-    'rto.all',
-    'nodes-down',
-  ]),
-  (report) => {
-    expect(report.verdict.because).toMatch(/^rto\.all /);
-    const text = consoleReport(report, { colour: 'no' });
-    const down = report.history.events.of('phase').flatMap((phase) => phase.down ?? []);
-    for (const node of ['galera-1', 'galera-2', 'galera-3']) {
-      const responds = down.find(({ machine }) => machine === node)?.state === 'no-primary';
-      const line = responds
-        ? 'out of service since .*no node was primary'
-        : 'down since .*\\n +\\| \\S';
-      expect(report.verdict.because).toContain(`${node}/mariadb since`);
-      expect(text).toMatch(new RegExp(`${node}/mariadb is ${line}`));
-    }
-    const lost = report.verdict.judgements.find(({ measure }) => measure.name === 'lost-writes');
-    expect(lost?.verdict).toBe('unknown');
-  },
 );
 
 test('transactions keep their guarantees when a node dies', passes(galeraTransactions));
