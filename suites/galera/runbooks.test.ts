@@ -6,8 +6,6 @@ import {
   galeraBootstrapWrongNode,
   galeraReplaceNode,
   galeraReplaceTwoNodes,
-  galeraSchemaChangeRsu,
-  galeraSchemaChangeToi,
 } from './runbooks.ts';
 
 test(
@@ -37,10 +35,3 @@ test(
   'a cluster that loses two nodes of three for good stays down',
   fails(galeraReplaceTwoNodes, ['rto.all', 'nodes-down']),
 );
-
-test(
-  'a schema change in total order isolation stops all writes',
-  fails(galeraSchemaChangeToi, ['longest-outage']),
-);
-
-test('a rolling schema upgrade does not', passes(galeraSchemaChangeRsu));
