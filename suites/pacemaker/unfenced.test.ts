@@ -11,36 +11,42 @@ const expectMountedTwice = (report: Report) =>
     expect.stringMatching(/active on two machines: .*the shared disk/),
   );
 
+/** A database that does not start on a damaged disk leaves both nodes out of service, and cannot be read. */
+function databaseStayedDown(report: Report): Outcome | undefined {
+  const isUnread = report.history.events.of('final-read').some(({ error }) => error !== undefined);
+  if (!isUnread || firstValue(report, 'damaged-disks') !== 1) return undefined;
+  return {
+    name: 'MariaDB cannot use the damaged disk',
+    failsBy: ['two-primaries'],
+    mayFail: [{ measure: 'nodes-down', atMost: 2 }],
+    mayBeUnknown: /^(lost-writes|phantoms): no final read/,
+  };
+}
+
+const DAMAGES = ['lost-writes', 'damaged-disks'];
+
 /**
  * The order of the last writes decides whether rows are lost, the disk is damaged, or both. One of
  * them is enough.
  */
-function showsOneKindOfDamage(report: Report): Outcome | undefined {
-  const [damage, more] = ['lost-writes', 'damaged-disks'].filter((name) =>
-    firstValue(report, name),
+function showsOtherDamage(report: Report): Outcome | undefined {
+  const damages = DAMAGES.filter((name) =>
+    failed(report).some(({ measure }) => measure.name === name),
   );
-  if (damage === undefined || more !== undefined) return undefined;
-  return {
-    name: `the only damage is ${damage}`,
-    failsBy: ['two-primaries', damage],
-    // A database on a damaged disk may not start, so it may stay down and be unreadable.
-    ...(damage === 'damaged-disks' && {
-      mayFail: [{ measure: 'nodes-down', atMost: 2 }],
-      mayBeUnknown: /^lost-writes: no final read|^(phantoms|duplicates): no final read/,
-    }),
-  };
+  const failsBy = ['two-primaries', ...damages];
+  const down = databaseStayedDown(report);
+  if (down !== undefined) return { ...down, failsBy };
+  return damages.length === 1 ? { name: `the only damage is ${damages[0]}`, failsBy } : undefined;
 }
 
 test(
   'without fencing, a partition mounts the disk twice and destroys its data',
-  fails(pacemakerMountedTwice, ['two-primaries', 'lost-writes', 'damaged-disks'], {
-    or: showsOneKindOfDamage,
-  }),
+  fails(pacemakerMountedTwice, ['two-primaries', ...DAMAGES], { or: showsOtherDamage }),
   expectMountedTwice,
 );
 
 test(
   'a paused node that was not fenced resumes with a disk that another node has mounted',
-  fails(pacemakerThaws, ['two-primaries']),
+  fails(pacemakerThaws, ['two-primaries'], { or: databaseStayedDown }),
   expectMountedTwice,
 );
