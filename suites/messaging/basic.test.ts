@@ -1,13 +1,7 @@
 import { expect } from 'vitest';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
-import {
-  messagingDeaf,
-  messagingDurable,
-  messagingMirrored,
-  messagingNotMissed,
-  messagingSynRetries,
-} from './basic.ts';
+import { messagingDeaf, messagingNotMissed, messagingSynRetries } from './basic.ts';
 
 /** The measure's note on when the first server was unresponsive, and what ended that. */
 const deafnessIn = ({ measurements }: Report): string | undefined =>
@@ -29,14 +23,4 @@ test(
 test(
   'with the default net_ticktime, the server then waits until the cluster detects the powered-off node',
   fails(messagingNotMissed, ['rto.servers']),
-);
-
-test(
-  'a server whose durable queue is on one node is unavailable while that node is down',
-  fails(messagingDurable, ['rto.servers']),
-);
-
-test(
-  'a server with a mirrored queue recovers within seconds, after a kill and after a reset',
-  passes(messagingMirrored),
 );

@@ -4,7 +4,6 @@ import {
   chaos,
   deaf,
   fixtureFolder,
-  kill,
   messaging,
   named,
   noPhantoms,
@@ -12,7 +11,6 @@ import {
   ofFault,
   partition,
   powerCycle,
-  reset,
   restart,
   rpc,
   rto,
@@ -20,7 +18,7 @@ import {
   service,
 } from '../../lib/index.ts';
 
-const load = {
+export const load = {
   workloads: [rpc()],
   timing: {
     steadyMs: seconds(2),
@@ -31,7 +29,7 @@ const load = {
   },
 };
 
-const sound = [nothingLost, noPhantoms];
+export const sound = [nothingLost, noPhantoms];
 
 /**
  * With heartbeat_timeout_threshold = 10 s, a silent connection is closed after 10 to 25 s.
@@ -39,18 +37,10 @@ const sound = [nothingLost, noPhantoms];
  */
 const SILENT_MS = seconds(45);
 
-/**
- * A consumer notices a reset at its next heartbeat, and must then reach another node. That fits
- * into this time with the settings of `messaging-prompt`, but not always without them.
- */
-const AFTER_RESET_MS = seconds(15);
-/** Longer than that limit, so a server that waits for the node to return fails. */
-const DOWN_MS = seconds(20);
-
 /** The broker node that the first server uses. */
-const itsNode = named('rpc-1.broker');
+export const itsNode = named('rpc-1.broker');
 
-const variant = (name: string) => [fixtureFolder(`variants/${name}`)];
+export const variant = (name: string) => [fixtureFolder(`variants/${name}`)];
 
 /** Drops only the packets between the first server and its broker node. */
 const silence = (lasts: number) =>
@@ -95,34 +85,4 @@ export const messagingNotMissed = chaos('messaging-not-missed', {
   topology: messaging({ synRetries: 1, overlays: { rabbitmq: variant('rabbitmq-ticktime-60') } }),
   schedule: [at(seconds(1), powerCycle({ offFor: seconds(80) }), itsNode)],
   expect: [rto.servers.atMost(SILENT_MS), ...sound],
-});
-
-const durable = [...variant('messaging-durable'), ...variant('messaging-prompt')];
-const itsNodeDies = kill({ downFor: DOWN_MS });
-
-/** Expected to fail: an unmirrored durable queue is down with its node, and so is its server. */
-export const messagingDurable = chaos('messaging-durable', {
-  ...load,
-  title: 'The broker node that has an RPC server’s durable queue is killed for 20 s',
-  topology: messaging({ overlays: { messaging: durable } }),
-  schedule: [at(seconds(1), itsNodeDies, service('rabbitmq', itsNode))],
-  expect: [rto.servers.atMost(AFTER_RESET_MS), ...sound],
-});
-
-/** The same with a mirroring policy. Afterwards a running node resets all connections. */
-export const messagingMirrored = chaos('messaging-mirrored', {
-  ...load,
-  title:
-    'The broker node that has an RPC server’s mirrored queue is killed, and the next node resets connections',
-  topology: messaging({
-    overlays: {
-      messaging: durable,
-      rabbitmq: variant('rabbitmq-mirror-policy'),
-    },
-  }),
-  schedule: [
-    at(seconds(1), itsNodeDies, service('rabbitmq', itsNode)),
-    afterRecovery(reset({ lasts: DOWN_MS }), service('rabbitmq', itsNode)),
-  ],
-  expect: [rto.servers.atMost(AFTER_RESET_MS), ...sound],
 });

@@ -4,8 +4,8 @@ import { ordersWereInFlight } from '../support/orders.ts';
 import type { Outcome } from '../support/outcome.ts';
 import { PAUSES } from '../support/rabbitmq-defects.ts';
 import type { Report } from '../support/scenario-test.ts';
-import { fails, passes, test } from '../support/scenario-test.ts';
-import { openstackBrokerRestart, openstackBrokerSilent } from './broker.ts';
+import { fails, test } from '../support/scenario-test.ts';
+import { openstackBrokerSilent } from './broker.ts';
 
 /** The resumed node may pause itself and rejoin, as in rabbitmq-frozen. Orders may be lost either way. */
 function rejoinedOrLostOrders(report: Report): Outcome | undefined {
@@ -26,9 +26,4 @@ test(
       ...loggedBy(report, /running_partitioned_network/),
       ...loggedBy(report, PAUSES),
     ]).toContain('controller-2'),
-);
-
-test(
-  'OpenStack recovers from a restart of the whole broker',
-  passes(openstackBrokerRestart, { or: ordersWereInFlight }),
 );

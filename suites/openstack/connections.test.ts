@@ -1,9 +1,7 @@
-import { fails, passes, test } from '../support/scenario-test.ts';
-import { openstackIdlePools, openstackIdlePoolsBounded } from './connections.ts';
+import { fails, test } from '../support/scenario-test.ts';
+import { openstackIdlePools } from './connections.ts';
 
 test(
   'an API hangs if its idle connections had the database virtual IP as their source and that moves',
   fails(openstackIdlePools, ['rto.redundancy', 'nodes-down']),
 );
-
-test('a low tcp_retries2 limits the hang', passes(openstackIdlePoolsBounded));

@@ -12,7 +12,7 @@ import {
 } from '../../lib/index.ts';
 import { noExtraResources, users, vrrpMaster } from './basic.ts';
 
-const withOldConnections = {
+export const withOldConnections = {
   services: 'all',
   overlays: { openstack: [fixtureFolder('variants/openstack-old-connections')] },
 } satisfies ControlPlaneOptions;
@@ -29,11 +29,4 @@ export const openstackIdlePools = chaos('openstack-idle-pools', {
   timing: { ...users.timing, recoverWithinMs: seconds(90) },
   schedule: [at(0, stop({ downFor: seconds(5) }), service('keepalived', vrrpMaster))],
   expect: [ofSystem('nova-api', rto.redundancy.atMost(seconds(75))), ...noExtraResources],
-});
-
-export const openstackIdlePoolsBounded = chaos('openstack-idle-pools-bounded', {
-  ...openstackIdlePools,
-  title:
-    'The database virtual IP moves while services have idle connections, which the kernel times out after 3 s',
-  topology: controlPlane({ ...withOldConnections, tcpRetries2: 3 }),
 });

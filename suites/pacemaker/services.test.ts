@@ -1,10 +1,5 @@
 import { passes, test } from '../support/scenario-test.ts';
-import { pacemakerIscsi, pacemakerReplicated, pacemakerWeb } from './services.ts';
-
-test(
-  'a virtual IP with nginx recovers in the predicted time, however its node fails',
-  passes(pacemakerWeb),
-);
+import { pacemakerIscsi, pacemakerReplicated } from './services.ts';
 
 test(
   'a replicated MariaDB recovers in the predicted time, and loses nothing',

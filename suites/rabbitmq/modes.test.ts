@@ -3,12 +3,9 @@ import { loggedBy } from '../support/logs.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   rabbitmq4PeersReset,
-  rabbitmqManyQueues,
   rabbitmqPlainOtherNode,
   rabbitmqRamNode,
   rabbitmqRamNodeAlone,
-  rabbitmqRouting,
-  rabbitmqRoutingPlain,
   rabbitmqSingle,
   rabbitmqSingleDown,
 } from './modes.ts';
@@ -29,25 +26,6 @@ test('a RAM node returns while a disc node runs', passes(rabbitmqRamNode), ({ hi
 test(
   'a RAM node does not start alone',
   fails(rabbitmqRamNodeAlone, ['failed-steps', 'nodes-down']),
-);
-
-test('all four types of exchange route correctly through a failover', passes(rabbitmqRouting));
-
-test(
-  'a message is confirmed although one of its plain queues is down',
-  fails(rabbitmqRoutingPlain, ['lost-writes']),
-);
-
-test(
-  'redundancy is full only when all of many queues are in sync',
-  passes(rabbitmqManyQueues),
-  ({ history }) => {
-    const details = history.events
-      .of('redundancy')
-      .filter(({ full }) => full)
-      .map(({ detail }) => detail);
-    expect(details.filter((detail) => !detail.includes('200 of 200'))).toEqual([]);
-  },
 );
 
 test(

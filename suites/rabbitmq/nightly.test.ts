@@ -5,9 +5,7 @@ import {
   rabbitmqDiskFails,
   rabbitmqHalfIll,
   rabbitmqLongStall,
-  rabbitmqMemoryMark,
   rabbitmqQuorumStall,
-  rabbitmqSmallLog,
   rabbitmqStall,
 } from './nightly.ts';
 
@@ -28,14 +26,3 @@ test(
 test('a quorum queue keeps serving while one follower’s disk stalls', passes(rabbitmqQuorumStall));
 
 test('a mirror whose disk is full or fails loses no message', passes(rabbitmqDiskFails));
-
-test(
-  'a broker at its memory high watermark blocks publishers',
-  fails(rabbitmqMemoryMark, ['unavailability']),
-  ({ history }) =>
-    expect(history.events.of('log').map(({ line }) => line)).toContainEqual(
-      expect.stringContaining('memory resource limit alarm set'),
-    ),
-);
-
-test('a smaller write-ahead log keeps the broker below the watermark', passes(rabbitmqSmallLog));

@@ -155,8 +155,8 @@ export const controls: readonly Control[] = [
     truth:
       'An oslo.messaging server whose durable queue is on one node is unavailable for as long as that node is down',
     source: 'https://github.com/rabbitmq/rabbitmq-server/issues/2454 (Neutron)',
-    red: [cell('messaging/basic', 'messaging-durable')],
-    green: [cell('messaging/basic', 'messaging-mirrored')],
+    red: [cell('messaging/queues', 'messaging-durable')],
+    green: [cell('messaging/queues', 'messaging-mirrored')],
   },
   {
     truth:
@@ -179,7 +179,7 @@ export const controls: readonly Control[] = [
     source:
       'https://docs.openstack.org/kolla-ansible/zed/reference/high-availability/haproxy-guide.html',
     red: [cell('openstack/connections', 'openstack-idle-pools')],
-    green: [cell('openstack/connections', 'openstack-idle-pools-bounded')],
+    green: [cell('openstack/tcp-retries', 'openstack-idle-pools-bounded')],
   },
   {
     truth: 'The servers of a host that is evacuated without fencing run twice',
@@ -341,8 +341,8 @@ export const controls: readonly Control[] = [
     truth:
       'A broker at its memory high watermark blocks publishers, and the log of quorum queues can push it there',
     source: 'https://www.rabbitmq.com/docs/quorum-queues (resource use)',
-    red: [cell('rabbitmq/nightly', 'rabbitmq-memory-mark')],
-    green: [cell('rabbitmq/nightly', 'rabbitmq-small-log')],
+    red: [cell('rabbitmq/memory', 'rabbitmq-memory-mark')],
+    green: [cell('rabbitmq/memory', 'rabbitmq-small-log')],
   },
   {
     truth:
