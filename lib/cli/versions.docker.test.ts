@@ -1,4 +1,6 @@
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
@@ -18,6 +20,10 @@ const IMAGES = {
   'blackstart-test/redis:1': `${install('redis-server')}\nRUN install -d -o redis /data\nVOLUME /data\nWORKDIR /data\nUSER redis\nCMD ["redis-server", "--protected-mode", "no", "--appendonly", "yes", "--appendfsync", "always"]`,
   'blackstart-test/mariadb:1': `${install('mariadb-server mariadb-backup')}\nVOLUME /var/lib/mysql\nENTRYPOINT ["false"]`,
 };
+
+/** A registry that closes every connection. */
+const registry = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+await once(registry, 'listening');
 
 let ready: Ready;
 beforeAll(async () => {
@@ -39,6 +45,7 @@ beforeAll(async () => {
 }, 900_000);
 
 afterAll(async () => {
+  registry.close();
   sh(
     'docker rmi --force $(docker images --quiet "blackstart-test/redis") blackstart-test/mariadb:1',
   );
@@ -81,11 +88,12 @@ test.for([
 
 test.for([
   ['--version', '12', "expected 10.11 or 11.8, found '12'"],
-  ['--image', '127.0.0.1:1/nothing:1', 'this host does not have it, and cannot pull it'],
+  ['--image', '127.0.0.1:PORT/nothing:1', 'this host does not have it, and cannot pull it'],
   ['--image', 'blackstart-test/redis:foreign', 'expected the architecture'],
   ['--image', 'blackstart-test/redis:1', 'found no mariadbd in it'],
 ] as const)('%s %s gets one message before a cluster starts', async ([option, value, message]) => {
-  const { status, output } = await run(['galera-kill', option, value]);
+  const { port } = registry.address() as AddressInfo;
+  const { status, output } = await run(['galera-kill', option, value.replace('PORT', `${port}`)]);
   expect(output.match(/^blackstart: .*/gm)).toEqual([expect.stringContaining(message)]);
   expect(output).not.toMatch(/creating|building/);
   expect(status).toBe(64);
