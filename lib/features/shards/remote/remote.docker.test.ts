@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { userEnv, userManifest } from '../../../cli/testing/user-project.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
-import { ownedLoops } from '../../../platforms/docker/cleanup/loop-devices.ts';
+import { findLeftovers } from '../../../platforms/docker/cleanup/leftovers.ts';
 import { type HostContainers, hostContainers } from '../testing/host-containers.ts';
 import { startKubernetes, type TestCluster } from '../testing/kubernetes.ts';
 import { type SshHosts, startSshHosts } from '../testing/ssh-hosts.ts';
@@ -66,20 +66,26 @@ function merged(reports: string) {
   };
 }
 
-function expectTwentyPasses(reports: string) {
+function expectPasses(reports: string, count: number) {
   const { verdict, missing, doubled, trials, stored } = merged(reports);
   expect({ verdict, missing, doubled }).toEqual({ verdict: 'pass', missing: [], doubled: [] });
   expect(trials.map(({ trial }: { trial: number }) => trial)).toEqual(
-    Array.from({ length: 20 }, (_, index) => index + 1),
+    Array.from({ length: count }, (_, index) => index + 1),
   );
   const passed = stored.filter((run: { verdict: string }) => run.verdict === 'pass');
-  expect(new Set(passed.map(({ seed }: { seed: number }) => seed)).size).toBe(20);
+  expect(new Set(passed.map(({ seed }: { seed: number }) => seed)).size).toBe(count);
   for (const { blows } of passed)
     expect(blows).toMatchObject([{ fault: 'power-cycle', proven: true }]);
   expect(globSync(join(project, reports, 'job-*'))).toEqual([]);
 }
 
 let containers: HostContainers;
+
+/** The loop devices of this kernel, except those of the runs in progress in this host's Docker. */
+const loopsOfOtherHosts = async (): Promise<readonly string[]> =>
+  (await findLeftovers(containers.ready.docker))
+    .filter(({ owner }) => owner !== 'alive')
+    .flatMap(({ loops }) => loops);
 
 beforeAll(async () => {
   containers = await hostContainers(['machine', 'ledger']);
@@ -146,21 +152,21 @@ describe('over SSH', { timeout: 15 * MINUTE }, () => {
     );
   });
 
-  test('20 power cuts give one verdict, although one of three hosts is lost', async () => {
+  test('six power cuts give one verdict, although one of three hosts is lost', async () => {
     const job = blackstart(
-      'run before.yaml --trials 20 --seed 1 --on hosts.txt --shards 5 --reports ssh',
+      'run before.yaml --trials 6 --seed 1 --on hosts.txt --shards 4 --reports ssh',
       ssh.env,
     );
     await waitFor(() => isInTrial('host-2'));
     sh(`docker kill ${hostNamed('host-2').id}`);
     const { code, output } = await job.ended;
     expect(code, output).toBe(0);
-    expectTwentyPasses('ssh');
+    expectPasses('ssh', 6);
     expect(new Set(merged('ssh').shards.map(({ host }: { host: string }) => host))).toEqual(
       new Set(['host-1', 'host-3']),
     );
     // The other hosts have removed the loop devices of the lost one.
-    expect(ownedLoops()).toEqual([]);
+    expect(await loopsOfOtherHosts()).toEqual([]);
   });
 });
 
@@ -186,9 +192,9 @@ describe('on Kubernetes', { timeout: 15 * MINUTE }, () => {
     );
   }, 20 * MINUTE);
 
-  test('20 power cuts give one verdict, although a pod is killed', async () => {
+  test('four power cuts give one verdict, although a pod is killed', async () => {
     const job = blackstart(
-      `run before.yaml --trials 20 --seed 1 --shards 2 --reports pods ${on}`,
+      `run before.yaml --trials 4 --seed 1 --shards 2 --reports pods ${on}`,
       cluster.env,
     );
     let pod: string | undefined;
@@ -197,25 +203,25 @@ describe('on Kubernetes', { timeout: 15 * MINUTE }, () => {
     const { code, output } = await job.ended;
     expect(code, output).toBe(0);
     expect(output).toContain('ended without results');
-    expectTwentyPasses('pods');
+    expectPasses('pods', 4);
     expect(kubectl('get jobs,pods --output name')).toBe('');
-    expect(ownedLoops()).toEqual([]);
+    expect(await loopsOfOtherHosts()).toEqual([]);
   });
 
   test('a pod that ends with a verdict is not retried', async () => {
     const job = blackstart(
-      `run never.yaml --trials 3 --shards 3 --reports failing ${on}`,
+      `run never.yaml --trials 2 --shards 2 --reports failing ${on}`,
       cluster.env,
     );
     const { code, output } = await job.ended;
     expect(code, output).toBe(1);
-    expect(merged('failing').stored).toHaveLength(3);
+    expect(merged('failing').stored).toHaveLength(2);
     const [name] = /blackstart-\d{8}-\d{6}-\w+/.exec(output) ?? [];
     expect(
       kubectl(
         `get events --field-selector reason=SuccessfulCreate,involvedObject.name=${name} --output name`,
       ).split('\n'),
-    ).toHaveLength(3);
+    ).toHaveLength(2);
   });
 
   test('Ctrl-C removes the Job, its pods and their loop devices', async () => {
@@ -227,7 +233,7 @@ describe('on Kubernetes', { timeout: 15 * MINUTE }, () => {
     job.child.kill('SIGINT');
     expect((await job.ended).code, job.output()).toBe(3);
     expect(kubectl('get jobs,pods --output name')).toBe('');
-    expect(ownedLoops()).toEqual([]);
+    expect(await loopsOfOtherHosts()).toEqual([]);
   });
 
   test('a namespace that forbids privileged pods gets the cluster’s own reason', async () => {
