@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { monotonicClock } from '../core/async/clock.ts';
-import { type Random, seededRandom } from '../core/async/random.ts';
+import { seededRandom } from '../core/async/random.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 import { ownerState } from '../platforms/docker/api/owner.ts';
 import { setUp } from '../platforms/docker/setup/set-up.ts';
@@ -13,8 +13,8 @@ import { newSeed } from '../run/run-id.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { type SpawnedBlackstart, spawnBlackstart } from './testing/spawn-blackstart.ts';
 
-/** Each round kills two runs at random times. The nightly run may use more rounds. */
-const ROUNDS = Number(process.env['BLACKSTART_TEST_KILL_ROUNDS'] ?? 8);
+/** Each round kills two runs at random times. */
+const ROUNDS = 4;
 /** Covers fixtures/suites/havoc.ts from before its first container to after its last fault. */
 const KILLED_WITHIN_MS = 14_000;
 
@@ -69,12 +69,9 @@ async function clean(): Promise<void> {
 /**
  * Starts two runs and kills them in turn. After each kill, only that run's leftovers are removed.
  */
-async function round(random: Random, cleaner: 'clean' | 'run'): Promise<void> {
+async function round(first: number, second: number, cleaner: 'clean' | 'run'): Promise<void> {
   const victims = [run('havoc'), run('havoc')] as const;
   const startedAt = monotonicClock.now();
-  const [first = 0, second = 0] = [random, random]
-    .map(({ next }) => KILLED_WITHIN_MS * next())
-    .toSorted((one, other) => one - other);
   await killAt(startedAt + first, victims[0]);
   await clean();
   expect(await remains(), 'after the first').toEqual([]);
@@ -93,8 +90,12 @@ async function round(random: Random, cleaner: 'clean' | 'run'): Promise<void> {
 
 test('whenever a run is killed, the next command removes everything that it left', async () => {
   const random = seededRandom(seed, 'moments');
+  // Each kill has its own part of the run, so that few rounds cover all of it.
+  const momentIn = (part: number): number =>
+    ((part + random.next()) * KILLED_WITHIN_MS) / (2 * ROUNDS);
   for (let number = 0; number < ROUNDS; number += 1) {
-    await round(random, number % 2 === 0 ? 'clean' : 'run').catch((error: unknown) => {
+    const [first, second] = [momentIn(number), momentIn(ROUNDS + number)];
+    await round(first, second, number % 2 === 0 ? 'clean' : 'run').catch((error: unknown) => {
       throw new Error(`round ${number + 1}, seed ${seed}`, { cause: error });
     });
   }
