@@ -60,8 +60,9 @@ test('a replica set with an arbiter and TLS rolls writes back, unless w is major
   );
   const read = ['one', 'two'];
   const cut = (lasts: string) => ({ at: '1s', fault: { partition: { lasts } }, target: SERVING });
-  const usual = await run({}, { ...LOSING, schedule: [cut('20s')] });
+  const usual = await run({}, { ...LOSING, schedule: [{ ...cut('60s'), until: 'served' }] });
   expect(usual, usual.output).toMatchObject({ verdict: 'fail', lost: some, diverged: 0, read });
+  // With an arbiter, no write reaches a majority until the partition ends.
   const safe = await run({ w: 'majority' }, { ...SAFE, schedule: [cut('20s'), BLACKOUT] });
   expect(safe, safe.output).toMatchObject({ verdict: 'pass', lost: 0, diverged: 0, read });
 }, 900_000);
@@ -73,8 +74,8 @@ test('a shard behind mongos rolls writes back with w: 1, and not by default', as
     through: 'mongos:27017',
     ...LOGIN,
   });
-  const partition = { lasts: '20s', shape: 'custom', cuts: 'a1 <> a2; a1 <> a3' };
-  const schedule = [{ at: '1s', fault: { partition }, target: { named: ['a1'] } }];
+  const partition = { lasts: '60s', shape: 'custom', cuts: 'a1 <> a2; a1 <> a3' };
+  const schedule = [{ at: '1s', fault: { partition }, until: 'served', target: { named: ['a1'] } }];
   const usual = await run({}, { ...SAFE, schedule });
   expect(usual, usual.output).toMatchObject({
     verdict: 'pass',
@@ -83,7 +84,8 @@ test('a shard behind mongos rolls writes back with w: 1, and not by default', as
     twoPrimaries: 0,
     read,
   });
-  const fast = await run({ w: 1 }, { ...LOSING, schedule });
+  // mongos may hide the failover from the set, but not from the linearizable reads of the register.
+  const fast = await run({ w: 1 }, { ...LOSING, workloads: SAFE.workloads, schedule });
   expect(fast, fast.output).toMatchObject({ verdict: 'fail', lost: some, diverged: 0, read });
 }, 900_000);
 
