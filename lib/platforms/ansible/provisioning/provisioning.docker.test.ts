@@ -50,12 +50,17 @@ const step = (file: string, withinMs = 120_000): PlaybookRequest => ({
   revision: undefined,
 });
 
-test('a copy of a project starts from the same disks, in the state and with the notes of provisioning', async () => {
+const REBOOT = `
+    - command: touch /run/before /etc/before
+    - reboot: { reboot_timeout: 180 }
+    - command: test ! -e /run/before -a -e /etc/before`;
+
+test('a playbook may reboot, and a copy of its project starts from the same disks, state and notes', async () => {
   const generate = (dest: string) =>
     `\n    - copy: { dest: ${dest}, content: "{{ lookup('password', 'generated/db') }}" }`;
   const files = {
     'group_vars/all.yml': 'web_enabled: false',
-    'site.yml': playbookOf(`${webTasks()}${generate('/srv/first')}
+    'site.yml': playbookOf(`${REBOOT}${webTasks()}${generate('/srv/first')}
     - shell: |
         printf '[Socket]\\nListenStream=8080\\n[Install]\\nWantedBy=sockets.target' > /etc/systemd/system/web.socket
         systemctl enable web.socket
