@@ -1,17 +1,16 @@
-import { spawnSync } from 'node:child_process';
 import {
   cpSync,
   globSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   rmSync,
   statSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { storedLine } from '../core/history/history.ts';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
@@ -21,13 +20,12 @@ import { measures } from '../judge/measures/index.ts';
 import { runInMemory } from '../platforms/simulated/run-in-memory.ts';
 import type { ToySettings } from '../platforms/simulated/toy-cluster.ts';
 import { jsonReport } from '../report/json.ts';
-import { publishRepository, userEnv, userManifest } from './testing/user-project.ts';
+import { setUpCompose } from './testing/compose-examples.ts';
+import { inShell, outputOf, userManifest, userPath } from './testing/user-project.ts';
 
-/** From a git URL, npm installs twice and builds in between. That takes minutes on a slow host. */
-const INSTALLS_WITHIN_MS = 900_000;
-const ANSWERS_WITHIN_MS = 120_000;
+// The tarball as a dependency of a user's project. global-install.docker.test.ts shows that a git URL gives the same files.
 
-const quiet = ['--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
+const BLACKSTART = 'npx --no -- blackstart';
 
 const suite = `import { seconds } from 'blackstart';
 import { judgeFile } from 'blackstart/vitest';
@@ -103,15 +101,9 @@ beforeAll(async () => {
   write('told/vitest.config.ts', config);
   await writeResults('stored');
   cpSync(fixtureFolder('released'), join(project, 'released'), { recursive: true });
-  publishRepository(join(home, 'repository'));
-  mustRun('npm', [
-    'install',
-    ...quiet,
-    '--allow-git=all',
-    `git+${pathToFileURL(join(home, 'repository'))}`,
-    'vitest',
-  ]);
-}, INSTALLS_WITHIN_MS);
+  outputOf(home, `node "${packageFolder}/bin/build.js" dist && npm pack --silent ./dist`);
+  outputOf(project, 'npm install ../blackstart-*.tgz vitest');
+});
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
 const write = (name: string, text: string) => writeFileSync(join(project, name), text);
@@ -128,149 +120,111 @@ async function writeResults(folder: string): Promise<void> {
   write(join(folder, 'results.json'), JSON.stringify(runNames.toStored(results)));
 }
 
-/** Runs a command in the project. Returns its output on both streams and its exit code. */
-function run(program: string, args: readonly string[]) {
-  const { status, stdout, stderr, error } = spawnSync(program, args, {
-    cwd: project,
-    env: userEnv,
-    encoding: 'utf8',
-    maxBuffer: 64 * 1_024 * 1_024,
-    timeout: INSTALLS_WITHIN_MS,
-  });
-  if (error !== undefined) throw error;
-  return { status, stdout, output: `${stdout}${stderr}` };
-}
-
-function mustRun(program: string, args: readonly string[]): string {
-  const { status, stdout, output } = run(program, args);
-  expect(status, `${program} ${args.join(' ')}: ${output}`).toBe(0);
-  return stdout;
-}
-
-test(
-  'installed from a git URL, it prints its commit and runs a scenario',
-  () => {
-    const commit = mustRun('git', ['-C', join(home, 'repository'), 'rev-parse', 'HEAD']);
-    expect(mustRun('npx', ['--no', '--', 'blackstart', '--version'])).toContain(
-      `(commit ${commit.slice(0, 12)})`,
-    );
-    runsLedgerKill();
-  },
-  ANSWERS_WITHIN_MS,
-);
-
-function runsLedgerKill(): void {
-  expect(mustRun('npx', ['--no', '--', 'blackstart', 'run', 'ledger-kill'])).toMatch(
-    /pass: all \d+ assertions/,
-  );
-}
-
-test(
-  'a ten-line suite in a user’s project evaluates stored histories',
-  () => {
-    const { status, output } = run('npx', ['--no', '--', 'vitest', 'run', 'night']);
-    expect(output).toContain('1 failed | 1 passed');
-    expect(output).toContain('FAIL  night.test.ts > the nightly run passed: slow');
-    expect(output).toContain('toy-kill: expected to recover within 2.00 s (rto.all)');
-    expect(output).toContain('kill on toy-1');
-    expect(status).toBe(1);
-  },
-  ANSWERS_WITHIN_MS,
-);
-
-test(
-  'a run of its suites ends with the matrix',
-  () => {
-    const output = mustRun('npx', [
-      '--no',
-      '--',
-      'vitest',
-      'run',
-      '--config',
-      'told/vitest.config.ts',
-    ]);
-    expect(output).toMatch(/✓ 1 pass +│ toy-kill +│ toy[\s\S]*1 run: ✓ 1 pass/);
-  },
-  ANSWERS_WITHIN_MS,
-);
-
-test(
-  'the command line finds its own suites, and those of the project',
-  () => {
-    expect(mustRun('npx', ['--no', '--', 'blackstart', 'list'])).toContain('galera-kill');
-    const own = mustRun('npx', ['--no', '--', 'blackstart', 'list', '--suites', 'suites']);
-    expect(own).toMatch(/^ledger:\n {2}mine {2}A scenario of my own/);
-    expect(run('npx', ['--no', '--', 'blackstart', 'judge', 'slow.jsonl']).status).toBe(1);
-  },
-  ANSWERS_WITHIN_MS,
-);
-
-test(
-  'a custom product is found in the folder that defines it',
-  () => {
-    cpSync(join(packageFolder, 'examples', 'etcd'), join(project, 'etcd'), { recursive: true });
-    const words = ['run', '--dry-run', '--suites', 'etcd', 'etcd-kill'];
-    expect(mustRun('npx', ['--no', '--', 'blackstart', ...words])).toContain(
-      'etcd-1, etcd-2, etcd-3',
-    );
-  },
-  ANSWERS_WITHIN_MS,
-);
-
-test(
-  'the types accept correct code and reject wrong code',
-  () => {
-    const tsc = [
-      join(packageFolder, 'node_modules', 'typescript', 'bin', 'tsc'),
-      '--noEmit',
-      '--strict',
-      '--target',
-      'es2024',
-      '--module',
-      'nodenext',
-    ];
-    const released = globSync('released/*/program/*.ts', { cwd: project });
-    expect(released).toContain('released/fe39ce9/program/suite.ts');
-    const checked = run(process.execPath, [...tsc, 'night.test.ts', 'suites/mine.ts', ...released]);
-    // That line has wrong arguments also for its own release, and released files are never changed.
-    expect(checked.output.match(/^.*error TS\d+/gm), checked.output).toEqual([
-      'released/f013e36/program/suite.ts(35,29): error TS2554',
-      'released/f013e36/program/suite.ts(35,68): error TS2345',
-      'released/f013e36/program/suite.ts(35,75): error TS2345',
-    ]);
-    const { status, output } = run(process.execPath, [...tsc, 'misuse.ts']);
-    expect(output).toMatch(/misuse.ts\(4,40\): error TS\d+: .*'"al"'/);
-    expect(status).not.toBe(0);
-  },
-  ANSWERS_WITHIN_MS,
-);
-
-test(
-  'an HTML report is built from the packaged files',
-  () => {
-    const html = mustRun(process.execPath, ['page.mjs']);
-    expect(html).toMatch(/^<!doctype html>/i);
-    expect(html).toContain('toy-kill');
-  },
-  ANSWERS_WITHIN_MS,
-);
-
-test.each(['images', 'fixtures/galera'])('%s are those of the checkout, modes included', (name) => {
-  expect(filesOf(join(installed, name))).toEqual(filesOf(join(packageFolder, name)));
+test('it prints its version, and runs a scenario', () => {
+  const { version } = JSON.parse(readFileSync(join(packageFolder, 'package.json'), 'utf8'));
+  expect(outputOf(project, `${BLACKSTART} --version`).split(/\s/)[0]).toBe(version);
+  expect(outputOf(project, `${BLACKSTART} run ledger-kill`)).toMatch(/pass: all \d+ assertions/);
 });
 
-test(
-  'the tarball of `npm run package` has the same files and runs too',
-  () => {
-    const fromGit = filesOf(installed);
-    mustRun(process.execPath, [join(packageFolder, 'bin', 'build.js'), join(home, 'package')]);
-    const [tarball = ''] = mustRun('npm', ['pack', '--silent', join(home, 'package')]).split('\n');
-    mustRun('npm', ['install', ...quiet, join(project, tarball)]);
-    expect(filesOf(installed)).toEqual(fromGit);
-    runsLedgerKill();
-  },
-  INSTALLS_WITHIN_MS,
-);
+test('it has the files of every built-in scenario', () => {
+  expect(outputOf(project, `${BLACKSTART} run --dry-run`)).toContain('control-plane-power');
+});
+
+test.for(['compose/redis', 'ansible/galera'])('its example %s passes a dry run', async (name) => {
+  const { base } = await setUpCompose();
+  cpSync(join(installed, 'examples'), join(project, 'examples'), { recursive: true });
+  // With a cached inventory, Ansible would not be asked.
+  const env = {
+    PATH: userPath(),
+    BLACKSTART_BASE_IMAGE: base.tag,
+    XDG_CACHE_HOME: join(home, 'cache'),
+  };
+  expect(outputOf(join(project, 'examples', name), `${BLACKSTART} run --dry-run`, env)).toContain(
+    'blackout',
+  );
+});
+
+test('a ten-line suite in a user’s project evaluates stored histories', () => {
+  const { status, output } = inShell(project, 'npx --no -- vitest run night');
+  expect(output).toContain('1 failed | 1 passed');
+  expect(output).toContain('FAIL  night.test.ts > the nightly run passed: slow');
+  expect(output).toContain('toy-kill: expected to recover within 2.00 s (rto.all)');
+  expect(output).toContain('kill on toy-1');
+  expect(status).toBe(1);
+});
+
+test('a run of its suites ends with the matrix', () => {
+  const output = outputOf(project, 'npx --no -- vitest run --config told/vitest.config.ts');
+  expect(output).toMatch(/✓ 1 pass +│ toy-kill +│ toy[\s\S]*1 run: ✓ 1 pass/);
+});
+
+test('the command line finds its own suites, and those of the project', () => {
+  expect(outputOf(project, `${BLACKSTART} list`)).toContain('galera-kill');
+  const own = outputOf(project, `${BLACKSTART} list --suites suites`);
+  expect(own).toMatch(/^ledger:\n {2}mine {2}A scenario of my own/);
+  expect(inShell(project, `${BLACKSTART} judge slow.jsonl`).status).toBe(1);
+});
+
+test('a custom product is found in the folder that defines it', () => {
+  cpSync(join(installed, 'examples', 'etcd'), join(project, 'etcd'), { recursive: true });
+  expect(outputOf(project, `${BLACKSTART} run --dry-run --suites etcd etcd-kill`)).toContain(
+    'etcd-1, etcd-2, etcd-3',
+  );
+});
+
+test('the types accept correct code and reject wrong code', () => {
+  const tsc = `"${process.execPath}" "${packageFolder}/node_modules/typescript/bin/tsc" --noEmit --strict --target es2024 --module nodenext`;
+  const { output } = inShell(
+    project,
+    `${tsc} misuse.ts night.test.ts suites/mine.ts released/*/program/*.ts`,
+  );
+  expect(output.match(/^.*error TS.*/gm), output).toEqual([
+    expect.stringMatching(/^misuse.ts\(4,40\): .*'"al"'/),
+    // That line has wrong arguments also for its own release, and released files are never changed.
+    expect.stringContaining('released/f013e36/program/suite.ts(35,29): error TS2554'),
+    expect.stringContaining('released/f013e36/program/suite.ts(35,68): error TS2345'),
+    expect.stringContaining('released/f013e36/program/suite.ts(35,75): error TS2345'),
+  ]);
+});
+
+test('an HTML report is built from the packaged files', () => {
+  const html = outputOf(project, `"${process.execPath}" page.mjs`);
+  expect(html).toMatch(/^<!doctype html>/i);
+  expect(html).toContain('toy-kill');
+});
+
+test('npm would publish it, and its manifest has no path of this host', () => {
+  // Offline, because the registry may have this version already.
+  const { status, output } = inShell(home, 'npm publish --dry-run --offline --cache empty ./dist');
+  expect(output).not.toContain('auto-corrected');
+  expect(status, output).toBe(0);
+  // A dry run does not check this field.
+  const manifest = readFileSync(join(installed, 'package.json'), 'utf8');
+  expect(JSON.parse(manifest)).not.toHaveProperty('private');
+  expect(manifest).not.toMatch(/"\/|file:/);
+});
+
+test('it has no tests and no test helpers', () => {
+  const ofTests = /\.test\.|\/(testing|simulated)\/|^suites\/(advice|bench|runner)\/|scenario-test/;
+  const files = globSync('{bin,examples,fixtures,lib,suites}/**/*', { cwd: installed });
+  expect(files).toContain('lib/index.js');
+  expect(files.filter((file) => ofTests.test(file))).toEqual([]);
+});
+
+// Add a new fixture either here, or to the test data in bin/build.js.
+const FIXTURES = `ceph comparisons control-plane control-plane-masakari control-plane-services edge
+  expected-failures.json galera keystone lvs mariadb mariadb-failover memcached messaging mongodb
+  mutations mysql mysql-proxy neutron openstack pacemaker profiles prometheus rabbitmq rabbitmq-4
+  redis site swift twemproxy variants warren`.split(/\s+/);
+
+test('it has only the fixtures that users need', () => {
+  expect(readdirSync(join(installed, 'fixtures')).toSorted()).toEqual(FIXTURES);
+});
+
+test('its images, examples and fixtures are those of the checkout, modes included', () => {
+  for (const name of ['images', 'examples', ...globSync('fixtures/*/', { cwd: installed })])
+    expect(filesOf(join(installed, name)), name).toEqual(filesOf(join(packageFolder, name)));
+});
 
 /** The files of a folder, with whether they may be executed. */
 function filesOf(folder: string): readonly string[] {
