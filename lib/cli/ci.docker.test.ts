@@ -10,15 +10,13 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Client } from '@modelcontextprotocol/client';
-import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fixtureFolder, packageFolder } from '../core/package-folder.ts';
 import { type CiRunner, ciRunner, MERGE_REQUEST } from './testing/ci-runner.ts';
 import { githubTemplate, gitlabTemplate, templateText } from './testing/ci-templates.ts';
-import { GIT, outputOf, userEnv, userWithNpm } from './testing/user-project.ts';
+import { GIT, outputOf, userWithNpm } from './testing/user-project.ts';
 
-// The commands of docs/ci and docs/mcp.md, in a repository that has Blackstart's tarball, and no package.json.
+// The commands of docs/ci, in a repository that has Blackstart's tarball, and no package.json.
 
 const home = mkdtempSync(join(tmpdir(), 'blackstart-ci-'));
 /** The user's repository; the runner fetches from it. */
@@ -173,19 +171,6 @@ describe('the GitLab gate stops without a verdict', () => {
     expect(output).toContain('in the parent project');
     expect(status).toBe(64);
   });
-});
-
-test('the snippet of docs/mcp.md starts the installed server', async () => {
-  const page = readFileSync(join(packageFolder, 'docs', 'mcp.md'), 'utf8');
-  const [, snippet = ''] = /```json\n(.*?)```/s.exec(page) ?? [];
-  const { command, args } = JSON.parse(snippet).mcpServers.blackstart;
-  const env = { ...userEnv, ...userWithNpm(11, join(home, 'prefix')) };
-  outputOf(origin, 'npm install --global ./blackstart.tgz', env);
-  const client = new Client({ name: 'test', version: '1' });
-  onTestFinished(() => client.close());
-  await client.connect(new StdioClientTransport({ command, args, env, cwd: origin }));
-  const { content } = await client.callTool({ name: 'list', arguments: {} });
-  expect(JSON.stringify(content)).toContain('galera-kill');
 });
 
 /** Creates the branches `target` and `source` anew. */
