@@ -5,6 +5,7 @@ import {
   mkdtempSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -63,13 +64,16 @@ beforeAll(async () => {
     XDG_CACHE_HOME: join(home, 'cache'),
   };
   outputOf(home, `git clone ${GIT_URL} checkout`, env);
+  symlinkSync(join(packageFolder, 'node_modules'), join(home, 'checkout', 'node_modules'));
   cpSync(join(EXAMPLES, 'images', 'redis'), join(project, 'image'), { recursive: true });
   writeFileSync(join(project, '.env'), 'PROJECT=image\n');
   writeFileSync(join(project, 'compose.yaml'), COMPOSE);
   writeFileSync(join(project, 'blackstart.yaml'), SCENARIOS);
   outputOf(origin, 'git init -q -b target');
+  // bin/blackstart.js might reinstall the linked dependencies.
+  const blackstart = `"${process.execPath}" ${home}/checkout/lib/cli/main.ts`;
   for (const service of Object.keys(PIPELINES))
-    outputOf(project, `node ${home}/checkout/bin/blackstart.js init --ci ${service}`, env);
+    outputOf(project, `${blackstart} init --ci ${service}`, env);
   outputOf(origin, `git add . && ${GIT} commit -qm start`);
 });
 afterAll(() => rmSync(home, { recursive: true, force: true }));
