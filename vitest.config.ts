@@ -9,7 +9,7 @@ const ALONE = [
   // These clients collide on purpose. If a node waits for a CPU, they use up their attempts, and the load is never steady.
   'suites/galera/unlocked.test.ts',
   // A schema change keeps a CPU busy on each node.
-  'suites/galera/runbooks.test.ts',
+  'suites/galera/schema-change.test.ts',
 ];
 
 /** Node runs the source directly, as it does for users. Under Vite, each use of an import costs a call. */
