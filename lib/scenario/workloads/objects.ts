@@ -4,8 +4,17 @@ import type { Operation } from '../../core/model/system.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import { load, loadOptions, workloadRecipe } from './load.ts';
 
+const USUAL_NAMES = 20;
+/** It shares no factor with the number of names, so that each name still has its turns. */
+const NEW_OBJECT_EVERY = 11;
+
 const optionsSchema = loadOptions.extend({
-  names: z.int().exactOptional().describe('How many objects there are. Default: 20.'),
+  names: z
+    .int()
+    .exactOptional()
+    .describe(
+      'How many objects are written in turn. Unless it is set, every eleventh write goes to a new object. Default: 20.',
+    ),
   writeEvery: z
     .int()
     .exactOptional()
@@ -24,7 +33,8 @@ const optionsSchema = loadOptions.extend({
  * in an image.
  *
  * By default 20 objects are written in turn, each every 0.4 s, so writes to one object rarely
- * overlap.
+ * overlap. A later write would hide a loss, so every eleventh write creates an object that is never
+ * overwritten.
  */
 export const objects = workloadRecipe({
   word: 'objects',
@@ -33,22 +43,25 @@ export const objects = workloadRecipe({
 });
 
 function wholeObjects({
-  names = 20,
+  names,
   writeEvery = 2,
   deleteEvery = 0,
   ...options
 }: z.output<typeof optionsSchema>): Workload {
+  const inTurn = names ?? USUAL_NAMES;
   const operation = (id: number): Operation => {
     if (id % writeEvery !== 0) {
       // A read of an object that was never written cannot be stale.
-      const written = Math.min(names, Math.ceil(id / writeEvery));
+      const written = Math.min(inTurn, Math.ceil(id / writeEvery));
       const name = Math.floor(seededRandom(id, 'objects').next() * written);
       return { f: 'read', value: [name] };
     }
     const write = id / writeEvery;
-    const name = write % names;
+    const name = write % inTurn;
     const deletes = deleteEvery > 0 && write % deleteEvery === deleteEvery - 1;
-    return deletes ? { f: 'delete', value: [name] } : { f: 'write', value: [name, id] };
+    if (deletes) return { f: 'delete', value: [name] };
+    const isNew = names === undefined && (write + 1) % NEW_OBJECT_EVERY === 0;
+    return { f: 'write', value: [isNew ? inTurn + write : name, id] };
   };
   return load({ on: 'ceph', dataModel: 'objects', operation }, options);
 }

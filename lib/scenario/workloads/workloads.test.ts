@@ -127,7 +127,7 @@ test('a transfer is between two different existing accounts', () => {
 
 test('objects are written in turn with increasing versions, and deleted only on request', () => {
   const versions = new Map<unknown, number>();
-  for (const { f, value } of operationsOf(objects())) {
+  for (const { f, value } of operationsOf(objects({ names: 20 }))) {
     const [name, version = -1] = value as number[];
     if (f === 'write') {
       expect(version).toBeGreaterThan(versions.get(name) ?? -1);
@@ -139,10 +139,19 @@ test('objects are written in turn with increasing versions, and deleted only on 
   expect(verbsOf(objects({ deleteEvery: 10 }))).toEqual({ write: 900, delete: 100, read: 1_000 });
 });
 
+test('by default, later writes cannot hide the loss of eleven writes in a row', () => {
+  const names = operationsOf(objects()).flatMap(({ f, value }) =>
+    f === 'write' ? (value as number[])[0] : [],
+  );
+  const fates = names.map((name, index) => (names.lastIndexOf(name) === index ? '.' : 'x'));
+  expect(fates.join('')).toMatch(/^(x{0,10}\.)+$/);
+  expect(new Set(names.filter((_, index) => fates[index] === 'x')).size).toBe(20);
+});
+
 test('blocks are written like objects, and each write is flushed by default', () => {
   const { settings, ...usual } = block();
   expect(settings).toEqual({ blocks: 20, imageMiB: 80 });
-  expect(operationsOf(usual)).toEqual(operationsOf(objects()));
+  expect(operationsOf(usual)).toEqual(operationsOf(objects({ names: 20 })));
   const seldom = block({ flushEvery: 10 });
   expect(verbsOf(seldom)).toEqual({ write: 100, 'write-unflushed': 900, read: 1_000 });
   const verbs = operationsOf(seldom).map(({ f }) => f);
