@@ -34,8 +34,10 @@ const osdKilled = predictCephLoss('osd-killed').maxMs;
 const machineKilled = predictCephLoss('machine-killed').maxMs;
 const silent = predictCephLoss('machine-silent').maxMs;
 
-/** A starting OSD is up, peered and clean within this time. */
+/** A starting OSD is up and peered within this time. */
 const backWithinMs = seconds(20);
+/** It then copies up to 60 objects, and sleeps 0.1 s for each (osd_recovery_sleep_hdd). */
+const cleanWithinMs = backWithinMs + seconds(6);
 
 /**
  * A dead process refuses connections, so it is detected quickly. Losing one OSD costs two OSD map
@@ -63,10 +65,10 @@ export const cephCrash = chaos('ceph-crash', {
       ofFault(1, nothing),
     ),
     ofFault(2, longestOutage.atMost(osdKilled)),
-    ofFault(2, rto.redundancy.atMost(seconds(6) + backWithinMs)),
+    ofFault(2, rto.redundancy.atMost(seconds(6) + cleanWithinMs)),
     ofFault(3, longestOutage.atMost(osdKilled)),
     ofFault(4, rto.all.atMost(machineKilled)),
-    ofFault(4, rto.redundancy.atMost(seconds(14) + backWithinMs)),
+    ofFault(4, rto.redundancy.atMost(seconds(14) + cleanWithinMs)),
     ...objectsConsistent,
   ],
 });
@@ -89,7 +91,7 @@ export const cephSilence = chaos('ceph-silence', {
     ofFault(2, rto.all.atMost(silent)),
     ofFault(3, rto.all.atMost(silent)),
     ofFault(4, rto.all.atMost(silent)),
-    ofFault(4, rto.redundancy.atMost(seconds(18) + backWithinMs)),
+    ofFault(4, rto.redundancy.atMost(seconds(18) + cleanWithinMs)),
     ...objectsConsistent,
   ],
 });
@@ -110,7 +112,7 @@ export const cephCuts = chaos('ceph-cuts', {
   expect: [
     ofFault(1, rto.all.atMost(seconds(8) + backWithinMs)),
     ofFault(2, rto.all.atMost(silent)),
-    ofFault(2, rto.redundancy.atMost(seconds(18) + backWithinMs)),
+    ofFault(2, rto.redundancy.atMost(seconds(18) + cleanWithinMs)),
     noStaleReads,
     ...objectsConsistent,
   ],
