@@ -4,7 +4,7 @@ import { GATE_WITHIN, gateExample, setUpCompose } from '../../../testing/compose
 beforeAll(async () => void (await setUpCompose()));
 
 test('removing the mirroring policy fails', GATE_WITHIN, async () => {
-  expect(await gateExample('rabbitmq', 'harmful')).toEqual({
+  expect(await gateExample('rabbitmq', 'harmful', '--scenario', 'mq-failover')).toEqual({
     verdict: 'fail',
     because: expect.stringMatching(/rto\.|recover/),
   });
