@@ -40,6 +40,10 @@ test('files that run at the same time are of similar length, and in one shard', 
   ]);
 });
 
+test('each file has a shard of its own if there are enough', () => {
+  expect(secondsOf('suites', [590, 600])).toEqual([[600], [590]]);
+});
+
 test('every file with a recorded time exists', () => {
   expect(Object.keys(recorded).filter((path) => !existsSync(join(packageFolder, path)))).toEqual(
     [],

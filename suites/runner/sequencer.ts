@@ -44,7 +44,8 @@ export function divide<File extends TimedFile>(
   count: number,
 ): readonly (readonly File[])[] {
   const shards = Array.from({ length: count }, () => ({ seconds: 0, files: [] as File[] }));
-  for (const batch of batchesOf(files).toSorted(longestFirst)) {
+  const paired = files.length > count ? TWO_AT_A_TIME : [];
+  for (const batch of batchesOf(files, paired).toSorted(longestFirst)) {
     const least = shards.reduce((one, other) => (other.seconds < one.seconds ? other : one));
     least.seconds += batch.seconds;
     least.files.push(...batch.files);
@@ -55,12 +56,13 @@ export function divide<File extends TimedFile>(
 /** Files of similar length that their project runs at the same time. */
 function batchesOf<File extends TimedFile>(
   files: readonly File[],
+  paired: readonly string[],
 ): readonly { readonly seconds: number; readonly files: readonly File[] }[] {
   const ordered = files.toSorted(
     (one, other) => longestFirst(one, other) || (one.path < other.path ? -1 : 1),
   );
   return [...Map.groupBy(ordered, ({ project }) => project)].flatMap(([project, own]) => {
-    const size = TWO_AT_A_TIME.includes(project) ? 2 : 1;
+    const size = paired.includes(project) ? 2 : 1;
     return own.flatMap(({ seconds }, position) =>
       position % size === 0 ? { seconds, files: own.slice(position, position + size) } : [],
     );
