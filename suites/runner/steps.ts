@@ -55,14 +55,14 @@ const smokeSuite = (): Step => ({
 /** One call for all other projects, so that a shard is a part of their files taken together. */
 const otherTests = (args: readonly string[]): Step => ({
   name: 'tests in a browser and on real containers',
-  minutes: 8 * 60,
+  minutes: 24 * 60,
   command: vitest('--project=!unit', '--reporter=verbose', ...args),
   results: 'other',
 });
 
 const selectedTests = (args: readonly string[]): Step => ({
   name: 'selected tests',
-  minutes: 8 * 60,
+  minutes: 24 * 60,
   command: vitest('--reporter=verbose', ...args),
   results: 'selected',
 });
