@@ -22,7 +22,10 @@ type Concluded = Conclusion & Pick<GateJudgement, 'isSure'>;
 export function conclude(found: Found, plan: GatePlan, trials: readonly GateTrial[]): Concluded {
   const sure = { isSure: true, evidence: [] };
   const worse = regressionReason(found, trials);
-  if (worse !== undefined) return { ...sure, kind: 'fail', next: NEXT_WORSE, ...worse };
+  if (worse !== undefined) {
+    const hasLoss = found.regressions.some(({ about }) => about === 'lost-writes');
+    return { ...sure, kind: 'fail', next: hasLoss ? NEXT_LOSS : NEXT_WORSE, ...worse };
+  }
   const open = inconclusiveReason(found, trials);
   if (open !== undefined)
     return { kind: 'unknown', isSure: false, evidence: [], next: '', ...open };
@@ -56,6 +59,8 @@ const NEXT_FAULT =
   'This change can be released. The baseline fails that assertion even without the change.';
 const NEXT_WORSE =
   'See above which setting causes the regression, or allow a larger difference with --margin.';
+const NEXT_LOSS =
+  'See above which setting causes the regression, and inspect the runs that lost writes.';
 
 type Reason = Pick<Conclusion, 'because'> & Partial<Pick<Conclusion, 'evidence'>>;
 

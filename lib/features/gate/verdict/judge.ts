@@ -59,6 +59,7 @@ function judgeSamples({ plan, trials, live }: Required<GateRuns>): GateJudgement
   const sentences = [
     judgement.because,
     whatStayedDown(judgement, trials) ?? [],
+    candidateLoss(judgement) ?? [],
     idle ?? [],
     losses ?? [],
   ].flat();
@@ -107,6 +108,14 @@ function sharesOf(group: Group, ofFaults: readonly Group[]): number {
 function needOf({ scenario, fault, measure, part, leansWorse, awaitsBaseline }: Comparison): Need {
   const takes = fault === undefined || part === 'first' ? 'new cluster' : takesOf(measure.name);
   return { scenario, fault: fault?.index, takes, isUrgent: leansWorse, awaitsBaseline };
+}
+
+/** A sentence about the candidate's lost writes, if something else has failed the gate first. */
+function candidateLoss({ kind, because, regressions }: GateJudgement): string | undefined {
+  const losses = regressions.filter(({ about }) => about === 'lost-writes');
+  const loss = losses.find(({ isSure }) => isSure) ?? losses[0];
+  if (kind !== 'fail' || loss === undefined || because.includes(loss.words)) return undefined;
+  return `Also seen${loss.isSure ? '' : ', though the difference may be random'}: ${loss.words}`;
 }
 
 /** A sentence about the acknowledged writes that the baseline loses; undefined if it lost none. */

@@ -65,6 +65,26 @@ describe('a loss', () => {
     expect([kind, evidence.map(({ trial }) => trial.pair)]).toEqual(['unknown', [0]]);
   });
 
+  test.each([
+    ['a comparison of times', 60_000],
+    ['a time limit', 10_000],
+  ])('is named if %s fails the gate first', async (_, limitMs) => {
+    const { kind, because, next } = await gateOf(
+      ({ arm, pair }) =>
+        arm === 'baseline' ? { rtoMs: 7_000, lost: 0 } : { rtoMs: 14_000, lost: 20 * (pair % 2) },
+      20,
+      limitMs,
+    );
+    expect(kind).toBe('fail');
+    expect(because).toMatch(/rto\..* may be random: .*acknowledged writes are lost in \d of \d/);
+    expect(next).not.toContain('--margin');
+  });
+
+  test('is named once if it fails the gate', async () => {
+    const { kind, because } = await losing({ baseline: [0, 0, 0, 0], candidate: [9, 9, 9, 9] });
+    expect([kind, because.match(/writes are lost/g)?.length]).toEqual(['fail', 1]);
+  });
+
   test('is unknown after too few samples, with what to do', async () => {
     expect(await losing({ baseline: [0, 0, 0], candidate: [9, 9, 9] })).toMatchObject({
       kind: 'unknown',
