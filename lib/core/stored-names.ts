@@ -31,6 +31,8 @@ export const gateNames = namesOf({
   isAsserted: 'claimed',
   allowsNoise: 'scatter',
   withinNoiseMs: 'withinScatterMs',
+  preview: 'outlook',
+  startFailureIsCertain: 'hasSlip',
 });
 /** The responses of a cluster's daemon, which --json prints as they are. */
 export const daemonNames = namesOf({

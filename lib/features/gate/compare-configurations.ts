@@ -24,18 +24,18 @@ export async function compareConfigurations(
   prepared: PreparedGate | ReadyGate,
   options: CompareOptions,
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
-  const { outlook, folder } = prepared;
+  const { preview, folder } = prepared;
   const { progress, goesOn } = options;
   const real = 'run' in prepared ? prepared.run : gateTrials(prepared, options);
   const provision = 'run' in prepared ? prepared.provision : undefined;
   const store = baselineStore(join(folder, '..', 'baselines'));
-  const run = reusingBaseline(real, store, outlook.plan.margin);
+  const run = reusingBaseline(real, store, preview.plan.margin);
   const { report, files } = await executeGate(
-    { outlook, folder, run },
+    { preview, folder, run },
     {
       goesOn,
       provision: provision && ((arm) => provision(arm, options)),
-      ...showProgress(outlook.plan, options),
+      ...showProgress(preview.plan, options),
     },
   );
   const { GITHUB_STEP_SUMMARY } = process.env;

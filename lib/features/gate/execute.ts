@@ -14,13 +14,13 @@ export interface ExecuteOptions extends GateEvents, Pick<RunGateOptions, 'goesOn
 
 /** Runs a gate to its verdict, and writes its reports. */
 export async function executeGate(
-  { outlook, folder, run }: ReadyGate,
+  { preview, folder, run }: ReadyGate,
   { clock = monotonicClock, ...events }: ExecuteOptions = {},
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
-  const { plan, budgetMs, predictions } = outlook;
+  const { plan, budgetMs, predictions } = preview;
   const beganAt = clock.now();
   const result = await runGate({ plan, predictions, clock, budgetMs, run, ...events });
-  const report = gateReportOf(outlook, result, Math.round(clock.now() - beganAt));
+  const report = gateReportOf(preview, result, Math.round(clock.now() - beganAt));
   return { report, files: writeGateReports(report, folder) };
 }
 

@@ -77,9 +77,9 @@ async function prepareAndCheck(
   if (prepared instanceof VerdictWithoutRuns) {
     return { result: refusedSyntax(syntax, prepared.differences) ?? prepared, syntax };
   }
-  const refusal = refusedSyntax(syntax, prepared.outlook.differences);
+  const refusal = refusedSyntax(syntax, prepared.preview.differences);
   if (refusal !== undefined) return { result: refusal, syntax };
-  return { ...prepared, outlook: { ...prepared.outlook, syntax } };
+  return { ...prepared, preview: { ...prepared.preview, syntax } };
 }
 
 async function scenariosFor(
@@ -125,17 +125,17 @@ async function dryRun(flags: CandidateFlags): Promise<number> {
   try {
     const prepared = await prepareAndCheck({ ...flags, reports }, sandboxIfReady(process.env));
     if ('result' in prepared) return endWithoutRuns(prepared, flags);
-    const { outlook } = prepared;
-    printPreview(outlook, flags);
-    const regressions = knownRegressions(outlook);
+    const { preview } = prepared;
+    printPreview(preview, flags);
+    const regressions = knownRegressions(preview);
     if (regressions.length > 0) {
       console.error(`fail: the files alone show a regression:\n  ${regressions.join('\n  ')}`);
       return gateExitCodes.fail;
     }
-    const versionSpecific = versionSpecificProblems(outlook);
+    const versionSpecific = versionSpecificProblems(preview);
     const unknown =
       versionSpecific.length === 0
-        ? describeNotJudged(outlook.differences)
+        ? describeNotJudged(preview.differences)
         : `these settings belong to another version, or are misspelt:\n  ${versionSpecific.join('\n  ')}`;
     if (unknown === undefined) return gateExitCodes.pass;
     console.error(`unknown: ${unknown}\n  next: ${RUN_IT_AS_IT_IS}`);
@@ -150,10 +150,10 @@ async function gate(flags: CandidateFlags): Promise<number> {
     prepareAndCheck(flags, sandboxWithSetUp({ env: process.env, progress, confirm, signal })),
   );
   if ('result' in prepared) return endWithoutRuns(prepared, flags);
-  const { outlook, baseline } = prepared;
-  printPreview(outlook, flags);
-  const refusal = baseline.kind === 'folder' ? untestableRegression(outlook) : undefined;
+  const { preview, baseline } = prepared;
+  printPreview(preview, flags);
+  const refusal = baseline.kind === 'folder' ? untestableRegression(preview) : undefined;
   if (refusal !== undefined)
-    return endWithoutRuns({ result: refusal, syntax: outlook.syntax ?? [] }, flags);
+    return endWithoutRuns({ result: refusal, syntax: preview.syntax ?? [] }, flags);
   return runToVerdict(prepared, flags);
 }

@@ -64,12 +64,12 @@ export async function gateProject(
   );
   if (gate instanceof VerdictWithoutRuns)
     return endWithoutRuns({ result: gate, syntax: [] }, flags);
-  printPreview(gate.outlook, flags);
+  printPreview(gate.preview, flags);
   if (dryRun !== true) return await runToVerdict(gate, flags);
-  const [notJudged] = gate.outlook.plan.outOfSight ?? [];
+  const [notJudged] = gate.preview.plan.outOfSight ?? [];
   const gap =
     notJudged === undefined
-      ? gate.outlook.plan.rollouts?.find((one) => one.gap)?.gap
+      ? gate.preview.plan.rollouts?.find((one) => one.gap)?.gap
       : { because: notJudged, next: NEXT_NOT_JUDGED };
   if (gap === undefined) return gateExitCodes.pass;
   console.error(`unknown: ${gap.because}\n  next: ${gap.next}`);

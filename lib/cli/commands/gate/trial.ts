@@ -19,22 +19,22 @@ export function trialCommand(): Command {
       });
     }
     // If the gate is killed, stop this run and undo its faults.
-    const desert = () => process.kill(process.pid, 'SIGTERM');
-    process.once('disconnect', desert);
+    const stopWithParent = () => process.kill(process.pid, 'SIGTERM');
+    process.once('disconnect', stopWithParent);
     using interruption = onInterruption(() => {});
-    const [order]: TrialStart[] = await once(process, 'message');
-    if (order === undefined) return;
+    const [request]: TrialStart[] = await once(process, 'message');
+    if (request === undefined) return;
     const { signal } = interruption;
-    const last = await executeTrial(order, parentAsGuide(order, signal), signal).then(
-      (trial): TrialMessage => ({ says: 'ended', trial }),
+    const last = await executeTrial(request, parentAsControl(request, signal), signal).then(
+      (trial): TrialMessage => ({ type: 'ended', trial }),
       failed,
     );
     await sendToParent(last);
-    process.off('disconnect', desert);
+    process.off('disconnect', stopWithParent);
   });
 }
 
-const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): TrialControl => ({
+const parentAsControl = ({ repeats }: TrialStart, signal: AbortSignal): TrialControl => ({
   repeats,
   next: async () => {
     const answered = once(process, 'message', { signal }).catch(() =>
@@ -42,24 +42,24 @@ const parentAsGuide = ({ repeats }: TrialStart, signal: AbortSignal): TrialContr
     );
     const [[answer]]: [TrialNext[], unknown] = await Promise.all([
       answered,
-      sendToParent({ says: 'ready' }),
+      sendToParent({ type: 'ready' }),
     ]);
     return answer?.next;
   },
-  onSample: (sample) => void sendToParent({ says: 'sample', sample }),
-  onRoom: () => void sendToParent({ says: 'room' }),
-  onCapacity: (pairs) => void sendToParent({ says: 'capacity', pairs }),
-  onActivity: (activity) => void sendToParent({ says: 'progress', activity }),
+  onSample: (sample) => void sendToParent({ type: 'sample', sample }),
+  onRoom: () => void sendToParent({ type: 'room' }),
+  onCapacity: (pairs) => void sendToParent({ type: 'capacity', pairs }),
+  onActivity: (activity) => void sendToParent({ type: 'progress', activity }),
 });
 
 /** Sends a message to the parent. Resolves when it is sent or the parent is gone. */
-const sendToParent = (word: TrialMessage): Promise<void> =>
+const sendToParent = (message: TrialMessage): Promise<void> =>
   new Promise((resolve) => {
-    process.send?.(word, undefined, undefined, () => resolve());
+    process.send?.(message, undefined, undefined, () => resolve());
   });
 
 const failed = (error: unknown): TrialMessage => ({
-  says: 'failed',
+  type: 'failed',
   message: messageOf(error),
   ...(error instanceof HarnessError
     ? { code: error.code, hint: error.hint }

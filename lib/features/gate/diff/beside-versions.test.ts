@@ -32,11 +32,11 @@ test.for([
 ] as const)(
   'from RabbitMQ %s to %s, both runs read the same queue type',
   async ([from, to, gap]) => {
-    const { arms, outlook } = await gateOf('rabbitmq-gate', from, to);
+    const { arms, preview } = await gateOf('rabbitmq-gate', from, to);
     const saved = readScenario(arms[0]?.scenario.file ?? '');
     for (const rabbitmq of [from, to])
       expect(withVersions(saved, { rabbitmq }).topology.settings['queue']).toBe('quorum');
-    expect(outlook.besideVersions).toEqual({
+    expect(preview.besideVersions).toEqual({
       keptEqual: [`queue quorum in rabbitmq-gate${gap}`],
       alsoDiffers: [image],
     });
@@ -57,8 +57,8 @@ test.for([
     ['rabbitmq queue (mirrored → quorum)', expect.stringContaining('policy')],
   ],
 ] as const)('%s with RabbitMQ %s names what no option keeps equal', async ([name, to, more]) => {
-  const { outlook } = await gateOf(name, '3.10', to);
-  expect(outlook.besideVersions).toEqual({ keptEqual: [], alsoDiffers: [...more, image] });
+  const { preview } = await gateOf(name, '3.10', to);
+  expect(preview.besideVersions).toEqual({ keptEqual: [], alsoDiffers: [...more, image] });
 });
 
 test('a default file that differs between the versions is named', async () => {
@@ -69,12 +69,12 @@ test('a default file that differs between the versions is named', async () => {
 });
 
 test('the verdict names both', async () => {
-  const { outlook } = await gateOf('rabbitmq-gate', '3.10', '4.2');
+  const { preview } = await gateOf('rabbitmq-gate', '3.10', '4.2');
   const result: Partial<GateResult> = {
     trials: [],
-    judgement: judgeGate({ plan: outlook.plan, trials: [] }),
+    judgement: judgeGate({ plan: preview.plan, trials: [] }),
   };
-  expect(gateReportOf(outlook, result as GateResult, 0).judgement.because).toMatch(
+  expect(gateReportOf(preview, result as GateResult, 0).judgement.because).toMatch(
     /Both versions use queue quorum .* also differ in metadata/,
   );
 });

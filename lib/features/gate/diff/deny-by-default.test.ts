@@ -143,7 +143,7 @@ const today = folderWith(TODAY);
  */
 function gate(candidate: string, accept: readonly string[] = [], baseline = today) {
   try {
-    const { outlook } = prepareGate({
+    const { preview } = prepareGate({
       scenarios,
       accept,
       budgetMs: undefined,
@@ -155,8 +155,8 @@ function gate(candidate: string, accept: readonly string[] = [], baseline = toda
       baseline: { kind: 'folder', layer: readLayer('--baseline', baseline) },
       candidate: readLayer('--candidate', candidate, 'any file'),
     });
-    const lines = outlook.differences.map(differenceLine);
-    return { canPass: outlook.plan.outOfSight?.length === 0, lines, because: '' };
+    const lines = preview.differences.map(differenceLine);
+    return { canPass: preview.plan.outOfSight?.length === 0, lines, because: '' };
   } catch (error) {
     if (!(error instanceof VerdictWithoutRuns)) throw error;
     const lines = error.differences.map(differenceLine);

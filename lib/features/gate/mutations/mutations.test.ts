@@ -113,7 +113,7 @@ describe('one change each', () => {
     async (mutation) => {
       const { name, scenarios: scenario, system, topology = system } = mutation;
       const candidate = readLayer(name, filesOf(mutation));
-      const { outlook } = prepareGate({
+      const { preview } = prepareGate({
         candidate,
         baseline: readBaseline(mutation.baseline ?? undefined),
         scenarios: await gateScenarios(candidate, scenario ? { scenario } : { topology }),
@@ -124,9 +124,9 @@ describe('one change each', () => {
         again: '',
         reports: folder,
       });
-      expect(outlook.settings).toHaveLength(1);
-      expect(new Set(outlook.changes.map((one) => one.system))).toEqual(new Set([system]));
-      if (mutation.effect === 'harmless') expect(outlook.plan.outOfSight).toEqual([]);
+      expect(preview.settings).toHaveLength(1);
+      expect(new Set(preview.changes.map((one) => one.system))).toEqual(new Set([system]));
+      if (mutation.effect === 'harmless') expect(preview.plan.outOfSight).toEqual([]);
     },
   );
 

@@ -53,7 +53,7 @@ const sampling = [{ name: 'toy-kill', repeats: false, clusterMs: 0, faults: [fau
  */
 async function toyMutation(mutation: Mutation, dials: Partial<ToySettings>, loses = 'all of it') {
   const setting = { system: 'toy', knob: 'replication' };
-  const outlook: GatePreview = {
+  const preview: GatePreview = {
     id: 'a-gate',
     startedAt: '2026-01-01T00:00:00.000Z',
     budgetMs: undefined,
@@ -81,7 +81,7 @@ async function toyMutation(mutation: Mutation, dials: Partial<ToySettings>, lose
   };
   const { report } = await executeGate(
     {
-      outlook,
+      preview,
       folder,
       run: async (key) => {
         const own = key.arm === 'candidate' ? dials : {};

@@ -25,7 +25,7 @@ export interface GatePlan {
    * Whether the candidate has a misspelt setting, or names its version. If its product then fails to start, a version
    * difference is not the cause.
    */
-  readonly hasSlip?: boolean;
+  readonly startFailureIsCertain?: boolean;
   /** Absent if the platform cannot apply a change to running machines. */
   readonly rollouts?: readonly PlannedRollout[];
   /** The changed files that the playbooks get. */

@@ -52,7 +52,7 @@ const web = (bind: string, balance: string) =>
 
 type Folder = Parameters<typeof layerOf>[1];
 
-const outlookOf = (topologies: readonly Topology[], before: Folder, after: Folder) =>
+const previewOf = (topologies: readonly Topology[], before: Folder, after: Folder) =>
   prepareGate({
     scenarios: topologies.map((topology, index) =>
       chaos(`run-${index}`, { title: '', topology, workloads: [], schedule: [], expect: [] }),
@@ -65,13 +65,13 @@ const outlookOf = (topologies: readonly Topology[], before: Folder, after: Folde
     pairs: 1,
     seed: 1,
     margin: defaultMargin,
-  }).outlook;
+  }).preview;
 
 test.each([
   ['max_connections = 900', withNoise],
   ['wsrep_provider_options = "evs.suspect_timeout=PT9S"', defaultMargin],
 ])('noise is allowed for unless a time is predicted to be longer: %s', (line, margin) => {
-  const { outlook } = prepareGate({
+  const { preview } = prepareGate({
     scenarios: [galeraKill],
     baseline: { kind: 'folder', layer: layerOf('baseline', { 'zz.cnf': '[mysqld]\n' }) },
     candidate: layerOf('candidate', { 'zz.cnf': `[mysqld]\n${line}\n` }),
@@ -82,7 +82,7 @@ test.each([
     seed: 1,
     margin: withNoise,
   });
-  expect(outlook.plan.margin).toEqual(margin);
+  expect(preview.plan.margin).toEqual(margin);
 });
 
 test.each([
@@ -91,18 +91,18 @@ test.each([
   ['redis.conf', 'apendonly yes\n', true],
   ['redis.conf', 'set-max-listpack-entries 128\n', false],
 ])('%s with %j is a misspelling, not a setting of another version: %s', (file, text, isSlip) => {
-  const outlook = outlookOf([controlPlane()], { 'memcached.conf': '-m 64\n' }, { [file]: text });
+  const preview = previewOf([controlPlane()], { 'memcached.conf': '-m 64\n' }, { [file]: text });
   expect({
-    run: outlook.plan.hasSlip === true,
-    dryRun: knownRegressions(outlook).some((words) => words.includes('has no setting')),
-    strange: versionSpecificProblems(outlook).length > 0,
+    run: preview.plan.startFailureIsCertain === true,
+    dryRun: knownRegressions(preview).some((words) => words.includes('has no setting')),
+    strange: versionSpecificProblems(preview).length > 0,
   }).toEqual({ run: isSlip, dryRun: isSlip, strange: !isSlip });
 });
 
 test('a database that only the harness could write to fails without a run', () => {
   const deployment = (value: string) => ({ 'zz.cnf': `[mysqld]\nread-only = ${value}\n` });
   expect(
-    untestableRegression(outlookOf([galera()], deployment('OFF'), deployment('ON'))),
+    untestableRegression(previewOf([galera()], deployment('OFF'), deployment('ON'))),
   ).toMatchObject({
     verdict: 'fail',
     message: expect.stringContaining('rejects writes from ordinary accounts'),
@@ -114,17 +114,17 @@ test('a new proxy does not replace the existing one in a run', () => {
     `listen ${name}\n  mode http\n  bind :${port}\n  server a 10.0.0.2:${port}\n`;
   const today = proxy('glance', 9292);
   expect(() =>
-    outlookOf([edge()], { 'haproxy.cfg': today }, { 'haproxy.cfg': today + proxy('heat', 8000) }),
+    previewOf([edge()], { 'haproxy.cfg': today }, { 'haproxy.cfg': today + proxy('heat', 8000) }),
   ).toThrow(/differences are not judged.*listen heat/);
 });
 
 test('an invalid address does not pass without the syntax checker, although runs use another address', () => {
-  const outlook = outlookOf(
+  const preview = previewOf(
     [edge()],
     { 'haproxy.cfg': web(':80', 'roundrobin') },
     { 'haproxy.cfg': web('80', 'leastconn') },
   );
-  expect(outlook.plan.outOfSight).toEqual([
+  expect(preview.plan.outOfSight).toEqual([
     'a difference is not judged: haproxy.cfg line 3: listen web: bind: :80 -> 80',
   ]);
 });
@@ -137,7 +137,7 @@ test('a change that is not judged prevents a pass, even with a judged change of 
     'haproxy.cfg': proxyAt(5672, timeout),
     'my.cnf': `[mysqld]\nmax_connections = ${most}\n`,
   });
-  const { plan } = outlookOf([edge(), galera()], deployment('1h', 60), deployment('9s', 70));
+  const { plan } = previewOf([edge(), galera()], deployment('1h', 60), deployment('9s', 70));
   expect(plan.outOfSight).toEqual([
     'a difference is not judged: haproxy.cfg line 8: listen mq: timeout server: 1h -> 9s',
   ]);
@@ -148,7 +148,7 @@ test('a change in a file that Blackstart does not read prevents a pass too', () 
     'rabbitmq.conf': `heartbeat = ${seconds}\n`,
     'definitions.json': `{"policies": [{"definition": {"message-ttl": ${seconds}}}]}\n`,
   });
-  expect(outlookOf([rabbitmq()], deployment(30), deployment(120)).plan.outOfSight).toEqual([
+  expect(previewOf([rabbitmq()], deployment(30), deployment(120)).plan.outOfSight).toEqual([
     'a difference is not judged: definitions.json: changed',
   ]);
 });
@@ -168,7 +168,7 @@ test.each([
     'rabbitmq.conf': `heartbeat = ${heartbeat}\n`,
     ...(text !== '' && { 'rabbitmq-env.conf': `${text}\n` }),
   });
-  const { plan, differences } = outlookOf([rabbitmq()], deployment(30, was), deployment(60, is));
+  const { plan, differences } = previewOf([rabbitmq()], deployment(30, was), deployment(60, is));
   const lines = differences.map(differenceLine).join('\n');
   expect(plan.outOfSight).toHaveLength(words === undefined ? 0 : 1);
   expect(lines).toContain(words ?? 'harmless: rabbitmq-env.conf line 1: LOG_BASE');
@@ -197,13 +197,13 @@ test('a change that runs cannot test prevents a pass, and the output does not pr
   const cache = (waits: boolean) => ({
     'ceph.conf': `[client]\nrbd cache writethrough until flush = ${waits}\n`,
   });
-  const outlook = outlookOf([ceph()], cache(true), cache(false));
+  const preview = previewOf([ceph()], cache(true), cache(false));
   const words = 'runs cannot test it, because no client dies during a run';
-  expect(outlook.plan.outOfSight).toEqual([
+  expect(preview.plan.outOfSight).toEqual([
     expect.stringMatching(/not judged.*rbd_cache_writethrough_until_flush/),
   ]);
-  expect(outlook.durability).toMatchObject([{ knob: 'rbd_cache_writethrough_until_flush' }]);
-  const report = previewReport(outlook, { colour: 'no' });
+  expect(preview.durability).toMatchObject([{ knob: 'rbd_cache_writethrough_until_flush' }]);
+  const report = previewReport(preview, { colour: 'no' });
   expect(report).toContain(words);
   expect(report).not.toMatch(/runs will measure/);
 });
@@ -212,7 +212,7 @@ test('a deployment’s settings for RabbitMQ’s management API do not lock out 
   const deployment = (seconds: number) => ({
     'rabbitmq.conf': `heartbeat = ${seconds}\nmanagement.path_prefix = /mq\nmanagement.disable_basic_auth = true\n`,
   });
-  const { translations } = outlookOf([rabbitmq()], deployment(30), deployment(40));
+  const { translations } = previewOf([rabbitmq()], deployment(30), deployment(40));
   expect(translations.map(({ setting }) => setting)).toEqual([
     'management.path_prefix',
     'management.disable_basic_auth',
@@ -223,7 +223,7 @@ test('a change that may lose writes does not pass, whichever scenarios are run',
   const deployment = (flush: number) => ({
     'my.cnf': `[mysqld]\ninnodb_flush_log_at_trx_commit = ${flush}\n`,
   });
-  expect(outlookOf([galera()], deployment(1), deployment(2)).plan.outOfSight).toEqual([
+  expect(previewOf([galera()], deployment(1), deployment(2)).plan.outOfSight).toEqual([
     expect.stringMatching(
       /^innodb_flush_log_at_trx_commit 1 -> 2: may lose .* no run has shown this$/,
     ),
@@ -256,8 +256,8 @@ const withGrace = (before: number, after: number) => {
 };
 
 test('a fault that ends before the baseline detects it is made longer and run first', () => {
-  const { outlook, arms } = withGrace(20, 90);
-  expect(outlook.plan.scenarios).toEqual(['hangs-fault-1', 'hangs']);
+  const { preview, arms } = withGrace(20, 90);
+  expect(preview.plan.scenarios).toEqual(['hangs-fault-1', 'hangs']);
   // The predicted maximum is 35.4 s, and the margin is 25 %.
   expect(readScenario(arms[0]?.scenario.file ?? '')).toMatchObject({
     schedule: [{ fault: { kind: 'pause', lastsMs: 48_000 } }],
@@ -269,7 +269,7 @@ test.each([
   ['is faster', 90, 20],
   ['would take too long to show', 600, 900],
 ])('no fault is added for a candidate that %s', (_, before, after) => {
-  expect(withGrace(before, after).outlook.plan.scenarios).toEqual(['hangs']);
+  expect(withGrace(before, after).preview.plan.scenarios).toEqual(['hangs']);
 });
 
 const nginx = (more = '') =>
@@ -281,14 +281,14 @@ const nginxServer = (more = '') => ({
 
 test('a log format that the files do not define is not judged', () => {
   expect(() =>
-    outlookOf([edge()], { 'nginx.conf': nginx() }, { 'nginx.conf': nginx('access_log /a main;') }),
+    previewOf([edge()], { 'nginx.conf': nginx() }, { 'nginx.conf': nginx('access_log /a main;') }),
   ).toThrow(/not judged.*access_log/);
 });
 
 test('a server for nginx’s status page does not replace the main server', () => {
   const status = 'server { listen 127.0.0.1:8081; location /status { stub_status; } }\n';
   const after = { ...nginxServer('server_tokens off;'), 'etc/nginx/conf.d/status.conf': status };
-  const { differences } = outlookOf([edge()], nginxServer(), after);
+  const { differences } = previewOf([edge()], nginxServer(), after);
   const exercised = differences.filter(({ status }) => status === 'exercised');
   expect(exercised).toMatchObject([{ setting: 'http: server_tokens' }]);
   expect(new Set(notJudged(differences).map(({ file }) => file))).toEqual(
@@ -303,13 +303,13 @@ test.each([
   const deployment = (path: string, most: number) => ({
     'my.cnf': `[mysqld]\ndatadir = ${path}\nmax_connections = ${most}\n`,
   });
-  const outlook = outlookOf([galera()], deployment('/srv/mysql', 60), deployment(datadir, 70));
-  expect(untestableRegression(outlook)?.verdict).toBe(verdict);
+  const preview = previewOf([galera()], deployment('/srv/mysql', 60), deployment(datadir, 70));
+  expect(untestableRegression(preview)?.verdict).toBe(verdict);
 });
 
 test('a separate cache for each Keystone does not pass', () => {
   const deployment = (backend: string) => ({ 'keystone.conf': `[cache]\nbackend = ${backend}\n` });
-  const { plan } = outlookOf(
+  const { plan } = previewOf(
     [controlPlane()],
     deployment('oslo_cache.memcache_pool'),
     deployment('dogpile.cache.memory'),
@@ -321,7 +321,7 @@ test('runs include what a deployment’s location / adds to its responses', () =
   const deployment = (line: string) => ({
     'nginx.conf': nginx(`server { listen 80; location / { proxy_pass http://10.0.0.1; ${line} } }`),
   });
-  const { plan, settings } = outlookOf(
+  const { plan, settings } = previewOf(
     [edge()],
     deployment(''),
     deployment('add_header X-Frame-Options DENY;'),
@@ -342,14 +342,14 @@ test.each([
   ['goes', withApi('check'), one, 'unknown'],
   ['begins to send its header', withApi('check'), withApi('check send-proxy'), 'fail'],
 ])('a proxy that no run uses %s', (_, before, after, verdict) => {
-  expect(() => outlookOf([edge()], before, after)).toThrow(expect.objectContaining({ verdict }));
+  expect(() => previewOf([edge()], before, after)).toThrow(expect.objectContaining({ verdict }));
 });
 
 test('a partition in which the candidate may lose writes lasts until the baseline has detected it', () => {
   const deployment = (handling: string) => ({
     'rabbitmq.conf': `net_ticktime = 60\ncluster_partition_handling = ${handling}\n`,
   });
-  const { outlook, arms } = prepareGate({
+  const { preview, arms } = prepareGate({
     scenarios: [
       chaos('cut', {
         title: '',
@@ -368,7 +368,7 @@ test('a partition in which the candidate may lose writes lasts until the baselin
     seed: 1,
     margin: defaultMargin,
   });
-  expect(outlook.plan.scenarios).toEqual(['cut-fault-1', 'cut']);
+  expect(preview.plan.scenarios).toEqual(['cut-fault-1', 'cut']);
   const added = readScenario(arms[0]?.scenario.file ?? '');
   expect(added.expect).toEqual([nothingLost]);
   expect(added.schedule[0]?.fault.lastsMs).toBeGreaterThan(75_000);

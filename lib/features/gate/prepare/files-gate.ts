@@ -29,7 +29,10 @@ import { hiddenLosses, hiddenSlowdowns, hiddenStartFailures } from './blind-spot
 import { filesOfRun } from './files-of-run.ts';
 
 export interface PrepareGateOptions
-  extends Omit<GatePlan, 'scenarios' | 'sampling' | 'outOfSight' | 'changed' | 'hasSlip'> {
+  extends Omit<
+    GatePlan,
+    'scenarios' | 'sampling' | 'outOfSight' | 'changed' | 'startFailureIsCertain'
+  > {
   readonly scenarios: readonly Scenario[];
   readonly baseline: Baseline;
   readonly candidate: Layer;
@@ -45,7 +48,7 @@ export interface PrepareGateOptions
 
 /** A gate that is ready to start, with everything that is known without a run. */
 export interface PreparedGate {
-  readonly outlook: GatePreview;
+  readonly preview: GatePreview;
   readonly arms: readonly Arms[];
   /** The folders with each arm's files, by scenario name. */
   readonly folders: ReadonlyMap<string, Readonly<Record<Arm, FolderOf>>>;
@@ -128,7 +131,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   // A user who has made a timer longer wants to know whether that is within the margin, so noise
   // gets no extra allowance then.
   const { allowsNoise: _, ...strictly } = margin;
-  const outlook: GatePreview = {
+  const preview: GatePreview = {
     id,
     startedAt: startedAt.toISOString(),
     budgetMs,
@@ -140,7 +143,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
       margin: predictions.some(isLonger) ? strictly : margin,
       outOfSight,
       changed: settings.filter(({ where }) => !isAcceptable(where)),
-      ...((isExact || caveats.some(({ isSlip }) => isSlip)) && { hasSlip: true }),
+      ...((isExact || caveats.some(({ isSlip }) => isSlip)) && { startFailureIsCertain: true }),
     },
     baseline: describeBaseline(baseline),
     candidate: candidate.folder,
@@ -162,7 +165,7 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
     added: fitted.map(({ scenario: { name, title } }) => `${name}: ${title}`),
   };
   const folders = new Map(arms.map((one) => [one.scenario.name, one.folders]));
-  return { outlook, arms, folders, folder, baseline, versions, systems };
+  return { preview, arms, folders, folder, baseline, versions, systems };
 }
 
 const configuredSystems = (baseline: Baseline, candidate: Layer): readonly string[] => {

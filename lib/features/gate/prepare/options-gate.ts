@@ -40,7 +40,7 @@ export function prepareOptionsGate(options: OptionsGate): ReadyGate {
     return { baseline: scenario, candidate: readScenario(relative(process.cwd(), path)), change };
   });
   const unpredicted = scenarios.map((scenario) => ({ scenario, times: [] }));
-  const outlook: GatePreview = {
+  const preview: GatePreview = {
     id,
     startedAt: startedAt.toISOString(),
     budgetMs,
@@ -71,7 +71,7 @@ export function prepareOptionsGate(options: OptionsGate): ReadyGate {
       return { scenario, reports: join(folder, 'runs'), profile, config };
     },
   );
-  return { outlook, folder, run };
+  return { preview, folder, run };
 }
 
 function changeOf(scenario: Scenario, before: string, after: string): Change {

@@ -96,7 +96,7 @@ export async function prepareProjectGate(
   }));
   const rollouts = planRollouts(project, (one) => save(one, 'candidate', candidate));
   const rolledOut = rollouts.map(({ scenario }) => saved(scenario, 'baseline', baseline));
-  const outlook: GatePreview = {
+  const preview: GatePreview = {
     id,
     startedAt: startedAt.toISOString(),
     budgetMs,
@@ -142,7 +142,7 @@ export async function prepareProjectGate(
     },
   );
   return {
-    outlook,
+    preview,
     folder,
     run,
     ...(rollouts.length > 0 && { provision: provisionerOf(distinct(arms), baseline) }),

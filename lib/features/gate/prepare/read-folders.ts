@@ -81,9 +81,9 @@ const problemOf = async (
 const furtherProblems = (candidate: Layer, baseline: Layer | undefined): ValueOrProblem<void> =>
   tryCollecting(() => {
     const files = candidate.files.filter((file) => !isEmpty(file));
-    const slips = newCaveats({ ...candidate, files }, baseline);
-    if (slips.length === 0) return;
-    const lines = slips.map((one) => `\n  ${formatCaveat(one)}`).join('');
+    const caveats = newCaveats({ ...candidate, files }, baseline);
+    if (caveats.length === 0) return;
+    const lines = caveats.map((one) => `\n  ${formatCaveat(one)}`).join('');
     throw new UsageError(`--candidate: problems found in the files:${lines}`, {
       hint: 'Correct these lines.',
     });

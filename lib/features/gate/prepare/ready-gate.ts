@@ -5,7 +5,7 @@ import type { TrialRunOptions } from '../run/trial-runner.ts';
 
 /** A gate before its first run. */
 export interface ReadyGate {
-  readonly outlook: GatePreview;
+  readonly preview: GatePreview;
   /** The gate's own folder, for its reports. */
   readonly folder: string;
   readonly run: RunTrial;

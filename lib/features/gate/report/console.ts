@@ -33,7 +33,8 @@ const colours = { pass: 'green', fail: 'red', unknown: 'yellow', error: 'magenta
  */
 export function gateConsole(report: GateReport, { colour }: ConsoleOptions): string {
   const { judgement, surprises, trials, again } = report;
-  const { kind, because, next, evidence, comparisons, rates, unshown, faults } = judgement;
+  const { kind, because, next, evidence, comparisons, rates, unshown, baselineFailures } =
+    judgement;
   const table = new Table({
     head: ['', 'measure', 'subject', 'baseline', 'candidate', 'difference'],
     style: { head: [], border: [], compact: true },
@@ -48,7 +49,7 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ...(watched === 0 ? [] : [`  without a limit, shown only in the report: ${watched} more`]),
     ...surprises.map((one) => `  slower than predicted: ${formatExceededPrediction(one)}`),
     ...(kind === 'unknown' ? unshown.map(({ why }) => `  missing evidence: ${why}`) : []),
-    ...faults.map((text) => `  the baseline itself fails: ${text}`),
+    ...baselineFailures.map((text) => `  the baseline itself fails: ${text}`),
     ...report.caveats.map((one) => `  found in the files: ${formatCaveat(one)}`),
     ...report.differences.map((one) => `  ${differenceLine(one)}`),
     ...syntaxLines(report.syntax).map((line) => `  ${line}`),

@@ -44,14 +44,14 @@ ${runs(report)}`,
 
 function summary(report: GateReport): Html {
   const { judgement, candidate, baseline, caveats, trials, startedAt, again } = report;
-  const { kind, because, next, unshown, faults, evidence } = judgement;
+  const { kind, because, next, unshown, baselineFailures, evidence } = judgement;
   return html`<header class="${kind}">
 <h1><b>${gateSymbols[kind]} ${kind}</b> ${candidate} against ${baseline}</h1>
 <p>${because}</p>
 ${rolloutLines(report).map((line) => html`<p>${line}</p>`)}${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
 <p><b>Next:</b> ${next}</p>
 ${kind === 'unknown' && unshown.length > 0 ? html`<ul>${unshown.map(({ why }) => html`<li>${why}</li>`)}</ul>` : undefined}
-${faults.length > 0 ? html`<p>The baseline itself fails:</p><ul>${faults.map((text) => html`<li>${text}</li>`)}</ul>` : undefined}
+${baselineFailures.length > 0 ? html`<p>The baseline itself fails:</p><ul>${baselineFailures.map((text) => html`<li>${text}</li>`)}</ul>` : undefined}
 ${evidence.length > 0 ? html`<p class="soft">${evidence.length === 1 ? 'The run that shows it:' : 'The runs that show it:'}</p>` : undefined}
 ${evidence.map(({ trial }) => html`<pre>${trial.replay}</pre>`)}
 <p class="soft">${trials.length} runs, started at ${startedAt}. To rerun the gate:</p>

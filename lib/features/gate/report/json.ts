@@ -79,7 +79,7 @@ export function gateJson(report: GateReport) {
       ...of,
     })),
     notShown: judgement.unshown.map(({ why }) => why),
-    baselineFails: judgement.faults,
+    baselineFails: judgement.baselineFailures,
     evidence: judgement.evidence.map(({ trial, words }) => ({ ...runValue(trial), words })),
     runs: trials.map(runValue),
     doneAgain: report.setAside.map((trial) => ({

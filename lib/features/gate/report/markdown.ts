@@ -44,7 +44,7 @@ export function gateMarkdown(report: GateReport): string {
     ...(kind === 'pass' ? [] : [`**Next:** ${escapeMarkdown(next)}`]),
     ...listed('Applied to the running baseline', rolloutLines(report)),
     ...listed('Found in the files', report.caveats.map(formatCaveat)),
-    ...listed('The baseline itself fails', judgement.faults),
+    ...listed('The baseline itself fails', judgement.baselineFailures),
     ...listed(
       'Missing evidence',
       kind === 'unknown' ? judgement.unshown.map(({ why }) => why) : [],

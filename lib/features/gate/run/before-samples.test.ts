@@ -66,9 +66,9 @@ async function gate({
         await clock.sleep(60_000);
         return arm === 'candidate' ? failedTask : undefined;
       },
-      run: async (key, guide) => {
+      run: async (key, control) => {
         order.push(key.scenario);
-        if (key.scenario === 'a') return simulatedRuns(simulation, clock)(key, guide);
+        if (key.scenario === 'a') return simulatedRuns(simulation, clock)(key, control);
         return { ...simulatedRollout(key, trial?.verdict ?? 'pass'), ...trial };
       },
     }),

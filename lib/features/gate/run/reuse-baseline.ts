@@ -19,11 +19,11 @@ const TOLERANCE = 1 / 4;
  */
 export const reusingBaseline =
   (run: RunTrial, store: BaselineStore, margin: Margin): RunTrial =>
-  async (key, guide) => {
-    if (key.arm !== 'baseline' || key.pair > 0) return run(key, guide);
+  async (key, control) => {
+    if (key.arm !== 'baseline' || key.pair > 0) return run(key, control);
     const fresh: Sample[] = [];
     const reused: Sample[] = [];
-    let { hasRoom = false } = guide;
+    let { hasRoom = false } = control;
     const storedFor = (fault: number, pair: number): Sample | undefined => {
       const own = fresh.filter((sample) => sample.fault === fault);
       const setUp = own[0]?.setUp;
@@ -33,23 +33,23 @@ export const reusingBaseline =
       return isConfirmed ? stored.find((sample) => sample.pair === pair) : undefined;
     };
     const trial = await run(key, {
-      ...guide,
+      ...control,
       onRoom: () => {
         hasRoom = true;
-        guide.onRoom();
+        control.onRoom();
       },
       onSample: (sample) => {
         fresh.push(sample);
-        guide.onSample(sample);
+        control.onSample(sample);
       },
       next: async () => {
         for (;;) {
-          const order = await guide.next();
-          const stored = order && storedFor(order.fault, order.pair);
-          if (stored === undefined) return order;
+          const request = await control.next();
+          const stored = request && storedFor(request.fault, request.pair);
+          if (stored === undefined) return request;
           const sample = { ...stored, scenario: key.scenario, isReused: true };
           reused.push(sample);
-          guide.onSample(sample);
+          control.onSample(sample);
         }
       },
     });

@@ -141,11 +141,11 @@ const moreOfCompared = ({ sampling }: GatePlan): readonly Need[] =>
  */
 function catchingStartFailures(run: RunTrial): RunTrial {
   let runsBefore = 0;
-  return async (key, guide) => {
+  return async (key, control) => {
     const before = runsBefore;
     runsBefore += 1;
     try {
-      return await run(key, guide);
+      return await run(key, control);
     } catch (error) {
       return brokenTrial(failedToBegin(error, { runsBefore: before }), key);
     }

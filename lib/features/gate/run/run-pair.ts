@@ -127,10 +127,10 @@ export async function runPair(
       onCapacity: options.onCapacity,
       next: async () => {
         if (own.phase === 'forming') took.forming = clock.now() - since;
-        const order = await next(own, other);
+        const request = await next(own, other);
         since = clock.now();
-        if (order === undefined) releasedAt = since;
-        return order;
+        if (request === undefined) releasedAt = since;
+        return request;
       },
       onSample: (sample) => {
         own.sampled.push(sample.fault);

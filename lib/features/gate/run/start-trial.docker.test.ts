@@ -21,7 +21,7 @@ test('a run in a child process that is interrupted while waiting for its next fa
     },
     {
       env: process.env,
-      guide: {
+      control: {
         repeats: true,
         onSample() {},
         onRoom() {},

@@ -8,7 +8,7 @@ import type { TrialMessage, TrialNext, TrialRequest, TrialStart } from './trial-
 
 export interface StartTrialOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
-  readonly guide: TrialControl;
+  readonly control: TrialControl;
   /** Aborts the run. It cleans up before it ends. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -19,8 +19,8 @@ export interface StartTrialOptions {
  * its own lateness.
  */
 export async function startTrial(
-  order: TrialRequest,
-  { env, guide, signal }: StartTrialOptions,
+  request: TrialRequest,
+  { env, control, signal }: StartTrialOptions,
 ): Promise<GateTrial> {
   const child = fork(join(packageFolder, 'bin', 'blackstart.js'), ['trial'], {
     env: { ...env },
@@ -36,14 +36,14 @@ export async function startTrial(
   signal?.addEventListener('abort', interrupt, { once: true });
   try {
     return await new Promise<GateTrial>((resolve, reject) => {
-      child.on('message', (word: TrialMessage) => {
-        if (word.says === 'progress') guide.onActivity(word.activity);
-        if (word.says === 'room') guide.onRoom();
-        if (word.says === 'capacity') guide.onCapacity?.(word.pairs);
-        if (word.says === 'sample') guide.onSample(word.sample);
-        if (word.says === 'ready') guide.next().then((next) => send({ next }), reject);
-        if (word.says === 'ended') resolve(word.trial);
-        if (word.says === 'failed') reject(receivedError(word));
+      child.on('message', (message: TrialMessage) => {
+        if (message.type === 'progress') control.onActivity(message.activity);
+        if (message.type === 'room') control.onRoom();
+        if (message.type === 'capacity') control.onCapacity?.(message.pairs);
+        if (message.type === 'sample') control.onSample(message.sample);
+        if (message.type === 'ready') control.next().then((next) => send({ next }), reject);
+        if (message.type === 'ended') resolve(message.trial);
+        if (message.type === 'failed') reject(receivedError(message));
       });
       child.once('error', reject);
       child.once('close', (code, by) => {
@@ -51,7 +51,7 @@ export async function startTrial(
         if (signal?.aborted === true) reject(signal.reason);
         else reject(processDiedError(by ?? `code ${code}`, errors.join('').trim()));
       });
-      send({ ...order, repeats: guide.repeats });
+      send({ ...request, repeats: control.repeats });
     });
   } finally {
     signal?.removeEventListener('abort', interrupt);

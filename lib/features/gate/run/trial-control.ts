@@ -2,7 +2,7 @@ import type { Sample } from '../verdict/outcome.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 
 /** Runs one scenario under one arm, on a new cluster. */
-export type RunTrial = (key: TrialKey, guide: TrialControl) => Promise<GateTrial>;
+export type RunTrial = (key: TrialKey, control: TrialControl) => Promise<GateTrial>;
 
 /** The interface between a run and its gate while the cluster is running. */
 export interface TrialControl {

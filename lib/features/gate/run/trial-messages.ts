@@ -30,14 +30,14 @@ export interface TrialNext {
 
 /** A message from the child process: a call of its `TrialControl`, or its result. */
 export type TrialMessage =
-  | { readonly says: 'progress'; readonly activity: string }
-  | { readonly says: 'room' }
-  | { readonly says: 'capacity'; readonly pairs: number }
-  | { readonly says: 'ready' }
-  | { readonly says: 'sample'; readonly sample: Sample }
-  | { readonly says: 'ended'; readonly trial: GateTrial }
+  | { readonly type: 'progress'; readonly activity: string }
+  | { readonly type: 'room' }
+  | { readonly type: 'capacity'; readonly pairs: number }
+  | { readonly type: 'ready' }
+  | { readonly type: 'sample'; readonly sample: Sample }
+  | { readonly type: 'ended'; readonly trial: GateTrial }
   | {
-      readonly says: 'failed';
+      readonly type: 'failed';
       readonly code: string;
       readonly message: string;
       readonly hint: string;

@@ -32,23 +32,23 @@ export function trialRunner(
   // If the user has fixed the subnet, only one cluster can run at a time.
   const hasSubnets = env['BLACKSTART_SUBNET'] === undefined;
   let ready: Promise<unknown> | undefined;
-  return async (key, guide) => {
+  return async (key, control) => {
     const { scenario, config = {}, ...rest } = armOf(key);
     ready ??= setUpFor(topologies, { env, progress, confirm, signal });
     await ready;
     if (
       hasSubnets &&
-      !guide.hasRoom &&
+      !control.hasRoom &&
       key.arm === 'baseline' &&
       (await hasRoomForTwo(scenario.topology))
     )
-      guide.onRoom();
+      control.onRoom();
     signal?.throwIfAborted();
-    const order = { key, scenario: scenario.file ?? scenario.name, suites, config, ...rest };
-    return startTrial(order, {
+    const request = { key, scenario: scenario.file ?? scenario.name, suites, config, ...rest };
+    return startTrial(request, {
       env,
       signal,
-      guide: hasSubnets ? guide : { ...guide, onRoom: () => {} },
+      control: hasSubnets ? control : { ...control, onRoom: () => {} },
     });
   };
 }

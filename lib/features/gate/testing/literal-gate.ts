@@ -134,7 +134,7 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
       isSure: true,
       evidence: [],
       unshown: [],
-      faults: [],
+      baselineFailures: [],
       needs: [],
       regressions: [],
       pairs: 4,

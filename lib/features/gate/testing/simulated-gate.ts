@@ -65,18 +65,18 @@ export function simulatedPlan(
  */
 export const simulatedRuns =
   ({ scenarios, room = 'for two', capacity = 1, runs }: Simulation, clock: Clock): RunTrial =>
-  async (key, guide) => {
+  async (key, control) => {
     const changes = runs?.(key) ?? {};
     const samples: Sample[] = [];
-    guide.onActivity('forming');
+    control.onActivity('forming');
     await clock.sleep(FORMING_MS);
     const isUp = changes.error === undefined && (changes.steady ?? 'yes') === 'yes';
-    if (isUp && room === 'for two') guide.onRoom();
-    for (let order = isUp && (await guide.next()); order; order = await guide.next()) {
-      const { fault: injection } = order;
+    if (isUp && room === 'for two') control.onRoom();
+    for (let request = isUp && (await control.next()); request; request = await control.next()) {
+      const { fault: injection } = request;
       const fault = scenarios[key.scenario]?.[injection];
       if (fault === undefined) throw new RangeError(`${key.scenario} has no fault ${injection}`);
-      const place = { ...key, ...order, run: key.pair };
+      const place = { ...key, ...request, run: key.pair };
       const isFirst = !samples.some((one) => one.fault === injection);
       const {
         rtoMs,
@@ -93,9 +93,9 @@ export const simulatedRuns =
       ];
       const sample = { ...place, isFirst, isProven: true, ...rest };
       const known = (all: readonly Results[]) => together(sample.isProven ? all : []);
-      guide.onSample({ ...sample, ...known(times) });
+      control.onSample({ ...sample, ...known(times) });
       samples.push({ ...sample, ...known([...times, figure('lost-writes', injection, lost, 0)]) });
-      guide.onCapacity?.(capacity);
+      control.onCapacity?.(capacity);
       if (rest.notRecovered !== undefined) break;
     }
     await clock.sleep(ENDING_MS);

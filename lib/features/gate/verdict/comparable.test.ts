@@ -47,8 +47,8 @@ function reportWith(faults: number, { waitsMs, losesMs }: Server) {
 async function gate(servers: Readonly<Record<Arm, Server>>) {
   const simulation = { scenarios: { a: [{ costs: () => ({ rtoMs: 5_000 }) }] } };
   const clock = virtualClock();
-  const run: RunTrial = async (key, guide) => {
-    const taken = (await simulatedRuns(simulation, clock)(key, guide)).samples;
+  const run: RunTrial = async (key, control) => {
+    const taken = (await simulatedRuns(simulation, clock)(key, control)).samples;
     const samples = taken.map((one) => ({ ...one, assertions: [], findings: [] }));
     return sampledTrialOf(reportWith(samples.length, servers[key.arm]), { key, samples });
   };

@@ -10,7 +10,7 @@ import type { GateTrial } from './trial.ts';
 
 export type Found = Pick<
   GateJudgement,
-  'comparisons' | 'regressions' | 'rates' | 'unshown' | 'pairs' | 'faults'
+  'comparisons' | 'regressions' | 'rates' | 'unshown' | 'pairs' | 'baselineFailures'
 >;
 
 type Concluded = Conclusion & Pick<GateJudgement, 'isSure'>;
@@ -41,13 +41,13 @@ export function conclude(found: Found, plan: GatePlan, trials: readonly GateTria
   const reused = trials.flatMap((trial) => trial.samples).filter((one) => one.isReused).length;
   const earlier = reused > 0 ? `; ${reused} samples of the baseline are from an earlier gate` : '';
   const seen = `in ${samples} samples. ${timesOf(found.comparisons)}${earlier}${plan.isProject && !plan.rollouts ? EMPTY_VOLUMES : ''}`;
-  const [fault, ...others] = found.faults;
-  if (fault === undefined) {
+  const [failure, ...others] = found.baselineFailures;
+  if (failure === undefined) {
     const because = `no regression ${seen}`;
     return { ...sure, kind: 'pass', because, next: 'Nothing more to do.' };
   }
-  const because = `the candidate is no worse than the baseline ${seen}. The baseline itself fails: ${fault}${andMore(others)}`;
-  return { ...sure, kind: 'pass', because, next: NEXT_FAULT };
+  const because = `the candidate is no worse than the baseline ${seen}. The baseline itself fails: ${failure}${andMore(others)}`;
+  return { ...sure, kind: 'pass', because, next: NEXT_BASELINE_FAILS };
 }
 
 const EMPTY_VOLUMES =
@@ -55,7 +55,7 @@ const EMPTY_VOLUMES =
 
 const NEXT_HIDDEN =
   'The runs found no regression, but they do not cover the whole change. Choose a scenario that tests the rest (--scenario), or review what is not judged and --accept it.';
-const NEXT_FAULT =
+const NEXT_BASELINE_FAILS =
   'This change can be released. The baseline fails that assertion even without the change.';
 const NEXT_WORSE =
   'See above which setting causes the regression, or allow a larger difference with --margin.';

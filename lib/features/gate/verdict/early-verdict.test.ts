@@ -49,7 +49,7 @@ test('runs that pass decide nothing by themselves', () => {
 test('a candidate that does not start because of a misspelt setting fails', () => {
   const trials = [trial({}), trial({ arm: 'candidate', verdict: 'error', error: otherVersion })];
   const kindOf = (more: object) => judgeGate({ plan: { ...plan, ...more }, trials }).kind;
-  expect([{ hasSlip: true }, { isProject: true }, {}].map(kindOf)).toEqual([
+  expect([{ startFailureIsCertain: true }, { isProject: true }, {}].map(kindOf)).toEqual([
     'fail',
     'fail',
     'unknown',

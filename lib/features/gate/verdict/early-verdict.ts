@@ -13,7 +13,7 @@ import { unrecoveredRuns } from './unrecovered-runs.ts';
  */
 export function earlyVerdict(
   trials: readonly GateTrial[],
-  { hasSlip, isProject }: Pick<GatePlan, 'hasSlip' | 'isProject'>,
+  { startFailureIsCertain, isProject }: Pick<GatePlan, 'startFailureIsCertain' | 'isProject'>,
   regressions: readonly Regression[],
 ): Conclusion | undefined {
   return (
@@ -21,7 +21,7 @@ export function earlyVerdict(
     brokenHarness(trials) ??
     skipped(trials) ??
     // A project runs the versions of its own deployment.
-    (hasSlip || isProject ? undefined : ofOtherVersion(trials)) ??
+    (startFailureIsCertain || isProject ? undefined : ofOtherVersion(trials)) ??
     candidateFails(trials, regressions) ??
     badBaseline(trials)
   );

@@ -83,7 +83,7 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly G
         trials.filter(({ scenario }) => scenario === group.scenario),
       ),
     ),
-    faults: groups.flatMap((group) =>
+    baselineFailures: groups.flatMap((group) =>
       violationsOfBaseline(group.outcomes).map(({ words }) => `${nameOf(group)}: ${words}`),
     ),
     pairs: Math.min(

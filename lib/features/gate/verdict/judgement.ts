@@ -23,7 +23,7 @@ export interface GateJudgement {
   /** Assertions that were not seen to hold often enough under the candidate. */
   readonly unshown: readonly MissingEvidence[];
   /** The assertions that the baseline itself fails, in sentences. */
-  readonly faults: readonly string[];
+  readonly baselineFailures: readonly string[];
   /** The questions that are still undecided. */
   readonly needs: readonly Need[];
   /** The number of pairs of samples of the least sampled fault. */

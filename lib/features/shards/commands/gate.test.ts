@@ -47,17 +47,17 @@ async function shard(
   rolledOut?: 'pass' | 'fail',
 ) {
   const clock = virtualClock();
-  const { trials: _, judgement: __, ...preview } = literalGate();
+  const { trials: _, judgement: __, ...literal } = literalGate();
   const plan = simulatedPlan(
     simulation,
     rolledOut && { rollouts: [{ name: 'rollout', limits: [], canRun: true }] },
   );
-  const outlook = { ...preview, predictions: [], plan };
+  const preview = { ...literal, predictions: [], plan };
   const started: string[] = [];
-  const run: RunTrial = async (key, guide) => {
+  const run: RunTrial = async (key, control) => {
     started.push(`${key.scenario} ${key.arm} ${key.pair}`);
     if (key.scenario === 'rollout' && rolledOut) return simulatedRollout(key, rolledOut);
-    return simulatedRuns(simulation, clock)(key, guide);
+    return simulatedRuns(simulation, clock)(key, control);
   };
   const open = openShard<ShardGate>({
     command: 'gate',
@@ -66,7 +66,7 @@ async function shard(
     reports,
     say: () => {},
   });
-  const gate = { outlook, run, folder: open.folder };
+  const gate = { preview, run, folder: open.folder };
   const code = await clock.run(() =>
     runShardGate(open, { gate, shard: { index, count }, clock, progress: () => {} }),
   );

@@ -40,7 +40,7 @@ import {
 export type ShardGate = SampledGate | GateWithoutRuns;
 
 interface SampledGate {
-  readonly outlook: GatePreview;
+  readonly preview: GatePreview;
   readonly trials: readonly GateTrial[];
   readonly endedBy?: GateResult['endedBy'];
   /** The shard's own conclusion, from its samples alone. */
@@ -65,10 +65,10 @@ export async function runShardGate(
   options: ShardGateOptions,
 ): Promise<number> {
   const { gate, shard, clock = monotonicClock } = options;
-  const { outlook, provision } = gate;
-  const share = shareOf(outlook.plan, shard);
-  if (share.size === 0) return open.finish('unknown', { outlook, trials: [] });
-  const plan = planOfShare(outlook.plan, share);
+  const { preview, provision } = gate;
+  const share = shareOf(preview.plan, shard);
+  if (share.size === 0) return open.finish('unknown', { preview, trials: [] });
+  const plan = planOfShare(preview.plan, share);
   const earlier =
     open.earlier !== undefined && 'trials' in open.earlier
       ? withVerdict(open.earlier.trials, plan)
@@ -83,15 +83,15 @@ export async function runShardGate(
     clock,
     run: gate.run,
     provision: provision && ((arm) => provision(arm, options)),
-    predictions: outlook.predictions,
-    budgetMs: outlook.budgetMs,
+    predictions: preview.predictions,
+    budgetMs: preview.budgetMs,
     onTrial: (trial, judged) => {
       soFar.push(trial);
-      open.save({ outlook, trials: soFar });
+      open.save({ preview, trials: soFar });
       events.onTrial?.(trial, judged);
     },
   });
-  return open.finish(judgement.kind, { outlook, trials, endedBy, because: judgement.because });
+  return open.finish(judgement.kind, { preview, trials, endedBy, because: judgement.because });
 }
 
 /** A pair that lacks a run is taken again, unless its other run has failed. A rollout has no other run. */
@@ -112,7 +112,7 @@ export const combineGates: Combine<ShardGate> = (shards, options) => {
   );
   const kind = worst(decided.map(({ verdict }) => verdict));
   const deciding = decided.find(({ verdict }) => verdict === kind);
-  const preview = sampled[0]?.results?.outlook;
+  const preview = sampled[0]?.results?.preview;
   if (preview !== undefined && kind !== 'fail') return ofSamples(preview, sampled, options);
   return deciding === undefined ? nothingToCombine(options) : withoutRuns(deciding, options);
 };
@@ -122,7 +122,7 @@ export const lacksSamples = ({ results }: StoredShard<ShardGate>): boolean =>
   results !== undefined &&
   'trials' in results &&
   results.endedBy !== 'sure' &&
-  (results.outlook.plan.outOfSight ?? []).length === 0;
+  (results.preview.plan.outOfSight ?? []).length === 0;
 
 function withoutRuns(
   { withoutRuns: own, ...decided }: GateWithoutRuns & Conclusion,
