@@ -3,19 +3,18 @@ import { monotonicClock } from '../core/async/clock.ts';
 import { within } from '../core/async/within.ts';
 import type { Host } from '../core/cluster/machine.ts';
 import { connectTo, type Endpoint } from './endpoint.ts';
+import type { Connection } from './session.ts';
 
 /**
  * A TCP connection for a line-based protocol: each request is one line, and its response is one or
  * more.
  */
-export interface LineConnection {
-  readonly closed: boolean;
+export interface LineConnection extends Connection {
   /**
    * Sends a request, and passes each response line to `take` until it returns a value. Rejects if
    * the connection closes or `take` throws. Only one request may be in flight.
    */
   ask<T>(question: string, take: (line: string) => T | undefined): Promise<T>;
-  close(): void;
 }
 
 /** Connects, or rejects after `withinMs`. */
@@ -47,7 +46,7 @@ export async function connectLines(
     throw new Error(`${name} did not accept a connection within ${withinMs} ms`);
   }
   return {
-    get closed() {
+    get lost() {
       return closed;
     },
     ask: <T>(question: string, take: (line: string) => T | undefined) =>
@@ -64,6 +63,6 @@ export async function connectLines(
         if (closed) reject(new Error(`${name} closed the connection`));
         socket.write(`${question}\n`);
       }),
-    close: () => socket.destroy(),
+    destroy: () => socket.destroy(),
   };
 }

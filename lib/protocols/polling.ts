@@ -13,10 +13,19 @@ interface Polled {
   destroy(): void;
 }
 
+interface PollOptions {
+  /**
+   * What a poll does if the connection was lost since the poll before. By default it reports the
+   * node as unreachable, and the next poll connects again.
+   */
+  readonly ifLost?: 'report' | 'reconnect';
+}
+
 /** Polls over a dedicated connection, which is opened again after an error or a timeout. */
 export function pollOver<Connection extends Polled>(
   connect: (withinMs: number) => Promise<Connection>,
   ask: (connection: Connection) => Promise<Observation>,
+  { ifLost = 'report' }: PollOptions = {},
 ): Watcher {
   let open: Promise<Connection> | undefined;
   const drop = (): void => {
@@ -27,10 +36,13 @@ export function pollOver<Connection extends Polled>(
     open = undefined;
   };
   const poll = async (): Promise<Observation> => {
+    const mayReconnect = ifLost === 'reconnect' && open !== undefined;
     open ??= connect(POLL_TIMEOUT_MS);
     const connection = await open;
-    if (connection.lost) throw new Error('the connection is lost');
-    return ask(connection);
+    if (!connection.lost) return ask(connection);
+    if (!mayReconnect) throw new Error('the connection is lost');
+    drop();
+    return poll();
   };
   return {
     observe: async () => {

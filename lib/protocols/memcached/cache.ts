@@ -41,7 +41,7 @@ async function withConnection<T>(
   try {
     return await use(connection);
   } finally {
-    connection.close();
+    connection.destroy();
   }
 }
 

@@ -22,12 +22,12 @@ export function openConnections(socketTimeoutMs: number): Connections {
   const open = new Map<string, LineConnection>();
 
   const drop = ({ name }: Server): void => {
-    open.get(name)?.close();
+    open.get(name)?.destroy();
     open.delete(name);
   };
   const connectionTo = async (host: Server): Promise<LineConnection> => {
     const known = open.get(host.name);
-    if (known !== undefined && !known.closed) return known;
+    if (known !== undefined && !known.lost) return known;
     const made = await connectLines(host, host.port ?? MEMCACHED_PORT, socketTimeoutMs);
     open.set(host.name, made);
     return made;
@@ -46,7 +46,7 @@ export function openConnections(socketTimeoutMs: number): Connections {
       }
     },
     close: () => {
-      for (const connection of open.values()) connection.close();
+      for (const connection of open.values()) connection.destroy();
       open.clear();
     },
   };

@@ -60,7 +60,7 @@ async function directly<T>(talk: (connection: LineConnection) => Promise<T>): Pr
   try {
     return await talk(connection);
   } finally {
-    connection.close();
+    connection.destroy();
   }
 }
 

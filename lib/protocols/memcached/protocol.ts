@@ -60,7 +60,7 @@ function memcachedSystem({ nodes, entries, endpointOf }: Members): ProtocolSyste
         monotonicClock,
         CONNECT_WITHIN_MS,
         get(connection, 'blackstart'),
-      ).finally(connection.close);
+      ).finally(connection.destroy);
       if (answer === 'late') throw new Error(`no response within ${CONNECT_WITHIN_MS} ms`);
     },
     watch: (machine) => watchMemcached(endpointOf(serverOn(nodes, machine), machine)),

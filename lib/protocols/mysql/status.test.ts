@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { SqlConnection } from './connection.ts';
-import { fetchSqlStatus, type SqlStatus } from './status.ts';
+import { fetchSource, fetchSqlStatus, type SqlStatus } from './status.ts';
 import { sqlView } from './view.ts';
 
 const galera = (size: number, view: string): SqlStatus => ({
@@ -102,3 +102,17 @@ test.for([
     expect(observe(server(false, 'none'), status).detail).toContain(`; b: ${words}`);
   },
 );
+
+test.for([
+  ['Yes', 'Yes', 'up'],
+  ['Connecting', 'Yes', 'connecting'],
+  ['Connecting', 'No', 'stopped'],
+])('the link of a replica with the threads %s and %s is %s', async ([io, sql, link]) => {
+  const row = Object.fromEntries([
+    ['Master_Host', 'db-1'],
+    ['Slave_IO_Running', io],
+    ['Slave_SQL_Running', sql],
+  ]);
+  const connection = { records: async () => [row] } as unknown as SqlConnection;
+  expect(await fetchSource(connection)).toMatchObject({ host: 'db-1', link });
+});

@@ -38,24 +38,40 @@ const WSREP = [
   'local_state_comment',
   'cluster_conf_id',
   'cluster_state_uuid',
+  'last_committed',
+  'flow_control_paused_ns',
+  'incoming_addresses',
 ];
 
+const WSREP_QUERY = `SHOW GLOBAL STATUS WHERE Variable_name IN (${WSREP.map((name) => `'wsrep_${name}'`).join(', ')})`;
+
+/** The status of a server of any kind. If the kind is known, `fetchWsrep` and `fetchSource` need fewer queries. */
 export async function fetchSqlStatus(sql: SqlConnection): Promise<SqlStatus> {
-  const rows = await sql.query(
-    `SHOW GLOBAL STATUS WHERE Variable_name IN (${WSREP.map((name) => `'wsrep_${name}'`).join(', ')})`,
-  );
-  const wsrep = (name: string) =>
-    String(rows.find(([found]) => found === `wsrep_${name}`)?.[1] ?? '');
+  const variables = await fetchWsrep(sql);
+  const wsrep = (name: string): string => variables[`wsrep_${name}`] ?? '';
   if (!/galera/i.test(wsrep('provider_name'))) return fetchWithoutGalera(sql);
-  const state = wsrep('local_state_comment');
   return {
     kind: 'galera',
-    state,
+    state: wsrep('local_state_comment'),
     size: Number(wsrep('cluster_size')),
-    serves: wsrep('ready') === 'ON' && wsrep('cluster_status') === 'Primary' && state === 'Synced',
+    serves: isServing(variables),
     view: `${wsrep('cluster_state_uuid')} ${wsrep('cluster_conf_id')}`,
   };
 }
+
+/** Galera's status variables, by their full names. */
+export type Wsrep = Readonly<Record<string, string>>;
+
+export async function fetchWsrep(sql: SqlConnection): Promise<Wsrep> {
+  const rows = await sql.query(WSREP_QUERY);
+  return Object.fromEntries(rows.map(([name, value]) => [String(name), String(value ?? '')]));
+}
+
+/** Whether a Galera node is synced in the primary component. */
+export const isServing = (status: Wsrep): boolean =>
+  status['wsrep_ready'] === 'ON' &&
+  status['wsrep_cluster_status'] === 'Primary' &&
+  status['wsrep_local_state_comment'] === 'Synced';
 
 /** `SHOW REPLICA STATUS` leaves out the channels of a group. A server may also have a group's settings and not use them. */
 async function fetchWithoutGalera(sql: SqlConnection): Promise<SqlStatus> {
@@ -84,36 +100,23 @@ async function fetchReplication(sql: SqlConnection): Promise<ReplicationStatus> 
     lagSeconds: 0,
   } as const;
   try {
-    // MySQL 5.7 knows only the second statement, and MySQL 8.4 only the first.
-    const [source] = await sql.records('SHOW REPLICA STATUS').catch((error: unknown) => {
-      if (codeOf(error) !== 'ER_PARSE_ERROR') throw error;
-      return sql.records('SHOW SLAVE STATUS');
-    });
+    const source = await fetchSource(sql);
     if (source === undefined) return { ...known, link: 'none' };
-    const threads = ['IO', 'SQL'].map(
-      (one) => source[`Replica_${one}_Running`] ?? source[`Slave_${one}_Running`],
-    );
+    const { threads, link, lagSeconds } = source;
     // A primary may keep the settings of a source, from its promotion or for the way back.
     if (
       !known.readOnly &&
-      threads.every((one) => one === 'No') &&
+      threads.every(({ running }) => running === 'No') &&
       (await sql.query(REPLICAS)).length > 0
     )
       return { ...known, link: 'none', source: 'set' };
-    const lagSeconds = Number(source['Seconds_Behind_Source'] ?? source['Seconds_Behind_Master']);
-    const problem = ['IO', 'SQL']
-      .flatMap((one, index) =>
-        threadProblem(one, threads[index], Number(source[`Last_${one}_Errno`])),
-      )
-      .join(' and ');
+    const problem = threads.flatMap(threadProblem).join(' and ');
     return {
       ...known,
       ...(problem !== '' && { problem }),
       lagSeconds,
-      link: threads.every((one) => one === 'Yes') ? 'up' : 'down',
-      source: ['IO', 'SQL'].some(
-        (one, index) => threads[index] === 'No' && Number(source[`Last_${one}_Errno`]) > 0,
-      )
+      link: link === 'up' ? 'up' : 'down',
+      source: threads.some(({ running, errno }) => running === 'No' && errno > 0)
         ? 'failed'
         : 'set',
     };
@@ -123,11 +126,49 @@ async function fetchReplication(sql: SqlConnection): Promise<ReplicationStatus> 
   }
 }
 
+/** A replica's link to its source. */
+interface Source {
+  readonly host: string;
+  /** A thread that has stopped does not start again by itself. */
+  readonly link: 'up' | 'connecting' | 'stopped';
+  readonly threads: readonly ReplicaThread[];
+  readonly lagSeconds: number;
+}
+
+interface ReplicaThread {
+  readonly name: string;
+  readonly running: unknown;
+  readonly errno: number;
+}
+
+/** Undefined if the server has no source. */
+export async function fetchSource(sql: SqlConnection): Promise<Source | undefined> {
+  // MySQL 5.7 knows only the second statement, and MySQL 8.4 only the first.
+  const [row] = await sql.records('SHOW REPLICA STATUS').catch((error: unknown) => {
+    if (codeOf(error) !== 'ER_PARSE_ERROR') throw error;
+    return sql.records('SHOW SLAVE STATUS');
+  });
+  if (row === undefined) return undefined;
+  const threads = ['IO', 'SQL'].map((name) => ({
+    name,
+    running: row[`Replica_${name}_Running`] ?? row[`Slave_${name}_Running`],
+    errno: Number(row[`Last_${name}_Errno`]),
+  }));
+  const hasStopped = threads.some(({ running }) => running === 'No');
+  const isUp = threads.every(({ running }) => running === 'Yes');
+  return {
+    host: String(row['Source_Host'] ?? row['Master_Host']),
+    link: hasStopped ? 'stopped' : isUp ? 'up' : 'connecting',
+    threads,
+    lagSeconds: Number(row['Seconds_Behind_Source'] ?? row['Seconds_Behind_Master']),
+  };
+}
+
 /** The text of the error is left out, because it may quote a statement with a password. */
-function threadProblem(thread: string, running: unknown, errno: number): readonly string[] {
+function threadProblem({ name, running, errno }: ReplicaThread): readonly string[] {
   if (running === 'Yes') return [];
   const state = running === 'No' ? 'has stopped' : 'is not connected';
-  return [`its ${thread} thread ${state}${errno > 0 ? ` with error ${errno}` : ''}`];
+  return [`its ${name} thread ${state}${errno > 0 ? ` with error ${errno}` : ''}`];
 }
 
 /** Whether clients may write to a server. A replica may accept writes, but no other server would get them. */

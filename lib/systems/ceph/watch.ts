@@ -1,15 +1,10 @@
 import { z } from 'zod';
-import { monotonicClock } from '../../core/async/clock.ts';
-import { within } from '../../core/async/within.ts';
 import { hasPower, type Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
-import { unreachable } from '../../protocols/polling.ts';
+import { pollOver, unreachable } from '../../protocols/polling.ts';
 import { requestGateway } from '../clients/gateway.ts';
 import { connectJsonLines, type JsonConnection } from '../clients/json-lines-connection.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT, hasMonitor, MON_STATUS_PORT } from './constants.ts';
-
-/** A machine that does not report its status within this time counts as unreachable. */
-const POLL_TIMEOUT_MS = 500;
 
 const monSchema = z.object({
   state: z.string(),
@@ -33,51 +28,23 @@ const healthSchema = z.object({
  * replica for a peon) and the members of its quorum. The client machine reports the status of OSDs
  * (from the monitors) and of placement groups (from the active manager).
  */
-export const watchCeph = (machine: Machine): Watcher =>
-  machine.name === CLIENT_MACHINE
-    ? watcher(
-        () => connectJsonLines(machine, GATEWAY_PORT, POLL_TIMEOUT_MS),
-        async (asked) => healthOf(await requestGateway(asked, { do: 'health' }, healthSchema)),
-      )
-    : hasMonitor(machine.name)
-      ? watcher(
-          () => connectJsonLines(machine, MON_STATUS_PORT, POLL_TIMEOUT_MS),
-          async (asked) => roleOf(monSchema.parse(await asked.ask({}))),
-        )
-      : watchOsdHost(machine);
+export function watchCeph(machine: Machine): Watcher {
+  const poll = (port: number, ask: (connection: JsonConnection) => Promise<Observation>): Watcher =>
+    pollOver((withinMs) => connectJsonLines(machine, port, withinMs), ask, { ifLost: 'reconnect' });
+  if (machine.name === CLIENT_MACHINE) {
+    return poll(GATEWAY_PORT, async (gateway) =>
+      healthOf(await requestGateway(gateway, { do: 'health' }, healthSchema)),
+    );
+  }
+  if (!hasMonitor(machine.name)) return watchOsdHost(machine);
+  return poll(MON_STATUS_PORT, async (monitor) => roleOf(monSchema.parse(await monitor.ask({}))));
+}
 
 /** A machine without a monitor has no role. The monitors report whether its OSDs are up. */
 const watchOsdHost = (machine: Machine): Watcher => ({
   observe: async () => ({ ...unreachable, reachable: hasPower(machine) }),
   [Symbol.asyncDispose]: async () => undefined,
 });
-
-/** Reuses a connection as long as it responds in time. */
-function watcher(
-  connect: () => Promise<JsonConnection>,
-  poll: (conversation: JsonConnection) => Promise<Observation>,
-): Watcher {
-  let conversation: JsonConnection | undefined;
-  const drop = () => {
-    conversation?.close();
-    conversation = undefined;
-  };
-  const ask = async (): Promise<Observation> => {
-    if (conversation === undefined || conversation.closed) conversation = await connect();
-    return poll(conversation);
-  };
-  return {
-    observe: async () => {
-      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
-        () => 'late' as const,
-      );
-      if (answer !== 'late') return answer.value;
-      drop();
-      return unreachable;
-    },
-    [Symbol.asyncDispose]: async () => drop(),
-  };
-}
 
 /**
  * Converts mon_status to an observation. A monitor outside a quorum (probing, electing …) has no

@@ -52,9 +52,9 @@ export function openGatewayClient({
     const conversation = await connectJsonLines(host, port, withinMs);
     return {
       get broken() {
-        return conversation.closed;
+        return conversation.lost;
       },
-      destroy: () => conversation.close(),
+      destroy: () => conversation.destroy(),
       execute: async (operation) => {
         try {
           const value = await carryOut(conversation, operation);

@@ -20,11 +20,11 @@ export function openGatewayConnection(
 ): GatewayConnection {
   let conversation: JsonConnection | undefined;
   const close = (): void => {
-    conversation?.close();
+    conversation?.destroy();
     conversation = undefined;
   };
   const connected = async (): Promise<JsonConnection> => {
-    if (conversation === undefined || conversation.closed) {
+    if (conversation === undefined || conversation.lost) {
       conversation = await connectJsonLines(host, port, withinMs);
     }
     return conversation;

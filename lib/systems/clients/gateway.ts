@@ -59,6 +59,6 @@ export async function requestOnce<T>(
     if (found !== 'late') return found.value;
     throw new Error(`${host.name}: '${question['do']}' not answered within ${withinMs} ms`);
   } finally {
-    conversation.close();
+    conversation.destroy();
   }
 }

@@ -1,12 +1,11 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import * as lines from '../../protocols/line-connection.ts';
+import type { Connection } from '../../protocols/session.ts';
 
 /** A JSON Lines connection: each request and each response is one line of JSON. */
-export interface JsonConnection {
-  readonly closed: boolean;
+export interface JsonConnection extends Connection {
   /** Only one request may be in flight. Rejects if the connection closes. */
   ask(question: unknown): Promise<unknown>;
-  close(): void;
 }
 
 /** Connects, or rejects after `withinMs`. */
@@ -17,10 +16,10 @@ export async function connectJsonLines(
 ): Promise<JsonConnection> {
   const conversation = await lines.connectLines(host, port, withinMs);
   return {
-    get closed() {
-      return conversation.closed;
+    get lost() {
+      return conversation.lost;
     },
     ask: (question) => conversation.ask<unknown>(JSON.stringify(question), JSON.parse),
-    close: () => conversation.close(),
+    destroy: () => conversation.destroy(),
   };
 }

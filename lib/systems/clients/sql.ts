@@ -16,13 +16,10 @@ import {
   type SqlConnection,
 } from '../../protocols/mysql/connection.ts';
 import { classify } from '../../protocols/mysql/errors.ts';
-import { unreachable } from '../../protocols/polling.ts';
+import { pollOver } from '../../protocols/polling.ts';
 import { rotated } from '../../protocols/servers.ts';
 import { sessionOver } from '../../protocols/session.ts';
 import type { ClientOptions, Sql } from '../../protocols/sql/access.ts';
-
-/** A server that does not report its status within this time counts as unreachable. */
-const POLL_TIMEOUT_MS = 500;
 
 const READ_WITHIN_MS = 10_000;
 
@@ -37,26 +34,9 @@ export function watchSql(
   observe: (sql: SqlConnection) => Promise<Observation>,
   login: Login = account,
 ): Watcher {
-  let sql: SqlConnection | undefined;
-  const drop = () => {
-    sql?.destroy();
-    sql = undefined;
-  };
-  const ask = async (): Promise<Observation> => {
-    if (sql === undefined || sql.lost) sql = await connectSql(host, POLL_TIMEOUT_MS, login);
-    return observe(sql);
-  };
-  return {
-    observe: async () => {
-      const answer = await within(monotonicClock, POLL_TIMEOUT_MS, ask()).catch(
-        () => 'late' as const,
-      );
-      if (answer !== 'late') return answer.value;
-      drop();
-      return unreachable;
-    },
-    [Symbol.asyncDispose]: async () => drop(),
-  };
+  return pollOver((withinMs) => connectSql(host, withinMs, login), observe, {
+    ifLost: 'reconnect',
+  });
 }
 
 export interface SqlClientOptions extends ClientOptions {

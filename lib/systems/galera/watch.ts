@@ -1,44 +1,21 @@
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { fetchWsrep, isServing, type Wsrep } from '../../protocols/mysql/status.ts';
 import { watchSql } from '../clients/sql.ts';
-
-const statusVariables = [
-  'wsrep_ready',
-  'wsrep_connected',
-  'wsrep_cluster_status',
-  'wsrep_cluster_size',
-  'wsrep_local_state_comment',
-  'wsrep_cluster_conf_id',
-  'wsrep_last_committed',
-  'wsrep_flow_control_paused_ns',
-  'wsrep_incoming_addresses',
-] as const;
-
-const QUERY = `SHOW GLOBAL STATUS WHERE Variable_name IN (${statusVariables.map((name) => `'${name}'`).join(', ')})`;
-
-type Status = Readonly<Record<string, string>>;
 
 /**
  * Polls a node's wsrep status. A node is primary while it is synced in the primary component. It
  * then accepts writes on behalf of all members of that component.
  */
 export const watchGalera = (machine: Machine, all: readonly Machine[]): Watcher =>
-  watchSql(machine, async (sql) => {
-    const rows = await sql.query(QUERY);
-    const status = rows.map(([name, value]) => [String(name), String(value)]);
-    return observationOf(Object.fromEntries(status), all);
-  });
+  watchSql(machine, async (sql) => observationOf(await fetchWsrep(sql), all));
 
 /**
  * Converts a node's status to an observation. The provider lists the members of a new view
  * (arbitrators as empty entries) before the server reports the view's size and whether it is
  * primary. In between, the node's role is unknown.
  */
-export function observationOf(status: Status, all: readonly Host[]): Observation {
-  const serves =
-    status['wsrep_ready'] === 'ON' &&
-    status['wsrep_cluster_status'] === 'Primary' &&
-    status['wsrep_local_state_comment'] === 'Synced';
+export function observationOf(status: Wsrep, all: readonly Host[]): Observation {
   const addresses = (status['wsrep_incoming_addresses'] ?? '').split(',');
   const members = all.filter(({ address }) =>
     addresses.some((incoming) => incoming.split(':')[0] === address),
@@ -46,7 +23,7 @@ export function observationOf(status: Status, all: readonly Host[]): Observation
   const isShrinking = members.length > 0 && addresses.length < Number(status['wsrep_cluster_size']);
   return {
     reachable: true,
-    role: serves ? (isShrinking ? 'unknown' : 'primary') : 'none',
+    role: isServing(status) ? (isShrinking ? 'unknown' : 'primary') : 'none',
     members: members.map(({ name }) => name),
     state: {
       status: status['wsrep_cluster_status'] ?? '',

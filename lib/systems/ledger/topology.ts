@@ -93,7 +93,7 @@ const set: DataModel = {
     try {
       return await readElements(conversation);
     } finally {
-      conversation.close();
+      conversation.destroy();
     }
   },
 };
@@ -151,9 +151,9 @@ async function openSession(machine: Machine, withinMs: number): Promise<Session>
   const conversation = await connectLines(machine, PORT, withinMs);
   return {
     get broken() {
-      return conversation.closed;
+      return conversation.lost;
     },
-    destroy: () => conversation.close(),
+    destroy: () => conversation.destroy(),
     execute: async ({ f, value }): Promise<Outcome> => {
       if (f === 'read') return read(conversation, machine);
       const answer = await conversation.ask(`add ${value}`, firstLine).catch(() => undefined);

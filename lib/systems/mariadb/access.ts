@@ -1,5 +1,6 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
+import { fetchSource } from '../../protocols/mysql/status.ts';
 import type { SqlAccess } from '../../protocols/sql/access.ts';
 import { onConnection, openSqlClient, readFrom } from '../clients/sql.ts';
 import { NAME_QUERY, serversOf, virtualIpOf } from './names.ts';
@@ -27,13 +28,13 @@ export function mariadbAccess({ failover }: Pick<Deployment, 'failover'>): SqlAc
 
 /** Waits until a server has applied its source's binary log. What a replica has not got yet is not lost. */
 async function untilCaughtUp(sql: SqlConnection): Promise<void> {
-  const [replica] = await sql.records('SHOW SLAVE STATUS');
+  const replica = await fetchSource(sql);
   if (replica === undefined) {
     const [[readOnly] = []] = await sql.query('SELECT @@read_only');
     if (Number(readOnly) === 0) return;
     throw new Error('it is neither a primary nor a replica');
   }
-  const address = String(replica['Master_Host']);
+  const address = replica.host;
   const [[file, position] = []] = await onConnection(
     { name: address, address },
     (source) => source.query('SHOW MASTER STATUS'),

@@ -4,6 +4,7 @@ import type { Observation, Redundancy, Watcher } from '../../core/model/system.t
 import { FALLEN_BACK, SEMI_SYNC } from '../../judge/measures/durability/async-fallback.ts';
 import { keepAliveAgent, requestHttp } from '../../protocols/http/request.ts';
 import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
+import { fetchSource } from '../../protocols/mysql/status.ts';
 import { watchSql } from '../clients/sql.ts';
 import { BINLOG_SERVER, isServer, MANAGER, STATUS_PORT } from './names.ts';
 import type { Deployment } from './options.ts';
@@ -44,10 +45,9 @@ async function observeServer(
   all: readonly Host[],
 ): Promise<Observation> {
   const [[readOnly, isEnabled, status] = []] = await sql.query(STATUS_QUERY);
-  const [replica] = await sql.records('SHOW SLAVE STATUS');
-  const host = replica?.['Master_Host'];
+  const replica = await fetchSource(sql);
+  const { host, link } = replica ?? {};
   const source = all.find(({ name, address }) => host === address || host === name)?.name ?? host;
-  const link = replica && linkOf(replica);
   const isWritable = Number(readOnly) === 0;
   return {
     reachable: true,
@@ -59,13 +59,6 @@ async function observeServer(
         Number(isEnabled) === 1 && { [SEMI_SYNC]: status === 'ON' ? 'on' : FALLEN_BACK }),
     },
   };
-}
-
-/** A thread that has stopped does not start again by itself. */
-function linkOf(replica: Readonly<Record<string, unknown>>): 'up' | 'connecting' | 'stopped' {
-  const threads = [replica['Slave_IO_Running'], replica['Slave_SQL_Running']];
-  if (threads.includes('No')) return 'stopped';
-  return threads.every((runs) => runs === 'Yes') ? 'up' : 'connecting';
 }
 
 /** The file with each helper's status, and what it contains while the helper works. */

@@ -95,8 +95,8 @@ const connectors: Record<Backend, (proxy: Host, withinMs: number) => Promise<Con
     return {
       get: (key) => get(lines, key),
       set: (key, value) => set(lines, key, value),
-      isClosed: () => lines.closed,
-      close: () => lines.close(),
+      isClosed: () => lines.lost,
+      close: () => lines.destroy(),
     };
   },
   redis: async ({ address }, connectTimeout) => {

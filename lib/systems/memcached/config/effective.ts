@@ -14,7 +14,7 @@ export const memcachedEffective: EffectiveSettingsSource = {
         await responseWithin(server.name, withinMs, stats(connection, ' settings')),
       );
     } finally {
-      connection.close();
+      connection.destroy();
     }
   },
 };

@@ -1,0 +1,30 @@
+import { expect, test, vi } from 'vitest';
+import { pollOver, unreachable } from './polling.ts';
+
+const up = { ...unreachable, reachable: true };
+
+test.for([
+  [{}, [up, unreachable, up]],
+  [{ ifLost: 'reconnect' }, [up, up, up]],
+] as const)(
+  'a connection that is lost between two polls is replaced, with %j',
+  async ([options, expected]) => {
+    const first = { lost: false, destroy: vi.fn() };
+    const connect = vi
+      .fn(async () => ({ lost: false, destroy: vi.fn() }))
+      .mockResolvedValueOnce(first);
+    await using watcher = pollOver(connect, async () => up, options);
+    const before = await watcher.observe();
+    first.lost = true;
+    expect([before, await watcher.observe(), await watcher.observe()]).toEqual(expected);
+    expect(connect).toHaveBeenCalledTimes(2);
+    expect(first.destroy).toHaveBeenCalledOnce();
+  },
+);
+
+test('a poll opens at most one connection', async () => {
+  const connect = vi.fn(async () => ({ lost: true, destroy: vi.fn() }));
+  await using watcher = pollOver(connect, async () => up, { ifLost: 'reconnect' });
+  expect(await watcher.observe()).toEqual(unreachable);
+  expect(connect).toHaveBeenCalledOnce();
+});
