@@ -13,9 +13,9 @@ import type { Workload } from '../core/model/workload.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
 import { faultsAndSteps } from '../scenario/faults/index.ts';
 import { productNamed } from '../systems/index.ts';
+import type { ChaosDriver } from './phases/driver.ts';
 import { headerOf } from './phases/header.ts';
 import { runPhases } from './phases/run-phases.ts';
-import type { Injector, InteractiveDriver } from './phases/stage.ts';
 import type { PreparedRun } from './prepare-run.ts';
 import { configurationOf } from './recording/configuration.ts';
 import { createHistoryFile } from './recording/history-file.ts';
@@ -41,10 +41,8 @@ export interface RecordOptions {
   /** Follows the run live. It gets the header, and returns a recorder that gets each event. */
   readonly watch?: ((header: Header) => Recorder) | undefined;
   readonly signal?: AbortSignal | undefined;
-  /** For an interactive cluster: the driver that replaces the schedule. */
-  readonly attend?: ((attended: InteractiveRun) => InteractiveDriver) | undefined;
-  /** In place of the schedule: chooses the faults for a steady cluster. */
-  readonly inject?: Injector | undefined;
+  /** Creates the driver that injects the faults in place of the schedule. */
+  readonly driver?: ((run: StartingRun) => ChaosDriver) | undefined;
   /** Workloads that are prepared, but start only on request. */
   readonly idle?: readonly Workload[] | undefined;
   /**
@@ -54,8 +52,8 @@ export interface RecordOptions {
   readonly replay?: ((folder: string) => string) | undefined;
 }
 
-/** An interactive run that is about to start. */
-export interface InteractiveRun {
+/** A run that is about to start. */
+export interface StartingRun {
   readonly run: string;
   readonly folder: string;
   /** The capabilities that this host lacks, with the reasons. */
@@ -77,8 +75,7 @@ export async function recordRun(
     progress = () => undefined,
     watch,
     signal,
-    attend,
-    inject,
+    driver,
     idle,
     replay,
   }: RecordOptions = {},
@@ -132,10 +129,9 @@ export async function recordRun(
     progress,
     signal,
     idle,
-    inject,
     platform: platform.open({ journal, keep, subnet, degrader, diskStore: prepared.medium }),
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
-    act: attend?.({ run, folder, lacking }),
+    driver: driver?.({ run, folder, lacking }),
     askSettings: settings.ask,
     timers: awaitedTimers(scenario),
     paths: scenario.topology.systems.flatMap(({ name }) =>
@@ -156,13 +152,10 @@ export async function recordRun(
  * Records each event before the watchers get it, so that an error in a watcher cannot lose the
  * event.
  */
-const teeRecorder = (
-  kept: Recorder,
-  ...onlookers: readonly (Recorder | undefined)[]
-): Recorder => ({
+const teeRecorder = (kept: Recorder, ...watchers: readonly (Recorder | undefined)[]): Recorder => ({
   record: (event) => {
     kept.record(event);
-    for (const onlooker of onlookers) onlooker?.record(event);
+    for (const watcher of watchers) watcher?.record(event);
   },
 });
 

@@ -13,11 +13,6 @@ export interface RunOptions extends PrepareOptions, RecordOptions {}
  * `skipped`. Rejects only if no run could start.
  */
 export async function runScenario(wanted: Scenario, options: RunOptions = {}): Promise<RunResult> {
-  const { attend, offer = new Set() } = options;
-  // Only an interactive run needs more capabilities than its schedule does.
-  const prepared = await prepareRun(wanted, {
-    ...options,
-    offer: attend === undefined ? undefined : offer,
-  });
+  const prepared = await prepareRun(wanted, options);
   return reportRun(await recordRun(prepared, options), options);
 }

@@ -111,7 +111,7 @@ async function byHand(
   await clock.run(async () => {
     const run = { run: 'memory', seed: 1, platform, faults, recorder, progress: silent, signal };
     const idle = load === 'none' ? [toyLoad] : [];
-    const running = runPhases(scenario, { ...run, act: control.act, idle });
+    const running = runPhases(scenario, { ...run, driver: control.driver, idle });
     const acting = control.running().then(() => act({ control, sleep: (ms) => clock.sleep(ms) }));
     await acting.finally(() => control.end());
     await running;

@@ -2,8 +2,8 @@ import type { Capability } from '../../core/cluster/capability.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { AnyFault } from '../../core/model/fault.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import type { ChaosDriver, Stage } from '../../run/phases/driver.ts';
 import type { Health } from '../../run/phases/health.ts';
-import type { InteractiveDriver, Stage } from '../../run/phases/stage.ts';
 import {
   type ManualFaults,
   type MissingCapability,
@@ -27,7 +27,7 @@ export interface ManualControlOptions {
  */
 export interface ManualControl {
   /** Replaces the schedule. Runs until `end` is called, then heals the active faults. */
-  readonly act: InteractiveDriver;
+  readonly driver: ChaosDriver;
   /** Resolves when the cluster is ready. Rejects if it never will be. */
   running(): Promise<Health>;
   /** Available only while the cluster is running. */
@@ -42,26 +42,29 @@ export function manualControl(options: ManualControlOptions): ManualControl {
   const { topology } = options;
   const running = Promise.withResolvers<Health>();
   const ending = Promise.withResolvers<void>();
-  let hands: { readonly faults: ManualFaults; readonly loads: ManualLoads } | undefined;
+  let controls: { readonly faults: ManualFaults; readonly loads: ManualLoads } | undefined;
 
   const now = () => {
-    if (hands !== undefined) return hands;
+    if (controls !== undefined) return controls;
     throw new UsageError(`${topology.name} is not ready: it is starting or shutting down`, {
       hint: 'blackstart status shows its progress.',
     });
   };
   return {
-    act: async (stage) => {
-      const injections = manualFaults(stage, options);
-      hands = { faults: injections, loads: manualLoads(stage, topology) };
-      running.resolve(stage.steady);
-      try {
-        await endedOr(ending.promise, stage);
-      } finally {
-        hands = undefined;
-        await injections.end();
-      }
-      return injections.calmForMs();
+    driver: {
+      isInteractive: true,
+      injectFaults: async (stage) => {
+        const injections = manualFaults(stage, options);
+        controls = { faults: injections, loads: manualLoads(stage, topology) };
+        running.resolve(stage.steady);
+        try {
+          await endedOr(ending.promise, stage);
+        } finally {
+          controls = undefined;
+          await injections.end();
+        }
+        return injections.calmForMs();
+      },
     },
     running: () => running.promise,
     faults: () => now().faults,
@@ -71,7 +74,7 @@ export function manualControl(options: ManualControlOptions): ManualControl {
 }
 
 /** Waits for `ended`. Rejects with the reason if the run is interrupted first. */
-function endedOr(ended: Promise<void>, { striking: { signal } }: Stage): Promise<void> {
+function endedOr(ended: Promise<void>, { signal }: Stage): Promise<void> {
   if (signal === undefined) return ended;
   const interrupted = Promise.withResolvers<void>();
   const reject = () => interrupted.reject(signal.reason);

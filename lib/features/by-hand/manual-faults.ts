@@ -16,8 +16,8 @@ import {
   resolveTargetNow,
   type Steps,
 } from '../../run/phases/chaos/inject-in-order.ts';
+import type { Stage } from '../../run/phases/driver.ts';
 import { plannedFault } from '../../run/phases/header.ts';
-import type { Stage } from '../../run/phases/stage.ts';
 import {
   type ActiveFault,
   describeActiveFault,
@@ -80,8 +80,8 @@ export interface ManualFaultsOptions {
 }
 
 /** Creates the fault control of a running cluster, with no active faults. */
-export function manualFaults({ striking }: Stage, options: ManualFaultsOptions): ManualFaults {
-  const { clock, timeline, recorder } = striking;
+export function manualFaults(stage: Stage, options: ManualFaultsOptions): ManualFaults {
+  const { clock, timeline, recorder } = stage;
   const beganAt = clock.now();
   const activeFaults = new Set<ActiveFault>();
   let count = 0;
@@ -90,8 +90,8 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
   const begin = ({ fault, target, words }: FaultRequest): ActiveFault => {
     const when = { atMs: Math.round(clock.now() - beganAt) };
     const checked = checkSingleFault({ when, jitterMs: 0, fault, target }, options);
-    const steps = resolveTargetNow(target, striking);
-    if (steps.length === 0) throw noSuchRoleError(target, striking);
+    const steps = resolveTargetNow(target, stage);
+    if (steps.length === 0) throw noSuchRoleError(target, stage);
     const { service, note } = scopeOf(checked.fault, target);
     const requested = { fault: fault.kind, machines: steps.flat(), service, note };
     const refused = options.refusal?.(fault, requested);
@@ -115,7 +115,7 @@ export function manualFaults({ striking }: Stage, options: ManualFaultsOptions):
       number: index + 1,
       lastsMs: fault.lastsMs,
       since: clock.now(),
-      ...injectAndTrack(checked, index, steps, { ...striking, healSignal: healing.signal }),
+      ...injectAndTrack(checked, index, steps, { ...stage, healSignal: healing.signal }),
       heal: () => healing.abort(),
     };
     activeFaults.add(active);

@@ -2,9 +2,9 @@ import { UsageError } from '../../core/errors/errors.ts';
 import type { Json } from '../../core/history/format/values.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import type { Workload } from '../../core/model/workload.ts';
+import type { Stage } from '../../run/phases/driver.ts';
 import { factsOf } from '../../run/phases/header.ts';
 import type { Load } from '../../run/phases/load/loads.ts';
-import type { Stage } from '../../run/phases/stage.ts';
 
 /** A request to start a workload. `words` is the same in scenario file syntax, for the history. */
 export interface LoadRequest {
@@ -25,10 +25,10 @@ export interface ManualLoads {
 
 /** Creates the load control of a running cluster. The stage's workloads are already running. */
 export function manualLoads(
-  { loading, prepare, striking: { timeline, recorder } }: Stage,
+  { loadController, prepare, timeline, recorder }: Stage,
   topology: Topology,
 ): ManualLoads {
-  const underWay = () => loading.operators.map(({ workload }) => workload);
+  const underWay = () => loadController.generators.map(({ workload }) => workload);
   const note = (workload: string, stage: 'begins' | 'ends', more: object = {}) =>
     recorder.record({ t: timeline.now(), type: 'load', workload, stage, ...more });
 
@@ -41,22 +41,24 @@ export function manualLoads(
           hint: `blackstart load stop ${name} stops it. To start a second one, give it a name: name=...`,
         });
       }
-      const known = loading.loads.find((load) => load.workload.name === name);
+      const known = loadController.loads.find((load) => load.workload.name === name);
       if (known !== undefined && hasSettings(words)) throw resumeOnlyError(name);
-      assertNoSharedData(workload, loading.loads, topology);
+      assertNoSharedData(workload, loadController.loads, topology);
       const load = known ?? (await prepare(workload));
       note(
         name,
         'begins',
         known === undefined ? { facts: factsOf(workload, topology), words } : {},
       );
-      loading.begin(load);
+      loadController.begin(load);
     },
     resume: async () => {
-      const stopped = loading.loads.filter(({ workload }) => !underWay().includes(workload.name));
+      const stopped = loadController.loads.filter(
+        ({ workload }) => !underWay().includes(workload.name),
+      );
       for (const load of stopped) {
         note(load.workload.name, 'begins');
-        loading.begin(load);
+        loadController.begin(load);
       }
       return stopped.map(({ workload }) => workload.name);
     },
@@ -69,7 +71,7 @@ export function manualLoads(
         });
       }
       for (const one of chosen) {
-        await loading.end(one);
+        await loadController.end(one);
         note(one, 'ends');
       }
       return chosen;

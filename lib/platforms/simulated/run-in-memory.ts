@@ -25,9 +25,10 @@ import {
   twoPrimaries,
 } from '../../judge/measures/assertions.ts';
 import { measures } from '../../judge/measures/index.ts';
+import type { AskSettings } from '../../run/phases/context.ts';
+import type { ChaosDriver } from '../../run/phases/driver.ts';
 import { headerOf } from '../../run/phases/header.ts';
-import { type AskSettings, runPhases } from '../../run/phases/run-phases.ts';
-import type { Injector } from '../../run/phases/stage.ts';
+import { runPhases } from '../../run/phases/run-phases.ts';
 import { faultsAndSteps } from '../../scenario/faults/index.ts';
 import { kill } from '../../scenario/faults/process/kill.ts';
 import { set } from '../../scenario/workloads/set.ts';
@@ -56,7 +57,7 @@ export interface MemoryRunOptions {
   readonly sampler?: (scenario: Scenario) => {
     readonly scenario: Scenario;
     readonly watch: (header: Header) => Recorder;
-    readonly inject: Injector;
+    readonly driver: ChaosDriver;
   };
 }
 
@@ -113,7 +114,7 @@ export async function runInMemory({
     expect,
     timing,
   };
-  const { scenario = planned, watch, inject } = sampler?.(planned) ?? {};
+  const { scenario = planned, watch, driver } = sampler?.(planned) ?? {};
   const { versions } = platform;
   const header = headerOf(scenario, { run: 'memory', seed, startedAt: 0, versions });
   const events: HistoryEvent[] = [];
@@ -133,7 +134,7 @@ export async function runInMemory({
       askSettings,
       paths,
       timers,
-      inject,
+      driver,
       faults: faultsAndSteps,
       progress,
     }),

@@ -4,7 +4,7 @@ import { awaitHealthy } from './health.ts';
 import type { LoadGenerator } from './load/generator.ts';
 import type { Observer } from './observer.ts';
 
-const operator = (
+const generator = (
   workload: string,
   goodForMs: number,
   lastErrors: readonly string[] = [],
@@ -20,7 +20,7 @@ test('the wait ends as soon as the cluster was healthy for the required time', a
   const clock = virtualClock();
   const witnesses = {
     clock,
-    operators: [operator('bank', 3_000)],
+    generators: [generator('bank', 3_000)],
     observers: [observer('galera', 3_000, '3 of 3 synced')],
   };
   expect(await clock.run(() => awaitHealthy(witnesses, WANTED))).toEqual({
@@ -32,9 +32,9 @@ test('the wait ends as soon as the cluster was healthy for the required time', a
 test('the wait is extended while the cluster improves, up to the maximum', async () => {
   const waited = async (goodForMs: (now: number) => number) => {
     const clock = virtualClock();
-    const operators = [{ ...operator('bank', 0), goodForMs: () => goodForMs(clock.now()) }];
+    const generators = [{ ...generator('bank', 0), goodForMs: () => goodForMs(clock.now()) }];
     const wanted = { forMs: 3_000, withinMs: 3_000, atMostMs: 9_000 };
-    const found = await clock.run(() => awaitHealthy({ clock, operators, observers: [] }, wanted));
+    const found = await clock.run(() => awaitHealthy({ clock, generators, observers: [] }, wanted));
     return { steady: found.steady, after: Math.round(clock.now() / 100) / 10 };
   };
   expect(await waited((now) => now / 2)).toEqual({ steady: true, after: 6 });
@@ -47,10 +47,10 @@ test('each unhealthy workload or system is named, with its last state', async ()
   const clock = virtualClock();
   const witnesses = {
     clock,
-    operators: [
-      operator('bank', 9_000),
-      operator('queue', 120.4, ['no answer', 'it is full']),
-      operator('cache', 0),
+    generators: [
+      generator('bank', 9_000),
+      generator('queue', 120.4, ['no answer', 'it is full']),
+      generator('cache', 0),
     ],
     observers: [
       observer('galera', 9_000, '3 of 3 synced'),

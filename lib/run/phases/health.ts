@@ -27,7 +27,7 @@ export const steadyAtMostMs = ({ steadyWithinMs }: Pick<Timing, 'steadyWithinMs'
 /** The sources of information on the health of a cluster under load. */
 export interface HealthSources {
   readonly clock: Clock;
-  readonly operators: readonly LoadGenerator[];
+  readonly generators: readonly LoadGenerator[];
   readonly observers: readonly Observer[];
   readonly signal?: AbortSignal | undefined;
 }
@@ -53,16 +53,16 @@ export interface HealthWaitOptions {
  * time. A timeout is a finding about the cluster, not a failure of the harness.
  */
 export async function awaitHealthy(
-  { clock, operators, observers, signal }: HealthSources,
+  { clock, generators, observers, signal }: HealthSources,
   { forMs, withinMs, atMostMs = withinMs }: HealthWaitOptions,
 ): Promise<Health> {
   const what = `healthy for ${formatMs(forMs)}`;
   const since = clock.now();
   let state = 'not polled yet';
-  const improvement = watchImprovement({ clock, operators, observers }, forMs);
+  const improvement = watchImprovement({ clock, generators, observers }, forMs);
   const poll = async (): Promise<PollResult<true>> => {
     const lacking = [
-      ...operators.filter((operator) => operator.goodForMs() < forMs).map(describeWorkload),
+      ...generators.filter((generator) => generator.goodForMs() < forMs).map(describeWorkload),
       ...observers.filter((observer) => observer.fullForMs() < forMs).map(describeRedundancy),
     ];
     if (lacking.length === 0) return { done: true };
@@ -84,13 +84,13 @@ export async function awaitHealthy(
   }
 }
 
-function describeWorkload(operator: LoadGenerator): string {
-  const errors = operator.lastErrors().map((one) => shortLine(one));
+function describeWorkload(generator: LoadGenerator): string {
+  const errors = generator.lastErrors().map((one) => shortLine(one));
   const last = errors.length === 0 ? '' : ` (last error: ${errors.join('; and: ')})`;
-  const goodMs = operator.goodForMs();
+  const goodMs = generator.goodForMs();
   // A shorter time may only be the gap between two errors.
   const state = goodMs < 100 ? 'is not healthy' : `has been healthy for only ${ms(goodMs)}`;
-  return `${operator.workload} ${state}${last}`;
+  return `${generator.workload} ${state}${last}`;
 }
 
 function describeRedundancy({ system, detail, fullForMs }: Observer): string {
@@ -108,7 +108,7 @@ const ms = (value: number): string => `${Math.round(value)} ms`;
  * healthy for longer than ever before.
  */
 function watchImprovement(
-  { clock, operators, observers }: HealthSources,
+  { clock, generators, observers }: HealthSources,
   forMs: number,
 ): { readonly lastMsAgo: () => number } {
   const best: number[] = [];
@@ -116,7 +116,7 @@ function watchImprovement(
   return {
     lastMsAgo: () => {
       const each = [
-        ...operators.map((operator) => operator.goodForMs()),
+        ...generators.map((generator) => generator.goodForMs()),
         ...observers.map((observer) => observer.fullForMs()),
       ].map((wellMs) => Math.min(wellMs, forMs));
       for (const [index, wellMs] of [...each, Math.min(...each)].entries()) {

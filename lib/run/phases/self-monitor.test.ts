@@ -40,7 +40,7 @@ async function watched(sleepsMs: readonly number[]) {
     platform,
     timeline: startTimeline(clock),
     recorder: { record: (event) => events.push(event) },
-    operators: [],
+    generators: [],
   });
   await new Promise((resolve) => setImmediate(resolve));
   await watch[Symbol.asyncDispose]();

@@ -9,16 +9,16 @@ export interface SelfMonitorOptions {
   readonly platform: Platform;
   readonly timeline: Timeline;
   readonly recorder: Recorder;
-  readonly operators: readonly LoadGenerator[];
+  readonly generators: readonly LoadGenerator[];
 }
 
 /** Records the health of the harness itself, because a stall could fake an outage or hide one. */
 export function startSelfMonitor(options: SelfMonitorOptions): AsyncDisposable {
-  const { platform, timeline, recorder, operators } = options;
+  const { platform, timeline, recorder, generators } = options;
   const stopping = new AbortController();
   let due = platform.clock.now() + EVERY_MS;
   const sample = (): void => {
-    const latenessMaxMs = Math.max(0, ...operators.map((operator) => operator.takeLatenessMs()));
+    const latenessMaxMs = Math.max(0, ...generators.map((generator) => generator.takeLatenessMs()));
     const vitals = platform.vitals();
     // The histogram misses a delay that ends with this sample, because the sample resets it.
     const ownMs = Math.round((platform.clock.now() - due) * 100) / 100;

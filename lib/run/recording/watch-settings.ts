@@ -7,8 +7,8 @@ import type { Scenario } from '../../core/model/scenario.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { productNamed } from '../../systems/index.ts';
+import type { AskSettings } from '../phases/context.ts';
 import type { PlacedSystem } from '../phases/load/loads.ts';
-import type { AskSettings } from '../phases/run-phases.ts';
 
 /**
  * The timeout for querying a system's settings. It is short, because only the report needs them.

@@ -5,8 +5,8 @@ import type { Scenario } from '../../../lib/core/model/scenario.ts';
 import { defaultLoad } from '../../../lib/features/by-hand/default-load.ts';
 import { helperRun } from '../../../lib/platforms/docker/api/labels.ts';
 import type { Ready } from '../../../lib/platforms/docker/setup/set-up.ts';
+import type { Stage } from '../../../lib/run/phases/driver.ts';
 import { runPhases } from '../../../lib/run/phases/run-phases.ts';
-import type { InteractiveDriver } from '../../../lib/run/phases/stage.ts';
 import { faults } from '../../../lib/scenario/faults/index.ts';
 import { parseScenario, parseTopology } from '../../../lib/scenario/files/parse-parts.ts';
 import type { Named } from '../../../lib/scenario/files/syntax/named.ts';
@@ -44,11 +44,11 @@ export async function cpuTime(options: CpuTimeOptions): Promise<CpuTime> {
   const { run } = helperRun('bench');
   const measured = Promise.withResolvers<CpuTime>();
   const enough = new AbortController();
-  const act: InteractiveDriver = async ({ steady, loading }) => {
+  const injectFaults = async ({ steady, loadController }: Stage): Promise<number> => {
     // Continues anyway: the CPU usage is most interesting in this case.
     if (!steady.steady) note(`${name} is not steady: ${steady.detail}`);
     const underLoad = await cpuShares(docker, run, MEASURED_MS);
-    for (const { workload } of [...loading.operators]) await loading.end(workload);
+    for (const { workload } of [...loadController.generators]) await loadController.end(workload);
     await monotonicClock.sleep(QUIET_AFTER_MS);
     const idle = await cpuShares(docker, run, MEASURED_MS);
     measured.resolve({ topology: name, idle, underLoad });
@@ -62,7 +62,7 @@ export async function cpuTime(options: CpuTimeOptions): Promise<CpuTime> {
     seed: 1,
     platform,
     faults,
-    act,
+    driver: { isInteractive: true, injectFaults },
     signal,
     needs: new Set(),
     recorder: { record: () => undefined },

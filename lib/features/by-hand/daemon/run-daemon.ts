@@ -3,7 +3,7 @@ import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors
 import type { Environment } from '../../../platforms/docker/api/endpoint.ts';
 import { thisProcess } from '../../../platforms/docker/api/owner.ts';
 import { prepareRun } from '../../../run/prepare-run.ts';
-import { type InteractiveRun, recordRun } from '../../../run/record-run.ts';
+import { recordRun, type StartingRun } from '../../../run/record-run.ts';
 import { type RunResult, reportRun } from '../../../run/report-run.ts';
 import { faultsAndSteps } from '../../../scenario/faults/index.ts';
 import {
@@ -79,7 +79,7 @@ function startSession(
   let folder = '';
   let isReported = false;
 
-  const attend = ({ run, folder: made, lacking }: InteractiveRun) => {
+  const driver = ({ run, folder: made, lacking }: StartingRun) => {
     folder = made;
     writeDaemon(place, { owner: thisProcess(), run, folder });
     session.store?.(folder);
@@ -90,7 +90,7 @@ function startSession(
       ...(refusal && { refusal }),
     });
     opened.resolve(control);
-    return control.act;
+    return control.driver;
   };
   const [workloads, idle] =
     spec.load === 'none' ? [[], scenario.workloads] : [scenario.workloads, []];
@@ -113,7 +113,7 @@ function startSession(
       seed,
       reports,
       watch: watched.watch,
-      attend,
+      driver,
       idle,
       replay,
     });

@@ -51,12 +51,12 @@ async function takeSamples(
     injection.tick === undefined
       ? periodicTimersFor(injection, topology)
       : periodicTimersOf(topology);
-  const { scenario, watch, inject, taken } = samplerOf(prepared.scenario, { key, guide, timersOf });
+  const { scenario, watch, driver, taken } = samplerOf(prepared.scenario, { key, guide, timersOf });
   const folder = await recordRun(
     { ...prepared, scenario },
     {
       ...options,
-      inject,
+      driver: () => driver,
       watch: (header) => {
         const watchers = [watch(header), watchCapacity(topology, guide)];
         return {

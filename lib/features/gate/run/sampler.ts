@@ -8,9 +8,9 @@ import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
 import { idleTargetsIn } from '../../../core/verdict/fault-reach.ts';
 import { type CheckedFault, checkSchedule } from '../../../run/phases/chaos/check-schedule.ts';
 import { injectInOrder, resolveTargetNow } from '../../../run/phases/chaos/inject-in-order.ts';
+import type { ChaosDriver, Stage } from '../../../run/phases/driver.ts';
 import { plannedFault } from '../../../run/phases/header.ts';
 import { awaitHealthy, type Health, healthyForMs } from '../../../run/phases/health.ts';
-import type { Injector, SteadyStage } from '../../../run/phases/stage.ts';
 import { faultsAndSteps } from '../../../scenario/faults/index.ts';
 import { limitsOf, mayHealEarly, runAssertions } from '../plan/repetition.ts';
 import { aboutFault, resultsIn, type Sample } from '../verdict/outcome.ts';
@@ -33,7 +33,7 @@ export interface Sampler {
   /** The scenario to run. It has no schedule, because the gate requests its faults one by one. */
   readonly scenario: Scenario;
   readonly watch: (header: Header) => Recorder;
-  readonly inject: Injector;
+  readonly driver: ChaosDriver;
   /** In the order of injection. */
   readonly taken: readonly TakenSample[];
 }
@@ -57,7 +57,7 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
   const recent: HistoryEvent[] = [];
   let header: Header | undefined;
 
-  const take = async ({ fault, pair }: SampleRequest, stage: SteadyStage): Promise<Injection> => {
+  const take = async ({ fault, pair }: SampleRequest, stage: Stage): Promise<Injection> => {
     const { clock, timeline, recorder, signal } = stage;
     const checked = schedule[fault];
     if (checked === undefined) throw new RangeError(`${scenario.name} has no fault ${fault + 1}`);
@@ -111,7 +111,7 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
     };
   };
 
-  const inject: Injector = async (stage) => {
+  const injectFaults = async (stage: Stage): Promise<number> => {
     const { timeline, recorder } = stage;
     for (let order = await guide.next(); order !== undefined; order = await guide.next()) {
       // The cluster may have waited for the other arm.
@@ -137,7 +137,7 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
       header = watched;
       return { record: (event) => void recent.push(event) };
     },
-    inject,
+    driver: { injectFaults },
     taken,
   };
 }
@@ -153,7 +153,7 @@ export interface InjectOptions {
 }
 
 /** Injects a fault and heals it. Resolves to the time for which it was active, in ms. */
-async function injectFault(injection: InjectOptions, stage: SteadyStage): Promise<number> {
+async function injectFault(injection: InjectOptions, stage: Stage): Promise<number> {
   const { checked, index, purpose, timers, onMissedTick } = injection;
   const serving = await stage.findServing?.(checked.injection);
   const random = seededRandom(stage.seed, purpose);
@@ -175,7 +175,7 @@ async function injectFault(injection: InjectOptions, stage: SteadyStage): Promis
  * Waits until the cluster has fully recovered, has flushed its data to disk, and has stayed
  * healthy.
  */
-async function recovery(stage: SteadyStage, forMs: number, withinMs: number): Promise<Health> {
+async function recovery(stage: Stage, forMs: number, withinMs: number): Promise<Health> {
   const { clock, cluster, signal } = stage;
   const endBy = clock.now() + withinMs;
   const whole = await awaitHealthy(stage, { forMs: 1, withinMs });

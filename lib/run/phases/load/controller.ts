@@ -13,7 +13,7 @@ export interface LoadControllerOptions {
 /** Controls the load on a cluster. Workloads can be started, stopped and resumed during a run. */
 export interface LoadController extends AsyncDisposable {
   /** The workloads that are running now. */
-  readonly operators: readonly LoadGenerator[];
+  readonly generators: readonly LoadGenerator[];
   /** All workloads that were ever started. Each gets a final read. */
   readonly loads: readonly Load[];
   /**
@@ -29,20 +29,20 @@ export interface LoadController extends AsyncDisposable {
 
 /** Creates a controller with no workload running. */
 export function startLoadController(options: LoadControllerOptions): LoadController {
-  const operators: LoadGenerator[] = [];
+  const generators: LoadGenerator[] = [];
   const loads = new Map<string, Load>();
   const nextIds = new Map<string, number>();
   const nextId = (workload: string): number => nextIds.get(workload) ?? 0;
   const end = async (workload: string): Promise<void> => {
-    const operator = operators.find((one) => one.workload === workload);
-    if (operator === undefined) return;
-    await operator.stop();
-    nextIds.set(workload, operator.nextId());
-    operators.splice(operators.indexOf(operator), 1);
-    await operator[Symbol.asyncDispose]();
+    const generator = generators.find((one) => one.workload === workload);
+    if (generator === undefined) return;
+    await generator.stop();
+    nextIds.set(workload, generator.nextId());
+    generators.splice(generators.indexOf(generator), 1);
+    await generator[Symbol.asyncDispose]();
   };
   return {
-    operators,
+    generators,
     get loads() {
       return [...loads.values()];
     },
@@ -52,13 +52,13 @@ export function startLoadController(options: LoadControllerOptions): LoadControl
         const { name } = load.workload;
         const firstId = nextId(name);
         loads.set(name, load);
-        operators.push(startLoadGenerator({ ...options, ...load, firstId, startedAt }));
+        generators.push(startLoadGenerator({ ...options, ...load, firstId, startedAt }));
       }
     },
     end,
     nextId,
     [Symbol.asyncDispose]: async () => {
-      for (const operator of operators.toReversed()) await operator[Symbol.asyncDispose]();
+      for (const generator of generators.toReversed()) await generator[Symbol.asyncDispose]();
     },
   };
 }

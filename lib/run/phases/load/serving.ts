@@ -10,7 +10,7 @@ import type { PlacedSystem } from './loads.ts';
 export interface ServingOptions {
   readonly topology: Topology;
   readonly systems: readonly PlacedSystem[];
-  readonly loading: LoadController;
+  readonly loadController: LoadController;
   readonly observers: readonly Observer[];
 }
 
@@ -50,19 +50,19 @@ export async function servingBefore(
 
 async function loadByMachine(
   { system, machines }: PlacedSystem,
-  { loading, observers }: ServingOptions,
+  { loadController, observers }: ServingOptions,
 ): Promise<ReadonlyMap<string, number>> {
   const { traffic } = system;
-  const all = loading.loads.map(({ workload }) => workload);
+  const all = loadController.loads.map(({ workload }) => workload);
   // Proxies have no workloads of their own, and carry those of other systems.
   const isProxy = traffic !== undefined && Object.keys(system.dataModels).length === 0;
   const workloads = all.filter((one) => isProxy || one.system === system.name);
-  const running = loading.operators.filter(({ workload }) =>
+  const running = loadController.generators.filter(({ workload }) =>
     workloads.some(({ name }) => name === workload),
   );
   if (running.length === 0) return new Map();
   if (traffic === undefined) {
-    const answers = running.flatMap((operator) => operator.lastAnswerers());
+    const answers = running.flatMap((generator) => generator.lastAnswerers());
     return new Map(
       machines.map(({ name }) => [name, answers.filter((one) => one === name).length]),
     );

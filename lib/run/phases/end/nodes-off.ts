@@ -6,13 +6,13 @@ import type { HistoryEvent } from '../../../core/history/history.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { usersSystem } from '../../../core/model/topology.ts';
-import type { LoadController } from './controller.ts';
-import { startLoadGenerator } from './generator.ts';
-import type { Load } from './loads.ts';
+import type { LoadController } from '../load/controller.ts';
+import { startLoadGenerator } from '../load/generator.ts';
+import type { Load } from '../load/loads.ts';
 
 export interface NodesOffOptions {
   readonly topology: Topology;
-  readonly loading: LoadController;
+  readonly loadController: LoadController;
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly progress: Progress;
@@ -29,25 +29,30 @@ const POLL_MS = 50;
  * final reads are over. A workload that is not served before the kill has no result.
  */
 export async function loadWithNodesOff(options: NodesOffOptions): Promise<readonly NodesOff[]> {
-  const { topology, loading, clock, progress, signal } = options;
+  const { topology, loadController, clock, progress, signal } = options;
   const nodesOf = ({ workload, machines }: Load) => {
     const { nodes = [] } = usersSystem(topology, workload.system) ?? {};
     return machines
       .flatMap(({ services }) => services)
       .filter(({ machine, name }) => nodes.includes(`${machine}/${name}`));
   };
-  const loads = loading.loads.filter((load) => nodesOf(load).length > 0);
+  const loads = loadController.loads.filter((load) => nodesOf(load).length > 0);
   progress('killing the nodes, to check that the load depends on them');
   await using running = new AsyncDisposableStack();
   const probes = await allAfterSettled(
     loads.map(async (load) => {
       const { name } = load.workload;
-      await loading.end(name);
+      await loadController.end(name);
       const succeeded: number[] = [];
       const record = (event: HistoryEvent): void => {
         if (event.type === 'ok') succeeded.push(event.id);
       };
-      const resumed = { ...options, ...load, recorder: { record }, firstId: loading.nextId(name) };
+      const resumed = {
+        ...options,
+        ...load,
+        recorder: { record },
+        firstId: loadController.nextId(name),
+      };
       return { name, succeeded, generator: running.use(startLoadGenerator(resumed)) };
     }),
   );

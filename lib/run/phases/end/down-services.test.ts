@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { monotonicClock as clock } from '../../core/async/clock.ts';
-import type { Service, ServiceState } from '../../core/cluster/service.ts';
-import { startTimeline } from '../../core/history/timeline.ts';
-import type { Fencing } from '../../core/model/fencing.ts';
-import type { Observation } from '../../core/model/system.ts';
+import { monotonicClock as clock } from '../../../core/async/clock.ts';
+import type { Service, ServiceState } from '../../../core/cluster/service.ts';
+import { startTimeline } from '../../../core/history/timeline.ts';
+import type { Fencing } from '../../../core/model/fencing.ts';
+import type { Observation } from '../../../core/model/system.ts';
+import type { Observer } from '../observer.ts';
 import { downAmong } from './down-services.ts';
-import type { Observer } from './observer.ts';
 
 const running: ServiceState = { running: true, pid: 7, exitCode: undefined, outOfMemory: false };
 const output = (role: Observation['role'], reachable = true): Observation => ({

@@ -1,9 +1,9 @@
-import { allAfterSettled } from '../../core/async/all-after-settled.ts';
-import type { Clock } from '../../core/async/clock.ts';
-import type { Progress } from '../../core/async/progress.ts';
-import type { Service } from '../../core/cluster/service.ts';
-import type { DownService } from '../../core/history/format/run-events.ts';
-import type { Timeline } from '../../core/history/timeline.ts';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Clock } from '../../../core/async/clock.ts';
+import type { Progress } from '../../../core/async/progress.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import type { DownService } from '../../../core/history/format/run-events.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
 import { LAST_LINES } from './down-services.ts';
 
 export interface CrashLoopOptions {

@@ -1,12 +1,12 @@
-import { allAfterSettled } from '../../core/async/all-after-settled.ts';
-import type { Clock } from '../../core/async/clock.ts';
-import type { Machine } from '../../core/cluster/machine.ts';
-import type { Service, ServiceState } from '../../core/cluster/service.ts';
-import { HarnessError } from '../../core/errors/errors.ts';
-import type { DownService } from '../../core/history/format/run-events.ts';
-import type { Timeline } from '../../core/history/timeline.ts';
-import type { Fencing } from '../../core/model/fencing.ts';
-import type { Observer } from './observer.ts';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Clock } from '../../../core/async/clock.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import type { Service, ServiceState } from '../../../core/cluster/service.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
+import type { DownService } from '../../../core/history/format/run-events.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import type { Fencing } from '../../../core/model/fencing.ts';
+import type { Observer } from '../observer.ts';
 
 export interface DownCheckOptions {
   readonly clock: Clock;
@@ -34,11 +34,11 @@ const POLL_MS = 200;
 
 /** Waits while a supervisor is starting a service, at most until a clock time. No client may depend on it. */
 export async function untilStarted(
-  roll: RunningServices,
+  expectedServices: RunningServices,
   dueAt: number,
   { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal | undefined },
 ): Promise<void> {
-  for (const service of roll.keys()) {
+  for (const service of expectedServices.keys()) {
     while (service.supervisor !== undefined && clock.now() < dueAt) {
       const phase = (await service.state()).facts?.['container'];
       if (phase !== 'starting' && phase !== 'restarting') break;
@@ -49,12 +49,12 @@ export async function untilStarted(
 
 /** The expected services that are down now, with their last log lines. */
 export async function downAmong(
-  roll: RunningServices,
+  expectedServices: RunningServices,
   options: DownCheckOptions,
 ): Promise<readonly DownService[]> {
   const { observers, timeline } = options;
   const own = await allAfterSettled(
-    [...roll].map(async ([service, before]) => ({
+    [...expectedServices].map(async ([service, before]) => ({
       service,
       found: await troubleOf(service, before, options).catch(unlessRemoved),
     })),

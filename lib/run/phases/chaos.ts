@@ -1,0 +1,76 @@
+import { seededRandom } from '../../core/async/random.ts';
+import type { Recorder } from '../../core/history/history.ts';
+import { enterPhase, type RunContext } from './context.ts';
+import type { Stage } from './driver.ts';
+import type { FormedCluster } from './form.ts';
+import { healthyForMs } from './health.ts';
+import { loadsOf } from './load/loads.ts';
+import { servingBefore } from './load/serving.ts';
+import type { RunningLoad } from './steady.ts';
+
+/** What the wait for recovery must know about the faults. */
+export interface FaultTimes {
+  /** A clock time. Minus infinity if no fault was injected. */
+  readonly lastInjectedAt: number;
+  /** The time that the cluster has already had to recover from its last fault. */
+  readonly waitedMs: number;
+}
+
+/** The phase `chaos`: the run's driver injects the faults. */
+export async function chaos(
+  context: RunContext,
+  formed: FormedCluster,
+  load: RunningLoad,
+): Promise<FaultTimes> {
+  const { driver, clock } = context;
+  const activity = driver.isInteractive ? 'the cluster is running' : 'injecting faults';
+  enterPhase(context, 'chaos', activity);
+  let lastInjectedAt = Number.NEGATIVE_INFINITY;
+  const recorder: Recorder = {
+    record: (event) => {
+      if (event.type === 'injected') lastInjectedAt = clock.now();
+      context.recorder.record(event);
+    },
+  };
+  const waitedMs = await driver.injectFaults(stageOf({ ...context, recorder }, formed, load));
+  return { lastInjectedAt, waitedMs };
+}
+
+function stageOf(
+  context: RunContext,
+  { cluster, fencing, undo, systems, expectedServices, loadPreparer }: FormedCluster,
+  { loadController, generators, observers, health }: RunningLoad,
+): Stage {
+  const { topology } = context.scenario;
+  return {
+    ...context,
+    cluster,
+    fencing,
+    undo,
+    expectedServices,
+    loadController,
+    generators,
+    observers,
+    steady: health,
+    random: seededRandom(context.seed, 'schedule'),
+    observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
+    findServing: (injection) =>
+      servingBefore(injection, { topology, systems, loadController, observers }),
+    isServedSince: (at) => {
+      const goodMs = Math.min(...generators.map((generator) => generator.goodForMs()));
+      // If no client has noticed the fault, its effect may still come.
+      return goodMs >= healthyForMs(context.timing) && goodMs < context.clock.now() - at;
+    },
+    redundancyOf: (name) => {
+      const observer = observers.find(({ system }) => system === name);
+      if (observer === undefined) return undefined;
+      return { full: observer.fullForMs() > 0, detail: observer.detail() ?? 'not polled yet' };
+    },
+    prepare: async (workload) => {
+      const [load] = loadsOf([workload], topology.systems, cluster.machines).loads;
+      if (load === undefined) throw new RangeError(`${workload.name} has no load`);
+      await loadPreparer.now(load);
+      return load;
+    },
+  };
+}

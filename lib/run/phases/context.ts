@@ -1,0 +1,72 @@
+import type { Clock } from '../../core/async/clock.ts';
+import type { Progress } from '../../core/async/progress.ts';
+import type { Capability } from '../../core/cluster/capability.ts';
+import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
+import type { EventOf, Phase, Recorder } from '../../core/history/history.ts';
+import type { Timeline } from '../../core/history/timeline.ts';
+import type { AnyFault } from '../../core/model/fault.ts';
+import type { Platform } from '../../core/model/platform.ts';
+import type { Scenario, Timing } from '../../core/model/scenario.ts';
+import type { Workload } from '../../core/model/workload.ts';
+import type { SystemTimer } from '../../core/product/periodic-timer.ts';
+import type { RecoveryPath } from '../../core/product/recovery.ts';
+import type { ChaosDriver } from './driver.ts';
+import type { PlacedSystem } from './load/loads.ts';
+
+export interface RunPhasesOptions {
+  readonly run: string;
+  readonly seed: number;
+  readonly platform: Platform;
+  readonly faults: readonly AnyFault[];
+  readonly recorder: Recorder;
+  readonly progress: Progress;
+  readonly signal?: AbortSignal | undefined;
+  /** Injects the faults. By default, those of the scenario's schedule. */
+  readonly driver?: ChaosDriver | undefined;
+  /** The capabilities that machines must have. By default, those that the schedule needs. */
+  readonly needs?: ReadonlySet<Capability> | undefined;
+  /**
+   * Workloads that are prepared but start only on request. Some systems have full redundancy only
+   * after that preparation.
+   */
+  readonly idle?: readonly Workload[] | undefined;
+  /**
+   * Queries the settings in effect, after all systems have formed and before the load starts. Never
+   * rejects.
+   */
+  readonly askSettings?: AskSettings | undefined;
+  /** The recovery paths of the topology's products. Log lines that end their phases are marked. */
+  readonly paths?: readonly RecoveryPath[] | undefined;
+  /** The timers that scheduled faults wait for. */
+  readonly timers?: readonly SystemTimer[] | undefined;
+}
+
+export type AskSettings = (
+  systems: readonly PlacedSystem[],
+) => Promise<readonly EffectiveSettings[]>;
+
+/** What every phase of a run knows. Nothing in it changes during the run. */
+export interface RunContext extends RunPhasesOptions {
+  readonly scenario: Scenario;
+  readonly timing: Timing;
+  readonly clock: Clock;
+  readonly timeline: Timeline;
+  readonly driver: ChaosDriver;
+}
+
+export type PhaseDetails = Pick<
+  EventOf<'phase'>,
+  'addresses' | 'settings' | 'setup' | 'notes' | 'down'
+>;
+
+/** Records the start of a phase, and shows its activity. Throws if the run was interrupted. */
+export function enterPhase(
+  { signal, recorder, timeline, progress }: RunContext,
+  phase: Phase,
+  activity: string,
+  details: PhaseDetails = {},
+): void {
+  signal?.throwIfAborted();
+  recorder.record({ t: timeline.now(), type: 'phase', phase, ...details });
+  progress(activity);
+}

@@ -1,0 +1,86 @@
+import type { Clock } from '../../../core/async/clock.ts';
+import type { Progress } from '../../../core/async/progress.ts';
+import type { Machine } from '../../../core/cluster/machine.ts';
+import { messageOf } from '../../../core/errors/errors.ts';
+import type { EventOf, Recorder } from '../../../core/history/history.ts';
+import type { Timeline } from '../../../core/history/timeline.ts';
+import type { DataModel } from '../../../core/model/system.ts';
+import type { Load, Loads } from '../load/loads.ts';
+
+export interface FinalOptions extends Loads {
+  readonly clock: Clock;
+  readonly timeline: Timeline;
+  readonly recorder: Recorder;
+  readonly progress: Progress;
+  readonly signal?: AbortSignal | undefined;
+  readonly isHostBusy?: (() => boolean) | undefined;
+  /** Filled by each rebuild, and emptied by the next pass of final reads. */
+  readonly rebuilt: ReadBeforeRebuild[];
+}
+
+/** The data of one workload on one node, or why it could not be read. */
+type Contents = Pick<EventOf<'final-read'>, 'elements' | 'error'>;
+
+/** What a node held before it was rebuilt. It is recorded with the node's next final read. */
+export interface ReadBeforeRebuild {
+  readonly load: Load;
+  readonly machine: Machine;
+  readonly contents: Contents;
+}
+
+/**
+ * Reads the data of every node directly. It reads all workloads from one node before the next,
+ * because making a node the one that responds can take seconds. A failed read is recorded.
+ */
+export async function readEveryNode(
+  pass: EventOf<'final-read'>['pass'],
+  { loads, timeline, recorder, progress, signal, rebuilt }: FinalOptions,
+): Promise<void> {
+  progress(`reading the data of every node${pass === 'live' ? '' : ' again'}`);
+  const earlier = rebuilt.splice(0);
+  for (const machine of new Set(loads.flatMap(({ machines }) => machines))) {
+    for (const load of loads.filter((one) => isStoredOn(machine, one))) {
+      signal?.throwIfAborted();
+      const { readAll, shardOf } = load.dataModel;
+      const contents = shardOf?.(machine.name) === null ? {} : await contentsOf(machine, readAll);
+      // The read may have shown that the node has moved.
+      const shard = shardOf?.(machine.name);
+      const before = earlier.find((one) => one.load === load && one.machine === machine);
+      recorder.record({
+        t: timeline.now(),
+        type: 'final-read',
+        workload: load.workload.name,
+        machine: machine.name,
+        pass,
+        ...contents,
+        ...(shard !== undefined && { shard }),
+        ...(before && { beforeRebuild: before.contents }),
+      });
+    }
+  }
+}
+
+/** Reads a node as it is, because a rebuild replaces its data with that of other nodes. */
+export async function readBeforeRebuild(
+  machine: Machine,
+  { loads, rebuilt }: FinalOptions,
+): Promise<void> {
+  for (const load of loads.filter((one) => isStoredOn(machine, one))) {
+    const contents = await contentsOf(machine, load.dataModel.readAsItIs);
+    rebuilt.push({ load, machine, contents });
+  }
+}
+
+const isStoredOn = (machine: Machine, { dataModel, machines }: Load): boolean =>
+  dataModel.readAll !== undefined &&
+  machines.includes(machine) &&
+  (dataModel.keeps?.(machine.name) ?? true);
+
+async function contentsOf(machine: Machine, read: DataModel['readAll']): Promise<Contents> {
+  const unreadable = (message: string): Contents => ({ error: { code: 'UNREADABLE', message } });
+  if (read === undefined) return unreadable('its data model has no such read');
+  return read(machine).then(
+    (elements) => ({ elements: [...elements] }),
+    (error: unknown) => unreadable(messageOf(error)),
+  );
+}

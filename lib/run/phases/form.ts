@@ -1,0 +1,110 @@
+import { seededRandom } from '../../core/async/random.ts';
+import { codeOf } from '../../core/errors/errors.ts';
+import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
+import type { StepResult } from '../../core/history/step-result.ts';
+import type { FaultContext } from '../../core/model/fault.ts';
+import { checkSetup } from './chaos/check-schedule.ts';
+import { runSetup } from './chaos/run-setup.ts';
+import { enterPhase, type RunContext } from './context.ts';
+import { runningServicesOf } from './end/down-services.ts';
+import { loadsOf } from './load/loads.ts';
+import { createLoadPreparer, type LoadPreparer } from './load/prepare.ts';
+import {
+  assertDeploymentRuns,
+  type ProvisionedCluster,
+  provision,
+  reclaimCpus,
+  yieldCpus,
+} from './provision.ts';
+import { inStartOrder } from './start-order.ts';
+
+/** A cluster that is ready for its load. Disposing of it heals and removes it. */
+export interface FormedCluster extends ProvisionedCluster, AsyncDisposable {
+  /** The results of each setup step. */
+  readonly setup: readonly (readonly StepResult[])[];
+  readonly loadPreparer: LoadPreparer;
+  readonly settings: readonly EffectiveSettings[];
+  /** The services that must run at the end. Faults and steps may change them. */
+  readonly expectedServices: FaultContext['expectedServices'];
+}
+
+/** The phase `form`: creates the machines, forms their systems, and prepares the workloads. */
+export async function form(context: RunContext): Promise<FormedCluster> {
+  enterPhase(context, 'form', `starting the ${context.scenario.topology.name} cluster`);
+  await using onFailure = new AsyncDisposableStack();
+  const provisioned = await provision(context, onFailure);
+  const { cluster, systems } = provisioned;
+  await yieldCpus(cluster);
+  const setup = await formAndSetUp(context, provisioned);
+  const loadPreparer = await prepareWorkloads(context, provisioned);
+  const [settings = []] = await Promise.all([
+    context.askSettings?.(systems),
+    // Otherwise the data from forming would still be in the page cache when the power is cut.
+    ...cluster.machines.map(async ({ disk }) => disk?.sync()),
+  ]);
+  await reclaimCpus(cluster);
+  const expectedServices = new Map(await runningServicesOf(cluster.machines));
+  const cleanUp = onFailure.move();
+  return {
+    ...provisioned,
+    setup,
+    loadPreparer,
+    settings,
+    expectedServices,
+    [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
+  };
+}
+
+async function formAndSetUp(
+  context: RunContext,
+  provisioned: ProvisionedCluster,
+): Promise<FormedCluster['setup']> {
+  const { scenario, faults, seed, clock, progress, signal, platform } = context;
+  const steps = checkSetup(scenario, faults);
+  // The steps may be what forms a user's cluster. Others rely on a formed one, so they cannot run first.
+  const mayFormLater = provisioned.isUsersDeployment && steps.length > 0;
+  const timeout = await formSystems(context, provisioned).catch((error: unknown) => {
+    if (mayFormLater && codeOf(error) === 'TIMEOUT') return error;
+    throw error;
+  });
+  for (const { system, machines } of provisioned.systems)
+    await system.preload?.(machines, { clock, progress, signal, isHostBusy: platform.isBusy });
+  const results = await runSetup(steps, {
+    ...context,
+    ...provisioned,
+    random: seededRandom(seed, 'setup'),
+    expectedServices: new Map(),
+  }).catch((error: unknown) => Promise.reject(timeout ?? error));
+  if (timeout !== undefined) await formSystems(context, provisioned);
+  return results;
+}
+
+async function formSystems(
+  { clock, progress, signal, platform }: RunContext,
+  provisioned: ProvisionedCluster,
+): Promise<void> {
+  try {
+    await inStartOrder(provisioned.systems, ({ system, machines }, otherFailed) =>
+      system.form(machines, {
+        clock,
+        progress,
+        isHostBusy: platform.isBusy,
+        signal: AbortSignal.any([otherFailed, ...(signal === undefined ? [] : [signal])]),
+      }),
+    );
+  } catch (error) {
+    if (codeOf(error) === 'TIMEOUT') await assertDeploymentRuns(provisioned);
+    throw error;
+  }
+}
+
+async function prepareWorkloads(
+  { scenario, idle = [] }: RunContext,
+  { loads, cluster }: ProvisionedCluster,
+): Promise<LoadPreparer> {
+  const preparer = createLoadPreparer();
+  for (const load of loads) await preparer.now(load);
+  for (const load of loadsOf(idle, scenario.topology.systems, cluster.machines).loads)
+    await preparer.ahead(load);
+  return preparer;
+}

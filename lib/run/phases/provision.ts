@@ -1,0 +1,77 @@
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { UndoStack } from '../../core/async/undo.ts';
+import { assertNoneExited } from '../../core/cluster/service-startup.ts';
+import type { Fencing } from '../../core/model/fencing.ts';
+import type { Cluster, LogLine } from '../../core/model/platform.ts';
+import { platformPlanOf } from '../../core/model/topology.ts';
+import { phaseMarkersIn } from '../../core/product/recovery.ts';
+import { capabilitiesFor } from './chaos/check-schedule.ts';
+import type { RunContext } from './context.ts';
+import { type Loads, loadsOf } from './load/loads.ts';
+
+/** The machines of a run, with the systems and the workloads that belong on them. */
+export interface ProvisionedCluster extends Loads {
+  readonly cluster: Cluster;
+  readonly fencing: Fencing | undefined;
+  /** Heals the faults that are still active. */
+  readonly undo: UndoStack;
+  /** Whether the platform starts the services, and restarts them by the user's policy. */
+  readonly isUsersDeployment: boolean;
+  stopRecordingLogs(): void;
+}
+
+/** Creates the machines, and records their logs. `cleanUp` heals and removes them. */
+export async function provision(
+  context: RunContext,
+  cleanUp: AsyncDisposableStack,
+): Promise<ProvisionedCluster> {
+  const { scenario, platform, run, clock, timeline, recorder, progress, signal } = context;
+  const { topology, workloads } = scenario;
+  const { paths = [], needs = capabilitiesFor(scenario, context.faults) } = context;
+  let recordsLogs = true;
+  const onLog = (log: LogLine): void => {
+    if (!recordsLogs) return;
+    const signs = phaseMarkersIn(log.line, paths);
+    recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
+  };
+  const created = cleanUp.use(
+    await platform.provision(topology, { run, progress, signal, onLog, needs }),
+  );
+  const fencing = cleanUp.use(
+    topology.systems
+      .find((system) => system.fencing !== undefined)
+      ?.fencing?.({ clock, timeline, recorder, progress, ...created }),
+  );
+  const { machines } = fencing ?? created;
+  const undo = new UndoStack();
+  cleanUp.defer(() => undo.unwind());
+  return {
+    ...loadsOf(workloads, topology.systems, machines),
+    cluster: { ...created, machines },
+    fencing,
+    undo,
+    isUsersDeployment: platformPlanOf(topology).startsServices === true,
+    stopRecordingLogs: () => {
+      recordsLogs = false;
+    },
+  };
+}
+
+/** A cluster that is not being measured must not take CPU time from one that is. */
+export async function yieldCpus({ hasNeighbours, machines }: Cluster): Promise<void> {
+  if ((await hasNeighbours?.()) !== true) return;
+  await allAfterSettled(machines.map(async (machine) => machine.giveWay?.(true)));
+}
+
+/** Ends the effect of `yieldCpus`. */
+export async function reclaimCpus({ machines }: Cluster): Promise<void> {
+  await allAfterSettled(machines.map(async (machine) => machine.giveWay?.(false)));
+}
+
+/** Throws if a service of a user's deployment has exited, which explains a timeout. */
+export async function assertDeploymentRuns({
+  cluster,
+  isUsersDeployment,
+}: ProvisionedCluster): Promise<void> {
+  if (isUsersDeployment) await assertNoneExited(cluster.machines.flatMap((one) => one.services));
+}

@@ -1,0 +1,78 @@
+import { whyNotPredicted } from '../../core/model/versioned.ts';
+import { enterPhase, type PhaseDetails, type RunContext } from './context.ts';
+import type { FormedCluster } from './form.ts';
+import { awaitHealthy, type Health, type HealthSources, steadyAtMostMs } from './health.ts';
+import { type LoadController, startLoadController } from './load/controller.ts';
+import { asLoaded } from './load/loads.ts';
+import { startObserver } from './observer.ts';
+import { assertDeploymentRuns } from './provision.ts';
+import { startSelfMonitor } from './self-monitor.ts';
+
+/** The clients and the observers of a cluster. Disposing of it stops them. */
+export interface RunningLoad extends HealthSources, AsyncDisposable {
+  readonly loadController: LoadController;
+  /** The result of the wait for a steady cluster. */
+  readonly health: Health;
+  readonly isReadyForFaults: boolean;
+}
+
+/** The phase `steady`: starts the observers and the load, and waits until the cluster is healthy. */
+export async function steady(context: RunContext, formed: FormedCluster): Promise<RunningLoad> {
+  const { scenario, idle = [], timing, driver, platform } = context;
+  const { clock, timeline, recorder, signal } = context;
+  await using onFailure = new AsyncDisposableStack();
+  const observers = formed.systems.map((placed) =>
+    onFailure.use(
+      startObserver({
+        ...asLoaded(placed, [...scenario.workloads, ...idle]),
+        clock,
+        timeline,
+        recorder,
+        everyMs: timing.observeEveryMs,
+        allMachines: formed.cluster.machines,
+      }),
+    ),
+  );
+  const details = detailsOf(context, formed);
+  enterPhase(context, 'steady', 'waiting for the cluster to be steady under load', details);
+  const loadController = onFailure.use(startLoadController({ clock, timeline, recorder }));
+  loadController.begin(...formed.loads);
+  const { generators } = loadController;
+  onFailure.use(startSelfMonitor({ platform, timeline, recorder, generators }));
+  const sources = { clock, generators, observers, signal };
+  const health = await awaitHealthy(sources, {
+    forMs: timing.steadyMs,
+    withinMs: timing.steadyWithinMs,
+    // An interactive cluster is handed over in any case, so the user need not wait longer.
+    atMostMs: driver.isInteractive ? timing.steadyWithinMs : steadyAtMostMs(timing),
+  });
+  recorder.record({ t: timeline.now(), type: 'steadiness', ...health });
+  const isReadyForFaults = health.steady || driver.isInteractive === true;
+  if (!isReadyForFaults) await assertDeploymentRuns(formed);
+  const cleanUp = onFailure.move();
+  return {
+    ...sources,
+    loadController,
+    health,
+    isReadyForFaults,
+    [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
+  };
+}
+
+/** What the history records about the formed cluster. */
+function detailsOf(
+  { scenario: { topology } }: RunContext,
+  { cluster, settings, setup }: FormedCluster,
+): PhaseDetails {
+  const notes = topology.systems.flatMap((system) => [
+    ...(system.notes?.() ?? []),
+    ...[whyNotPredicted(topology, system.name) ?? []].flat(),
+  ]);
+  notes.push(...(cluster.notes ?? []));
+  return {
+    addresses: Object.fromEntries(cluster.machines.map(({ name, address }) => [name, address])),
+    ...(settings.length > 0 && { settings: [...settings] }),
+    ...(setup.length > 0 && { setup: setup.map((results) => [...results]) }),
+    ...(notes.length > 0 && { notes }),
+  };
+}
