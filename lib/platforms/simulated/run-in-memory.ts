@@ -33,12 +33,15 @@ import { faultsAndSteps } from '../../scenario/faults/index.ts';
 import { kill } from '../../scenario/faults/process/kill.ts';
 import { set } from '../../scenario/workloads/set.ts';
 import { healthySettings, ToyCluster, type ToySettings } from './toy-cluster.ts';
+import { deployedPlatform, deployedTopology, type ToyDeployment } from './toy-deployment.ts';
 import { type ToyPlaybook, toyPlatform } from './toy-platform.ts';
 import { toyTopology } from './toy-system.ts';
 import { virtualClock } from './virtual-clock.ts';
 
 export interface MemoryRunOptions {
   readonly dials?: Partial<ToySettings>;
+  /** Runs the toy cluster as a user's deployment, as Compose and Ansible do. */
+  readonly deployment?: ToyDeployment;
   readonly setup?: Scenario['setup'];
   readonly schedule?: readonly Injection[];
   readonly expect?: readonly Assertion[];
@@ -68,6 +71,7 @@ const electionLimit = seconds(2);
 /** The whole pipeline, from scenario to verdict, on a toy cluster in virtual time. */
 export async function runInMemory({
   dials = {},
+  deployment,
   setup = [],
   schedule = [at(seconds(1), kill({ downFor: seconds(5) }), role('primary'))],
   expect = [
@@ -102,7 +106,7 @@ export async function runInMemory({
     playbook,
     ...(journal === undefined ? {} : { journal }),
   });
-  const topology = toyTopology(cluster);
+  const topology = deployment ? deployedTopology(toyTopology(cluster)) : toyTopology(cluster);
   const systems = topology.systems.map((toy) => ({ ...system(toy), ...(fencing && { fencing }) }));
   const planned: Scenario = {
     name: 'toy-kill',
@@ -129,7 +133,7 @@ export async function runInMemory({
     runPhases(scenario, {
       run: 'memory',
       seed,
-      platform,
+      platform: deployment ? deployedPlatform(platform, deployment) : platform,
       recorder,
       askSettings,
       paths,

@@ -1,0 +1,86 @@
+import type { Clock } from '../../core/async/clock.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import { allParts } from '../../core/cluster/parts.ts';
+import type { OwnExit } from '../../core/cluster/service.ts';
+import { untilAccepts } from '../../core/model/forming.ts';
+import type { Platform } from '../../core/model/platform.ts';
+import type { Topology } from '../../core/model/topology.ts';
+
+/** How the toy cluster behaves as a user's deployment. */
+export interface ToyDeployment {
+  /** With `no`, a service stays down after a boot, and after it exits. By default, `always`. */
+  readonly restart?: 'always' | 'no';
+  /** After Blackstart has started a service again, its processes exit after these times in turn. */
+  readonly livesMs?: readonly number[];
+  /** The user has asked to keep the cluster after the run. */
+  readonly isKept?: true;
+}
+
+/** The toy topology as a user's: its systems start nothing, and only wait for their nodes. */
+export const deployedTopology = (topology: Topology): Topology => ({
+  ...topology,
+  platform: { name: 'toy', parts: { has: allParts }, startsServices: true },
+  systems: topology.systems.map((system) => ({
+    ...system,
+    parts: { nodes: topology.machines.map(({ name }) => `${name}/toyd`), proxies: [] },
+    form: async (machines, options) => {
+      for (const machine of machines)
+        await untilAccepts(serviceOf(machine, 'toy'), 1, { ...options, withinMs: 10_000 });
+    },
+  })),
+});
+
+/** The toy platform as a user's: it starts the services, and restarts them by their policy. */
+export const deployedPlatform = (platform: Platform, deployment: ToyDeployment): Platform => ({
+  ...platform,
+  provision: async (topology, options) => {
+    const cluster = await platform.provision(topology, options);
+    for (const machine of cluster.machines) await serviceOf(machine, 'toy').start();
+    const machines = cluster.machines.map((one) => supervised(one, deployment, platform.clock));
+    return { ...cluster, machines, ...(deployment.isKept && { isKept: true }) };
+  },
+});
+
+function supervised(
+  machine: Machine,
+  { restart = 'always', livesMs = [] }: ToyDeployment,
+  clock: Clock,
+): Machine {
+  const { power } = machine;
+  const service = serviceOf(machine, 'toy');
+  let lastExit: OwnExit | undefined;
+  let notRestarted: string | undefined;
+  const exitInTurn = async (): Promise<void> => {
+    for (const [index, afterMs] of livesMs.entries()) {
+      const { pid } = await service.state();
+      await clock.sleep(afterMs);
+      if ((await service.state()).pid !== pid) return;
+      await service.kill();
+      lastExit = { number: index + 1, code: 137, at: clock.now(), afterMs };
+      if (restart === 'no') return;
+      await service.start();
+    }
+  };
+  const start = async (): Promise<void> => {
+    if ((await service.state()).running) return;
+    [lastExit, notRestarted] = [undefined, undefined];
+    await service.start();
+    void exitInTurn();
+  };
+  const restore = async (): Promise<void> => {
+    if (power?.isOn() !== false) return;
+    await power.restore({ services: 'stopped' });
+    if (restart === 'always') await start();
+    else notRestarted = 'it has no restart policy';
+  };
+  const state: typeof service.state = async () => ({
+    ...(await service.state()),
+    lastExit,
+    ...(notRestarted && { notRestarted }),
+  });
+  return {
+    ...machine,
+    services: [{ ...service, start, state }],
+    ...(power && { power: { ...power, restore } }),
+  };
+}
