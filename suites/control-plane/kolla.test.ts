@@ -49,7 +49,7 @@ const ofOneCut = { database: 2 * 200, projects: 2 * 1, coordination: 2 * 25 };
 
 test(
   'a Kolla-Ansible control plane that flushes once a second loses acknowledged rows in a black start',
-  fails(controlPlaneKollaBlackStart, ['lost-writes'], { or: redisRejectedItsFile }),
+  fails(controlPlaneKollaBlackStart, ['lost-writes'], { also: redisRejectedItsFile }),
   (report) => {
     const ofTwoCuts = Object.entries(ofOneCut).map(([name, count]) => [name, 2 * count]);
     expectLosses(report, 'database', Object.fromEntries(ofTwoCuts));
@@ -58,7 +58,7 @@ test(
 
 test(
   'with the settings and versions of Kolla-Ansible 2026.1, a black start loses acknowledged writes',
-  fails(controlPlaneKolla2026BlackStart, ['lost-writes'], { or: redisRejectedItsFile }),
+  fails(controlPlaneKolla2026BlackStart, ['lost-writes'], { also: redisRejectedItsFile }),
   // Rows survive if a node has just flushed. The kernel flushes a stream's 25 messages a second after 35 s at the latest.
   (report) => expectLosses(report, 'stream', { ...ofOneCut, stream: 35 * 25 }),
 );

@@ -41,7 +41,7 @@ function aReplicaWasBehind(report: Report): Outcome | undefined {
 
 test(
   'MHA loses nothing with semi-synchronous replication',
-  passes(mariadbMhaPower, { or: aReplicaWasBehind }),
+  passes(mariadbMhaPower, { also: aReplicaWasBehind }),
   failedOver,
 );
 

@@ -4,5 +4,5 @@ import { controlPlanePowerServices } from './basic.ts';
 
 test(
   'after a controller loses power, users are served again, no service stays unresponsive, and no row is lost',
-  passes(controlPlanePowerServices, { or: ordersWereInFlight }),
+  passes(controlPlanePowerServices, { also: ordersWereInFlight }),
 );

@@ -41,12 +41,12 @@ function showsOtherDamage(report: Report): Outcome | undefined {
 
 test(
   'without fencing, a partition mounts the disk twice and destroys its data',
-  fails(pacemakerMountedTwice, ['two-primaries', ...DAMAGES], { or: showsOtherDamage }),
+  fails(pacemakerMountedTwice, ['two-primaries', ...DAMAGES], { also: showsOtherDamage }),
   expectMountedTwice,
 );
 
 test(
   'a paused node that was not fenced resumes with a disk that another node has mounted',
-  fails(pacemakerThaws, ['two-primaries'], { or: databaseStayedDown }),
+  fails(pacemakerThaws, ['two-primaries'], { also: databaseStayedDown }),
   expectMountedTwice,
 );

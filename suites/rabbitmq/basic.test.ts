@@ -17,8 +17,8 @@ const killed = predictRabbitmqKill();
 const BLACKOUT = rabbitmqMirrored.schedule.length - 1;
 
 test(
-  'every way of losing nodes causes a mirrored queue at most the predicted downtime, and loses no message',
-  passes(rabbitmqMirrored, { or: startsSlowlyHere }),
+  'every way of losing nodes causes a mirrored queue at most the predicted downtime, given the time that nodes take to start, and loses no message',
+  passes(rabbitmqMirrored, { also: startsSlowlyHere }),
   (report) => expect(returnOf(report).clientsMs).toBeLessThanOrEqual(killed.maxMs),
 );
 

@@ -28,7 +28,7 @@ test(
 
 test(
   'machines that flush every write lose nothing, even in a full power cut',
-  passes(redisPower, { or: lostAnElection }),
+  passes(redisPower, { also: lostAnElection }),
 );
 
 /** A power cut right after a flush loses nothing. */

@@ -23,7 +23,7 @@ test(
 
 test(
   'a primary whose disk becomes read-only is replaced like a dead one',
-  passes(redisDiskReadOnly, { forcing: oneCandidate, or: refusedItsFile }),
+  passes(redisDiskReadOnly, { forcing: oneCandidate, also: refusedItsFile }),
 );
 
 /**

@@ -1,6 +1,6 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Judgement, Verdict } from '../../lib/core/verdict/verdict.ts';
-import { differences } from '../support/outcome.ts';
+import { differences, RUNS_AT_MOST, untilUsualOutcome } from '../support/outcome.ts';
 
 const judged = (verdict: string, name: string, finding: object = {}) =>
   ({
@@ -67,4 +67,21 @@ test('an unknown assertion and an inconclusive run each need a reason that the o
 test.for(['error', 'skipped', 'unknown'] as const)('no outcome accepts a bare %s', (kind) => {
   const anything = { failsBy: [], mayBeUnknown: /./, mayBeInconclusive: /./ };
   expect(differences(verdictOf(kind, []), anything)).toEqual([`the verdict is ${kind}: why`]);
+});
+
+test('a test is red if the outcome in its name never occurs', async () => {
+  const run = vi.fn(async () => 'the node paused');
+  await expect(untilUsualOutcome(run)).rejects.toThrow('found only: the node paused;');
+  expect(run).toHaveBeenCalledTimes(RUNS_AT_MOST);
+});
+
+test('a scenario runs again only until it has that outcome', async () => {
+  const run = vi.fn().mockResolvedValueOnce('the node paused').mockResolvedValue(undefined);
+  await untilUsualOutcome(run);
+  expect(run).toHaveBeenCalledTimes(2);
+});
+
+test('a run with a wrong verdict is never repeated', async () => {
+  const run = vi.fn().mockRejectedValueOnce(new Error('wrong')).mockResolvedValue(undefined);
+  await expect(untilUsualOutcome(run)).rejects.toThrow('wrong');
 });

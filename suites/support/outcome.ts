@@ -11,7 +11,7 @@ export interface Outcome {
   readonly failsBy: readonly string[];
   readonly mayFail?: readonly Limit[];
   /** The reasons for which an assertion may be unknown. */
-  readonly mayBeUnknown?: RegExp;
+  readonly mayBeUnknown?: RegExp | undefined;
   /** The reasons for which the whole run may be inconclusive. */
   readonly mayBeInconclusive?: RegExp;
 }
@@ -30,6 +30,27 @@ export interface Limit {
  * the run shows this behaviour, and undefined if it does not. It cannot skip the check of the verdict.
  */
 export type Variation = (report: Report) => Outcome | undefined;
+
+/** If three runs in ten have another outcome, five in a row occur in one test of 400. */
+export const RUNS_AT_MOST = 5;
+
+/**
+ * Repeats a run until it has the outcome in the name of its test. This is no retry: a run that
+ * rejects ends the test.
+ *
+ * @param run checks one run, and resolves to the name of its outcome if that is another one
+ */
+export async function untilUsualOutcome(run: () => Promise<string | undefined>): Promise<void> {
+  const others: string[] = [];
+  while (others.length < RUNS_AT_MOST) {
+    const other = await run();
+    if (other === undefined) return;
+    others.push(other);
+  }
+  throw new Error(
+    `expected the outcome in the name of this test in one of ${RUNS_AT_MOST} runs, found only: ${others.join('; ')}`,
+  );
+}
 
 /** Everything in which a verdict differs from an outcome, as sentences. */
 export function differences(verdict: Verdict, outcome: Omit<Outcome, 'name'>): readonly string[] {

@@ -9,9 +9,17 @@ import { runScenario } from '../../lib/run/run-scenario.ts';
 import { savedScenarioPath } from '../../lib/run/selection/save.ts';
 import { skipNotes } from '../runner/test-result.ts';
 import { outageLogs } from './outage-logs.ts';
-import { differences, type Outcome, type Variation } from './outcome.ts';
+import {
+  differences,
+  type Outcome,
+  RUNS_AT_MOST,
+  untilUsualOutcome,
+  type Variation,
+} from './outcome.ts';
 
 export type { Report };
+
+const RUN_WITHIN_MS = 900_000;
 
 /**
  * The expected result of a scenario, as data. The control matrix uses it too (suites/support/controls.ts).
@@ -20,8 +28,15 @@ export interface ExpectedResult {
   readonly scenario: Scenario;
   /** The exact set of measures that must fail. If it is empty, every assertion must pass. */
   readonly failsBy: readonly string[];
-  /** Another way in which the product may behave, with the verdict that the run must then have. */
+  /** The assertions that the failure may leave unknown. Every other one must pass. */
+  readonly unknown?: Outcome['mayBeUnknown'];
+  /**
+   * What the product may do instead of what the test's name says. Such a run must have the verdict of
+   * the variation, and the scenario then runs again.
+   */
   readonly or?: Variation;
+  /** What the product may do besides. Such a run must still show all that the test's name says. */
+  readonly also?: Variation;
   /** Replaces parts of the scenario in this test, so that the product can behave in only one way. */
   readonly forcing?: Partial<Pick<Scenario, 'setup' | 'schedule'>>;
 }
@@ -29,29 +44,35 @@ export interface ExpectedResult {
 /** Expects every assertion to pass, with a conclusive run. */
 export const passes = (
   scenario: Scenario,
-  more: Pick<ExpectedResult, 'or' | 'forcing'> = {},
+  more: Pick<ExpectedResult, 'or' | 'also' | 'forcing'> = {},
 ): ExpectedResult => ({ scenario, failsBy: [], ...more });
 
 /** Expects a known bad configuration to fail on exactly these measures, with a conclusive run. */
 export const fails = (
   scenario: Scenario,
   failsBy: readonly [string, ...string[]],
-  more: Pick<ExpectedResult, 'or' | 'forcing'> = {},
+  more: Pick<ExpectedResult, 'unknown' | 'or' | 'also' | 'forcing'> = {},
 ): ExpectedResult => ({ scenario, failsBy, ...more });
 
-const expectedResults: ExpectedResult[] = [];
-let registersTests = true;
+/** A module is evaluated only once, so its results are kept. */
+const resultsByFile = new Map<string, readonly ExpectedResult[]>();
+/** Set while a file is being read. Its tests are then not registered. */
+let beingRead: ExpectedResult[] | undefined;
+let lastRead: Promise<unknown> = Promise.resolve();
 
-/**
- * Loads suite test files without running them, and returns the expected results of all files loaded
- * so far. Afterwards, no suite that this process loads registers a test.
- */
-export async function readExpectedResults(
-  files: readonly string[],
-): Promise<readonly ExpectedResult[]> {
-  registersTests = false;
-  for (const file of files) await import(pathToFileURL(file).href);
-  return expectedResults;
+/** Loads suite test files without running them, and returns their expected results. */
+export function readExpectedResults(files: readonly string[]): Promise<readonly ExpectedResult[]> {
+  const read = lastRead.then(async () => {
+    for (const file of files.filter((one) => !resultsByFile.has(one))) {
+      beingRead = [];
+      await import(pathToFileURL(file).href);
+      resultsByFile.set(file, beingRead);
+      beingRead = undefined;
+    }
+    return files.flatMap((file) => resultsByFile.get(file) ?? []);
+  });
+  lastRead = read;
+  return read;
 }
 
 /**
@@ -62,16 +83,24 @@ export function test(
   expected: ExpectedResult,
   check?: (report: Report) => void,
 ): void {
-  expectedResults.push(expected);
-  if (!registersTests) return;
-  register(sentence, async (context) => {
-    const report = await runOrSkip(expected, context);
-    const other = expected.or?.(report);
-    if (other !== undefined)
-      context.task.meta.outcome = `${report.history.header.scenario}: ${other.name}`;
-    expectVerdict(report, other ?? usualOutcome(expected));
-    check?.(report);
-  });
+  if (beingRead !== undefined) {
+    beingRead.push(expected);
+    return;
+  }
+  const timeout = expected.or && { timeout: RUNS_AT_MOST * RUN_WITHIN_MS };
+  register(sentence, { ...timeout }, (context) =>
+    untilUsualOutcome(async () => {
+      const report = await runOrSkip(expected, context);
+      const instead = expected.or?.(report);
+      const other = instead ?? expected.also?.(report);
+      if (other !== undefined)
+        context.task.meta.outcome = `${report.history.header.scenario}: ${other.name}`;
+      const usual = { failsBy: expected.failsBy, mayBeUnknown: expected.unknown };
+      expectVerdict(report, other ?? usual);
+      check?.(report);
+      return instead?.name;
+    }),
+  );
 }
 
 /**
@@ -102,10 +131,6 @@ async function runOrSkip(
   if (why !== undefined) context.skip(skipNotes.slowHost(`${scenario.name}: ${why}`));
   return report;
 }
-
-/** A failure often leaves other assertions unknown. For example, a node that stays down cannot be read. */
-const usualOutcome = ({ failsBy }: ExpectedResult): Omit<Outcome, 'name'> =>
-  failsBy.length === 0 ? { failsBy } : { failsBy, mayBeUnknown: /./ };
 
 function expectVerdict(report: Report, outcome: Omit<Outcome, 'name'>): void {
   const shown = consoleReport(report, { colour: 'no', verbose: true }) + outageLogs(report);
