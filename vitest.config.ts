@@ -1,16 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { TimedSequencer } from './suites/runner/sequencer.ts';
-
-/** Suites that need the whole host. */
-const ALONE = [
-  'suites/{control-plane,keystone,neutron,openstack,swift}/*.test.ts',
-  'suites/ceph/openstack.test.ts',
-  // These clients collide on purpose. If a node waits for a CPU, they use up their attempts, and the load is never steady.
-  'suites/galera/unlocked.test.ts',
-  // A schema change keeps a CPU busy on each node.
-  'suites/galera/schema-change.test.ts',
-];
+import { DOCKER_TESTS_ALONE, SUITES_ALONE } from './suites/runner/test-groups.ts';
 
 /** Node runs the source directly, as it does for users. Under Vite, each use of an import costs a call. */
 const native = { experimental: { viteModuleRunner: false, nodeLoader: false } };
@@ -97,12 +88,22 @@ export default defineConfig({
       },
       {
         test: {
-          // Parts of the harness against Docker. One file at a time: some kill runs, or Docker itself.
+          // Parts of the harness against Docker.
           name: 'engine',
           ...measured,
           include: ['lib/**/*.docker.test.ts'],
-          fileParallelism: false,
+          exclude: [...DOCKER_TESTS_ALONE],
+          maxWorkers: 2,
           sequence: { groupOrder: 4 },
+        },
+      },
+      {
+        test: {
+          name: 'engine-alone',
+          ...measured,
+          include: [...DOCKER_TESTS_ALONE],
+          fileParallelism: false,
+          sequence: { groupOrder: 5 },
         },
       },
       {
@@ -113,7 +114,7 @@ export default defineConfig({
           include: ['lib/**/*.page.test.ts'],
           fileParallelism: false,
           maxConcurrency: 2,
-          sequence: { groupOrder: 5 },
+          sequence: { groupOrder: 6 },
         },
       },
       {
@@ -121,19 +122,19 @@ export default defineConfig({
           name: 'suites',
           ...scenarios,
           include: ['suites/*/*.test.ts'],
-          exclude: [...ALONE, 'suites/{advice,bench,runner,smoke}/**'],
+          exclude: [...SUITES_ALONE, 'suites/{advice,bench,runner,smoke}/**'],
           maxWorkers: 2,
-          sequence: { groupOrder: 6 },
+          sequence: { groupOrder: 7 },
         },
       },
       {
         test: {
           name: 'suites-alone',
           ...scenarios,
-          include: ALONE,
+          include: [...SUITES_ALONE],
           fileParallelism: false,
           testTimeout: 900_000,
-          sequence: { groupOrder: 7 },
+          sequence: { groupOrder: 8 },
         },
       },
     ],

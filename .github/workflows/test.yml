@@ -14,9 +14,6 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
-        with:
-          # The tests of the releases read them from the history.
-          fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
           node-version: 24

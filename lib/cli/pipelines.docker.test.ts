@@ -78,7 +78,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(home, { recursive: true, force: true }));
 
-test('actionlint accepts the written workflow and the templates', ({ skip }) => {
+test('actionlint accepts the written workflow, the templates and our own workflows', ({ skip }) => {
   const tools = { PATH: `${userPath()}:${home}/tools/bin` };
   const has = (program: string): boolean => inShell(home, `command -v ${program}`).status === 0;
   if (!has('actionlint')) {
@@ -90,7 +90,11 @@ test('actionlint accepts the written workflow and the templates', ({ skip }) => 
   }
   const { path } = PIPELINES.github;
   expect(
-    inShell(origin, `actionlint ${path} "${packageFolder}"/docs/ci/github-*.yml`, tools),
+    inShell(
+      origin,
+      `actionlint ${path} "${packageFolder}"/docs/ci/github-*.yml "${packageFolder}"/.github/workflows/*.yml`,
+      tools,
+    ),
   ).toMatchObject({ status: 0, output: '' });
   expect(
     inShell(origin, `sed s/fetch-depth/depth/ ${path} | actionlint -`, tools).output,

@@ -41,7 +41,6 @@ test('a file that two filters match is selected once', () => {
 });
 
 test.for([
-  ['test:night', /^suites\/\w+\/nightly\./, 8],
   ['test:openstack', /^suites\/openstack/, 5],
   ['test:pacemaker-tour', /^suites\/pacemaker\/(models|pairs|services)\./, 3],
   ['test:pages', /\.page\.test\.ts$/, 1],
@@ -58,6 +57,7 @@ test.for([
   [['--shard', '7/6'], 'found 7/6'],
   [['--shard', '0/6'], 'found 0/6'],
   [['--shard', 'two'], 'found two'],
+  [['--release', '--all'], '--release cannot be combined'],
   [['--everything'], "Unknown option '--everything'"],
 ] as const)('%s is rejected', ([args, message]) => {
   expect(() => selectionFrom(args)).toThrow(message);

@@ -3,10 +3,12 @@ import { parseArgs } from 'node:util';
 import { messageOf, UsageError } from '../../lib/core/errors/errors.ts';
 import { parseShard, type Shard } from '../../lib/core/model/shard.ts';
 import { packageFolder } from '../../lib/core/package-folder.ts';
+import { BEFORE_RELEASE } from './test-groups.ts';
 
 export const USAGE = `npm test                        lint, types, unit tests and the smoke suite
-npm test -- --all               lint, types and every test
+npm test -- --all               the nightly run: lint, types, and all tests except those of --release
 npm test -- --all --shard 2/6   the second of six parts of that
+npm test -- --release           the tests that run only before a release
 npm test -- galera redis        every test file whose path has one of these words`;
 
 const HINT = 'npm test -- --help';
@@ -25,6 +27,12 @@ export type Selection =
 export function selectionFrom(args: readonly string[]): Selection {
   const { values, positionals: filters } = parse(args);
   const shard = values.shard === undefined ? undefined : parseShard(values.shard);
+  if (values.release === true) {
+    if (values.all === true || filters.length > 0)
+      throw new UsageError('--release cannot be combined with --all or a filter', { hint: HINT });
+    const files = globSync(BEFORE_RELEASE, { cwd: packageFolder }).toSorted();
+    return { kind: 'files', shard, files };
+  }
   if (filters.length > 0) {
     return { kind: 'files', shard, files: [...new Set(filters.flatMap(filesMatching))] };
   }
@@ -32,11 +40,15 @@ export function selectionFrom(args: readonly string[]): Selection {
 }
 
 function parse(args: readonly string[]): {
-  values: { all?: boolean; shard?: string };
+  values: { all?: boolean; release?: boolean; shard?: string };
   positionals: string[];
 } {
   try {
-    const options = { all: { type: 'boolean' }, shard: { type: 'string' } } as const;
+    const options = {
+      all: { type: 'boolean' },
+      release: { type: 'boolean' },
+      shard: { type: 'string' },
+    } as const;
     return parseArgs({ args: [...args], options, allowPositionals: true });
   } catch (cause) {
     // The rest of Node's message is about quoting.

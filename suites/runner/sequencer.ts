@@ -12,7 +12,7 @@ const RECORDED: Readonly<Record<string, number>> = recorded;
 /** Shorter files are not recorded. */
 const SHORT_SECONDS = 5;
 /** Named here, because the number of workers that vitest reports can differ between hosts. */
-const TWO_AT_A_TIME = ['smoke', 'suites'];
+const TWO_AT_A_TIME = ['smoke', 'engine', 'suites'];
 
 /** Divides and orders the test files by their recorded times. */
 export class TimedSequencer extends BaseSequencer {

@@ -34,12 +34,12 @@ test('npm test runs lint, types, the unit tests and the smoke suite', () => {
   ]);
 });
 
-test('--all runs every test file of the checkout once, except that of the virtual machine', () => {
+test('--all and --release run every test file of the checkout once, except that of the virtual machine', () => {
   const files = globSync('{bin,examples,lib,suites}/**/*.test.ts', {
     cwd: packageFolder,
     exclude: ['**/*.vm.test.ts'],
   });
-  expect(filesRunBy('--all').toSorted()).toEqual(files.toSorted());
+  expect([...filesRunBy('--all'), ...filesRunBy('--release')].toSorted()).toEqual(files.toSorted());
 });
 
 test('every test step of a shard is sharded, and only the first shard runs lint', () => {

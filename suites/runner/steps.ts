@@ -1,4 +1,7 @@
+import { globSync } from 'node:fs';
+import { packageFolder } from '../../lib/core/package-folder.ts';
 import type { Selection } from './selection.ts';
+import { BEFORE_RELEASE } from './test-groups.ts';
 
 /** One command that `npm test` runs. */
 export interface Step {
@@ -56,9 +59,16 @@ const smokeSuite = (): Step => ({
 const otherTests = (args: readonly string[]): Step => ({
   name: 'tests in a browser and on real containers',
   minutes: 24 * 60,
-  command: vitest('--project=!unit', '--reporter=verbose', ...args),
+  command: vitest('--project=!unit', '--reporter=verbose', ...args, ...nightlyFiles()),
   results: 'other',
 });
+
+/** Listed, because vitest ignores `--exclude` in a project that has exclusions of its own. */
+const nightlyFiles = (): readonly string[] =>
+  globSync(['lib/**/*.{browser,docker,page,smoke}.test.ts', 'suites/*/*.test.ts'], {
+    cwd: packageFolder,
+    exclude: BEFORE_RELEASE,
+  });
 
 const selectedTests = (args: readonly string[]): Step => ({
   name: 'selected tests',

@@ -28,7 +28,8 @@ Blackstart does not reproduce it, Blackstart is broken.
 - **must fail** lists the scenarios that must show the failure, each with the measures that must fail.
 - **must pass** lists similar scenarios in which the failure must not occur.
 
-Each entry is a test, with its suite or its test file in brackets. \`npm test -- --all\` runs all of them.
+Each entry is a test, with its suite or its test file in brackets. \`npm test -- --all\` and \`npm test -- --release\`
+together run all of them.
 \`npm test -- suites/galera/power\` runs the suite \`galera/power\`.
 
 This page is generated from [suites/support/controls.ts](../../suites/support/controls.ts). A test checks that every entry
