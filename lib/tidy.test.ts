@@ -273,7 +273,8 @@ test('a package is imported only by its owner', () => {
 });
 
 test('the large drivers are loaded only on demand', () => {
-  const eager = /^import (?!type )[^;]*from '(?:pg|mongodb|etcd3|@grpc|@aws-sdk)['/]/m;
+  const eager =
+    /^import (?!type )[^;]*from '(?:pg|mongodb|etcd3|dockerfile-ast|@grpc|@aws-sdk)['/]/m;
   expect(sources.filter((file) => eager.test(read(file)))).toEqual([]);
 });
 

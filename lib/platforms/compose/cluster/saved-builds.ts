@@ -76,9 +76,7 @@ async function savedName(
   const mayHaveTriggers =
     named.length < foreign.length ||
     bases.some((base) => (base?.Config?.OnBuild ?? []).length > 0) ||
-    [wanted, ...parents.map((one) => one.wanted)].some((one) =>
-      /^\s*ONBUILD\s/im.test(dockerfileOf(one)?.text ?? ''),
-    );
+    [wanted, ...parents.map((one) => one.wanted)].some((one) => dockerfileOf(one)?.hasTriggers);
   return `${SAVED}:${digest([
     settings,
     platform,

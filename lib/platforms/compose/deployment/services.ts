@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { DescribedService } from '../../../core/deployment/project.ts';
 import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
+import { dockerfileOf } from '../project/builds.ts';
 import { hostPathsOf } from '../project/host-access.ts';
 import type { ReadProject } from '../project/plan.ts';
 import { type ComposeService, declaredPorts, isAwaitedJob, unescaped } from '../project/project.ts';
@@ -51,11 +52,9 @@ function builtFrom(
     const whole = resolve(unescaped(build?.context ?? ''), path);
     return (build && existsSync(whole) && smallTextAt(whole)) || '';
   };
-  const text = textAt(build?.dockerfile ?? 'Dockerfile');
+  const { lastBase = '', sources = [] } = (build && dockerfileOf(build)) ?? {};
   return {
-    baseImage: [...text.matchAll(/^FROM +(?:--\S+ +)*(\S+)/gim)].at(-1)?.[1] ?? '',
-    builtTexts: [
-      ...text.matchAll(/^(?:COPY|ADD) +(?:--\S+ +)*(\S+\.(?:cfg|conf|cnf|json)) /gim),
-    ].map(([, path = '']) => textAt(path)),
+    baseImage: lastBase,
+    builtTexts: sources.filter((path) => /\.(cfg|conf|cnf|json)$/i.test(path)).map(textAt),
   };
 }

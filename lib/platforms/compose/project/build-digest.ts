@@ -1,9 +1,9 @@
-import { isAbsolute, posix, resolve } from 'node:path';
+import { isAbsolute, posix } from 'node:path';
 import { digest } from '../../../core/text/digest.ts';
 import { filesBelow, filesDigest, type InputFile } from '../../../core/user-files/digests.ts';
 import { dockerfileOf, dockerfilePath } from './builds.ts';
+import { type IgnoreRules, ignoreRulesOf } from './dockerignore.ts';
 import { type ComposeService, unescaped } from './project.ts';
-import { textAt } from './referred-files.ts';
 
 type Build = NonNullable<ComposeService['build']>;
 
@@ -15,7 +15,6 @@ type Build = NonNullable<ComposeService['build']>;
  */
 export function buildDigest(build: Build, alsoTaken: readonly string[] = []): string {
   const context = unescaped(build.context);
-  const path = dockerfilePath(build);
   const { text = '', sources = [] } = dockerfileOf(build) ?? {};
   const more = new Map(
     Object.entries(build.additional_contexts ?? {}).map(([name, place]) => [
@@ -23,13 +22,13 @@ export function buildDigest(build: Build, alsoTaken: readonly string[] = []): st
       unescaped(place),
     ]),
   );
-  const ignored = textAt(`${path}.dockerignore`) || textAt(resolve(context, '.dockerignore'));
+  const rules = ignoreRulesOf(context, dockerfilePath(build));
   const taken = isAbsolute(context)
-    ? [...sources, ...alsoTaken].map((one) => matching(context, one, ignored))
+    ? [...sources, ...alsoTaken].map((one) => matching(context, one, rules))
     : [];
   const others = [...more].map(([name, place]) => [
     name,
-    isAbsolute(place) ? filesDigest(matching(place, '.', textAt(`${place}/.dockerignore`))) : place,
+    isAbsolute(place) ? filesDigest(matching(place, '.', ignoreRulesOf(place))) : place,
   ]);
   return digest([text, build.args, build['target'], taken.map(filesDigest), others]);
 }
@@ -38,24 +37,17 @@ export function buildDigest(build: Build, alsoTaken: readonly string[] = []): st
 const WILDCARD = /(\$\{[^}]*\}|\$\w+|\*\*\/?|\*|\?|\[[!^]?(?:0-9|a-z|A-Z|[\w.])+\])/;
 
 /** The files of a context that a source of `COPY` names, and that .dockerignore lets through. */
-function matching(context: string, source: string, ignored: string): readonly InputFile[] {
+function matching(context: string, source: string, { ignores }: IgnoreRules): readonly InputFile[] {
   const [start = '', wildcard] = cleaned(source).split(WILDCARD);
   const below =
     wildcard === undefined ? start : start.slice(0, Math.max(0, start.lastIndexOf('/')));
   const wanted = patternOf(source);
-  const rules = ignored
-    .split('\n')
-    .map((line) => line.trim())
-    .filter((line) => line !== '' && !line.startsWith('#'))
-    .map((line) => ({ isSent: line.startsWith('!'), pattern: patternOf(line.replace(/^!/, '')) }));
-  const isSent = (name: string): boolean =>
-    rules.findLast(({ pattern }) => pattern.test(name))?.isSent ?? true;
-  return filesBelow(context, below).filter(([name]) => wanted.test(name) && isSent(name));
+  return filesBelow(context, below).filter(([name]) => wanted.test(name) && !ignores(name));
 }
 
 const cleaned = (path: string): string => posix.join('/', path).replaceAll(/^\/|\/$/g, '');
 
-/** Matches the paths that a pattern of Docker names, and all below them. Unlike a shell's, `*` matches a leading dot. */
+/** Matches the paths that a source of `COPY` names, and all below them. Unlike a shell's, `*` matches a leading dot. */
 function patternOf(path: string): RegExp {
   const parts = cleaned(path)
     .split(WILDCARD)

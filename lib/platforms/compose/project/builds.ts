@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { globSync, readdirSync, statSync } from 'node:fs';
-import { isAbsolute, join, matchesGlob, relative, resolve } from 'node:path';
+import { isAbsolute, join, relative, resolve } from 'node:path';
 import { fullName } from '../../../core/cluster/image-name.ts';
-import { type DockerfileInputs, inputsOfDockerfile } from './dockerfile.ts';
+import { type DockerfileInputs, inputsOfDockerfile } from '../../docker/images/dockerfile.ts';
+import { type IgnoreRules, ignoreRulesOf } from './dockerignore.ts';
 import type { ComposePlan } from './plan.ts';
 import { type ComposeService, imageUsersOf, type Project, unescaped } from './project.ts';
 import { textAt } from './referred-files.ts';
@@ -150,12 +151,13 @@ export function pathsOfBuild(build: BuildSettings): readonly string[] {
   const context = unescaped(build.context);
   if (!isAbsolute(context)) return [];
   const sources = dockerfileOf(build)?.sources ?? ['.'];
+  const rules = ignoreRulesOf(context, dockerfilePath(build));
   return [
     ...(build.dockerfile_inline === undefined ? [dockerfilePath(build)] : []),
     ...sources
       .map((one) => (one.includes('$') ? '.' : one))
       .flatMap((one) => (/[*?[]/.test(one) ? globSync(`./${one}`, { cwd: context }) : one))
-      .flatMap((one) => withoutIgnored(resolve(join(context, one)), context)),
+      .flatMap((one) => withoutIgnored(resolve(join(context, one)), context, rules)),
     ...Object.values(build.additional_contexts ?? {})
       .filter(isAbsolute)
       .map(unescaped),
@@ -166,16 +168,10 @@ export function pathsOfBuild(build: BuildSettings): readonly string[] {
  * A source, or those of its entries that .dockerignore does not name. An input may be left in, but
  * none is left out: a file with exceptions is not applied.
  */
-function withoutIgnored(source: string, context: string): readonly string[] {
-  const patterns = textAt(join(context, '.dockerignore'))
-    .split('\n')
-    .map((line) => line.trim().replaceAll(/^\.?\/|\/$/g, ''))
-    .filter((line) => line !== '' && !line.startsWith('#'));
+function withoutIgnored(source: string, context: string, rules: IgnoreRules): readonly string[] {
   const isFolder = statSync(source, { throwIfNoEntry: false })?.isDirectory() === true;
-  if (!isFolder || patterns.some((one) => one.startsWith('!'))) return [source];
+  if (!isFolder || rules.hasExceptions) return [source];
   const entries = readdirSync(source).map((name) => join(source, name));
-  const used = entries.filter(
-    (path) => !patterns.some((one) => matchesGlob(relative(context, path), one)),
-  );
+  const used = entries.filter((path) => !rules.ignores(relative(context, path)));
   return used.length === entries.length ? [source] : used;
 }

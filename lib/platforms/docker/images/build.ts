@@ -30,6 +30,7 @@ import { BUILD_SHARES, sharesOn } from '../machines/cpu-shares.ts';
 import { debianMirror, proxyVariables } from './build-network.ts';
 import { type PlannedBuild, planBuilds } from './build-plan.ts';
 import { type BuildReport, reportBuilds } from './build-report.ts';
+import { inputsOfDockerfile } from './dockerfile.ts';
 import type { ImageRef } from './find.ts';
 import { micromambaImage } from './micromamba.ts';
 import { inUse, removeOlder } from './older.ts';
@@ -232,7 +233,7 @@ async function build(
 
 /** A Dockerfile that needs micromamba only for some versions lists those in its argument FROM_CONDA. */
 function needsMicromamba(context: string, version: string | undefined): boolean {
-  const text = readFileSync(join(context, 'Dockerfile'), 'utf8');
-  const versions = /^ARG FROM_CONDA="(.*)"/m.exec(text)?.[1]?.split(' ');
-  return versions?.includes(version ?? '') ?? /^ARG MICROMAMBA\b/m.test(text);
+  const { args } = inputsOfDockerfile(readFileSync(join(context, 'Dockerfile'), 'utf8'));
+  const versions = args.get('FROM_CONDA')?.split(' ');
+  return versions?.includes(version ?? '') ?? args.has('MICROMAMBA');
 }
