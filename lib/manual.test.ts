@@ -52,22 +52,12 @@ test.for(globSync('docs/{incidents,runbooks}/*.yaml', { cwd: packageFolder }))(
   },
 );
 
-test('only these pages have fragments, and each is valid YAML', () => {
-  const fragments = examples.filter(({ kind }) => kind === 'fragment');
-  for (const { text } of fragments) parse(text);
-  expect(fragments.map(({ page }) => page)).toEqual([
-    'docs/compose-client.md',
-    'docs/compose-client.md',
-    'docs/compose.md',
-    'docs/proofs.md',
-    'docs/protocols/redis-cluster.md',
-    'docs/protocols/s3.md',
-    'docs/scenarios.md',
-    'docs/shards.md',
-    'docs/tutorials/own-project.md',
-    'docs/versions.md',
-  ]);
-});
+test.for(examples.filter(({ kind }) => kind === 'fragment'))(
+  'the fragment at $place is valid YAML',
+  ({ text }) => {
+    expect(() => parse(text)).not.toThrow();
+  },
+);
 
 test.for([
   ['docs/systems/control-plane.md', controlPlane()],

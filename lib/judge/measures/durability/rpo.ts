@@ -4,8 +4,8 @@ import { injectedFaults, subjectOf } from '../history/injections.ts';
 import { lostTo } from './lost-to-fault.ts';
 
 /**
- * The recovery point (RPO): the time from the acknowledgement of the oldest lost write to the
- * fault.
+ * The recovery point (RPO): the longest time between the fault and the acknowledgement of a lost
+ * write.
  *
  * A write can also be acknowledged after the fault and then lost, by the losing side of a split
  * brain. Its distance from the fault counts too, so the value is never 0 or negative if a write was
