@@ -180,10 +180,8 @@ test('the types accept correct code and reject wrong code', () => {
   );
   expect(output.match(/^.*error TS.*/gm), output).toEqual([
     expect.stringMatching(/^misuse.ts\(4,40\): .*'"al"'/),
-    // That line has wrong arguments also for its own release, and released files are never changed.
-    expect.stringContaining('released/f013e36/program/suite.ts(35,29): error TS2554'),
-    expect.stringContaining('released/f013e36/program/suite.ts(35,68): error TS2345'),
-    expect.stringContaining('released/f013e36/program/suite.ts(35,75): error TS2345'),
+    // Its own release rejects that line too: the option is `arbiters`.
+    expect.stringContaining('released/7e07913/program/suite.ts(25,23): error TS2561'),
   ]);
 });
 

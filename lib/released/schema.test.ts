@@ -19,8 +19,8 @@ const read = (...path: string[]): Schema => JSON.parse(readFileSync(join(...path
 const released = fixtureFolder('released');
 const schemas = globSync('*/scenario.schema.json', { cwd: released });
 
-test('the second and the third release have a schema', () => {
-  for (const name of ['60cb6c9', 'f013e36'])
+test('every release after the first has a schema', () => {
+  for (const name of ['60cb6c9', 'f013e36', '7e07913'])
     expect(schemas).toContain(`${name}/scenario.schema.json`);
 });
 

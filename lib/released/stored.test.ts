@@ -43,7 +43,7 @@ const withoutWording = (json: string) =>
 const withoutNpx = (json: string): string => json.replaceAll('"npx blackstart ', '"blackstart ');
 
 test('every release is tested', () => {
-  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36']));
+  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36', '7e07913']));
 });
 
 describe.each(releases)('%s', (name) => {
@@ -101,7 +101,10 @@ describe.each(releases)('%s', (name) => {
     cpSync(join(release, 'runs.jsonl'), join(reports, 'runs.jsonl'));
     const store = readStore(reports);
     const lines = readFileSync(join(release, 'runs.jsonl'), 'utf8').trim().split('\n');
-    const stored = lines.map((line) => JSON.parse(withoutNpx(line)));
+    // Runs are stored as they end, and read in the order of their start.
+    const stored = lines
+      .map((line) => JSON.parse(withoutNpx(line)))
+      .toSorted((one, other) => one.results.startedAt.localeCompare(other.results.startedAt));
     expect(store).toMatchObject({ damage: [], added: [] });
     expect(stored).toMatchObject(runNames.toStored(store.runs));
     const { trend, html } = writeTrend(reports, store);
@@ -131,10 +134,16 @@ function gateWithEveryField() {
     value,
     loses,
   });
+  const settings = [{ where: 'galera: a', byDefault: 'before', before: '1', after: '2' }] as const;
   return literalGate({
-    settings: [{ where: 'galera: a', byDefault: 'before', before: '1', after: '2' }],
+    settings,
     syntax: [{ checker: 'mariadbd --help --verbose', status: 'valid', errors: [] }],
-    plan: { ...plan, outOfSight: ['flush 1 -> 0: no run has shown it'] },
+    plan: {
+      ...plan,
+      changed: settings,
+      sampling: plan.sampling.map((one) => ({ ...one, topology: 'galera' })),
+      outOfSight: ['flush 1 -> 0: no run has shown it'],
+    },
     durability: [
       { system: 'galera', knob: 'flush', before: flush('1', 'nothing'), after: flush('0', '1 s') },
     ],

@@ -14,15 +14,12 @@ const releases = releasesWith('exports.json');
 const program = join(packageFolder, 'bin', 'blackstart.js');
 
 test('every release is tested', () => {
-  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36']));
-  expect(releasesWith('scenarios.txt')).toContain('f013e36');
+  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36', '7e07913']));
+  expect(releasesWith('scenarios.txt')).toEqual(expect.arrayContaining(['f013e36', '7e07913']));
   for (const file of ['scenarios.txt', 'etcd']) expect(releasesWith(file)).toContain('60cb6c9');
 });
 
 const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
-
-/** Scenarios that their own release could load, but not plan. This one passes a delay as the fault of `afterPrevious`. */
-const NEVER_PLANNED: Record<string, readonly string[]> = { f013e36: ['third-names'] };
 
 describe.each(releases)('%s', (name) => {
   const release = join(released, name);
@@ -49,10 +46,7 @@ describe.each(releases)('%s', (name) => {
     const then = readJson(release, 'program', 'plans.json');
     const scenarios = await loadScenarios(join(release, 'program'));
     expect(scenarios.map((one) => one.name).toSorted()).toEqual(
-      [
-        ...then.map((plan: { scenario: string }) => plan.scenario),
-        ...(NEVER_PLANNED[name] ?? []),
-      ].toSorted(),
+      then.map((plan: { scenario: string }) => plan.scenario).toSorted(),
     );
     const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
     for (const plan of then) {
