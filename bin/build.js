@@ -22,6 +22,7 @@ const copied = [
   'CONTRIBUTING.md',
   'LICENSE',
   'README.md',
+  'SECURITY.md',
 ];
 
 /** What only tests and benchmarks read in `fixtures`. */

@@ -1,6 +1,7 @@
 import { Command, CommanderError } from 'commander';
-import { HarnessError, messageOf, UsageError } from '../core/errors/errors.ts';
+import { UsageError } from '../core/errors/errors.ts';
 import { withPagePaths } from '../core/pages.ts';
+import { describeError } from '../core/text/describe-error.ts';
 import { withoutSecrets } from '../core/text/secrets.ts';
 import { shortLines } from '../core/text/short-line.ts';
 import { findUserConfig } from '../core/user-files/find-config.ts';
@@ -88,14 +89,11 @@ Exit codes: 0 pass, 1 fail, 2 unknown, 3 error, 64 wrong usage.`;
 /** Prints an error with the next step, as text or as one JSON value. Returns the exit code. */
 export function reportError(error: unknown, json: boolean): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : USAGE;
-  const known = error instanceof HarnessError;
-  const code = known ? error.code : 'UNEXPECTED';
-  const hint = known ? withPagePaths(error.hint) : 'This is a bug in Blackstart; please report it.';
-  const message = withoutSecrets(messageOf(error)).text;
+  const described = describeError(error);
+  const { code } = described;
+  const hint = withPagePaths(described.hint);
+  const message = withoutSecrets(described.message).text;
   if (json) console.log(JSON.stringify({ error: { code, message, hint } }, null, 2));
-  else {
-    console.error(`blackstart: ${shortLines(message, MAX_LINE_LENGTH)}\n  next: ${hint}`);
-    if (!known && error instanceof Error) console.error(error.stack);
-  }
+  else console.error(`blackstart: ${shortLines(message, MAX_LINE_LENGTH)}\n  next: ${hint}`);
   return error instanceof UsageError ? USAGE : ERROR;
 }

@@ -9,6 +9,7 @@ import type { Wording } from '../core/deployment/plan.ts';
 import type { DeploymentPlatform } from '../core/deployment/platform.ts';
 import type { UserProject } from '../core/deployment/project.ts';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
+import { describeError } from '../core/text/describe-error.ts';
 import { filesBelow } from '../core/user-files/mounted-files.ts';
 import { projectDifferences } from '../features/gate/diff/project/differences.ts';
 import { projectFileFor } from './init/project-file.ts';
@@ -147,6 +148,14 @@ test.for([
 ] as const)('the mistake %j gets the hint of that platform', ([mistake, hint]) => {
   const options = { vars: varsIn(), systems: { db: { ...db, ...mistake } } };
   expect(() => deploymentTopology(hosts)(options)).toThrow(expect.objectContaining({ hint }));
+});
+
+test('its secrets are masked in an unexpected error, even if they do not look like secrets', () => {
+  planProject(read({ vars: varsIn({ vars: 'LOGIN=third-7f3a' }) }), { systems: { db } });
+  expect(describeError(new TypeError('third-7f3a is not a function'), 'run')).toMatchObject({
+    message: '*** is not a function',
+    stack: expect.stringContaining('TypeError: *** is not a function'),
+  });
 });
 
 test('init finds its passwords, and writes a file that its topology accepts', () => {

@@ -9,6 +9,7 @@ import {
 } from '../core/deployment/plan.ts';
 import type { UserProject } from '../core/deployment/project.ts';
 import { UsageError } from '../core/errors/errors.ts';
+import { maskInUnexpectedErrors } from '../core/text/describe-error.ts';
 import { maskerOf } from '../core/text/masker.ts';
 import type { Members } from '../protocols/members.ts';
 import type { Reference, SystemOptions } from '../protocols/options.ts';
@@ -78,6 +79,7 @@ export function planProject(
   );
   const firstAddresses = namespaces.flatMap(({ interfaces }) => interfaces[0]?.address ?? []);
   const secrets = read.secrets(systems.flatMap((system) => system.secrets));
+  maskInUnexpectedErrors(secrets);
   const plan = read.complete({
     folder,
     wording,

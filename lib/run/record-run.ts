@@ -123,6 +123,7 @@ export async function recordRun(
   const { lacking, degrader } = offered;
   await runPhases(scenario, {
     run,
+    folder,
     seed,
     faults: faultsAndSteps,
     recorder,

@@ -8,6 +8,7 @@ import { UsageError } from '../../core/errors/errors.ts';
 import { thisProcess } from '../../platforms/docker/api/owner.ts';
 import {
   clusters,
+  daemonLogIn,
   findCluster,
   readCluster,
   removeClusterState,
@@ -82,6 +83,16 @@ test('every command reports a dead daemon, and the name stays reserved', () => {
   expect(() => reserve('galera')).toThrow("'galera' was left behind by a process that is gone");
   removeClusterState(place);
   expect(clusters(env)).toEqual([]);
+});
+
+test('the next command shows the stack of a daemon that has crashed', () => {
+  const place = reserve('galera');
+  writeDaemon(place, { owner: gone });
+  const crash = 'blackstart: no port\nTypeError: no port\n    at form';
+  writeFileSync(daemonLogIn(place), `starting\n${crash}\n`);
+  expect(() => runningCluster(undefined, env)).toThrow(
+    expect.objectContaining({ hint: expect.stringContaining(`printed:\n${crash}`) }),
+  );
 });
 
 test('the next command reports why a run ended by itself', () => {

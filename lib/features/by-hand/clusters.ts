@@ -1,8 +1,9 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { attachedProjectSchema } from '../../core/cluster/attached-project.ts';
 import { HarnessError, messageOf, UsageError } from '../../core/errors/errors.ts';
+import { printedErrorIn } from '../../core/text/describe-error.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
 import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
 import { journalFolder } from '../../run/recording/journal-file.ts';
@@ -178,7 +179,7 @@ export function runningCluster(name: string | undefined, env: Environment): Clus
 }
 
 /** The error for a cluster whose daemon no longer runs. */
-export function clusterGoneError({ name, ended, daemon }: Cluster): HarnessError {
+export function clusterGoneError({ name, place, ended, daemon }: Cluster): HarnessError {
   const report = `blackstart down --name ${name}`;
   if (ended !== undefined) {
     return new HarnessError('ENDED', `${name} is not up any more: ${ended.message}`, {
@@ -186,10 +187,15 @@ export function clusterGoneError({ name, ended, daemon }: Cluster): HarnessError
     });
   }
   const where = daemon?.folder === undefined ? '' : `; its recorded data is in ${daemon.folder}`;
+  const log = daemonLogIn(place);
+  const crash = existsSync(log) ? printedErrorIn(readFileSync(log, 'utf8')) : undefined;
+  const printed = crash === undefined ? '' : ` The daemon printed:\n${crash}`;
   return new HarnessError(
     'KEEPER_GONE',
     `the daemon of ${name} is gone: it was killed or it crashed${where}`,
-    { hint: `${report} removes its leftovers and writes a report from the recorded data.` },
+    {
+      hint: `${report} removes its leftovers and writes a report from the recorded data.${printed}`,
+    },
   );
 }
 

@@ -5,7 +5,9 @@ import { mapConcurrently } from '../../core/async/map-concurrently.ts';
 import type { Progress } from '../../core/async/progress.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { packageFolder } from '../../core/package-folder.ts';
+import { printedErrorIn } from '../../core/text/describe-error.ts';
 import type { Report } from '../../core/verdict/report.ts';
+import { exitCodes } from '../../core/verdict/verdict.ts';
 import { runProgram } from '../../platforms/docker/host/run-program.ts';
 import { saveScenario } from '../../run/selection/save.ts';
 import { STEP_SUMMARY } from '../../run/store/announce.ts';
@@ -98,7 +100,7 @@ async function runInChild<Result>(
   const [file, runs] = [join(folder, `${scenario.name}.yaml`), join(folder, RUNS)];
   saveScenario(file, scenario);
   const command = [join(packageFolder, 'bin', 'blackstart.js'), 'run', file, '--reports', runs];
-  const { stderr } = await runProgram(process.execPath, [...command, '--no-live'], {
+  const { stderr, exitCode } = await runProgram(process.execPath, [...command, '--no-live'], {
     // An interrupted run needs time to undo its faults.
     env: { [STEP_SUMMARY]: '' },
     reject: false,
@@ -111,6 +113,10 @@ async function runInChild<Result>(
         .toSorted()
         .findLast((name) => own.test(name))
     : undefined;
+  const printed = printedErrorIn(String(stderr));
+  // No history has the error that ended the process.
+  if (printed !== undefined && exitCode === exitCodes.error)
+    return { ...notRun('error', printed), folder: found && join(RUNS, found) };
   if (found === undefined) return notRun('error', String(stderr).split('\n').slice(-2).join(' '));
   const report = await judgeFile(join(runs, found, 'history.jsonl'));
   return { folder: join(RUNS, found), result: resultOf(report) };

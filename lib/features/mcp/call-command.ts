@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { packageFolder } from '../../core/package-folder.ts';
+import { printedErrorIn } from '../../core/text/describe-error.ts';
 
 export interface CallOptions {
   /** Stops the command like Ctrl-C: it heals its faults and removes what it started. */
@@ -15,7 +16,7 @@ export interface CallOptions {
 export interface CommandOutput {
   readonly exitCode: number;
   readonly output: string;
-  /** The last lines of standard error. */
+  /** The last lines of standard error, with the whole error that ended the command. */
   readonly stderrTail: string;
 }
 
@@ -36,12 +37,14 @@ export const callCommand: CallCommand = async (args, { signal, onProgress }) => 
   });
   const interrupt = () => child.kill('SIGINT');
   signal.addEventListener('abort', interrupt, { once: true });
-  let lines: readonly string[] = [];
+  const lines: string[] = [];
   createInterface({ input: child.stderr }).on('line', (line) => {
-    lines = [...lines, line].slice(-LAST_LINES);
+    lines.push(line);
     onProgress(line);
   });
   const [output, [code]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   signal.removeEventListener('abort', interrupt);
-  return { exitCode: code ?? ERROR, output: output.trimEnd(), stderrTail: lines.join('\n') };
+  const errorLines = printedErrorIn(lines.join('\n'))?.split('\n').length ?? 0;
+  const stderrTail = lines.slice(-LAST_LINES - errorLines).join('\n');
+  return { exitCode: code ?? ERROR, output: output.trimEnd(), stderrTail };
 };

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, globSync, readdirSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { UsageError } from '../../core/errors/errors.ts';
 
 /** How many run names the hint lists. */
@@ -19,7 +19,7 @@ export function findRun(wanted: string, reports: string): string {
     : [];
   const byId = below.filter((name) => name.startsWith(wanted) && wanted !== '');
   const candidates = [wanted, join(reports, wanted), ...byId.map((name) => join(reports, name))];
-  const found = candidates.find(isRun);
+  const found = candidates.find(isRun) ?? movedRun(basename(wanted), reports);
   if (found !== undefined) return found;
   const newest = below.toSorted().reverse().slice(0, SHOWN);
   throw new UsageError(
@@ -31,4 +31,12 @@ export function findRun(wanted: string, reports: string): string {
           : `The newest are: ${newest.join(', ')}.`,
     },
   );
+}
+
+/** A hint names the folder that a run had on its host. A shard's run is moved, but keeps its unique name. */
+function movedRun(name: string, reports: string): string | undefined {
+  if (!/^\d{8}-\d{6}-[\w.-]+$/.test(name)) return undefined;
+  return globSync(`**/${name}`, { cwd: reports })
+    .map((path) => join(reports, path))
+    .find(isRun);
 }

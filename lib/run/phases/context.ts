@@ -15,6 +15,8 @@ import type { PlacedSystem } from './load/loads.ts';
 
 export interface RunPhasesOptions {
   readonly run: string;
+  /** The folder of the history, if that is stored. */
+  readonly folder?: string;
   readonly seed: number;
   readonly platform: Platform;
   readonly faults: readonly AnyFault[];

@@ -1,6 +1,6 @@
-import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import { startTimeline, type Timeline } from '../../core/history/timeline.ts';
 import { type Scenario, timingOf } from '../../core/model/scenario.ts';
+import { describeError } from '../../core/text/describe-error.ts';
 import { scheduleDriver } from './chaos/run-schedule.ts';
 import { chaos } from './chaos.ts';
 import type { RunContext, RunPhasesOptions } from './context.ts';
@@ -44,11 +44,11 @@ async function phases(context: RunContext): Promise<FinalResults> {
 async function recordFailure(
   thrown: unknown,
   timeline: Timeline,
-  { platform, recorder, signal }: RunPhasesOptions,
+  { platform, recorder, signal, folder }: RunPhasesOptions,
 ): Promise<void> {
   const outcome = signal?.aborted === true ? 'interrupted' : 'error';
   const platformFailure = outcome === 'error' ? await platform.diagnose() : undefined;
-  const error = describe(platformFailure ?? thrown);
+  const error = describeError(platformFailure ?? thrown, folder);
   if (outcome === 'error') {
     // Sampling starts with the load, so only this sample can show that the host was too slow for
     // the cluster to form.
@@ -56,11 +56,4 @@ async function recordFailure(
     recorder.record({ t: timeline.now(), type: 'harness', latenessMaxMs: 0, ...vitals });
   }
   recorder.record({ t: timeline.now(), type: 'end', outcome, error });
-}
-
-function describe(thrown: unknown): { code: string; message: string; hint: string } {
-  const message = messageOf(thrown);
-  return thrown instanceof HarnessError
-    ? { code: thrown.code, message, hint: thrown.hint }
-    : { code: 'UNEXPECTED', message, hint: 'This is a bug in Blackstart; please report it.' };
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { Command } from 'commander';
-import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { describeError } from '../../../core/text/describe-error.ts';
 import { executeTrial } from '../../../features/gate/run/execute-trial.ts';
 import type { TrialControl } from '../../../features/gate/run/trial-control.ts';
 import type {
@@ -27,7 +28,7 @@ export function trialCommand(): Command {
     const { signal } = interruption;
     const last = await executeTrial(request, parentAsControl(request, signal), signal).then(
       (trial): TrialMessage => ({ type: 'ended', trial }),
-      failed,
+      (error: unknown): TrialMessage => ({ type: 'failed', ...describeError(error) }),
     );
     await sendToParent(last);
     process.off('disconnect', stopWithParent);
@@ -57,11 +58,3 @@ const sendToParent = (message: TrialMessage): Promise<void> =>
   new Promise((resolve) => {
     process.send?.(message, undefined, undefined, () => resolve());
   });
-
-const failed = (error: unknown): TrialMessage => ({
-  type: 'failed',
-  message: messageOf(error),
-  ...(error instanceof HarnessError
-    ? { code: error.code, hint: error.hint }
-    : { code: 'UNEXPECTED', hint: 'This is a bug in Blackstart; please report it.' }),
-});

@@ -147,7 +147,17 @@ export const end = z.object({
   t: time,
   type: z.literal('end'),
   outcome: z.enum(['complete', 'error', 'interrupted', 'skipped']),
-  error: z.object({ code: z.string(), message: z.string(), hint: z.string() }).optional(),
+  error: z
+    .object({
+      code: z.string(),
+      message: z.string(),
+      hint: z.string(),
+      stack: z
+        .string()
+        .optional()
+        .describe('The stack of an unexpected error and of its causes, with secrets masked.'),
+    })
+    .optional(),
   down: z
     .array(downSchema)
     .optional()

@@ -1,5 +1,6 @@
 import type { Progress } from '../../../core/async/progress.ts';
-import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { describeError } from '../../../core/text/describe-error.ts';
 import type { Environment } from '../../../platforms/docker/api/endpoint.ts';
 import { thisProcess } from '../../../platforms/docker/api/owner.ts';
 import { prepareRun } from '../../../run/prepare-run.ts';
@@ -120,7 +121,7 @@ function startSession(
     return reportRun(recorded, common);
   };
   const running = run();
-  const ending = running.then(endOf, failureOf);
+  const ending = running.then(endOf, describeError);
 
   const stand = async () => {
     const standing = opened.promise.then((one) => one.running());
@@ -186,15 +187,5 @@ function endOf({ report, folder }: RunResult): Ending {
     code: error?.code ?? 'ENDED',
     message: error?.message ?? 'it was taken down',
     hint: `${error?.hint ?? ''} Its report: ${folder}/report.html.`.trim(),
-  };
-}
-
-/** The ending of a run that could not start. */
-function failureOf(error: unknown): Ending {
-  const isKnown = error instanceof HarnessError;
-  return {
-    code: isKnown ? error.code : 'UNEXPECTED',
-    message: messageOf(error),
-    hint: isKnown ? error.hint : 'This is a bug in Blackstart; please report it.',
   };
 }

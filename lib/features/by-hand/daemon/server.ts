@@ -4,8 +4,9 @@ import { createServer, type Socket } from 'node:net';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Progress } from '../../../core/async/progress.ts';
 import { withWaits } from '../../../core/async/waits.ts';
-import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
 import { daemonNames } from '../../../core/stored-names.ts';
+import { describeError } from '../../../core/text/describe-error.ts';
 import { tryParseJson } from '../../../core/text/json.ts';
 import { type DaemonRequest, type Reply, requestSchema } from './protocol.ts';
 
@@ -56,11 +57,7 @@ async function answer(socket: Socket, obey: RequestHandler): Promise<void> {
     const done = await obey(parseRequest(line), repeated.progress);
     say({ done: JSON.parse(JSON.stringify(daemonNames.toStored(done ?? null))) });
   } catch (error) {
-    const [code, hint] =
-      error instanceof HarnessError
-        ? [error.code, error.hint]
-        : ['UNEXPECTED', 'This is a bug in Blackstart; please report it.'];
-    say({ refused: { code, message: messageOf(error), hint } });
+    say({ refused: describeError(error) });
   }
   if (socket.destroyed) return;
   // Wait until the reply is sent, not until it is read: the client may be suspended (Ctrl-Z).

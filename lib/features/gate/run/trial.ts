@@ -1,4 +1,3 @@
-import type { HarnessError } from '../../../core/errors/errors.ts';
 import { bypassedNodes } from '../../../core/verdict/bypassed-nodes.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../../core/verdict/fault-reach.ts';
@@ -94,14 +93,14 @@ const unlessDown = (
  * resources for a second cluster.
  */
 export const brokenTrial = (
-  { code, message }: Pick<HarnessError, 'code' | 'message'>,
+  { code, message, hint }: NonNullable<GateTrial['error']>,
   key: TrialKey,
 ): GateTrial => ({
   ...key,
   verdict: 'error',
   because: message,
   steady: 'yes',
-  error: { code, message },
+  error: { code, message, ...(hint !== undefined && { hint }) },
   heldUp: code === 'PREFLIGHT' ? message : undefined,
   assertions: [],
   findings: [],

@@ -50,13 +50,17 @@ const isRefused = ({ error }: GateTrial): boolean =>
 export const isHarnessError = (trial: GateTrial): boolean =>
   trial.verdict === 'error' && !isRefused(trial) && !isUnformed(trial);
 
+/** The hint of a bug or a crash in a run. It has the stack, or names the run to bundle. */
+export const bugHintOf = ({ error }: GateTrial): string | undefined =>
+  error?.code === 'UNEXPECTED' || error?.code === 'RUN_DIED' ? error.hint : undefined;
+
 function brokenHarness(trials: readonly GateTrial[]): Conclusion | undefined {
   const broken = trials.find(isHarnessError);
   if (broken === undefined) return undefined;
   return {
     kind: 'error',
     because: `${nameOf(broken)}: ${broken.error?.message ?? broken.because}`,
-    next: 'The harness failed, so there is no result for the candidate. Run the gate again.',
+    next: `The harness failed, so there is no result for the candidate. ${bugHintOf(broken) ?? 'Run the gate again.'}`,
     evidence: [{ trial: broken, words: broken.because }],
   };
 }

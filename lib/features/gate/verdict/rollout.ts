@@ -1,6 +1,6 @@
 import { shortList } from '../../../core/text/short-list.ts';
 import type { GatePlan, PlannedRollout } from '../plan/plan.ts';
-import { isHarnessError } from './early-verdict.ts';
+import { bugHintOf, isHarnessError } from './early-verdict.ts';
 import type { Conclusion, GateJudgement } from './judgement.ts';
 import type { GateTrial } from './trial.ts';
 
@@ -30,7 +30,7 @@ function resultOf(
   if (trial === undefined)
     return { kind: 'unknown', because: 'it was not run', next: 'Run the gate again.', ...gap };
   const { verdict, because, samples, assertions, unrecovered } = trial;
-  if (isHarnessError(trial)) return { kind: 'error', because, next };
+  if (isHarnessError(trial)) return { kind: 'error', because, next: bugHintOf(trial) ?? next };
   if (samples.length === 0)
     return { kind: 'unknown', because: `the baseline was not ready for it: ${because}`, next };
   if (verdict === 'fail') return { kind: 'fail', because, next };

@@ -21,7 +21,9 @@ export interface GateTrial extends TrialKey, Outcome {
   /** Whether the cluster was steady before the first fault, if the run got that far. */
   readonly steady: 'yes' | 'no' | 'slow host';
   /** Why the harness did not finish it. */
-  readonly error: { readonly code: string; readonly message: string } | undefined;
+  readonly error:
+    | { readonly code: string; readonly message: string; readonly hint?: string }
+    | undefined;
   /** How a slow host made a result unknown or less precise. */
   readonly heldUp?: string | undefined;
   /** What did not recover after a fault, unless a slow host is the only cause. */

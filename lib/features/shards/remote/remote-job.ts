@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { Progress } from '../../../core/async/progress.ts';
+import { printedErrorIn } from '../../../core/text/describe-error.ts';
 import { digest } from '../../../core/text/digest.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { runProgram } from '../../../platforms/docker/host/run-program.ts';
@@ -105,10 +106,7 @@ export function exitCodeOf({ folder }: JobFolder, index: number): number | undef
 export function lastOutputOf({ folder }: JobFolder, index: number): string {
   const path = join(folder, 'shards', `${index}`, 'output.log');
   if (!existsSync(path)) return 'no host has sent it back';
-  const lines = readFileSync(path, 'utf8').trimEnd().split('\n');
-  const message = lines.findLastIndex((line) => line.startsWith('blackstart: '));
-  return lines
-    .slice(message < 0 ? -6 : message)
-    .slice(0, 20)
-    .join('\n    ');
+  const output = readFileSync(path, 'utf8').trimEnd();
+  const lines = printedErrorIn(output)?.split('\n') ?? output.split('\n').slice(-6);
+  return lines.join('\n    ');
 }

@@ -1,6 +1,7 @@
 // The child process of answers.ts. It reads a provisioner, and prints its inventory or an error.
+
 import { text } from 'node:stream/consumers';
-import { HarnessError } from '../../../core/errors/errors.ts';
+import { describeError } from '../../../core/text/describe-error.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import { setUp } from '../../docker/setup/set-up.ts';
 import { askInContainer } from './container.ts';
@@ -19,6 +20,5 @@ try {
   const image = ready.images.get('ansible') ?? '';
   console.log(JSON.stringify(await askInContainer(ready.docker, image, provisioner)));
 } catch (error) {
-  if (!(error instanceof HarnessError)) throw error;
-  console.log(JSON.stringify({ code: error.code, message: error.message, hint: error.hint }));
+  console.log(JSON.stringify(describeError(error)));
 }

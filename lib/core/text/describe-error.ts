@@ -1,0 +1,69 @@
+import { HarnessError, messageOf } from '../errors/errors.ts';
+import { maskerOf } from './masker.ts';
+import { shellQuote } from './shell-quote.ts';
+import { shortLines } from './short-line.ts';
+
+/** An error as plain data: to be printed, recorded, or sent to another process. */
+export interface ErrorDescription {
+  readonly code: string;
+  readonly message: string;
+  readonly hint: string;
+  /** Only for an unexpected error that a run records. */
+  readonly stack?: string;
+}
+
+const BUG = 'This is a bug in Blackstart; please report it (see docs/errors.md).';
+const MAX_STACK_LINE_LENGTH = 1_000;
+
+/** These belong to the process, because an uncaught exception does not say which project it came from. */
+const projectSecrets = new Set<string>();
+
+/**
+ * Describes anything that was thrown. All but a HarnessError is a bug, and keeps its masked stack.
+ * Without a run to record that stack, it is a part of the hint, which every process passes on.
+ *
+ * @param runFolder the folder of the run whose history gets the description
+ */
+export function describeError(thrown: unknown, runFolder?: string): ErrorDescription {
+  if (thrown instanceof HarnessError)
+    return { code: thrown.code, message: messageOf(thrown), hint: thrown.hint };
+  const mask = maskerOf([...projectSecrets]);
+  const stack = stacksOf(thrown)
+    .map(({ label, text }) => label + shortLines(mask(text), MAX_STACK_LINE_LENGTH))
+    .join('\n');
+  const bug = { code: 'UNEXPECTED', message: mask(messageOf(thrown)) };
+  if (runFolder === undefined) return { ...bug, hint: `${BUG} Include this stack:\n${stack}` };
+  const command = `blackstart bundle ${shellQuote(runFolder)}`;
+  return { ...bug, hint: `${BUG} Attach the archive that \`${command}\` writes.`, stack };
+}
+
+/** Masks these values in every later unexpected error, besides those that look like secrets. */
+export function maskInUnexpectedErrors(secrets: readonly string[]): void {
+  for (const secret of secrets) projectSecrets.add(secret);
+}
+
+/** The last error in the output of a Blackstart process, with its hint and its stack. */
+export function printedErrorIn(output: string): string | undefined {
+  const start = `\n${output}`.lastIndexOf('\nblackstart: ');
+  return start < 0 ? undefined : output.slice(start).trimEnd();
+}
+
+/** The stacks of an error and its causes. `inspect` would add their properties, such as a driver's login. */
+function stacksOf(
+  thrown: unknown,
+  label = '',
+  seen = new Set<Error>(),
+): readonly { readonly label: string; readonly text: string }[] {
+  if (!(thrown instanceof Error)) return [{ label, text: String(thrown) }];
+  if (seen.has(thrown)) return [];
+  seen.add(thrown);
+  const causes = [
+    ...(thrown instanceof AggregateError ? thrown.errors : []),
+    ...(thrown instanceof SuppressedError ? [thrown.suppressed, thrown.error] : []),
+    ...(thrown.cause === undefined ? [] : [thrown.cause]),
+  ];
+  return [
+    { label, text: thrown.stack ?? String(thrown) },
+    ...causes.flatMap((cause) => stacksOf(cause, 'Caused by: ', seen)),
+  ];
+}
