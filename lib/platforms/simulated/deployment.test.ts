@@ -60,7 +60,7 @@ test('a client that succeeds while all nodes are off makes the run unknown', asy
       set: {
         prepare: async () => undefined,
         open: () => ({
-          invoke: async () => ({ type: 'ok', value: [] }),
+          invoke: async () => ({ type: 'ok', machine: 'toy-1', value: [] }),
           [Symbol.asyncDispose]: async () => undefined,
         }),
       },
