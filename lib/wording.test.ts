@@ -4,39 +4,20 @@ import { expect, test } from 'vitest';
 import { parseAst } from 'vitest/node';
 import { packageFolder } from './core/package-folder.ts';
 
-/** Words that this project once used in a private sense, each with the word of the field. */
+/**
+ * Public names of released versions, each with the word that has replaced it. Old names that are
+ * also ordinary words, such as `look` and `claim`, are not listed.
+ */
 const RETIRED: readonly (readonly [pattern: string, instead: string])[] = [
   ['blows?', 'fault'],
-  ['harm(?:s|ed)?', 'fault, or regression'],
   ['cure[sd]?', 'heal, fix or remedy'],
-  ['claim(?:s|ed)?', 'test, or report'],
   ['expectations?', 'assertion'],
-  ['(?<!(?:upper|lower|confidence|Pearson|is|are|be|not) )bounds?(?! to)', 'limit'],
-  ['foretold|foretells?', 'predicted'],
-  ['doubts?', 'inconclusive'],
-  ['away', 'down'],
+  ['foretold', 'predicted'],
+  ['doubts', 'inconclusive reasons'],
   ['lanes?', 'client'],
   ['vocabular(?:y|ies)', 'data model'],
-  ['holders?', 'VRRP master, or owner'],
-  ['keepers?', 'daemon'],
-  ['doors?', 'listener, or API'],
-  ['desk', 'scheduler'],
-  ['paced?', 'rate'],
-  ['rhythms?', 'timer'],
   ['vantages?', 'observer'],
-  ['obstacles?', 'failover blocker'],
-  ['scatters?', 'variance, or noise'],
-  ['the engine', 'Docker'],
-  ['processors?', 'CPU'],
-  ['(?:a|the|your) site', 'deployment, or host-specific'],
-  ['stands?(?!-in)', 'is running, or is'],
-  ['held against', 'compared with'],
-  ['passed over', 'ignored'],
-  ['tells?|told', 'report, determine or distinguish'],
-  ['half ill', 'degraded'],
-  ['red by design', 'expected to fail'],
-  ['a night', 'the nightly run'],
-  ['(?:some|no|any|every)body', 'the node, the client or the process'],
+  ['scatter', 'noise'],
 ];
 
 /** Options and stored fields keep their old words. They are in code spans, or joined to others. */
@@ -51,8 +32,8 @@ function retiredIn(text: string): readonly string[] {
   });
 }
 
-/** Strings that programs read: values of stored formats or of --json, and the name of a random stream. */
-const STORED = /^(?:another harm|met nobody|of a site in |x processors, x GiB|blow x x)$/;
+/** The name of a random stream. Another name would change what a seed chooses. */
+const STORED = /^blow x x$/;
 
 const TOKENS =
   /\/\*.*?\*\/|(?<=^|\s)\/\/[^\n]*|'(?:[^'\\\n]|\\.)*'|"(?:[^"\\\n]|\\.)*"|`(?:[^`\\]|\\.)*`/gms;
@@ -97,17 +78,15 @@ test('no message or comment uses a retired word', () => {
 
 test.for([
   ["const message = 'no blow fell';", 1],
-  ['/** Nobody is\n * told. */', 2],
+  ['/** Each lane has a\n * vocabulary. */', 2],
   // biome-ignore lint/suspicious/noTemplateCurlyInString: this is the source text of a template
-  ['const message = `the ${blow.kind} was held against it`;', 1],
+  ['const message = `the ${blow.kind} was foretold`;', 1],
   ["events.of('blow'); // The stored field `lane` has an upper bound.", 0],
 ] as const)('the check finds the retired words in %j', ([source, count]) => {
   expect(retiredIn(proseOf(source))).toHaveLength(count);
 });
 
-const RETIRED_IN_NAMES =
-  'blows?|vocabular(?:y|ies)|claim(?:s|ed)?|lanes?|vantages?|cure[sd]?|doubts?|expectations?|foretold|' +
-  'harms?|keepers?|holders?|racks?|scatter|away|tells?|told|pace|processors?';
+const RETIRED_IN_NAMES = RETIRED.map(([pattern]) => pattern).join('|');
 
 /** The files that state a stored or released name, and the tests of what is stored. */
 const BOUNDARY = [
@@ -165,7 +144,7 @@ test.for([
   ['const nextBlow = verdict.doubts;', ['nextBlow', 'doubts']],
   ['const { lanes } = workload;', ['lanes']],
   ['interface Mine { blow: number }', ['blow']],
-  ["const { lanes: count } = controlPlane(one.vocabulary, 'claim');", []],
+  ["const { lanes: count } = controlPlane(one.vocabulary, 'blow');", []],
 ] as const)('the check finds the retired names in %j', ([source, names]) => {
   expect(retiredNamesIn(source)).toEqual(names);
 });
