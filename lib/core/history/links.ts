@@ -9,12 +9,11 @@ export interface Direction {
 
 export const directionKey = ({ from, to }: Direction): string => `${from} → ${to}`;
 
-/** The statement of the proof for a `directionKey`. Stored histories have these words, so they must not change. */
-export const cutStatement = (key: string): string => `${key} is cut`;
-
 /** The directions that a fault has cut. It records one proof for each. */
 export const cutIn = (proofs: readonly Proof[]): readonly Direction[] =>
-  proofs.flatMap(({ statement }) => {
+  proofs.flatMap(({ cut, statement }) => {
+    if (cut !== undefined) return cut;
+    // The histories of version 1.0.0 and before have only the statement.
     const [, from, to] = /^(\S+) → (\S+) is cut$/.exec(statement) ?? [];
     return from === undefined || to === undefined ? [] : { from, to };
   });

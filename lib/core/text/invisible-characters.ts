@@ -15,6 +15,7 @@ const NAMES: Readonly<Record<string, string>> = {
 export interface InvisibleCharacter {
   readonly line: number;
   readonly column: number;
+  readonly character: string;
   /** `a no-break space (U+00A0)`. */
   readonly what: string;
 }
@@ -25,6 +26,7 @@ export const invisibleCharacters = (text: string): readonly InvisibleCharacter[]
     [...content.matchAll(INVISIBLE)].map(({ 0: sign, index: at }) => ({
       line: index + 1,
       column: at + 1,
+      character: sign,
       what: `${NAMES[codeOf(sign)] ?? 'an invisible character'} (U+${codeOf(sign)})`,
     })),
   );

@@ -1,5 +1,4 @@
 import { dirname } from 'node:path';
-import { nonBreakingSpaceLines } from '../../configuration/text/non-breaking-spaces.ts';
 import { readText } from '../../configuration/text/read.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import { invisibleCharacters } from '../../core/text/invisible-characters.ts';
@@ -54,7 +53,7 @@ function causesOf(text: string, problems: readonly string[]): readonly string[] 
     ...problems.map((one) => Number.parseInt(one, 10)),
   ]);
   return invisibleCharacters(text)
-    .filter(({ line, what }) => lines.has(line) || what.startsWith('a NUL'))
+    .filter(({ line, character }) => lines.has(line) || character === '\0')
     .map(
       ({ line, column, what }) =>
         `${line}:${column}: expected a plain space or nothing, found ${what}`,
@@ -86,3 +85,16 @@ const refusal = (path: string, problems: readonly string[], hint: string): Usage
   new UsageError([...new Set(problems)].map((problem) => `${path}:${problem}`).join('\n'), {
     hint,
   });
+
+/**
+ * The numbers of lines, from 1, with a non-breaking space before a key, after it, or after its
+ * separator. Editors show no difference, but parsers read it as a letter.
+ */
+const nonBreakingSpaceLines = (text: string): readonly number[] =>
+  text
+    .split('\n')
+    .flatMap((line, index) =>
+      /^[ \t]*(?:- )?(?:[\w.-]+[ \t]*[=:]?[ \t]*)?[\u00a0\u2007\u202f]/.test(line)
+        ? [index + 1]
+        : [],
+    );

@@ -68,4 +68,11 @@ export const log = z.object({
     .array(phaseMarkerSchema)
     .optional()
     .describe('The recovery phases that this line ends, if any.'),
+  repair: z
+    .object({
+      action: z.string(),
+      rebuilt: machine.optional().describe('The machine whose data was replaced.'),
+    })
+    .optional()
+    .describe("What Blackstart did in an operator's place, if this line reports that."),
 });

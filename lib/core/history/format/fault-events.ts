@@ -20,6 +20,11 @@ const proof = z.object({
     .literal(true)
     .optional()
     .describe('The proof failed only because its service was already down before the fault.'),
+  checkFailed: z.literal(true).optional().describe('The check itself ended with an error.'),
+  cut: z
+    .object({ from: z.string(), to: z.string() })
+    .optional()
+    .describe('The direction of a link, if the proof is that it is cut.'),
   remedy: z
     .string()
     .optional()

@@ -30,6 +30,7 @@ const proof = z.object({
   vantage: z.string(),
   observed: z.string(),
   holds: z.boolean(),
+  cut: z.object({ from: z.string(), to: z.string() }).optional(),
 });
 
 const faultStatus = z.object({

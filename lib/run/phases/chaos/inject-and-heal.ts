@@ -320,6 +320,7 @@ async function proofsOrFailure(prove: () => Promise<readonly Proof[]>): Promise<
         observedFrom: 'harness',
         observed,
         holds: false,
+        checkFailed: true,
       },
     ];
   });

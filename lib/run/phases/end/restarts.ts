@@ -2,11 +2,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ServiceState } from '../../../core/cluster/service.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import type { DownService } from '../../../core/history/format/run-events.ts';
-import {
-  HARNESS_LOG_SERVICE,
-  NEEDED_OPERATOR,
-  REBUILT,
-} from '../../../core/history/harness-log.ts';
+import { HARNESS_LOG_SERVICE, type Repair } from '../../../core/history/harness-log.ts';
 import type { FormOptions } from '../../../core/model/system.ts';
 import type { PlacedSystem } from '../load/loads.ts';
 import { inStartOrder, inStopOrder } from '../start-order.ts';
@@ -69,7 +65,7 @@ export async function startDownServices(
   for (const { system, machine, name } of down) {
     const placed = systems.find((one) => one.system.name === system);
     const action = `started ${machine}/${name}, which had stayed down`;
-    if (placed !== undefined) note(placed, NEEDED_OPERATOR, action, options);
+    if (placed !== undefined) noteRepair(placed, { action }, options);
   }
   await inStartOrder(systems, (placed) =>
     placed.system
@@ -90,7 +86,7 @@ export async function repairSystems(options: FinalOptions): Promise<void> {
     const actions = await placed.system.repair(placed.machines, how).catch((error: unknown) => {
       note(placed, 'could not be repaired', error, options);
     });
-    for (const action of actions ?? []) note(placed, NEEDED_OPERATOR, action, options);
+    for (const action of actions ?? []) noteRepair(placed, { action }, options);
   }
 }
 
@@ -105,7 +101,11 @@ function formOptions(placed: PlacedSystem, activity: string, options: FinalOptio
     progress: (step) => progress(activity, step),
     beforeRebuild: async (machine, how) => {
       await readBeforeRebuild(machine, options);
-      note(placed, NEEDED_OPERATOR, `${REBUILT} ${machine.name} ${how}`, options);
+      noteRepair(
+        placed,
+        { action: `rebuilt ${machine.name} ${how}`, rebuilt: machine.name },
+        options,
+      );
     },
   };
 }
@@ -127,15 +127,23 @@ async function startedSince(
   return new Map(own.filter((_, index) => (now[index]?.startedAt ?? 0) >= wallTime));
 }
 
-/** Records a failure among the log lines of the system's first machine. */
-function note(
+const note = (placed: PlacedSystem, what: string, error: unknown, options: FinalOptions): void =>
+  recordLine(placed, { line: `${placed.system.name} ${what}: ${messageOf(error)}` }, options);
+
+const noteRepair = (placed: PlacedSystem, repair: Repair, options: FinalOptions): void =>
+  recordLine(
+    placed,
+    { line: `${placed.system.name} needed an operator: ${repair.action}`, repair },
+    options,
+  );
+
+/** Records a line among those of the system's first machine. */
+function recordLine(
   { system, machines }: PlacedSystem,
-  what: string,
-  error: unknown,
+  fields: { readonly line: string; readonly repair?: Repair },
   { timeline, recorder, signal }: FinalOptions,
 ): void {
   signal?.throwIfAborted();
-  const line = `${system.name} ${what}: ${messageOf(error)}`;
   const where = { machine: machines[0]?.name ?? system.name, service: HARNESS_LOG_SERVICE };
-  recorder.record({ t: timeline.now(), type: 'log', ...where, line });
+  recorder.record({ t: timeline.now(), type: 'log', ...where, ...fields });
 }

@@ -3,7 +3,7 @@ import type { Clock } from '../../../core/async/clock.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { NetworkObserver } from '../../../core/cluster/network.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
-import { cutStatement, type Direction, directionKey } from '../../../core/history/links.ts';
+import { type Direction, directionKey } from '../../../core/history/links.ts';
 import { awaitProof } from '../proofs.ts';
 
 /** Which directions carried datagrams. */
@@ -79,12 +79,13 @@ export function proofsOfCut(
   before: Connectivity,
   now: Connectivity,
 ): readonly Proof[] {
-  const keys = new Set(cut.map(directionKey));
+  const keys = new Map(cut.map((one) => [directionKey(one), one]));
   const lost = [...before].filter((direction) => !keys.has(direction) && !now.has(direction));
   const untouched = [...before].filter((direction) => !keys.has(direction)).length;
   return [
-    ...[...keys].map((direction) => ({
-      statement: cutStatement(direction),
+    ...[...keys].map(([direction, { from, to }]) => ({
+      statement: `${direction} is cut`,
+      cut: { from, to },
       observedFrom: 'the receiving end',
       observed: now.has(direction)
         ? 'datagrams arrive'

@@ -124,8 +124,9 @@ async function poll(
   }
   if (until === 'listening') {
     if (service.port === undefined) return { observed: 'it runs, and has no port' };
-    const observed = `port ${service.port} ${await service.reach()}`;
-    return observed.endsWith('accepts') ? { observed } : failed(observed);
+    const answer = await service.reach();
+    const observed = `port ${service.port} ${answer}`;
+    return answer === 'accepts' ? { observed } : failed(observed);
   }
   const { role = 'unknown' } = observations().get(service.system)?.get(service.machine) ?? {};
   return role === until ? { observed: `role ${role}` } : failed(`its role is ${role}`);

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { keysAt } from '../../../core/schema/keys.ts';
+import { nearest } from '../../../core/text/suggest.ts';
 import type { Path, Problem } from './problem.ts';
 import { foundOneOf, show, valueAt } from './problem.ts';
 
@@ -99,7 +100,7 @@ function unknownKeyProblem(key: string, path: Path, { schema, document }: Contex
     known.length === 0
       ? `expected no settings, found '${key}'`
       : `expected a known key, ${foundOneOf(known, key)}`;
-  return { path, key, message: expected };
+  return { path, key, message: expected, isUnknownName: nearest(key, known) === undefined };
 }
 
 /**
@@ -121,5 +122,8 @@ function ofUnion(
       problemsOf(one, [...path, ...(one.path as Path)], context),
     );
   }
-  return [{ path, message: found(issue.message, valueAt(context.document, path)) }];
+  const value = valueAt(context.document, path);
+  const isUnknownName =
+    typeof value === 'string' && nearest(value, keysAt(context.schema, path)) === undefined;
+  return [{ path, message: found(issue.message, value), isUnknownName }];
 }

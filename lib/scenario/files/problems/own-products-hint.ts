@@ -6,8 +6,7 @@ import type { Problem } from './problem.ts';
 export function ownProductsHint(problems: readonly Problem[], folder: string): string {
   // A near miss already gets a spelling suggestion, so it needs no hint.
   const isUnknown = problems.some(
-    ({ path, message }) =>
-      path.length === 1 && path[0] === 'topology' && message.includes('there are: '),
+    ({ path, isUnknownName }) => path.length === 1 && path[0] === 'topology' && isUnknownName,
   );
   if (!isUnknown) return '';
   const defined = findUserConfig(folder);

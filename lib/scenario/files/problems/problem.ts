@@ -11,6 +11,8 @@ export interface Problem {
   readonly key?: string;
   /** What was expected, and what was found. */
   readonly message: string;
+  /** Set for a name that resembles none of the known ones. */
+  readonly isUnknownName?: boolean;
 }
 
 /** Formats a path for the user: `schedule[2].fault.kill`. */

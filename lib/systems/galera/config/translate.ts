@@ -37,6 +37,7 @@ export const REMOVED_OPTIONS: ReadonlySet<string> = new Set([
 export function translateOptions(text: string): TranslatedFile {
   const { settings } = readOptionFiles(new Map([['my.cnf', text]]));
   const lines = text.split('\n');
+  const rewritten = new Map<number, string>();
   const changed: readonly ChangedLine[] = [
     ...settings.flatMap((setting) => {
       const { line, section, written, name, value } = setting;
@@ -44,7 +45,9 @@ export function translateOptions(text: string): TranslatedFile {
         return HOST_SPECIFIC.test(name) ? [{ line, key: `[${section}] ${written}`, value }] : [];
       }
       if (LOGS.test(name) && value.includes('/')) {
-        return [{ line, key: written, value, becomes: `${written} = ${value.split('/').at(-1)}` }];
+        const becomes = `${written} = ${value.split('/').at(-1)}`;
+        rewritten.set(line, becomes);
+        return [{ line, key: written, value, becomes }];
       }
       if (REMOVED_OPTIONS.has(name)) {
         const becomes = 'left out: MariaDB 10.11 has no such setting';
@@ -58,8 +61,6 @@ export function translateOptions(text: string): TranslatedFile {
       return key === '' ? [] : [{ line: index + 1, key, value }];
     }),
   ].toSorted((one, other) => one.line - other.line);
-  for (const { line, becomes = '' } of changed) {
-    lines[line - 1] = becomes.startsWith('left out') ? '' : becomes;
-  }
+  for (const { line } of changed) lines[line - 1] = rewritten.get(line) ?? '';
   return { text: lines.join('\n'), changed, missing: [] };
 }
