@@ -1,12 +1,13 @@
 import { join, relative } from 'node:path';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
-import type { Refusal } from '../../../core/cluster/platform-plan.ts';
+import { allParts, type PlatformParts } from '../../../core/cluster/parts.ts';
+import type { PlatformPlan, Refusal } from '../../../core/cluster/platform-plan.ts';
 import type { UserProject } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
+import { ENTER, launcherName } from '../machines/guest.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
-import { shellOf, unitParts } from '../units/parts.ts';
 import { inventoryOf } from './answers.ts';
 import { clientFolder, clientsIn, placeClients } from './clients.ts';
 import { copiedFiles } from './copy.ts';
@@ -129,3 +130,14 @@ const refusePlaybook = (
         message: `expected a playbook among the files of the project, found '${file}'`,
         hint: WORDING.hints.relativePath,
       };
+
+const unitParts: PlatformParts = {
+  has: [...allParts.filter((part) => part !== 'upgrade'), 'playbook'],
+  reasons: { upgrade: 'a systemd unit has no image to replace' },
+  remedy: 'Run your upgrade with the step `playbook`.',
+};
+
+const shellOf: NonNullable<PlatformPlan['shellOf']> = (run, machine) => ({
+  container: launcherName(run, machine),
+  enter: ENTER,
+});

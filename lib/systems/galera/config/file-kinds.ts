@@ -2,11 +2,14 @@ import { isLess, whyUntestable } from '../../../configuration/text/untestable-se
 import { volatileFolderCaveats } from '../../../configuration/text/volatile-folders.ts';
 import { type FileKind, hostSpecificNames, type Risks } from '../../../core/product/file-kind.ts';
 import { addressOf, type ConfiguredListener } from '../../../core/product/listener.ts';
-import { lastOf, type ParsedSetting } from '../../../core/product/parsed-setting.ts';
+import {
+  type ConfigTexts,
+  lastOf,
+  type ParsedSetting,
+} from '../../../core/product/parsed-setting.ts';
 import { removedProvider } from './checks/removed-provider.ts';
 import { conflictsWithRunning } from './checks/running-cluster.ts';
 import { unreadGroups } from './checks/unread-groups.ts';
-import { folderOrder, folderPrefix } from './included-folders.ts';
 import { galeraNames } from './known-names.ts';
 import { readGaleraServer } from './server-settings.ts';
 import { tooLargeForRun } from './size-limits.ts';
@@ -153,3 +156,28 @@ export const galeraFiles: readonly FileKind[] = [
     owned: (setting) => tooLargeForRun(setting) ?? hostSpecific(setting),
   },
 ];
+
+/**
+ * The name prefix for files from an included folder. It sorts them after the file that includes
+ * them.
+ */
+const folderPrefix = (folder: string): string => `zz-${folder}-`;
+
+/**
+ * The position of a file's folder among the `!includedir` lines. The order matters: Debian reads
+ * conf.d before mariadb.conf.d, and MariaDB's own image reads it after.
+ */
+function folderOrder(name: string, texts: ConfigTexts): number {
+  const folders = known.get(texts) ?? includedIn(texts);
+  known.set(texts, folders);
+  return folders.findLastIndex((folder) => name.startsWith(folderPrefix(folder)));
+}
+
+/** A cache, because the position is looked up for each of many files. */
+const known = new WeakMap<ConfigTexts, readonly string[]>();
+
+const includedIn = (texts: ConfigTexts): readonly string[] =>
+  [...texts]
+    .toSorted(([one], [other]) => (one < other ? -1 : 1))
+    .flatMap(([, text]) => [...text.matchAll(/^\s*!\s*includedir\s+\S*?([^/\s]+)\/*\s*$/gm)])
+    .map(([, folder = '']) => folder);
