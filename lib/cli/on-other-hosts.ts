@@ -5,6 +5,7 @@ import { stringify } from 'yaml';
 import { HarnessError, UsageError } from '../core/errors/errors.ts';
 import type { Shard } from '../core/model/shard.ts';
 import { packageFolder } from '../core/package-folder.ts';
+import { plural } from '../core/text/plural.ts';
 import { shellQuote } from '../core/text/shell-quote.ts';
 import { mergeShards } from '../features/shards/merge/merge.ts';
 import { readHosts } from '../features/shards/remote/hosts-file.ts';
@@ -61,7 +62,7 @@ export async function runOnOtherHosts(
   };
   const sent = `each host gets ${input.files.length} files of this folder (${Math.ceil(input.bytes / 1_024)} KiB)`;
   if (flags.dryRun === true) {
-    const plan = `${count} ${count === 1 ? 'shard' : 'shards'} of \`blackstart ${words.map(shellQuote).join(' ')}\` on ${hosts?.join(', ')}; ${sent}`;
+    const plan = `${plural(count, 'shard')} of \`blackstart ${words.map(shellQuote).join(' ')}\` on ${hosts?.join(', ')}; ${sent}`;
     console.log(
       hosts === undefined
         ? stringify(await manifestFor(count), { aliasDuplicateObjects: false }).trimEnd()

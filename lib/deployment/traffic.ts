@@ -1,5 +1,6 @@
 import { allAfterSettled } from '../core/async/all-after-settled.ts';
 import { machineNamed } from '../core/cluster/machine.ts';
+import { sum } from '../core/lists.ts';
 import type { Traffic } from '../core/model/system.ts';
 import type { Members } from '../protocols/members.ts';
 import type { Server } from '../protocols/servers.ts';
@@ -53,7 +54,7 @@ export function virtualTraffic(entries: readonly Server[]): Traffic | undefined 
             const counts = await allAfterSettled(
               ports.map(async (port) => receivedBytes?.({ forMs, port })),
             );
-            return [name, counts.reduce((sum, one) => sum + (one?.virtual ?? 0), 0)] as const;
+            return [name, sum(counts, (one) => one?.virtual ?? 0)] as const;
           }),
         ),
       ),

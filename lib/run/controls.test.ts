@@ -5,15 +5,13 @@ import { describe, expect, test } from 'vitest';
 import { type Cell, controls, type ScenarioCell } from '../../suites/support/controls.ts';
 import { controlsPage } from '../../suites/support/controls-page.ts';
 import { type ExpectedResult, readExpectedResults } from '../../suites/support/scenario-test.ts';
+import { distinct } from '../core/lists.ts';
 import { packageFolder } from '../core/package-folder.ts';
 
 const isOfScenario = (cell: Cell): cell is ScenarioCell => 'suite' in cell;
 const cells = (colour: 'red' | 'green') => controls.flatMap((row) => row[colour]);
-const unique = (all: readonly Cell[]) => [
-  ...new Map(all.map((one) => [JSON.stringify(one), one])).values(),
-];
-const red = unique(cells('red'));
-const green = unique(cells('green'));
+const red = distinct(cells('red'), JSON.stringify);
+const green = distinct(cells('green'), JSON.stringify);
 
 const load = (file: string): Promise<object> =>
   import(pathToFileURL(join(packageFolder, 'suites', file)).href);

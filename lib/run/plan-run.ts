@@ -9,6 +9,7 @@ import { overlayWarnings } from '../configuration/warnings/host-specific-overlay
 import { UsageError } from '../core/errors/errors.ts';
 import type { Assertion } from '../core/history/format/assertion.ts';
 import type { Header } from '../core/history/format/header.ts';
+import { sum } from '../core/lists.ts';
 import { scopeOf } from '../core/model/fault-scope.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import { formatMs } from '../core/text/duration.ts';
@@ -180,11 +181,10 @@ export function estimateOf({ spans, earlier }: Pick<RunPlan, 'spans' | 'earlier'
   const own = [spans.steady, spans.chaos, spans.settle];
   const { around, same } = earlier;
   const aroundMs = around === undefined ? 0 : around.formMs + around.finalMs;
-  const sum = (end: 'leastMs' | 'mostMs') =>
-    own.reduce((total, span) => total + span[end], 0) + aroundMs;
+  const totalMs = (end: 'leastMs' | 'mostMs') => sum(own, (span) => span[end]) + aroundMs;
   return {
-    leastMs: sum('leastMs'),
-    mostMs: sum('mostMs'),
+    leastMs: totalMs('leastMs'),
+    mostMs: totalMs('mostMs'),
     because: [
       ...(same === undefined
         ? []

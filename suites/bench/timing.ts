@@ -1,4 +1,5 @@
 import { monotonicClock } from '../../lib/core/async/clock.ts';
+import { median } from '../../lib/core/lists.ts';
 
 export interface Timing {
   readonly medianMs: number;
@@ -19,7 +20,7 @@ export async function timed(repeats: number, work: () => Promise<number>): Promi
 export function timingOf(times: readonly number[]): Timing {
   const sorted = times.toSorted((one, other) => one - other);
   return {
-    medianMs: sorted[Math.floor(sorted.length / 2)] ?? Number.NaN,
+    medianMs: median(sorted, Number.NaN),
     p95Ms: sorted[Math.ceil(sorted.length * 0.95) - 1] ?? Number.NaN,
     minMs: sorted[0] ?? Number.NaN,
     maxMs: sorted.at(-1) ?? Number.NaN,

@@ -1,4 +1,5 @@
 import stringWidth from 'string-width';
+import { sum } from '../../core/lists.ts';
 import type { Screen } from './screen.ts';
 
 /** Redraws a block of lines in place. */
@@ -30,10 +31,7 @@ export function painter(screen: Screen): Painter {
   const toTop = (): string => {
     // A narrower terminal has rewrapped the long lines, so they now take more rows.
     const rowsOf = (line: string) => Math.max(1, Math.ceil(stringWidth(line) / screen.columns));
-    const taken =
-      screen.columns < columns
-        ? painted.reduce((sum, line) => sum + rowsOf(line), 0)
-        : painted.length;
+    const taken = screen.columns < columns ? sum(painted, rowsOf) : painted.length;
     const up = Math.min(taken, screen.rows - 1);
     return up > 0 ? `\r${ESC}${up}A` : '\r';
   };

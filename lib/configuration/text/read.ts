@@ -2,6 +2,7 @@ import { lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { collectProblems, reportProblem } from '../../core/errors/collect-problems.ts';
 import { codeOf, UsageError } from '../../core/errors/errors.ts';
+import { sum } from '../../core/lists.ts';
 import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
 import { asIfDeployed } from './as-if-deployed.ts';
 import { decodeText, encodingOf } from './decode.ts';
@@ -133,7 +134,7 @@ const filesIn = (folder: string): readonly string[] =>
 
 /** Rejects a folder that is too large to be configuration, before any file is read. */
 export function assertFolderSize(folder: string, names: readonly string[]): void {
-  const bytes = names.reduce((sum, name) => sum + sizeOf(join(folder, name)), 0);
+  const bytes = sum(names, (name) => sizeOf(join(folder, name)));
   if (bytes <= MAX_BYTES_PER_FOLDER) return;
   const found = `${(bytes / 1024 / 1024).toFixed(1)} MB`;
   throw tooLarge(`${folder}: expected at most 4 MB of configuration, found ${found}`);

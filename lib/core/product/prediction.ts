@@ -1,3 +1,5 @@
+import { sum } from '../lists.ts';
+
 /** The minimum and maximum of a duration. */
 export interface DurationRange {
   readonly minMs: number;
@@ -25,14 +27,12 @@ export interface Prediction extends DurationRange {
  * as it lasts, whatever failover would have followed. Infinite if the loss is never detected.
  */
 export const earliestDetectionMs = ({ minMs, parts }: Prediction): number =>
-  Number.isFinite(minMs)
-    ? minMs
-    : parts.reduce((sum, one) => sum + (one.part === 'detected' ? one.minMs : 0), 0);
+  Number.isFinite(minMs) ? minMs : sum(parts, (one) => (one.part === 'detected' ? one.minMs : 0));
 
 /** The prediction for parts that follow each other. */
 export const predictionOf = (parts: readonly PredictedPart[]): Prediction => ({
-  minMs: parts.reduce((sum, { minMs }) => sum + minMs, 0),
-  maxMs: parts.reduce((sum, { maxMs }) => sum + maxMs, 0),
+  minMs: sum(parts, ({ minMs }) => minMs),
+  maxMs: sum(parts, ({ maxMs }) => maxMs),
   parts,
 });
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { sum } from '../lists.ts';
 
 const UNITS_MS = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 } as const;
 
@@ -16,7 +17,7 @@ export function parseDuration(written: string | number): number {
   if (typeof written === 'number') return written;
   const sign = written.startsWith('-') ? -1 : 1;
   const amounts = [...written.matchAll(/(\d+(?:\.\d+)?) ?(ms|s|min|m|h)/g)];
-  const ms = amounts.reduce((sum, [, count, unit]) => sum + Number(count) * unitMs(unit), 0);
+  const ms = sum(amounts, ([, count, unit]) => Number(count) * unitMs(unit));
   return (sign * Math.round(ms * PER_MS)) / PER_MS;
 }
 

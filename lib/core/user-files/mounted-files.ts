@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { lstatSync, readdirSync, readFileSync, readlinkSync, type Stats, statSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
 import { codeOf, UsageError } from '../errors/errors.ts';
+import { sum } from '../lists.ts';
 
 /** Mounted files are copied for each run, to disks of 2 GiB. */
 export const MAX_MOUNTED = { files: 20_000, mib: 512 };
@@ -78,7 +79,7 @@ export function configurationTexts(
     ...Map.groupBy(small, ({ path }) => `${dirname(path)}/*${extname(path)}`).values(),
   ]
     .flatMap((alike) => {
-      const bytes = alike.reduce((sum, { stats }) => sum + stats.size, 0);
+      const bytes = sum(alike, ({ stats }) => stats.size);
       return alike.map((file) => ({
         file,
         bytes,

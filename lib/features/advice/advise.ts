@@ -1,6 +1,7 @@
 import { ownLayers } from '../../configuration/predict/system-predictions.ts';
 import { configTexts } from '../../configuration/text/read.ts';
 import { UsageError } from '../../core/errors/errors.ts';
+import { sum } from '../../core/lists.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
 import { withTopologyOptions } from '../../scenario/files/changed-scenario.ts';
@@ -45,7 +46,7 @@ const MAX_ADVICE = 3;
  */
 export function advise(run: AdviceInput): readonly Advice[] {
   const scenario = run.configured(run.scenario);
-  const steps = ({ changes }: HelpfulChange) => changes.reduce((sum, { step }) => sum + step, 0);
+  const steps = ({ changes }: HelpfulChange) => sum(changes, ({ step }) => step);
   const most = ({ savings }: HelpfulChange) => savings[0]?.savesMs ?? 0;
   const inOrder = scenario.topology.systems
     .filter(({ name }) => productNamed(name)?.recovery !== undefined)

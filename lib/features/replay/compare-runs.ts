@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { History } from '../../core/history/events.ts';
 import { extentOf } from '../../core/history/fault-extent.ts';
+import { distinct } from '../../core/lists.ts';
 import type { Finding, Measure, Subject } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../../core/verdict/verdict.ts';
@@ -58,7 +59,10 @@ export function compareRuns(was: Report, is: Report): Comparison {
 
 function findingsOf(measure: Measure, was: Report, is: Report): readonly ComparedFinding[] {
   const rows = [...sidesOf(measure, was), ...sidesOf(measure, is)];
-  const keys = distinct(rows.map(({ subject, atMost }) => ({ subject, atMost })));
+  const keys = distinct(
+    rows.map(({ subject, atMost }) => ({ subject, atMost })),
+    ({ subject, atMost }) => JSON.stringify([Object.entries(subject).sort(), atMost]),
+  );
   return keys.map((key) => ({
     measure: { name: measure.name, unit: measure.unit },
     ...key,
@@ -96,7 +100,10 @@ function sidesOf({ name }: Measure, { verdict, measurements }: Report): readonly
 
 function faultsIn(was: History, is: History): readonly ComparedFault[] {
   const all = [was, is].flatMap(({ events }) => events.of('injection'));
-  return distinct(all.map(({ index, step, fault }) => ({ faultIndex: index, step, fault })))
+  return distinct(
+    all.map(({ index, step, fault }) => ({ faultIndex: index, step, fault })),
+    JSON.stringify,
+  )
     .toSorted(
       (one, other) => one.faultIndex - other.faultIndex || (one.step ?? 0) - (other.step ?? 0),
     )
@@ -116,6 +123,3 @@ function injectionIn(
   const { links, names } = extentOf(injected, proven?.proofs);
   return { atMs: injected.t - chaos, machines: injected.machines, hit: links ?? names.join(', ') };
 }
-
-const distinct = <T>(all: readonly T[]): readonly T[] =>
-  all.filter((one, index) => all.findIndex((other) => isDeepStrictEqual(one, other)) === index);

@@ -1,5 +1,6 @@
 import type { History } from '../../core/history/events.ts';
 import type { EventOf } from '../../core/history/history.ts';
+import { sum } from '../../core/lists.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { type PlannedTargets, planFaults } from '../../run/phases/chaos/plan-faults.ts';
@@ -20,7 +21,7 @@ export function inexactIn(history: History, scenario: Scenario): readonly string
     ];
   });
   const end = events.of('end').at(-1);
-  const clients = header.workloads.reduce((sum, { lanes: clientCount }) => sum + clientCount, 0);
+  const clients = sum(header.workloads, ({ lanes: clientCount }) => clientCount);
   return [
     ...ofFaults,
     ...(end?.outcome === 'complete'

@@ -1,6 +1,8 @@
+import { sum } from '../../core/lists.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { named } from '../../core/model/target.ts';
 import { faultsOf, type KeptFault, withSchedule } from '../../core/model/with-schedule.ts';
+import { nounFor } from '../../core/text/plural.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { planFaults } from '../../run/phases/chaos/plan-faults.ts';
 import { ddmin } from './ddmin.ts';
@@ -71,7 +73,7 @@ export async function shrink(options: ShrinkOptions): Promise<Shrunk> {
     outcome,
     violation,
     steps,
-    runs: steps.reduce((sum, { runs }) => sum + runs, 0),
+    runs: sum(steps, ({ runs }) => runs),
   });
 
   if (!(await shows(whole, 'with all faults'))) return end('not-shown', options.scenario);
@@ -128,7 +130,7 @@ const lastingFor = ({ was, injection }: KeptFault, lastsMs: number): KeptFault =
 });
 
 const describeFaults = (injections: readonly KeptFault[]): string =>
-  `${injections.length === 1 ? 'fault' : 'faults'} ${injections.map(({ was }) => was + 1).join(', ')}`;
+  `${nounFor(injections.length, 'fault')} ${injections.map(({ was }) => was + 1).join(', ')}`;
 
 /** The shortest fault that is tried. Verifying a fault takes about this long. */
 const LEAST_MS = 500;

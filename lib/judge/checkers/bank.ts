@@ -1,3 +1,4 @@
+import { sum } from '../../core/lists.ts';
 import { formatMs } from '../../core/text/duration.ts';
 
 /** A read of all accounts in one transaction. */
@@ -184,7 +185,7 @@ const readReference = ({ id, settledAt, machine }: BankRead) =>
 function totalOf({ accounts }: BankHistory, { balances }: BankRead): number | undefined {
   if (balances?.length !== accounts) return undefined;
   const known = balances.filter((balance) => Number.isFinite(balance));
-  return known.length === accounts ? known.reduce((sum, one) => sum + one, 0) : undefined;
+  return known.length === accounts ? sum(known) : undefined;
 }
 
 function describeMissingReads(unread: readonly BankRead[]): string {

@@ -1,3 +1,4 @@
+import { nounFor } from '../../core/text/plural.ts';
 import type { RateInterval } from './clopper-pearson.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';
 
@@ -10,7 +11,7 @@ import { percentAtLeast, percentAtMost } from './percent.ts';
 export function formatRateInterval(bound: RateInterval): string {
   const { failures, n, confidence } = bound;
   if (n === 0) return '0 of 0 trials: the rate is unknown';
-  const trials = n === 1 ? 'trial' : 'trials';
+  const trials = nounFor(n, 'trial');
   return `${failures} of ${n} ${trials}: ${rate(bound)} with ${percentAtLeast(confidence)} confidence`;
 }
 

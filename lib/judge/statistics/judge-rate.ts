@@ -1,4 +1,5 @@
 import type { Rate } from '../../core/history/format/assertion.ts';
+import { nounFor } from '../../core/text/plural.ts';
 import { binomialCdf } from './binomial.ts';
 import { clopperPearson } from './clopper-pearson.ts';
 import { percentAtLeast, percentAtMost } from './percent.ts';
@@ -25,7 +26,7 @@ export function judgeRate(rate: Rate, { held, violated, unknown }: Tally): RateV
   const n = held + violated + unknown;
   const unseen = unknown === 0 ? '' : `, and inconclusive in ${unknown}`;
   const describe = (bound: string) =>
-    `violated in ${violated} of ${n} ${n === 1 ? 'trial' : 'trials'}${unseen}: ${bound} with ${percentAtLeast(confidence)} confidence, expected at most ${percent} %`;
+    `violated in ${violated} of ${n} ${nounFor(n, 'trial')}${unseen}: ${bound} with ${percentAtLeast(confidence)} confidence, expected at most ${percent} %`;
   const { atLeast } = clopperPearson(violated, n, confidence);
   if (atLeast > percent / 100)
     return { kind: 'fail', because: describe(`at least ${percentAtLeast(atLeast)}`) };

@@ -1,3 +1,5 @@
+import { sum } from '../../core/lists.ts';
+
 /** A comparison of two samples by rank. It makes no assumption about their distributions. */
 export interface MannWhitney {
   /**
@@ -27,13 +29,13 @@ export function mannWhitney(first: readonly number[], second: readonly number[])
   assertSizes(first, second);
   const ranks = doubledRanks([...first, ...second]);
   const drawn = ranks.slice(0, first.length);
-  const sum = drawn.reduce((total, rank) => total + rank, 0);
+  const rankSum = sum(drawn);
   const expected = first.length * (ranks.length + 1);
   const ways = waysToSum(ranks, first.length);
-  const distance = Math.abs(sum - expected);
-  const all = total(ways);
-  const nearer = total(ways.subarray(Math.max(0, expected - distance + 1), expected + distance));
-  const wins = (sum - first.length * (first.length + 1)) / 2;
+  const distance = Math.abs(rankSum - expected);
+  const all = sum(ways);
+  const nearer = sum(ways.subarray(Math.max(0, expected - distance + 1), expected + distance));
+  const wins = (rankSum - first.length * (first.length + 1)) / 2;
   return {
     superiority: wins / (first.length * second.length),
     p: (all - nearer) / all,
@@ -66,7 +68,7 @@ function waysToSum(ranks: readonly number[], size: number): Float64Array {
 /** Expects ascending ranks, so that no sum can exceed the sum of the largest ranks so far. */
 function countWays(ranks: readonly number[], size: number): Float64Array {
   const largest = (before: number, count: number) =>
-    total(ranks.slice(Math.max(0, before - count), before));
+    sum(ranks.slice(Math.max(0, before - count), before));
   const length = largest(ranks.length, size) + 1;
   const ways = Array.from({ length: size + 1 }, () => new Float64Array(length));
   const [none] = ways;
@@ -89,12 +91,6 @@ function add(
     to[sum + shift] = (to[sum + shift] ?? 0) + (from[sum] ?? 0);
   }
 }
-
-const total = (values: Iterable<number>): number => {
-  let sum = 0;
-  for (const value of values) sum += value;
-  return sum;
-};
 
 function assertSizes(first: readonly number[], second: readonly number[]): void {
   const isSound = [...first, ...second].every((value) => !Number.isNaN(value));

@@ -1,4 +1,5 @@
 import { type Random, shuffled } from '../../core/async/random.ts';
+import { sum } from '../../core/lists.ts';
 
 const SHUFFLES = 1_999;
 
@@ -10,7 +11,7 @@ const SHUFFLES = 1_999;
  */
 export function serialDependenceP(row: readonly number[], random: Random): number {
   const ranks = row.map((value) =>
-    row.reduce((sum, other) => sum + Number(other < value) + Number(other <= value), 0),
+    sum(row, (other) => Number(other < value) + Number(other <= value)),
   );
   const found = steps(ranks);
   const others = Array.from({ length: SHUFFLES }, () => steps(shuffled(ranks, random)));

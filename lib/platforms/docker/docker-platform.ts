@@ -3,6 +3,7 @@ import type { Capability } from '../../core/cluster/capability.ts';
 import { noJournal } from '../../core/model/journal.ts';
 import type { Cluster, Platform, ProvisionOptions } from '../../core/model/platform.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import { plural } from '../../core/text/plural.ts';
 import { runLabels } from './api/labels.ts';
 import { thisProcess } from './api/owner.ts';
 import { removeRun } from './cleanup/leftovers.ts';
@@ -117,7 +118,7 @@ async function build(
   const plans = topology.machines.flatMap(({ services }) => services);
   await assertDataFolders(plans, { docker, imageOf, labels });
   const { length } = topology.machines;
-  progress(`creating ${length} ${length === 1 ? 'machine' : 'machines'}`);
+  progress(`creating ${plural(length, 'machine')}`);
   const disks = needs.has('faulty-disks') ? 'faulty' : 'plain';
   const diskStore = wantsDisks(needs)
     ? startDiskStore({ docker, run, image: imageOf('machine'), labels, medium, disks }).then(

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { plural } from '../../core/text/plural.ts';
 import { unreachable } from '../polling.ts';
 import { viewCluster } from './cluster-view.ts';
 import {
@@ -140,7 +141,7 @@ export const rabbitmqRedundancy =
     const synchronised = wordsOf(leader?.state['synchronised']).length;
     const queue = nodes.every(({ reachable, state }) => reachable && state['copies'] === null)
       ? 'but the queue does not exist'
-      : `${leaders.length} ${leaders.length === 1 ? 'leader' : 'leaders'}, ${synchronised} of ${Math.max(copies, synchronised)} copies in sync`;
+      : `${plural(leaders.length, 'leader')}, ${synchronised} of ${Math.max(copies, synchronised)} copies in sync`;
     return {
       full: together === nodes.length && leaders.length === 1 && synchronised >= copies,
       detail: `${together} of ${nodes.length} nodes see all, ${queue}`,

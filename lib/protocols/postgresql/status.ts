@@ -1,4 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import type { Sql } from '../sql/access.ts';
 
@@ -71,7 +72,7 @@ export function observer(
 export function redundancyOf(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations.values()];
   const primaries = seen.filter(({ role }) => role === 'primary');
-  const senders = seen.reduce((sum, { state }) => sum + Number(state['senders'] ?? 0), 0);
+  const senders = sum(seen, ({ state }) => Number(state['senders'] ?? 0));
   const streaming = Math.min(senders, seen.filter(({ state }) => state['receives']).length);
   const known =
     seen.find(({ state }) => state['senders']) ?? seen.find(({ reachable }) => reachable);

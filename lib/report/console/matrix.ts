@@ -1,5 +1,6 @@
 import Table from 'cli-table3';
 import { runNames } from '../../core/stored-names.ts';
+import { plural } from '../../core/text/plural.ts';
 import type { VerdictKind } from '../../core/verdict/verdict.ts';
 import { worstOf } from '../facts/findings.ts';
 import type { Results } from '../results-schema.ts';
@@ -27,7 +28,7 @@ export function matrixReport(runs: readonly Results[]): string {
     ...notable.map(
       (run) => `${symbols[run.verdict]} ${run.scenario}: ${run.because}\n  repeat: ${run.replay}`,
     ),
-    `${runs.length} ${runs.length === 1 ? 'run' : 'runs'}: ${countsOf(runs)}`,
+    `${plural(runs.length, 'run')}: ${countsOf(runs)}`,
   ].join('\n');
 }
 

@@ -1,4 +1,5 @@
 import { OUTAGE_PHASES } from '../../core/history/outage-records.ts';
+import { median } from '../../core/lists.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { formatSubject } from '../../core/verdict/format-subject.ts';
 import type { Report } from '../../core/verdict/report.ts';
@@ -25,10 +26,4 @@ export function phaseMedians(reports: readonly Report[]): readonly string[] {
       });
       return `  medians of ${trials.length} outages (${subject}): ${parts.join(', ')}`;
     });
-}
-
-function median(times: readonly number[]): number {
-  const sorted = times.toSorted((one, other) => one - other);
-  const middle = (sorted.length - 1) / 2;
-  return ((sorted[Math.floor(middle)] ?? 0) + (sorted[Math.ceil(middle)] ?? 0)) / 2;
 }

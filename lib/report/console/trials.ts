@@ -1,4 +1,5 @@
 import Table from 'cli-table3';
+import { plural } from '../../core/text/plural.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { exitCodes } from '../../core/verdict/verdict.ts';
 import { clopperPearson } from '../../judge/statistics/clopper-pearson.ts';
@@ -45,7 +46,7 @@ export function countVerdicts(results: readonly TrialResult[]): string {
   const counts = [...Map.groupBy(results, ({ verdict }) => verdict)].map(
     ([kind, all]) => `${all.length} ${kind}${damageNote(all)}`,
   );
-  return `${results.length} ${results.length === 1 ? 'trial' : 'trials'}: ${counts.join(', ')}`;
+  return `${plural(results.length, 'trial')}: ${counts.join(', ')}`;
 }
 
 export const TRIALS_HEAD = ['measure', 'subject', 'value', 'violated'] as const;

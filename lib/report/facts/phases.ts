@@ -4,6 +4,7 @@ import type {
   Predicted,
   RecordedPredictionPart,
 } from '../../core/history/outage-records.ts';
+import { sum } from '../../core/lists.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
 import { shortLine } from '../../core/text/short-line.ts';
@@ -108,7 +109,7 @@ export function describeRange(parts: readonly Pick<Predicted, 'minMs' | 'maxMs'>
 const sumOf = (
   parts: readonly Pick<Predicted, 'minMs' | 'maxMs'>[],
   end: 'minMs' | 'maxMs',
-): number => parts.reduce((sum, part) => sum + (part[end] ?? Number.POSITIVE_INFINITY), 0);
+): number => sum(parts, (part) => part[end] ?? Number.POSITIVE_INFINITY);
 
 /**
  * The settings that determine a part, as `net_ticktime = 6 (rabbitmq/rabbitmq.conf:15)`, or else

@@ -1,5 +1,6 @@
 import type { History } from '../../core/history/events.ts';
 import type { WorkloadFacts } from '../../core/history/format/header.ts';
+import { nounFor } from '../../core/text/plural.ts';
 import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { listed } from '../text/wording.ts';
@@ -50,7 +51,7 @@ function targets(history: History): readonly Line[] {
         ({ fault, machines }) => `${fault.injection.index + 1} (${machines.join(', ')})`,
       );
       return {
-        shown: `${aims.length === 1 ? 'fault' : 'faults'} ${listed(hits)} hit a node that carried the load of ${system}`,
+        shown: `${nounFor(aims.length, 'fault')} ${listed(hits)} hit a node that carried the load of ${system}`,
       };
     }),
     ...idleTargetsIn(history).map((gap) => ({ gap })),

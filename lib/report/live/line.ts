@@ -1,5 +1,6 @@
 import { styleText } from 'node:util';
 import stringWidth from 'string-width';
+import { sum } from '../../core/lists.ts';
 
 /**
  * The style of a piece of text if colours are on. Style is never the only way to convey
@@ -43,8 +44,7 @@ export const span = (text: string, style: Style = 'plain'): Span => ({
 export const widthOf = (text: string): number =>
   narrow.test(text) ? text.length : stringWidth(text);
 
-export const lineWidth = (line: Line): number =>
-  line.reduce((sum, { text }) => sum + widthOf(text), 0);
+export const lineWidth = (line: Line): number => sum(line, ({ text }) => widthOf(text));
 
 /** Truncates a line to a width, with an ellipsis if something is cut off. */
 export function truncate(line: Line, columns: number): Line {

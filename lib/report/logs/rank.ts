@@ -1,4 +1,5 @@
 import type { EventOf } from '../../core/history/history.ts';
+import { sum } from '../../core/lists.ts';
 import { condense } from './condense.ts';
 import { countTemplates, type Occurrences, sourceOf } from './count.ts';
 import { type Message, messageAt } from './message.ts';
@@ -65,10 +66,10 @@ export function rankLogLines(
       words: new Set(wordsOf(one.example.first.line)),
     }))
     .filter((one) => !isSteady(one));
-  return distinct(candidates, options.most).map(({ example, all, message }) => ({
+  return mostInformative(candidates, options.most).map(({ example, all, message }) => ({
     t: example.first.t,
     sources: [...new Set([example, ...all].map(({ first }) => sourceOf(first)))],
-    count: all.reduce((sum, { count }) => sum + count, 0),
+    count: sum(all, ({ count }) => count),
     text: condense(message.lines, options.topics),
   }));
 }
@@ -100,11 +101,11 @@ const byScore = (one: Scored, other: Scored): number =>
   other.score - one.score || one.example.position - other.example.position;
 
 /** The best candidates, of which each adds something to those before it. */
-function distinct(candidates: readonly Candidate[], most: number): readonly Candidate[] {
+function mostInformative(candidates: readonly Candidate[], most: number): readonly Candidate[] {
   const [best, ...rest] = candidates.toSorted(byScore);
   if (best === undefined || best.score < PLAIN / 2 || most === 0) return [];
   const left = rest.map((one) => ({ ...one, score: one.score * addedTo(best, one) }));
-  return [best, ...distinct(left, most - 1)];
+  return [best, ...mostInformative(left, most - 1)];
 }
 
 /** How much a candidate adds to one that is shown, from 0 to 1. */

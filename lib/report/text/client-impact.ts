@@ -1,5 +1,6 @@
 import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { formatMs } from '../../core/text/duration.ts';
+import { plural } from '../../core/text/plural.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import type {
   ClientImpact,
@@ -31,7 +32,7 @@ function counts(impact: ClientImpact, { deadlineMs }: WorkloadFacts): string {
   const isTotal = outages === 1 && unservedMs.some((ms) => ms >= NEARLY_ALL * duringMs);
   const some = (count: number): string =>
     isTotal || count === operations
-      ? `${number(count)} operation${count === 1 ? '' : 's'}`
+      ? plural(count, 'operation')
       : `${number(count)} of ${number(operations)} operations`;
   const periods = outages > 1 ? `${outages} periods that total ` : '';
   const during = isTotal ? '' : ` during ${periods}${formatMs(duringMs)}`;
@@ -57,7 +58,7 @@ function errorsOf({ errors, failed }: ClientImpact): string {
   if (first.count === failed) return ` (${describeErrors(first)})`;
   const shown = [first, ...errors.filter((one) => one !== first).slice(0, 1)];
   const rest = shown.reduce((left, { count }) => left - count, failed);
-  const others = rest === 0 ? '' : `; ${number(rest)} other${rest === 1 ? '' : 's'}`;
+  const others = rest === 0 ? '' : `; ${plural(rest, 'other')}`;
   return ` (${shown.map((one) => `${number(one.count)} × ${describeErrors(one)}`).join('; ')}${others})`;
 }
 

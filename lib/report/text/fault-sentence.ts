@@ -1,5 +1,6 @@
 import { entryName, isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
+import { plural } from '../../core/text/plural.ts';
 import type { FaultFacts } from '../facts/faults.ts';
 import { faultPhrases } from './wording.ts';
 
@@ -20,7 +21,7 @@ export function faultsSentence(injected: readonly FaultFacts[]): string {
   const steps = injected.filter(({ fault }) => isStep(fault)).length;
   if (steps > 0) {
     const faults = injected.filter(({ fault }) => !isStep(fault));
-    const ran = `${steps} ${steps === 1 ? 'step' : 'steps'} ran`;
+    const ran = `${plural(steps, 'step')} ran`;
     return faults.length === 0 ? ran : `${faultsSentence(faults)}. ${ran}`;
   }
   const kinds = Map.groupBy(injected, ({ fault }) => faultPhrases(fault).noun);

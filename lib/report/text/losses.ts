@@ -1,3 +1,4 @@
+import { sum } from '../../core/lists.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { amountOf, type Finding } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
@@ -17,11 +18,10 @@ export function lossSentences(report: Report): readonly string[] {
   const unseen = namesOf(findings.filter((one) => one.status !== 'known' && amountOf(one) === 0));
   const seen = checks.filter(({ workload }) => !unseen.includes(workload.name));
   if (seen.length === 0) return [`It is unknown whether ${nounOf(checks)} were lost`];
-  const sumOf = (key: 'total' | 'surviving'): number =>
-    seen.reduce((sum, { count }) => sum + (count[key] ?? 0), 0);
+  const sumOf = (key: 'total' | 'surviving'): number => sum(seen, ({ count }) => count[key] ?? 0);
   if (sumOf('total') === 0) return [`There were no ${nounOf(seen)}`];
   const losing = findings.filter((finding) => amountOf(finding) > 0);
-  const lost = losing.reduce((sum, finding) => sum + amountOf(finding), 0);
+  const lost = sum(losing, amountOf);
   const whose = checks.length > 1 && lost > 0 ? ` in ${listed(namesOf(losing))}` : '';
   const least = losing.some(({ status }) => status === 'censored') ? 'At least ' : '';
   const total = `${sumOf('total').toLocaleString('en')} ${nounOf(seen)}`;

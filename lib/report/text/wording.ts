@@ -99,7 +99,3 @@ export function describeOperation(dataModel: string): string {
 export function listed(words: readonly string[]): string {
   return new Intl.ListFormat('en-GB', { type: 'conjunction' }).format(words);
 }
-
-/** `1 run`, `2 runs`. */
-export const plural = (count: number, noun: string): string =>
-  `${count} ${noun}${count === 1 ? '' : 's'}`;

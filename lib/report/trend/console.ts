@@ -1,6 +1,7 @@
+import { plural } from '../../core/text/plural.ts';
 import type { VerdictKind } from '../../core/verdict/verdict.ts';
 import { symbols } from '../text/format.ts';
-import { counted, describeWorseRate, formatInstant } from './format.ts';
+import { describeWorseRate, formatInstant } from './format.ts';
 import { markSigns, marksOfAll } from './marks.ts';
 import type { Row, Trend } from './trend.ts';
 
@@ -12,12 +13,12 @@ export function trendReport({ rows, total, night }: Trend): string {
   const own = rows.filter(({ isOfNight }) => isOfNight);
   const absent = rows.length - own.length;
   return [
-    `${counted(own.length, 'scenario')} in the nightly run up to ${formatInstant(night.until)}: ${countsOf(own)}`,
-    ...(absent > 0 ? [`${counted(absent, 'scenario')} did not run`] : []),
+    `${plural(own.length, 'scenario')} in the nightly run up to ${formatInstant(night.until)}: ${countsOf(own)}`,
+    ...(absent > 0 ? [`${plural(absent, 'scenario')} did not run`] : []),
     ...own.flatMap(changeOf),
     ...own.flatMap(higherRateIn),
     ...rows.flatMap(marksIn),
-    `${counted(total, 'run')} of ${counted(rows.length, 'scenario')}`,
+    `${plural(total, 'run')} of ${plural(rows.length, 'scenario')}`,
   ].join('\n');
 }
 

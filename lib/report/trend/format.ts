@@ -48,7 +48,3 @@ function formatSpan(span: Span | undefined): string {
 export function describeRun({ results }: StoredRun): string {
   return `${results.verdict}, ${formatInstant(results.startedAt)}, seed ${results.seed}: ${results.because}`;
 }
-
-/** `1 run`, `7 runs`. */
-export const counted = (count: number, noun: string): string =>
-  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;

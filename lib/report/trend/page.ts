@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { plural } from '../../core/text/plural.ts';
 import { documentOf } from '../html/document.ts';
 import { type Html, html } from '../html/markup.ts';
 import { symbols } from '../text/format.ts';
-import { counted } from './format.ts';
 import type { PageContext } from './links.ts';
 import { rules } from './rules.ts';
 import { attentionSection } from './sections/attention.ts';
@@ -31,7 +31,7 @@ ${trend.rows.length === 0 ? undefined : sections(trend, surroundings)}`,
 
 function sections(trend: Trend, surroundings: PageContext): Html {
   const runs = trend.runs.slice(-rules.listedRuns);
-  const all = counted(trend.total, 'run');
+  const all = plural(trend.total, 'run');
   const which =
     runs.length < trend.total ? `The newest ${runs.length.toLocaleString('en')} of ${all}` : all;
   return html`${matrixSection(trend, surroundings)}

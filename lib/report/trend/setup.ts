@@ -15,7 +15,7 @@ export function setupOf({ results }: StoredRun): Setup {
   const limits = assertions.map(({ measure, atMost }) => `${measure} ${atMost}`);
   return new Map([
     [PLAN, planOf(results)],
-    ['assertions', distinct(limits)],
+    ['assertions', asSortedSet(limits)],
     ['options', replay.replace(/ --seed \d+/, '')],
     ...Object.entries(versions),
   ]);
@@ -25,7 +25,7 @@ export function setupOf({ results }: StoredRun): Setup {
 export function planOf({ faults, topology }: StoredResults): string {
   if (faults === undefined) return 'unknown';
   const planned = faults.map(({ faultIndex, fault, target }) => `${faultIndex} ${fault} ${target}`);
-  return `${topology?.name ?? 'unknown'}\n${distinct(planned)}`;
+  return `${topology?.name ?? 'unknown'}\n${asSortedSet(planned)}`;
 }
 
 /** The names of the inputs that differ between two setups. */
@@ -38,4 +38,4 @@ export function differences(one: Setup, other: Setup): readonly string[] {
  * Removes duplicates: a rolling fault is listed once per machine, and an assertion once per
  * finding.
  */
-const distinct = (lines: readonly string[]): string => [...new Set(lines)].toSorted().join('\n');
+const asSortedSet = (lines: readonly string[]): string => [...new Set(lines)].toSorted().join('\n');

@@ -1,3 +1,4 @@
+import { sum } from '../../core/lists.ts';
 import { type VerdictKind, worst } from '../../core/verdict/verdict.ts';
 import { type Cell, cellOf, type SeriesWithDrift } from './cell.ts';
 import { type Drifts, driftsOf } from './drift.ts';
@@ -140,7 +141,7 @@ function rowOf(
     sampled,
     shown,
     rates,
-    total: nights.reduce((sum, { length }) => sum + length, 0),
+    total: sum(nights, ({ length }) => length),
     isOfNight: inNight.length > 0,
     was: before === whole.kind ? undefined : before,
     whole,

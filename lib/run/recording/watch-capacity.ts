@@ -1,5 +1,6 @@
 import type { CpuUse } from '../../core/history/format/run-events.ts';
 import type { EventOf, Recorder } from '../../core/history/history.ts';
+import { sum } from '../../core/lists.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { platformPlanOf } from '../../core/model/topology.ts';
 import { measureHost } from '../../platforms/docker/host/capacity.ts';
@@ -107,7 +108,7 @@ const takenIn = ({ harnessPercent, servicesPercent }: CpuUse): number =>
   Object.values(servicesPercent).reduce((all, one) => all + one, harnessPercent);
 
 const meanOf = (uses: readonly CpuUse[], of: (use: CpuUse) => number): number =>
-  uses.reduce((all, use) => all + of(use), 0) / uses.length;
+  sum(uses, of) / uses.length;
 
 /** How many more clusters fit. Infinite if the kernel does not report the available memory. */
 const clustersInMemory = (topology: Topology): number =>

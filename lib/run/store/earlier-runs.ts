@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { median } from '../../core/lists.ts';
 import { readHistoryFile } from '../recording/history-file.ts';
 
 /** The durations of earlier runs on this host. */
@@ -104,9 +105,4 @@ async function setupAndFinalTimes(
   if (form === undefined || steady === undefined || final === undefined || end === undefined)
     return [];
   return [{ formMs: steady - form, finalMs: end - final }];
-}
-
-function median(values: readonly number[]): number {
-  const sorted = values.toSorted((one, other) => one - other);
-  return sorted[Math.floor((sorted.length - 1) / 2)] ?? Number.NaN;
 }

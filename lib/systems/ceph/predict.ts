@@ -1,4 +1,5 @@
 import { configTexts } from '../../configuration/text/read.ts';
+import { sum } from '../../core/lists.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import { type ParsedConfig, unexpectedValue } from '../../core/product/parsed-setting.ts';
@@ -65,7 +66,9 @@ export function predictCephLoss(
   const reading = readCephConf(configTexts(config));
   const knobs = knobsOf(reading);
   const ways = detection(isReportedAtOnce(loss, reading) ? loss : detectedAs[loss], knobs);
-  const [detected = []] = ways.toSorted((one, other) => sum(other, 'maxMs') - sum(one, 'maxMs'));
+  const [detected = []] = ways.toSorted(
+    (one, other) => totalMs(other, 'maxMs') - totalMs(one, 'maxMs'),
+  );
   const publish = knobs.paxos_propose_interval;
   const parts: readonly PredictedPart[] = [
     ...detected,
@@ -74,8 +77,8 @@ export function predictCephLoss(
     { part: 'clients back', knob: 'peering and client reconnect', minMs: 0, maxMs: CLIENT_MS },
   ];
   // All parallel detection paths must have finished.
-  const minMs = Math.max(0, ...ways.map((way) => sum(way, 'minMs')));
-  return { minMs, maxMs: sum(parts, 'maxMs'), parts };
+  const minMs = Math.max(0, ...ways.map((way) => totalMs(way, 'minMs')));
+  return { minMs, maxMs: totalMs(parts, 'maxMs'), parts };
 }
 
 /** How each failure is detected if refused connections are not reported. */
@@ -143,8 +146,8 @@ const heartbeats = (knobs: Knobs): readonly PredictedPart[] => {
   ];
 };
 
-const sum = (parts: readonly PredictedPart[], end: 'minMs' | 'maxMs'): number =>
-  Math.round(parts.reduce((total, part) => total + part[end], 0));
+const totalMs = (parts: readonly PredictedPart[], end: 'minMs' | 'maxMs'): number =>
+  Math.round(sum(parts, (part) => part[end]));
 
 /** Times are in milliseconds. Factors and counts are unchanged. */
 type Knobs = Readonly<Record<Knob, number>>;

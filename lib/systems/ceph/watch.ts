@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { hasPower, type Machine } from '../../core/cluster/machine.ts';
+import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { pollOver, unreachable } from '../../protocols/polling.ts';
 import { requestGateway } from '../clients/gateway.ts';
@@ -76,7 +77,7 @@ export function healthOf({ quorum, manager, osds, pgs }: z.infer<typeof healthSc
       up: osds.num_up_osds,
       in: osds.num_in_osds,
       placementGroups: pgs.num_pgs,
-      clean: clean.reduce((sum, { num }) => sum + num, 0),
+      clean: sum(clean, ({ num }) => num),
       states: states.join(', '),
     },
   } as const satisfies Observation;

@@ -1,4 +1,5 @@
 import { configTexts } from '../../configuration/text/read.ts';
+import { sum } from '../../core/lists.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { lastOf, type ParsedConfig } from '../../core/product/parsed-setting.ts';
 import type { PredictedPart, Prediction } from '../../core/product/prediction.ts';
@@ -70,11 +71,12 @@ export function predictEdgeLoss(loss: EdgeLoss, options: EdgePredictionOptions =
   };
   // Without a virtual IP, clients reach no machine, whatever is lost.
   const chains = hasAddress(keepalived) ? chainsOf(loss, timers) : [[never('virtual_ipaddress')]];
-  const longest = chains.toSorted((one, other) => sum(other, 'maxMs') - sum(one, 'maxMs'))[0] ?? [];
+  const longest =
+    chains.toSorted((one, other) => totalMs(other, 'maxMs') - totalMs(one, 'maxMs'))[0] ?? [];
   const parts = [...longest, part('clients back', 'connect timeout and back-off', 0, CLIENT_MS)];
   return {
-    minMs: Math.max(...chains.map((chain) => sum(chain, 'minMs'))),
-    maxMs: sum(parts, 'maxMs'),
+    minMs: Math.max(...chains.map((chain) => totalMs(chain, 'minMs'))),
+    maxMs: totalMs(parts, 'maxMs'),
     parts,
   };
 }
@@ -190,5 +192,5 @@ function checksFail(
   ];
 }
 
-const sum = (parts: readonly PredictedPart[], end: 'minMs' | 'maxMs'): number =>
-  parts.reduce((total, one) => total + one[end], 0);
+const totalMs = (parts: readonly PredictedPart[], end: 'minMs' | 'maxMs'): number =>
+  sum(parts, (one) => one[end]);

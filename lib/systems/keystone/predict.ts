@@ -1,4 +1,5 @@
 import { configTexts } from '../../configuration/text/read.ts';
+import { sum } from '../../core/lists.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import type { Layers } from '../../core/product/layers.ts';
 import type { ParsedSetting } from '../../core/product/parsed-setting.ts';
@@ -63,7 +64,7 @@ export function predictKeystoneSilence(
     { part: 'decided', knob: 'rise', minMs: 0, maxMs: UP_AGAIN_MS },
     { part: 'clients back', knob: 'client timeout', minMs: 0, maxMs: CLIENT_MS },
   ];
-  const maxMs = parts.reduce((sum, one) => sum + one.maxMs, 0);
+  const maxMs = sum(parts, (one) => one.maxMs);
   return {
     minMs: 0,
     maxMs,

@@ -5,6 +5,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually } from '../../core/async/eventually.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
+import { sum } from '../../core/lists.ts';
 import { PORTS } from './names.ts';
 
 const WITHIN_MS = 10_000;
@@ -22,7 +23,7 @@ export async function assertEveryServerUsed({ address }: Host, requests: number)
     const statistics = await json(connect({ host: address, port: PORTS.statistics, signal }));
     const done = Object.values(Object(statistics))
       .map(serversIn)
-      .find((servers) => servers.reduce((sum, one) => sum + one.requests, 0) >= requests);
+      .find((servers) => sum(servers, (one) => one.requests) >= requests);
     return done === undefined ? { state: 'they are not counted yet' } : { done };
   };
   const patience = { clock: monotonicClock, withinMs: WITHIN_MS };

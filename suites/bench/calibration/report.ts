@@ -1,4 +1,5 @@
 import Table from 'cli-table3';
+import { median } from '../../../lib/core/lists.ts';
 import { formatMs } from '../../../lib/core/text/duration.ts';
 import type { Finding } from '../../../lib/core/verdict/measure.ts';
 import type { Calibration } from './calibrate.ts';
@@ -83,8 +84,7 @@ function distribution(errors: readonly number[]): readonly string[] {
 
 function spread(readings: readonly Reading[], of: (reading: Reading) => number): string {
   const sorted = readings.map(of).toSorted((one, other) => one - other);
-  const median = sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
-  return `median ${formatMs(median)}, at most ${formatMs(sorted.at(-1) ?? Number.NaN)}`;
+  return `median ${formatMs(median(sorted, Number.NaN))}, at most ${formatMs(sorted.at(-1) ?? Number.NaN)}`;
 }
 
 function describeOutlier(reading: Reading): string {

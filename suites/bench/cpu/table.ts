@@ -1,3 +1,4 @@
+import { sum } from '../../../lib/core/lists.ts';
 import { cpuNeeds } from '../../../lib/systems/index.ts';
 import { table } from '../tables.ts';
 import type { CpuTime } from './measure.ts';
@@ -41,7 +42,6 @@ const byCost = ({ idle, underLoad }: Omit<CpuTime, 'topology'>): readonly string
   );
 };
 
-const sumOf = (shares: Shares): number =>
-  [...shares.values()].reduce((sum, percent) => sum + percent, 0);
+const sumOf = (shares: Shares): number => sum(shares.values());
 
 const inPercent = (value: number): string => `${value.toFixed(value < 9.95 ? 1 : 0)} %`;

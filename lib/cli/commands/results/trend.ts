@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { relative } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { sum } from '../../../core/lists.ts';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
 import { symbols } from '../../../report/text/format.ts';
 import { checkTrend, type TrendCheck } from '../../../report/trend/check.ts';
@@ -125,7 +126,7 @@ function printPruning({ removed, left }: Pruning, mode: 'remove' | 'find'): void
   const verb = mode === 'remove' ? 'removed' : 'would remove';
   for (const { folder, bytes } of removed) console.log(`${verb} ${folder} (${megabytes(bytes)})`);
   for (const { folder, why } of left) console.log(`kept ${folder}: ${why}`);
-  const all = removed.reduce((sum, { bytes }) => sum + bytes, 0);
+  const all = sum(removed, ({ bytes }) => bytes);
   console.log(`${verb} ${removed.length} run folders, ${megabytes(all)}`);
 }
 

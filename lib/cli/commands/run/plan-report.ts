@@ -4,6 +4,7 @@ import type { Assertion } from '../../../core/history/format/assertion.ts';
 import type { Fact } from '../../../core/history/format/values.ts';
 import { isStep } from '../../../core/model/step.ts';
 import { formatMs } from '../../../core/text/duration.ts';
+import { plural } from '../../../core/text/plural.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { formatValue } from '../../../core/verdict/format-value.ts';
 import { measures } from '../../../judge/measures/index.ts';
@@ -17,7 +18,7 @@ export function planReport(plan: RunPlan): string {
   const { leastMs, mostMs, because } = estimateOf(plan);
   const asked = workloads.map(
     ({ name, system, lanes: clientCount, intervalMs, closedLoop }) =>
-      `${name} on ${system}: ${closedLoop ? 'a closed loop' : `${rate(intervalMs)} operations/s`} from ${clientCount} ${clientCount === 1 ? 'client' : 'clients'}`,
+      `${name} on ${system}: ${closedLoop ? 'a closed loop' : `${rate(intervalMs)} operations/s`} from ${plural(clientCount, 'client')}`,
   );
   return [
     `${header.scenario}: ${shortLine(header.title)}`,
@@ -65,8 +66,7 @@ const factLines = (settings: Readonly<Record<string, Fact>>): readonly string[] 
 
 function countsOf(entries: readonly FaultPlan[]): string {
   const steps = entries.filter(({ entry }) => isStep(entry.fault)).length;
-  const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
-  return `${count(entries.length - steps, 'fault')}${steps === 0 ? '' : `, ${count(steps, 'step')}`}`;
+  return `${plural(entries.length - steps, 'fault')}${steps === 0 ? '' : `, ${plural(steps, 'step')}`}`;
 }
 
 function settingsText(settings: Readonly<Record<string, Fact>>): string {

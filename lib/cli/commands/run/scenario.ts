@@ -1,6 +1,7 @@
 import { Command, Option } from 'commander';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { savedScenarioNames } from '../../../core/stored-names.ts';
+import { plural } from '../../../core/text/plural.ts';
 import { saveScenario } from '../../../features/by-hand/save-scenario.ts';
 import { namedScenarios } from '../../../run/selection/from-arguments.ts';
 import { documentOf } from '../../../scenario/files/document-of.ts';
@@ -54,7 +55,7 @@ function saveCommand(): Command {
         return;
       }
       const { file, faultCount, options } = saved;
-      console.log(`${file}: ${faultCount} ${faultCount === 1 ? 'fault' : 'faults'}`);
+      console.log(`${file}: ${plural(faultCount, 'fault')}`);
       if (options.length > 0) {
         console.log(
           `  the cluster was started with ${options.join(' ')}, which the file does not store`,

@@ -1,6 +1,7 @@
 import { isIPv4 } from 'node:net';
 import { relative } from 'node:path';
 import type { UserProject } from '../../../core/deployment/project.ts';
+import { sum } from '../../../core/lists.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { protocols } from '../../../protocols/index.ts';
 import type { Line } from '../../../protocols/line.ts';
@@ -75,7 +76,7 @@ function guessesFor(
 }
 
 const countOf = (nodes: readonly Recognised[]): number =>
-  nodes.reduce((sum, { service }) => sum + service.replicas, 0);
+  sum(nodes, ({ service }) => service.replicas);
 
 function tlsLine({ files, folder }: UserProject): Line {
   const authority = files.find(

@@ -1,4 +1,5 @@
 import { formatMs } from '../../../core/text/duration.ts';
+import { plural } from '../../../core/text/plural.ts';
 import { formatSubject } from '../../../core/verdict/format-subject.ts';
 import type { Advice, SettingChange } from '../advise.ts';
 import type { MeasuredOutage } from '../outages.ts';
@@ -39,7 +40,7 @@ export const inconclusiveLines = ({ inconclusiveReason }: AdviceReport): readonl
 /** A one-sentence summary. */
 export function adviceSummary(report: AdviceReport): string {
   const { length } = keptAdvice(report);
-  const changes = length === 1 ? '1 change' : `${length} changes`;
+  const changes = plural(length, 'change');
   if (report.outages.length === 0) return 'There is no advice, because no outage was measured.';
   if (report.advice.length === 0) {
     return 'None of the settings that Blackstart knows would shorten these outages (see docs/advise.md).';

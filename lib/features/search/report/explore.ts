@@ -1,8 +1,8 @@
 import Table from 'cli-table3';
 import { formatMs } from '../../../core/text/duration.ts';
+import { plural } from '../../../core/text/plural.ts';
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import { symbols } from '../../../report/text/format.ts';
-import { plural } from '../../../report/text/wording.ts';
 import { type Coverage, type CoverageRow, type State, states } from '../coverage.ts';
 import type { Exploration, Explored } from '../explore.ts';
 

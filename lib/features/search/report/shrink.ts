@@ -1,8 +1,9 @@
+import { sum } from '../../../core/lists.ts';
 import type { Injection } from '../../../core/model/schedule.ts';
 import { describeTarget } from '../../../core/model/target.ts';
 import { formatMs } from '../../../core/text/duration.ts';
+import { plural } from '../../../core/text/plural.ts';
 import { symbols } from '../../../report/text/format.ts';
-import { plural } from '../../../report/text/wording.ts';
 import type { Repeats } from '../repeats.ts';
 import type { Shrunk, Step } from '../shrink.ts';
 
@@ -59,7 +60,7 @@ export function describeFault({ when, fault, target }: Injection): string {
 }
 
 const lasting = (schedule: readonly Injection[]): number =>
-  schedule.reduce((sum, { fault }) => sum + fault.lastsMs, 0);
+  sum(schedule, ({ fault }) => fault.lastsMs);
 
 /** A shrink as JSON; docs/explore.md lists its fields. */
 export const shrinkJson = (report: ShrinkReport): object => {

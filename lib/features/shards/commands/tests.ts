@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import { html } from '../../../report/html/markup.ts';
 import type { Combine } from './combined.ts';
 
@@ -16,7 +17,7 @@ export interface ShardTests {
 export const combineTests: Combine<ShardTests> = (shards, { conclude }) => {
   const all = shards.flatMap(({ results }) => results ?? []);
   const [passed = 0, skipped = 0] = (['passed', 'skipped'] as const).map((state) =>
-    all.reduce((sum, one) => sum + one[state], 0),
+    sum(all, (one) => one[state]),
   );
   const failures = all.flatMap((one) => one.failures);
   const skips: Record<string, number> = {};

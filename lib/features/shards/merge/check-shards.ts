@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { nounFor } from '../../../core/text/plural.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { worst } from '../../../core/verdict/verdict.ts';
 import {
@@ -86,7 +87,7 @@ const HINT =
   'A command with --shard prints its folder. Give those folders, or a folder that contains them.';
 
 const named = (indexes: readonly number[]): string =>
-  `${indexes.length === 1 ? 'shard' : 'shards'} ${shortList(indexes.map(String), 20)}`;
+  `${nounFor(indexes.length, 'shard')} ${shortList(indexes.map(String), 20)}`;
 
 const shown = ({ folder }: StoredShard): string => relative(process.cwd(), folder) || '.';
 

@@ -1,3 +1,4 @@
+import { median } from '../../../core/lists.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { holm } from '../../../judge/statistics/holm.ts';
 import { mannWhitney } from '../../../judge/statistics/mann-whitney.ts';
@@ -49,9 +50,6 @@ export function hostDifferences(times: readonly HostTime[]): readonly HostDiffer
     )
     .map(({ difference }) => difference);
 }
-
-const median = (values: readonly number[]): number =>
-  values.toSorted((one, other) => one - other)[Math.floor(values.length / 2)] ?? 0;
 
 export const describeDifference = ({
   host,

@@ -1,4 +1,5 @@
 import { formatMs } from '../../../core/text/duration.ts';
+import { plural } from '../../../core/text/plural.ts';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
 import { readAssets } from '../../../report/html/assets.ts';
 import { documentOf } from '../../../report/html/document.ts';
@@ -6,7 +7,6 @@ import { html } from '../../../report/html/markup.ts';
 import { verdictWord } from '../../../report/html/verdict-words.ts';
 import { escapeMarkdown } from '../../../report/text/escape-markdown.ts';
 import { symbols } from '../../../report/text/format.ts';
-import { counted } from '../../../report/trend/format.ts';
 import type { Combined } from '../commands/combined.ts';
 import type { CheckedShards } from './check-shards.ts';
 import { describeDifference, type HostDifference } from './host-times.ts';
@@ -20,7 +20,7 @@ function headline({ shards }: MergeReport): string {
   const [{ command, shard }] = shards;
   const hosts = new Set(shards.map(({ host }) => host)).size;
   const longestMs = Math.max(...shards.map(({ durationMs }) => durationMs));
-  return `${command}: ${shards.length} of ${counted(shard.count, 'shard')} from ${counted(hosts, 'host')}; the longest took ${formatMs(longestMs)}`;
+  return `${command}: ${shards.length} of ${plural(shard.count, 'shard')} from ${plural(hosts, 'host')}; the longest took ${formatMs(longestMs)}`;
 }
 
 const verdictLine = ({ verdict, because }: MergeReport): string =>

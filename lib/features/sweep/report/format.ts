@@ -1,4 +1,5 @@
 import { formatMs } from '../../../core/text/duration.ts';
+import { plural } from '../../../core/text/plural.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { formatValue } from '../../../core/verdict/format-value.ts';
 import type { Curve, Point } from '../curves.ts';
@@ -60,17 +61,17 @@ export function describeCurve(curve: Curve, timer: SweptTimer): string {
   if (least === undefined || most === undefined) return 'Unknown in every run.';
   const rest = unknown === 0 ? '' : ` Unknown in ${unknown} more.`;
   const spared = points.filter(({ value, isCensored }) => value === 0 && !isCensored);
-  if (spared.length === points.length) return `None in ${counted(points.length)}.${rest}`;
+  if (spared.length === points.length) return `None in ${plural(points.length, 'run')}.${rest}`;
   if (least.value === most.value)
-    return `${formatPoint(curve, most)} in ${counted(points.length)}.${rest}`;
+    return `${formatPoint(curve, most)} in ${plural(points.length, 'run')}.${rest}`;
   const at = ({ atMs }: Point) => formatMs(atMs);
   const range = dependsOnMoment
     ? `It depends on timing: from ${formatPoint(curve, least)} at ${at(least)} to ${formatPoint(curve, most)} at ${at(most)} ${formatOrigin(timer)}.`
-    : `From ${formatPoint(curve, least)} to ${formatPoint(curve, most)}; no dependence on timing was found in ${counted(points.length)}.`;
+    : `From ${formatPoint(curve, least)} to ${formatPoint(curve, most)}; no dependence on timing was found in ${plural(points.length, 'run')}.`;
   const none =
     spared.length === 0
       ? ''
-      : ` None in ${spared.length} of ${counted(points.length)}, at ${shortList([...new Set(spared.map(at))], 5)}.`;
+      : ` None in ${spared.length} of ${plural(points.length, 'run')}, at ${shortList([...new Set(spared.map(at))], 5)}.`;
   return `${range}${none}${rest}`;
 }
 
@@ -79,7 +80,5 @@ export function formatSweepVerdict({ plan, runs, verdict }: SweepReport): string
     ([kind, { length }]) => `${length} ${kind}`,
   );
   const missing = plan.runs.length - runs.length;
-  return `${verdict}: of ${counted(plan.runs.length)}, ${[...kinds, ...(missing > 0 ? [`${missing} not run`] : [])].join(', ')}`;
+  return `${verdict}: of ${plural(plan.runs.length, 'run')}, ${[...kinds, ...(missing > 0 ? [`${missing} not run`] : [])].join(', ')}`;
 }
-
-const counted = (runs: number): string => (runs === 1 ? '1 run' : `${runs} runs`);

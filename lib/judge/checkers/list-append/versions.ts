@@ -46,7 +46,7 @@ export function inferVersions(operations: Operations, keyIndex: number): Version
   const order = longest.distinct;
   const places = placeAppends(operations, appends, order);
   const readUntil = lists.map((list) =>
-    longest.repeats ? prefixLength(distinct(list), order) : placeOf(list, order),
+    longest.repeats ? prefixLength(withoutRepeats(list), order) : placeOf(list, order),
   );
   const { writers, appendedAt } = places;
   const strays = strayElements({ operations, appends, reads, lists, order, readUntil });
@@ -77,9 +77,9 @@ function partition(operations: Operations, keyIndex: number) {
 /** The first read with the most distinct elements, and whether the longest read has duplicates. */
 function longestOf(lists: readonly (readonly number[])[]) {
   const longest = firstLongest(lists);
-  const once = distinct(longest);
+  const once = withoutRepeats(longest);
   if (once.length === longest.length) return { distinct: longest, repeats: false };
-  return { distinct: firstLongest(lists.map(distinct)), repeats: true };
+  return { distinct: firstLongest(lists.map(withoutRepeats)), repeats: true };
 }
 
 function firstLongest(lists: readonly (readonly number[])[]): readonly number[] {
@@ -88,7 +88,7 @@ function firstLongest(lists: readonly (readonly number[])[]): readonly number[] 
   return best;
 }
 
-export function distinct(list: readonly number[]): readonly number[] {
+export function withoutRepeats(list: readonly number[]): readonly number[] {
   const set = new Set(list);
   return set.size === list.length ? list : [...set];
 }
@@ -99,7 +99,7 @@ export function distinct(list: readonly number[]): readonly number[] {
  */
 function placeOf(list: readonly number[], order: readonly number[]): number {
   const place = prefixLength(list, order);
-  return place === UNPLACED ? prefixLength(distinct(list), order) : place;
+  return place === UNPLACED ? prefixLength(withoutRepeats(list), order) : place;
 }
 
 function prefixLength(list: readonly number[], order: readonly number[]): number {

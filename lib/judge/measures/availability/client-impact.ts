@@ -1,6 +1,7 @@
 import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { OperationError } from '../../../core/history/format/values.ts';
+import { sum } from '../../../core/lists.ts';
 import { injectedFaults } from '../history/injections.ts';
 import { loadPeriods, probesDueIn } from '../history/load-periods.ts';
 import { type Probe, probesAffectedAt, probesOf } from '../history/probes.ts';
@@ -56,7 +57,7 @@ export function clientImpactOf(
     .sort((one, other) => other.ms - one.ms);
   return {
     outages: outages.length,
-    duringMs: outages.reduce((sum, { from, until }) => sum + until - from, 0),
+    duringMs: sum(outages, ({ from, until }) => until - from),
     operations: all.length,
     failed: failed.length,
     unknown: failed.filter(({ outcome }) => outcome !== 'fail').length,

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { sum } from '../../../core/lists.ts';
 import { isolationLevels } from '../../../core/verdict/isolation-level.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
 import { checkListAppend } from '../../checkers/list-append/check.ts';
@@ -38,7 +39,7 @@ export const transactionAnomalies: Measure = {
       const types = new Set(violations.map(({ type }) => type));
       return {
         status: 'known',
-        value: [...types].reduce((sum, type) => sum + (counts[type] ?? 0), 0),
+        value: sum([...types], (type) => counts[type] ?? 0),
         ids: violations.flatMap(({ transactions }) => transactions),
         note: violations
           .slice(0, 3)

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { sum } from '../../../core/lists.ts';
 import { type FinalRead, type FinalReads, finalReads, isNumber } from '../history/final-reads.ts';
 import { outcomeOf, parseOperations } from '../history/parse-operations.ts';
 import type { Probe } from '../history/probes.ts';
@@ -147,7 +148,6 @@ function unheardOf(records: Records): Count {
 function duplicatesOf(records: Records): Count {
   const { done } = records;
   const timesOf = (number: number) => done.map(({ times }) => times.get(number) ?? 0);
-  const sum = (numbers: readonly number[]) => numbers.reduce((all, one) => all + one, 0);
   const again = [...records.asked].flatMap(([f, all]) =>
     all.filter(({ number }) => {
       const times = timesOf(number);

@@ -1,4 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
+import { sum } from '../../../core/lists.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { probesOf } from '../history/probes.ts';
 
@@ -68,7 +69,7 @@ function findingOf(history: History, system: string): Finding {
     status: 'known',
     subject: { system },
     resolution,
-    value: Math.round(lengths.reduce((sum, length) => sum + length, 0)),
+    value: Math.round(sum(lengths)),
     evidence: periods.flatMap(({ evidence }) => evidence),
     note:
       periods.length === 0

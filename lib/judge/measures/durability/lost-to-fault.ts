@@ -1,4 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
+import { sum } from '../../../core/lists.ts';
 import { runCheck } from '../data-models/index.ts';
 import { type InjectedFault, injectedFaults } from '../history/injections.ts';
 import type { Probe } from '../history/probes.ts';
@@ -49,7 +50,7 @@ export function lossesByFault(
     index,
     new Set(steps.flatMap((step) => lostTo(step, gone, history))).size,
   ]);
-  const attributed = losses.reduce((sum, [, writes]) => sum + writes, 0);
+  const attributed = sum(losses, ([, writes]) => writes);
   return attributed === value ? new Map(losses) : undefined;
 }
 

@@ -1,4 +1,5 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { sum } from '../../../core/lists.ts';
 import { machineContainerName } from '../../docker/api/container-names.ts';
 import { labels as labelNames } from '../../docker/api/labels.ts';
 import { dockerDisk, type PoweredDisk } from '../../docker/disks/disk.ts';
@@ -99,7 +100,7 @@ async function createDisks(
   const stored = await withStore(options);
   const { store, hosts } = stored;
   // A full store would give a machine I/O errors before its own disk is full.
-  await store.grow(hosts.reduce((sum, { diskMiB }) => sum + diskMiB, 0));
+  await store.grow(sum(hosts, ({ diskMiB }) => diskMiB));
   await (from === undefined ? loadImages(stored, cachedRoot) : loadSaved(from, stored));
   return allAfterSettled(
     hosts.map(async (host) => ({

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { distinct } from '../../../core/lists.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import type { ProxyRequest } from './proxy.ts';
@@ -141,4 +142,3 @@ const definition = (error: string): string | undefined =>
     : undefined;
 
 const oneLine = (text: string): string => text.trim().replaceAll(/\s+/g, ' ');
-const distinct = (texts: readonly string[]): string[] => [...new Set(texts)];

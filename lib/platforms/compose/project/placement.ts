@@ -8,6 +8,7 @@ import {
   replicasNamed,
 } from '../../../core/deployment/plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { sum } from '../../../core/lists.ts';
 import { isAwaitedJob, type Project, serviceIn } from './project.ts';
 import { WORDING } from './wording.ts';
 
@@ -112,7 +113,7 @@ export function replicasOf(project: Project): readonly Replica[] {
   const counts = Object.entries(project.services).map(
     ([service, { deploy, scale }]) => [service, deploy?.replicas ?? scale ?? 1] as const,
   );
-  const total = counts.reduce((sum, [, count]) => sum + count, 0);
+  const total = sum(counts, ([, count]) => count);
   if (total === 0 || total > MAX_CONTAINERS) {
     throw new UsageError(
       `expected a project with 1 to ${MAX_CONTAINERS} containers, found ${total}`,

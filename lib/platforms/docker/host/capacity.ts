@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { sum } from '../../../core/lists.ts';
 import { cpuTimes, TICK_MS } from './cpu-times.ts';
 import { type CpuConsumer, consumersBetween, programTimes } from './program-times.ts';
 
@@ -70,9 +71,9 @@ export const REFERENCE_PIECE_MS = 9;
  */
 export function sumOf(each: readonly Work[]): Pick<HostCapacity, 'givenPercent' | 'pieceMs'> {
   const needsMs = PIECES * REFERENCE_PIECE_MS;
-  const given = each.reduce((sum, { usedMs = needsMs, tookMs }) => sum + usedMs / tookMs, 0);
+  const given = sum(each, ({ usedMs = needsMs, tookMs }) => usedMs / tookMs);
   const done = each.flatMap(({ usedMs }) => usedMs ?? []);
-  const pieceMs = done.reduce((sum, ms) => sum + ms, 0) / done.length / PIECES;
+  const pieceMs = sum(done) / done.length / PIECES;
   return {
     givenPercent: Math.round(given * 100),
     pieceMs: done.length === 0 ? undefined : Math.round(pieceMs * 10) / 10,
@@ -104,5 +105,5 @@ function work(): Promise<Work> {
 export function cpuMsIn(output: string): number | undefined {
   const times = [...output.matchAll(/(\d+)m([\d.]+)s/g)];
   if (times.length !== 4) return undefined;
-  return times.reduce((sum, [, min, sec]) => sum + Number(min) * 60_000 + Number(sec) * 1_000, 0);
+  return sum(times, ([, min, sec]) => Number(min) * 60_000 + Number(sec) * 1_000);
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import { readIfThere } from './read-if-there.ts';
 
 /** The time of all CPUs of this host since boot, in ticks of 10 ms. */
@@ -16,7 +17,7 @@ export function cpuTimes(): CpuTimes | undefined {
   const text = readIfThere('/proc/stat');
   const numbers = text?.split('\n')[0]?.trim().split(/\s+/).slice(1, 9).map(Number);
   if (text === undefined || numbers === undefined) return undefined;
-  const total = numbers.reduce((sum, value) => sum + value, 0);
+  const total = sum(numbers);
   const [, , , idle = 0, iowait = 0, , , steal = 0] = numbers;
   const cpus = text.match(/^cpu\d/gm)?.length ?? 1;
   return { cpuCount: cpus, total, busy: total - idle - iowait - steal, steal };

@@ -1,4 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
+import { sum } from '../../../core/lists.ts';
 import { type ProcessStat, processStat } from './process-stat.ts';
 
 /** By process id. */
@@ -36,7 +37,7 @@ export function consumersBetween(
     .map(([name, all]) => ({
       name,
       processes: all.length,
-      percent: Math.round((100 * all.reduce((sum, { ms }) => sum + ms, 0)) / overMs),
+      percent: Math.round((100 * sum(all, ({ ms }) => ms)) / overMs),
     }))
     .toSorted((one, other) => other.percent - one.percent);
 }

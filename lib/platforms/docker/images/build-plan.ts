@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { folderOfImage } from '../../../core/cluster/image-name.ts';
+import { sum } from '../../../core/lists.ts';
 
 /** An image to build, with its usual build time on the developers' machine. */
 export interface PlannedBuild {
@@ -38,15 +39,12 @@ export interface BuildsSoFar {
 export function secondsLeft(soFar: BuildsSoFar): number | undefined {
   const { done, running, waiting, sideBySide } = soFar;
   if (done.length === 0) return undefined;
-  const slowness = total(done, 'tookSeconds') / total(done, 'usualSeconds');
+  const slowness = sum(done, (one) => one.tookSeconds) / sum(done, (one) => one.usualSeconds);
   const left = [
     ...running.map(({ usualSeconds, forSeconds }) =>
       Math.max(0, usualSeconds * slowness - forSeconds),
     ),
     ...waiting.map(({ usualSeconds }) => usualSeconds * slowness),
   ];
-  return Math.max(0, ...left, left.reduce((sum, seconds) => sum + seconds, 0) / sideBySide);
+  return Math.max(0, ...left, sum(left) / sideBySide);
 }
-
-const total = <Key extends string>(builds: readonly Record<Key, number>[], key: Key): number =>
-  builds.reduce((sum, build) => sum + build[key], 0);

@@ -6,6 +6,7 @@ import type {
   NetworkRule,
 } from '../../../core/cluster/network.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
+import { sum } from '../../../core/lists.ts';
 import { type LinkDegrader, machineNetwork } from '../network/machine-network.ts';
 import type { Namespace } from './namespace.ts';
 import { countReceived } from './received-bytes.ts';
@@ -51,8 +52,8 @@ export function connection(options: ConnectionOptions): Connection {
           }),
         ),
       );
-      const sum = (kind: 'own' | 'virtual') => all.reduce((total, one) => total + one[kind], 0);
-      return { own: sum('own'), virtual: sum('virtual') };
+      const totalOf = (kind: 'own' | 'virtual') => sum(all, (one) => one[kind]);
+      return { own: totalOf('own'), virtual: totalOf('virtual') };
     },
     identity: async () => {
       const all = await allAfterSettled(namespaces.map((namespace) => namespace.identity()));

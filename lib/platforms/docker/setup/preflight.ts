@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { statfs } from 'node:fs/promises';
 import type Docker from 'dockerode';
+import { sum } from '../../../core/lists.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { mayUseRealTimePriority } from '../host/real-time.ts';
 import { type Reach, reachOf } from './reach.ts';
@@ -46,7 +47,7 @@ const DISK_FOR_A_RUN_MIB = 1_024;
 export function needsOf({ machines }: Topology): Needs {
   const services = machines.flatMap((machine) => machine.services);
   return {
-    memoryMiB: services.reduce((sum, { memoryMiB }) => sum + memoryMiB, 0),
+    memoryMiB: sum(services, ({ memoryMiB }) => memoryMiB),
     diskMiB: DISK_FOR_A_RUN_MIB,
   };
 }

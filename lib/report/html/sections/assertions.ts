@@ -1,4 +1,6 @@
 import type { History } from '../../../core/history/events.ts';
+import { sum } from '../../../core/lists.ts';
+import { nounFor } from '../../../core/text/plural.ts';
 import { formatValue } from '../../../core/verdict/format-value.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import type { Report } from '../../../core/verdict/report.ts';
@@ -76,8 +78,8 @@ function otherMeasures({ history, measurements, verdict }: Report): Html | undef
     ({ measure, findings }) => !expected.has(measure.name) && findings.length > 0,
   );
   if (others.length === 0) return undefined;
-  const count = others.reduce((sum, { findings }) => sum + findings.length, 0);
-  return html`<details class="rest"><summary>${count} more ${count === 1 ? 'measurement' : 'measurements'} without an assertion</summary>
+  const count = sum(others, ({ findings }) => findings.length);
+  return html`<details class="rest"><summary>${count} more ${nounFor(count, 'measurement')} without an assertion</summary>
 <table class="judgements others">
 <thead><tr><th>Measure</th><th>Subject</th><th>Value</th></tr></thead>
 <tbody>${others.map(({ measure, findings }) => findings.map((finding, i) => html`<tr>${measureCells(measure, finding, i > 0 ? measure : undefined, history)}</tr>`))}</tbody>

@@ -2,6 +2,7 @@ import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { placeOfResult, type StepResult } from '../../../core/history/step-result.ts';
 import { isStep } from '../../../core/model/step.ts';
 import { formatMs } from '../../../core/text/duration.ts';
+import { nounFor } from '../../../core/text/plural.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
 import { type FenceFacts, fencesOf } from '../../facts/fences.ts';
@@ -16,7 +17,7 @@ import { formatLogs, selectLogs } from './logs.ts';
 export function faultSection(report: Report): Html {
   const injections = faultsOf(report.history);
   const hasSteps = report.history.header.setup ?? injections.find(({ fault }) => isStep(fault));
-  const title = hasSteps ? 'Faults and steps' : injections.length === 1 ? 'Fault' : 'Faults';
+  const title = hasSteps ? 'Faults and steps' : nounFor(injections.length, 'Fault');
   return html`<section id="faults"><h2>${title}</h2>
 ${setupArticles(report)}${injections.length === 0 ? html`<p class="empty">No fault was scheduled.</p>` : undefined}
 ${injections.map(

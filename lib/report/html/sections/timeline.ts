@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import { type Html, html } from '../markup.ts';
 import type { TimelineData } from '../timeline/data.ts';
 
@@ -6,8 +7,8 @@ export function timelineSection({ faults, bucketMs, endMs, workloads }: Timeline
   if (endMs === 0) {
     return html`<section id="timeline"><h2>Timeline</h2><p class="empty">The history holds no event to draw.</p></section>`;
   }
-  const kept = workloads.reduce((sum, { operations }) => sum + operations.rows.length, 0);
-  const total = workloads.reduce((sum, { operations }) => sum + operations.total, 0);
+  const kept = sum(workloads, ({ operations }) => operations.rows.length);
+  const total = sum(workloads, ({ operations }) => operations.total);
   return html`<section id="timeline"><div class="bar-of-tools"><h2>Timeline</h2>
 <div class="tools" role="group" aria-label="Part of the run">
 ${faultChoice(faults)}

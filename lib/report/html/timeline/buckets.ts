@@ -1,4 +1,5 @@
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { sum } from '../../../core/lists.ts';
 import type { Probe } from '../../../judge/measures/history/probes.ts';
 
 /** A workload in equal steps of time, counted by due time. Position i begins at i * bucketMs. */
@@ -24,10 +25,7 @@ const widthsMs = [100, 200, 500, 1_000, 2_000, 5_000, 10_000, 30_000, 60_000];
 
 /** 100 ms, or more if a long run needs it to keep its page below 3 MB. */
 export function bucketWidthMs(endMs: number, workloads: readonly WorkloadFacts[]): number {
-  const valuesPerBucket = workloads.reduce(
-    (sum, { lanes: clientCount }) => sum + 6 + clientCount / 2,
-    0,
-  );
+  const valuesPerBucket = sum(workloads, ({ lanes: clientCount }) => 6 + clientCount / 2);
   const fits = (ms: number) => (endMs / ms) * valuesPerBucket <= BUDGET;
   return widthsMs.find(fits) ?? Math.ceil((endMs * valuesPerBucket) / BUDGET);
 }

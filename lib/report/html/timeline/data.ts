@@ -1,4 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
+import { sum } from '../../../core/lists.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { probesOf } from '../../../judge/measures/history/probes.ts';
 import { type FaultFacts, faultsOf } from '../../facts/faults.ts';
@@ -52,7 +53,7 @@ export function timelineData(report: Report): TimelineData {
   const shortestMs = bucketMs > 100 ? bucketMs : 0;
   const phases = phasesOf(history, endMs);
   const probes = header.workloads.map((workload) => probesOf(history, workload));
-  const total = probes.reduce((sum, { length }) => sum + length, 0);
+  const total = sum(probes, ({ length }) => length);
   const budget = total <= OPERATIONS ? total : Math.floor(OPERATIONS / header.workloads.length);
   return {
     startedAt: header.startedAt,

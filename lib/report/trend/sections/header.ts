@@ -1,7 +1,9 @@
+import { sum } from '../../../core/lists.ts';
+import { plural } from '../../../core/text/plural.ts';
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import { type Html, html } from '../../html/markup.ts';
 import { symbols } from '../../text/format.ts';
-import { counted, formatInstant } from '../format.ts';
+import { formatInstant } from '../format.ts';
 import type { PageContext } from '../links.ts';
 import { isMarked, type Row, type Trend } from '../trend.ts';
 
@@ -18,7 +20,7 @@ ${
   night === undefined
     ? html`<p class="sentence">No run has been stored yet.</p>`
     : html`<p class="sentence">${nightlySummary(trend)}</p>
-<p class="soft">Latest nightly run: all runs that started from <time datetime="${night.from}">${formatInstant(night.from)}</time> to <time datetime="${night.until}">${formatInstant(night.until)}</time>. The store holds ${counted(total, 'run')} of ${counted(rows.length, 'scenario')}.</p>
+<p class="soft">Latest nightly run: all runs that started from <time datetime="${night.from}">${formatInstant(night.from)}</time> to <time datetime="${night.until}">${formatInstant(night.until)}</time>. The store holds ${plural(total, 'run')} of ${plural(rows.length, 'scenario')}.</p>
 ${tiles(rows)}`
 }
 </header>`;
@@ -31,11 +33,11 @@ function damageNotice(damage: readonly string[]): Html | undefined {
 
 function nightlySummary({ rows }: Trend): string {
   const shown = rows.filter(({ isOfNight }) => isOfNight);
-  const runs = shown.reduce((sum, row) => sum + row.shown.length, 0);
+  const runs = sum(shown, (row) => row.shown.length);
   const absent = rows.length - shown.length;
   return [
-    `Latest nightly run: ${counted(shown.length, 'scenario')} in ${counted(runs, 'run')}`,
-    ...(absent > 0 ? [`${counted(absent, 'scenario')} did not run`] : []),
+    `Latest nightly run: ${plural(shown.length, 'scenario')} in ${plural(runs, 'run')}`,
+    ...(absent > 0 ? [`${plural(absent, 'scenario')} did not run`] : []),
   ].join('; ');
 }
 

@@ -1,3 +1,4 @@
+import { plural } from '../../../core/text/plural.ts';
 import { formatRateInterval } from '../../../judge/statistics/format-rate.ts';
 import { formatTrialSummary } from '../../../judge/statistics/format-summary.ts';
 import { percentAtMost } from '../../../judge/statistics/percent.ts';
@@ -7,7 +8,7 @@ import type { SeriesWithDrift } from '../cell.ts';
 import { type ChartRuns, chartOf } from '../chart/chart.ts';
 import { legendShape } from '../chart/point.ts';
 import { scaleOf, size } from '../chart/scale.ts';
-import { counted, describeDrift } from '../format.ts';
+import { describeDrift } from '../format.ts';
 import { hrefOf, type PageContext } from '../links.ts';
 import { markBadges, markSigns, marksOfAll } from '../marks.ts';
 import type { Rates } from '../rates.ts';
@@ -46,7 +47,7 @@ function history(row: Row, surroundings: PageContext): Html {
   const changes = changesOf(drawn);
   const drawing = { runs: drawn, changes: [...changes.keys()].map((run) => drawn.indexOf(run)) };
   return html`<details class="history" id="${idOf(scenario)}"${isMarked(row) ? html` open` : undefined} data-pages="${pagesOf(drawn, surroundings)}">
-<summary><b class="name">${scenario}</b> ${whole.kind === undefined ? undefined : verdictWord(whole.kind)} ${markBadges(marks)}<span class="soft">${counted(total, 'run')}</span></summary>
+<summary><b class="name">${scenario}</b> ${whole.kind === undefined ? undefined : verdictWord(whole.kind)} ${markBadges(marks)}<span class="soft">${plural(total, 'run')}</span></summary>
 <p>${title}</p>
 ${marks.map(({ kind, because }) => html`<p class="because"><b class="mark ${kind}"><span aria-hidden="true">${markSigns[kind]}</span></b> ${because}.</p>`)}
 <p class="soft">Last ${rules.flakyRuns} passed or failed runs with the newest setup: failed in ${formatRateInterval(whole.steadiness.failed)}.</p>

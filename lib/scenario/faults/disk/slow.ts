@@ -8,6 +8,7 @@ import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
+import { plural } from '../../../core/text/plural.ts';
 import { seenInTime, startStoppedServices } from '../proofs.ts';
 
 const settingsSchema = z
@@ -143,7 +144,7 @@ function slowed(
   const failed = [...before.failed, ...now.failed];
   const write = (ms: number) => `${ms.toFixed(1)} ms`;
   const delayed = {
-    statement: `${writes} ${writes === 1 ? 'write' : 'writes'} on ${name}: at least ${longerMs} ms, and far longer than any before`,
+    statement: `${plural(writes, 'write')} on ${name}: at least ${longerMs} ms, and far longer than any before`,
     observedFrom: observer,
     observed: `at most ${write(before.slowestMs)} before, at least ${write(now.fastestMs)} now`,
     ...seenInTime({

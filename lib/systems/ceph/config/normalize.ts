@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import { kindOf } from './option-types.ts';
 
 /**
@@ -113,5 +114,5 @@ const FEATURES = [
 /** Converts feature names to Ceph's bit mask. Returns the text unchanged if a name is unknown. */
 function featuresAsNumber(value: string): string {
   const bits = value.split(',').map((name) => FEATURES.indexOf(name.trim()));
-  return bits.includes(-1) ? value : `${bits.reduce((sum, bit) => sum + 2 ** bit, 0)}`;
+  return bits.includes(-1) ? value : `${sum(bits, (bit) => 2 ** bit)}`;
 }

@@ -1,7 +1,7 @@
 import type { Report } from '../anomaly.ts';
 import { formatList } from '../format-list.ts';
 import { idOf, nameOf, type Operations } from '../operations.ts';
-import { distinct, listAt, NOWHERE, UNPLACED, type Versions } from '../versions.ts';
+import { listAt, NOWHERE, UNPLACED, type Versions, withoutRepeats } from '../versions.ts';
 
 /**
  * Garbage read: an element that no transaction appended (Elle, section 6). Reported once per
@@ -33,7 +33,7 @@ export function findDuplicateElements(operations: Operations, versions: Versions
   const { order, reads, readUntil, key } = versions;
   reads.forEach((read, index) => {
     const list = listAt(operations, read);
-    if (list.length === readUntil[index] || distinct(list).length === list.length) return;
+    if (list.length === readUntil[index] || withoutRepeats(list).length === list.length) return;
     const twice = list.find((element, place) => list.indexOf(element) < place);
     const reader = operations.nodeOf[read] as number;
     report('duplicate-elements', () => ({
@@ -48,7 +48,7 @@ export function findIncompatibleOrders(operations: Operations, versions: Version
   const { order, reads, readUntil, key } = versions;
   reads.forEach((read, index) => {
     if (readUntil[index] !== UNPLACED) return;
-    const list = distinct(listAt(operations, read));
+    const list = withoutRepeats(listAt(operations, read));
     const place = list.findIndex((element, at) => element !== order[at]);
     const longest = reads[readUntil.indexOf(order.length)] as number;
     const [reader, other] = [read, longest].map((op) => operations.nodeOf[op] as number) as [

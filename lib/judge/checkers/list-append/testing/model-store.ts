@@ -1,3 +1,4 @@
+import { sum } from '../../../../core/lists.ts';
 import type { MicroOp, Transaction } from '../transaction.ts';
 
 /** The operations of a model transaction, and the outcome that its client sees. */
@@ -37,7 +38,7 @@ export function runModel(
   const history: Transaction[] = [];
   let begun = 0;
   let now = 0;
-  const moves = programs.reduce((sum, { ops }) => sum + ops.length + 2, 0) * (clients + 1);
+  const moves = sum(programs, ({ ops }) => ops.length + 2) * (clients + 1);
   for (let move = 0; move < moves; move++) {
     now++;
     step(((schedule[move % Math.max(1, schedule.length)] ?? 0) + move) % clients);

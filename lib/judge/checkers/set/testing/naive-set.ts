@@ -1,3 +1,4 @@
+import { sum } from '../../../../core/lists.ts';
 import type { Add, Read, SetHistory } from '../types.ts';
 
 /** A slow reference implementation that follows the definitions of the checker and the measures literally. */
@@ -48,7 +49,7 @@ export function naiveCounts({ adds, reads, finalReads }: SetHistory) {
         (held) => held.filter((one) => one === value).length > Math.max(1, attempts(value)),
       ),
     ).length,
-    flicker: flickers.reduce((sum, count) => sum + count, 0),
+    flicker: sum(flickers),
     flickering: flickers.filter((count) => count > 0).length,
     stale: missing.filter((values) => values.length > 0).length,
     lagging: missing.filter((values) => values.some((value) => !lost.includes(value))).length,
