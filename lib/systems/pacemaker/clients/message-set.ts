@@ -4,9 +4,9 @@ import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import type { Session } from '../../../protocols/failover-client.ts';
 import { virtualIp } from '../names.ts';
-import { BACK_OFF_MS } from './requests.ts';
+import { openClientAt } from './requests.ts';
 
 const QUEUE = 'elements';
 const READ_ALL_WITHIN_MS = 30_000;
@@ -22,14 +22,7 @@ export const messageSet: DataModel = {
     // Reading declares the queue.
     await elementsAt(virtualIp(machines));
   },
-  open: (machines, { clock, timeoutMs }) =>
-    openFailoverClient({
-      clock,
-      timeoutMs,
-      backOffMs: BACK_OFF_MS,
-      machines: [virtualIp(machines)],
-      connect: openSession,
-    }),
+  open: (machines, options) => openClientAt(virtualIp(machines), options, openSession),
   readAll: (machine) => elementsAt(virtualIp([machine])),
 };
 

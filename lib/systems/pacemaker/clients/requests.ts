@@ -1,6 +1,6 @@
 import type { Host } from '../../../core/cluster/machine.ts';
-import type { DataModel } from '../../../core/model/system.ts';
-import { openFailoverClient } from '../../../protocols/failover-client.ts';
+import type { Client, DataModel, WorkloadClientOptions } from '../../../core/model/system.ts';
+import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
 import { type HttpTarget, openHttpSession } from '../../../protocols/http/client.ts';
 import { virtualIp } from '../names.ts';
 
@@ -9,7 +9,15 @@ import { virtualIp } from '../names.ts';
  * the SYN.
  */
 export const CONNECT_WITHIN_MS = 500;
-export const BACK_OFF_MS = 50;
+const BACK_OFF_MS = 50;
+
+/** A client that always reconnects to the same virtual IP. */
+export const openClientAt = (
+  host: Host,
+  { clock, timeoutMs }: WorkloadClientOptions,
+  connect: (host: Host, withinMs: number) => Promise<Session>,
+): Client =>
+  openFailoverClient({ clock, timeoutMs, backOffMs: BACK_OFF_MS, machines: [host], connect });
 
 /** GET requests to a virtual IP. Each client keeps its connection open. */
 export const pageRequests: DataModel = {
@@ -18,14 +26,10 @@ export const pageRequests: DataModel = {
       ? undefined
       : 'expected the number of an `address`, found `to` or `url`',
   prepare: async () => undefined,
-  open: (machines, { clock, timeoutMs, settings: { address = 1 } }) =>
-    openFailoverClient({
-      clock,
-      timeoutMs,
-      backOffMs: BACK_OFF_MS,
-      machines: [virtualIp(machines, Number(address))],
-      connect: (host) => openHttpSession(pageAt(host, machines), CONNECT_WITHIN_MS),
-    }),
+  open: (machines, options) =>
+    openClientAt(virtualIp(machines, Number(options.settings['address'] ?? 1)), options, (host) =>
+      openHttpSession(pageAt(host, machines), CONNECT_WITHIN_MS),
+    ),
 };
 
 function pageAt(host: Host, machines: readonly Host[]): HttpTarget {

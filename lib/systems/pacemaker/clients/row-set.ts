@@ -2,12 +2,12 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import type { Session } from '../../../protocols/failover-client.ts';
 import { connectSql } from '../../../protocols/mysql/connection.ts';
 import { classify } from '../../../protocols/mysql/errors.ts';
 import type { Sql } from '../../../protocols/sql/access.ts';
 import { virtualIp } from '../names.ts';
-import { BACK_OFF_MS, CONNECT_WITHIN_MS } from './requests.ts';
+import { CONNECT_WITHIN_MS, openClientAt } from './requests.ts';
 
 const UNIQUE = 'the primary key rejects a second copy of an element';
 const CATCH_UP_SECONDS = 10;
@@ -24,14 +24,7 @@ export const sharedSet: DataModel = {
       sql.query('CREATE TABLE elements (element BIGINT NOT NULL PRIMARY KEY)'),
     );
   },
-  open: (machines, { clock, timeoutMs }) =>
-    openFailoverClient({
-      clock,
-      timeoutMs,
-      backOffMs: BACK_OFF_MS,
-      machines: [virtualIp(machines)],
-      connect: openSession,
-    }),
+  open: (machines, options) => openClientAt(virtualIp(machines), options, openSession),
   readAll: (machine) => on(virtualIp([machine]), elementsIn),
 };
 

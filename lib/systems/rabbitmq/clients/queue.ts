@@ -1,10 +1,22 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
-import type { Client, DataModel, WorkloadClientOptions } from '../../../core/model/system.ts';
-import { type AmqpLogin, declareOn } from '../../../protocols/amqp/connection.ts';
+import type {
+  Client,
+  DataModel,
+  Operation,
+  Outcome,
+  WorkloadClientOptions,
+} from '../../../core/model/system.ts';
+import {
+  type Amqp,
+  type AmqpLogin,
+  connectAmqp,
+  declareOn,
+} from '../../../protocols/amqp/connection.ts';
 import { QUEUE } from '../../../protocols/amqp/constants.ts';
 import { browse, drain } from '../../../protocols/amqp/read-all.ts';
 import { openSession } from '../../../protocols/amqp/session.ts';
 import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
+import { rotated } from '../../../protocols/servers.ts';
 import { keepPolicy } from '../leftover-policy.ts';
 import type { Durability } from '../replication.ts';
 import { declareQueue, mirror } from './declare.ts';
@@ -49,7 +61,7 @@ export const openQueueClient = (
   );
 
 /** A client that starts at a node of its own, and fails over round robin. */
-export const openAmqpClient = (
+const openAmqpClient = (
   machines: readonly Machine[],
   { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
   connect: (machine: Machine, withinMs: number) => Promise<Session>,
@@ -58,11 +70,23 @@ export const openAmqpClient = (
     clock,
     timeoutMs,
     connect,
-    machines: rotate(machines, clientIndex),
+    machines: rotated(machines, clientIndex),
     backOffMs: RECONNECT_DELAY_MS,
   });
 
-const rotate = <T>(items: readonly T[], by: number): readonly T[] => {
-  const start = by % items.length;
-  return [...items.slice(start), ...items.slice(0, start)];
-};
+/** A client with operations of its own, on one plain connection at a time. */
+export const openClientWith =
+  (
+    execute: (amqp: Amqp, machine: Machine, operation: Operation) => Promise<Outcome>,
+  ): DataModel['open'] =>
+  (machines, options) =>
+    openAmqpClient(machines, options, async (machine, withinMs) => {
+      const amqp = await connectAmqp(machine, withinMs);
+      return {
+        get broken() {
+          return amqp.lost !== undefined;
+        },
+        destroy: amqp.destroy,
+        execute: (operation) => execute(amqp, machine, operation),
+      };
+    });

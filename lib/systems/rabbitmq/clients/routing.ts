@@ -2,13 +2,13 @@ import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { connectAmqp, declareOn, OUR_LOGIN } from '../../../protocols/amqp/connection.ts';
+import { declareOn, OUR_LOGIN } from '../../../protocols/amqp/connection.ts';
 import { browse } from '../../../protocols/amqp/read-all.ts';
 import { publish } from '../../../protocols/amqp/session.ts';
 import { exchangeName, exchanges, queueName } from '../../../scenario/workloads/routing.ts';
 import type { Durability } from '../replication.ts';
 import { declareQueue, mirror } from './declare.ts';
-import { openAmqpClient, rabbitmqQueue } from './queue.ts';
+import { openClientWith, rabbitmqQueue } from './queue.ts';
 
 const messageSchema = z.object({
   id: z.number(),
@@ -39,17 +39,9 @@ export const rabbitmqRouting = (durability: Durability): DataModel => ({
       });
     }
   },
-  open: (machines, options) =>
-    openAmqpClient(machines, options, async (machine, withinMs) => {
-      const amqp = await connectAmqp(machine, withinMs);
-      return {
-        get broken() {
-          return amqp.lost !== undefined;
-        },
-        destroy: amqp.destroy,
-        execute: ({ value }) => publish(amqp, machine, messageSchema.parse(value)),
-      };
-    }),
+  open: openClientWith((amqp, machine, { value }) =>
+    publish(amqp, machine, messageSchema.parse(value)),
+  ),
   readAll,
 });
 

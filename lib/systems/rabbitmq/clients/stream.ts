@@ -7,7 +7,7 @@ import { type Amqp, connectAmqp, declareOn } from '../../../protocols/amqp/conne
 import { classify } from '../../../protocols/amqp/errors.ts';
 import { numberIn, publish } from '../../../protocols/amqp/session.ts';
 import type { Durability } from '../replication.ts';
-import { openAmqpClient, rabbitmqQueue } from './queue.ts';
+import { openClientWith, rabbitmqQueue } from './queue.ts';
 
 const STREAM = 'blackstart-stream';
 const PREFETCH = 1_000;
@@ -27,20 +27,11 @@ export const rabbitmqStream = (durability: Durability): DataModel => ({
       );
     }
   },
-  open: (machines, options) =>
-    openAmqpClient(machines, options, async (machine, withinMs) => {
-      const amqp = await connectAmqp(machine, withinMs);
-      return {
-        get broken() {
-          return amqp.lost !== undefined;
-        },
-        destroy: amqp.destroy,
-        execute: ({ f, value }) =>
-          f === 'read'
-            ? read(amqp, machine)
-            : publish(amqp, machine, { id: Number(value), exchange: '', key: STREAM }),
-      };
-    }),
+  open: openClientWith((amqp, machine, { f, value }) =>
+    f === 'read'
+      ? read(amqp, machine)
+      : publish(amqp, machine, { id: Number(value), exchange: '', key: STREAM }),
+  ),
   readAll: async (machine) => {
     const amqp = await connectAmqp(machine, READ_WITHIN_MS);
     const what = `${machine.name} to deliver its stream`;
