@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import type { UsualTimes } from '../../../core/product/product.ts';
 import { healthyForMs } from '../../../run/phases/health.ts';
@@ -58,5 +59,3 @@ function usualTimesOf({ topology }: Scenario): readonly UsualTimes[] {
   if (own !== undefined) return [own];
   return ofSystems.length > 0 ? ofSystems : [USUAL];
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);

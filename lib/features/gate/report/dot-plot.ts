@@ -1,3 +1,4 @@
+import { median } from '../../../core/lists.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Span } from '../../../judge/statistics/sample.ts';
 import { type Html, html } from '../../../report/html/markup.ts';
@@ -41,6 +42,5 @@ function mark({ atLeast, atMost }: Span, x: (ms: number) => number, y: number, n
 
 function middleOf(spans: readonly Span[]): number {
   const middles = spans.map(({ atLeast, atMost }) => (atLeast + atMost) / 2);
-  const sorted = middles.toSorted((one, other) => one - other);
-  return sorted[Math.floor((sorted.length - 1) / 2)] ?? Number.POSITIVE_INFINITY;
+  return median(middles, Number.POSITIVE_INFINITY);
 }

@@ -1,8 +1,9 @@
+import { median } from '../../../core/lists.ts';
 import { amountOf } from '../../../core/verdict/measure.ts';
 import type { Span } from '../../../judge/statistics/sample.ts';
 import type { Arm } from '../diff/arms.ts';
 import { type Margin, withMargin } from '../plan/margin.ts';
-import { estimateOf, intervalOf, median } from './difference.ts';
+import { estimateOf, intervalOf } from './difference.ts';
 import type { Series, Value } from './groups.ts';
 import { spansOf } from './groups.ts';
 import {

@@ -1,9 +1,9 @@
+import { median } from '../../../core/lists.ts';
 import { formatValue } from '../../../core/verdict/format-value.ts';
 import { RUN_IT_AS_IT_IS } from '../diff/summary.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import { labelOf } from './assertions.ts';
 import { blocksPass, type Comparison } from './comparison.ts';
-import { median } from './difference.ts';
 import { nameOf, ofArm, runsOf, type Series } from './groups.ts';
 import type { Conclusion, GateJudgement } from './judgement.ts';
 import type { GateTrial } from './trial.ts';

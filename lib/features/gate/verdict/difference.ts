@@ -1,3 +1,4 @@
+import { median } from '../../../core/lists.ts';
 import type { Span } from '../../../judge/statistics/sample.ts';
 import { type SpanPair, shownWithinAfter } from './sequential-tests.ts';
 
@@ -35,10 +36,4 @@ function upperEnd(pairs: readonly SpanPair[], planned: number): number {
     else low = middle;
   }
   return high;
-}
-
-export function median(values: readonly number[]): number {
-  const sorted = values.toSorted((one, other) => (one === other ? 0 : one - other));
-  const at = (round: (place: number) => number) => sorted[round((sorted.length - 1) / 2)] ?? 0;
-  return at(Math.floor) === at(Math.ceil) ? at(Math.floor) : (at(Math.floor) + at(Math.ceil)) / 2;
 }

@@ -1,3 +1,4 @@
+import { median } from '../../../core/lists.ts';
 import { scenarioMs } from '../plan/expected-time.ts';
 import { type Margin, withMargin } from '../plan/margin.ts';
 import {
@@ -8,7 +9,6 @@ import {
   type PlannedScenario,
 } from '../plan/plan.ts';
 import { blocksPass, type Comparison } from './comparison.ts';
-import { median } from './difference.ts';
 import { ofArm } from './groups.ts';
 import type { GateRuns } from './judge.ts';
 import type { GateJudgement } from './judgement.ts';
