@@ -137,7 +137,7 @@ const imprecise = ({ assertions, findings }: Results, atMost: number): Results =
   })),
 });
 
-const together = (all: readonly Results[]): Results => ({
+export const together = (all: readonly Results[]): Results => ({
   assertions: all.flatMap(({ assertions }) => assertions),
   findings: all.flatMap(({ findings }) => findings),
 });

@@ -11,7 +11,16 @@ import {
 } from '../../../judge/measures/testing/literal-history.ts';
 import { consoleReport } from '../../../report/console/run.ts';
 import { gateTrialOf } from '../run/trial.ts';
-import { simulatedPlan } from '../testing/simulated-gate.ts';
+import {
+  GOOD,
+  gateOf,
+  type LiteralRun,
+  planOf,
+  recoversIn,
+  times,
+  trialsOf,
+} from '../testing/literal-samples.ts';
+import { figure, simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge.ts';
 
 const NODES = ['a/db', 'b/db', 'c/db'];
@@ -131,5 +140,81 @@ describe('a recovery after the end of the fault', () => {
       needs: [],
     });
     expect(gate(late, { limitMs: 3_000 }).kind).toBe('pass');
+  });
+});
+
+describe('a scenario that cannot show a regression', () => {
+  const bypassing = { bypassed: 'it was served' };
+  const idle = { sample: { isTargetIdle: true } } as const;
+
+  test('hides no failure and no error', () => {
+    expect(gateOf(GOOD, times(4, { ...bypassing, ...recoversIn(10_000) })).kind).toBe('fail');
+    expect(gateOf([bypassing], [{ verdict: 'error' }]).kind).toBe('error');
+  });
+
+  test('is sampled further only for a suspected regression, and other scenarios go on', () => {
+    const trials = [
+      ...trialsOf([{}], [{ ...bypassing, ...recoversIn(10_000) }]),
+      ...trialsOf([bypassing], [], 'c'),
+    ];
+    expect(judgeGate({ plan: planOf({ a: 1, b: 1, c: 1 }), trials })).toMatchObject({
+      isSure: false,
+      evidence: [],
+      needs: [{ scenario: 'b' }, { scenario: 'a', isUrgent: true }],
+    });
+  });
+
+  test('gives up only the fault that has missed the load in three samples', () => {
+    const faultsAfter = (count: number) =>
+      new Set(gateOf(GOOD, times(count, idle), planOf({ a: 2 })).needs.map(({ fault }) => fault));
+    expect([2, 3].map(faultsAfter)).toEqual([new Set([0, 1]), new Set([1])]);
+  });
+
+  test('is one whose target never has load, and only under the candidate', () => {
+    const [never, once] = [times(4, idle), [{}, idle, idle, idle]];
+    expect(gateOf(once, never).kind).toBe('unknown');
+    expect(gateOf(never, never)).toMatchObject({
+      kind: 'pass',
+      because: expect.stringMatching(/show no failover: a, fault 1$/),
+    });
+    expect(gateOf(GOOD, once).because).toBe(gateOf(GOOD, GOOD).because);
+  });
+
+  test('is one with nothing but lower bounds, three in each arm', () => {
+    const { assertions, findings } = figure('rto.all', 0, 5_000, 20_000);
+    const bound = (more: { isHealedFirst?: true }): LiteralRun => ({
+      sample: {
+        assertions,
+        findings: findings.map((one) => ({
+          ...one,
+          finding: { ...one.finding, status: 'censored', atLeast: 5_000, resolution: 0, ...more },
+          span: { atLeast: 5_000, atMost: Number.POSITIVE_INFINITY },
+        })),
+      },
+    });
+    const three = times(3, bound({ isHealedFirst: true }));
+    const candidates = [three, three.slice(1), three.with(0, {}), three.with(0, bound({}))];
+    expect(candidates.map((runs) => gateOf(three, runs).needs.length > 0)).toEqual([
+      false,
+      true,
+      true,
+      true,
+    ]);
+  });
+});
+
+describe('a baseline that never recovers', () => {
+  const down = times<LiteralRun>(3, { unrecovered: 'a/db is down' });
+  const sampled = (baseline: readonly LiteralRun[]) =>
+    new Set(gateOf(baseline, [{}], planOf({ a: 1, b: 1 })).needs.map(({ scenario }) => scenario));
+
+  test('ends its scenario after three runs with a fault', () => {
+    expect(sampled([...down, { samples: [] }])).toEqual(new Set(['b']));
+    expect(sampled(down.slice(1))).toEqual(new Set(['a', 'b']));
+    expect(sampled([...down, {}])).toEqual(new Set(['a', 'b']));
+  });
+
+  test('does not replace the reason of a certain verdict', () => {
+    expect(gateOf(down, [{ verdict: 'skipped' }]).because).toContain("can't be run here");
   });
 });

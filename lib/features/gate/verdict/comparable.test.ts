@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { HistoryEvent } from '../../../core/history/history.ts';
 import { reportOf } from '../../../core/verdict/report.ts';
 import { nothingLost } from '../../../judge/measures/assertions.ts';
@@ -16,7 +16,9 @@ import { isWorthARow } from '../report/format.ts';
 import { runGate } from '../run/run-gate.ts';
 import { sampledTrialOf } from '../run/sampled-trial.ts';
 import type { RunTrial } from '../run/trial-control.ts';
-import { simulatedPlan, simulatedRuns } from '../testing/simulated-gate.ts';
+import { type LiteralRun, planOf, trialsOf } from '../testing/literal-samples.ts';
+import { figure, simulatedPlan, simulatedRuns, together } from '../testing/simulated-gate.ts';
+import { atEqualStakes, comparableRuns } from './comparable.ts';
 
 interface Server {
   /** The time under load before each fault. */
@@ -78,5 +80,97 @@ test.for([
       });
       expect(result).toMatchObject({ kind, rows: 1 });
     }
+  },
+);
+
+const { sampling } = planOf({ a: 1, b: 2 });
+const lost = (writes: number, fault?: number) => figure('lost-writes', fault, writes, 0);
+
+describe('a run that got no fault', () => {
+  const clean = { ...lost(0), samples: [] };
+  const failing = { ...together([figure('phantoms', undefined, 1, 0), lost(0)]), samples: [] };
+  const losing = {
+    ...together([figure('phantoms', undefined, 1), figure('lost-writes', undefined, 1)]),
+    samples: [],
+  };
+  const showsNothing = { assertions: [{ verdict: 'unknown' }], findings: [] };
+  const beside = (...others: readonly LiteralRun[]) =>
+    comparableRuns(trialsOf([clean], others), sampling)[0];
+
+  test('does not show that nothing is lost', () => {
+    for (const others of [[], [clean], [lost(1)], [clean, failing]])
+      expect(beside(...others)).toMatchObject(showsNothing);
+    expect(comparableRuns(trialsOf([failing, clean], [failing, clean]), sampling)[1]).toMatchObject(
+      showsNothing,
+    );
+  });
+
+  test('keeps its failures', () => {
+    expect(comparableRuns(trialsOf([], [failing]), sampling)).toMatchObject([
+      {
+        assertions: [{ verdict: 'fail' }, { verdict: 'unknown' }],
+        findings: [{ measure: { name: 'phantoms' } }],
+      },
+    ]);
+  });
+
+  test('counts if the other run of its pair fails without a fault', () => {
+    for (const other of [failing, losing]) expect(beside(other)).toMatchObject(clean);
+  });
+
+  test('counts if its scenario runs as a whole', () => {
+    const whole = sampling.map((one) => ({ ...one, repeats: false }));
+    expect(comparableRuns(trialsOf([clean], []), whole)).toMatchObject([clean]);
+  });
+});
+
+describe('a loss that cannot be divided among the samples', () => {
+  const time = figure('rto.all', 0, 5_000, 20_000);
+  const divided = { totals: lost(3), sample: together([time, lost(3, 0)]) };
+  const ofQueue = {
+    assertions: [],
+    findings: lost(1).findings.map((one) => ({ ...one, subject: { workload: 'queue' } })),
+  };
+  const beside = (other: LiteralRun, scenario = 'a') =>
+    comparableRuns(trialsOf([other], [divided], scenario), sampling)[1];
+
+  test('is compared with the totals of the other runs', () => {
+    expect(beside(together([lost(2), ofQueue]))).toMatchObject({ ...lost(3), samples: [time] });
+  });
+
+  test('does not hide the losses of different faults', () => {
+    expect(beside(lost(2), 'b')).toMatchObject({ ...lost(3), samples: [divided.sample] });
+  });
+
+  test('changes nothing for other workloads and scenarios', () => {
+    const unchanged = { findings: [], samples: [divided.sample] };
+    for (const other of [lost(0), ofQueue, figure('rto.all', undefined, 5_000)])
+      expect(beside(other)).toMatchObject(unchanged);
+    expect(
+      comparableRuns([...trialsOf([], [divided]), ...trialsOf([lost(2)], [], 'b')], sampling)[0],
+    ).toMatchObject(unchanged);
+  });
+});
+
+test.each([
+  [100, 60, 60],
+  [100, 200, 90],
+  [undefined, 60, 90],
+  [100, undefined, 90],
+])(
+  '90 lost writes of %s at stake, against %s at stake in the other arm, count as %i',
+  (own, other, counted) => {
+    const value = (pair: number, atStake: number | undefined) =>
+      lost(90).findings.map((one) => ({
+        ...one,
+        pair,
+        isFirst: true,
+        ...(atStake && { atStake }),
+      }));
+    const { candidate } = atEqualStakes({
+      baseline: [...value(0, 1), ...value(1, other)],
+      candidate: value(1, own),
+    });
+    expect(candidate).toMatchObject([{ span: { atLeast: counted, atMost: counted } }]);
   },
 );

@@ -1,4 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import {
+  GOOD,
+  gateOf,
+  type LiteralRun,
+  planOf,
+  times,
+  trialsOf,
+} from '../testing/literal-samples.ts';
 import { simulatedPlan } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge.ts';
 import type { GateTrial } from './trial.ts';
@@ -198,5 +206,42 @@ describe('a loss without an assertion', () => {
   test('does not fail if the baseline lost some as well, or its data was not read', () => {
     expect(fewRuns(runs([0, 0, 0, 1], [3, 3, 3, 3]))).toBeUndefined();
     expect(fewRuns(fourPairs({ findings: [lost(3)] }))).toBeUndefined();
+  });
+});
+
+describe('beside four good pairs', () => {
+  const ended = (code: string): LiteralRun => ({
+    verdict: 'error',
+    error: { code, message: '' },
+    samples: [],
+  });
+
+  test.each([
+    ['SERVICE_ENDED', 'fail'],
+    ['NOT_STARTED', 'fail'],
+    ['LOGIN_REFUSED', 'fail'],
+    ['NOT_PROVISIONED', 'fail'],
+    ['UNEXPECTED', 'error'],
+  ])('a candidate that ends with %s gives %s', (code, kind) => {
+    expect(gateOf(GOOD, [...GOOD, ended(code)])).toMatchObject({ kind, isSure: true, needs: [] });
+  });
+
+  test('a baseline that does not start rules out a pass, and excuses no candidate', () => {
+    const runs = [...GOOD, ended('SERVICE_ENDED')];
+    expect(gateOf(runs, GOOD).kind).toBe('unknown');
+    expect(gateOf(runs, runs).kind).toBe('fail');
+    expect(gateOf([...GOOD, { verdict: 'error', error: otherVersion }], runs).kind).toBe('fail');
+  });
+
+  test('an unsteady baseline rules out a pass only in its first run', () => {
+    const [five, unsteady] = [times(5, {}), { steady: 'slow host', samples: [] } as const];
+    expect(gateOf([unsteady, ...GOOD], five).kind).toBe('unknown');
+    expect(gateOf([...GOOD, unsteady], five).kind).toBe('pass');
+  });
+
+  test('a candidate is not blamed in another scenario, whose baseline does not start either', () => {
+    const failed = ended('SERVICE_ENDED');
+    const trials = [...trialsOf(GOOD, GOOD), ...trialsOf([failed], [failed, {}], 'b')];
+    expect(judgeGate({ plan: planOf({ a: 1, b: 1 }), trials }).kind).toBe('unknown');
   });
 });

@@ -1,0 +1,87 @@
+import { describe, expect, test } from 'vitest';
+import { gateOf, type LiteralRun, times, unmeasured } from '../testing/literal-samples.ts';
+import { figure, together } from '../testing/simulated-gate.ts';
+
+const usual = figure('rto.all', 0, 5_000, 20_000);
+const beside = (name: string, value: number, limit?: number): LiteralRun => ({
+  sample: together([usual, figure(name, 0, value, limit)]),
+});
+
+test.each([
+  ['rto.redundancy', undefined, 'fail'],
+  ['rto.servers', 20_000, 'fail'],
+  ['rto.servers', undefined, 'pass'],
+  ['longest-outage', 20_000, 'fail'],
+  ['longest-outage', undefined, 'pass'],
+  ['rto.any', 20_000, 'pass'],
+])('twice the %s with the limit %s is a %s', (name, limit, kind) => {
+  expect(
+    gateOf(times(5, beside(name, 5_000, limit)), times(5, beside(name, 10_000, limit))).kind,
+  ).toBe(kind);
+});
+
+test('a time without a limit rules out a pass only if it is worse in most pairs', () => {
+  const runs = (...all: readonly number[]) => all.map((ms) => beside('rto.redundancy', ms));
+  const baseline = runs(5_000, 5_000, 5_000, 5_000);
+  expect(gateOf(baseline, runs(9_000, 9_000, 9_000, 5_000)).kind).toBe('unknown');
+  expect(gateOf(baseline, runs(9_000, 9_000, 5_000, 5_000))).toMatchObject({
+    kind: 'pass',
+    because: expect.stringMatching(
+      /more than 20 ms; a regression is not ruled out for 1 without a limit$/,
+    ),
+  });
+});
+
+test('the amounts of each assertion that both arms fail are compared', () => {
+  const runs = (phantoms: number, duplicates: number) =>
+    times(
+      5,
+      together([
+        figure('phantoms', undefined, phantoms, 0),
+        figure('duplicates', undefined, duplicates, 0),
+      ]),
+    );
+  expect(gateOf(runs(5, 5), runs(5, 10)).kind).toBe('fail');
+  expect(gateOf(runs(5, 5), runs(5, 0)).comparisons.map(({ measure }) => measure.name)).toEqual([
+    'rto.all',
+    'phantoms',
+  ]);
+});
+
+describe('an anomaly without an assertion', () => {
+  const runs = (name: string, value: number, limit?: number) =>
+    times(4, figure(name, undefined, value, limit));
+
+  test('fails the gate if only the candidate has it, in four of four runs', () => {
+    expect(gateOf(runs('phantoms', 0), runs('phantoms', 1))).toMatchObject({
+      kind: 'fail',
+      because: expect.stringContaining('occurs in 4 of 4 runs of the candidate, and in 0 of 4'),
+    });
+  });
+
+  test('does not fail if the baseline has it too, or could not show it', () => {
+    expect(gateOf(runs('phantoms', 1), runs('phantoms', 1)).kind).toBe('pass');
+    expect(gateOf(runs('phantoms', 0).map(unmeasured), runs('phantoms', 1)).rates).toMatchObject([
+      { verdict: 'open' },
+    ]);
+  });
+
+  test('needs more runs if several anomalies are counted', () => {
+    const both = (count: number, value: number) =>
+      times(
+        count,
+        together([figure('phantoms', undefined, value), figure('duplicates', undefined, 0)]),
+      );
+    expect([4, 5].map((count) => gateOf(both(count, 0), both(count, 1)).rates[0]?.verdict)).toEqual(
+      ['open', 'more often'],
+    );
+  });
+
+  test.each([
+    ['an allowed amount', 'phantoms', 100],
+    ['the RPO', 'rpo', undefined],
+    ['a time', 'rto.any', undefined],
+  ])('does not include %s', (_, name, limit) => {
+    expect(gateOf(runs(name, 0, limit), runs(name, 100, limit)).rates).toEqual([]);
+  });
+});
