@@ -1,8 +1,21 @@
-import { expect, test } from 'vitest';
-import { faultAt, literalHistory } from '../../judge/measures/testing/literal-history.ts';
+import { describe, expect, test } from 'vitest';
+import {
+  faultEvents,
+  hostAt,
+  type LiteralFault,
+  PROVEN,
+  UNPROVEN,
+  workloadWith,
+} from '../../judge/measures/testing/literal-faults.ts';
+import {
+  faultAt,
+  type LiteralProbe,
+  literalHistory,
+  probeEvents,
+} from '../../judge/measures/testing/literal-history.ts';
 import type { Proof } from '../history/format/fault-events.ts';
 import type { HistoryEvent } from '../history/history.ts';
-import { inconclusiveReasonsOf } from './inconclusive.ts';
+import { inconclusiveReasonsOf, inconclusiveReasonsWithCause } from './inconclusive.ts';
 
 const proof: Proof = {
   statement: 'a is dead',
@@ -72,4 +85,148 @@ test.each<[string, HistoryEvent[], string]>([
     found.some((reason) => reason.includes(words)),
     found.join('; '),
   ).toBe(true);
+});
+
+test('a damaged history is inconclusive, although it has its end', () => {
+  const history = {
+    ...literalHistory([steady, injected, healed, end]),
+    damage: 'line 7 is no JSON',
+  };
+  expect(inconclusiveReasonsOf(history)).toEqual(['the history is damaged: line 7 is no JSON']);
+});
+
+test('fencing must be proven too', () => {
+  const fence = (...proofs: Proof[]): HistoryEvent => ({
+    t: 1_500,
+    type: 'fence',
+    power: 'off',
+    machine: 'a',
+    by: 'b',
+    orderedAt: 1_400,
+    uncertaintyMs: 1,
+    proofs,
+  });
+  expect(reasons(steady, injected, fence(PROVEN), healed, end)).toEqual([]);
+  expect(reasons(steady, injected, fence(PROVEN, UNPROVEN), healed, end)).toEqual([
+    expect.stringContaining('switching a off not proven'),
+  ]);
+});
+
+test('each step of a rolling fault needs its own proofs', () => {
+  const rolling = (...second: readonly HistoryEvent[]) =>
+    reasons(steady, ...faultEvents({ step: 0 }), ...second, end);
+  expect(rolling(...faultEvents({ step: 1 }))).toEqual([]);
+  expect(rolling(...faultEvents({ step: 1, proofs: [UNPROVEN] }))).toEqual([
+    expect.stringContaining('step 2: injection not proven'),
+  ]);
+  expect(rolling(...faultEvents({ step: 1 }).slice(0, 1))).toHaveLength(2);
+});
+
+test('a skipped run has no further reason, and an unsteady start is the only one', () => {
+  expect(reasons({ ...end, outcome: 'skipped' })).toEqual([]);
+  expect(reasons({ ...steady, steady: false }, end)).toEqual([
+    'the cluster was not steady before the fault: ',
+  ]);
+});
+
+const { schedule } = literalHistory([]).header;
+const twoFaults = (...events: readonly HistoryEvent[]) =>
+  inconclusiveReasonsWithCause(
+    literalHistory([steady, ...events, end], { schedule: [...schedule, ...schedule] }),
+  );
+
+describe('a second fault', () => {
+  const down: Proof = { ...UNPROVEN, alreadyDown: true };
+  const second = { faultIndex: 1 };
+  const consequences = (fault: LiteralFault, first: LiteralFault = {}) =>
+    twoFaults(...faultEvents(first), ...faultEvents({ index: 1, from: 2_500, ...fault })).map(
+      ({ notInjected }) => notInjected,
+    );
+
+  test('is not proven by the first one', () => {
+    expect(twoFaults(...faultEvents())).toHaveLength(2);
+    expect(consequences({ step: 0 })).toEqual([]);
+  });
+
+  test.each<[string, LiteralFault, unknown[]]>([
+    ['all targets were down', { proofs: [down], until: 'never' }, [second, second]],
+    ['there was no target', { machines: [], proofs: [], until: 'never' }, [second, second]],
+    ['the target of a step was down', { proofs: [down], step: 2 }, [{ ...second, step: 2 }]],
+    ['some targets were down', { proofs: [down, PROVEN], until: 'never' }, [second, undefined]],
+    ['another proof failed too', { proofs: [down, UNPROVEN] }, [undefined, undefined]],
+    ['nothing was checked', { proofs: [] }, [undefined]],
+  ])(
+    'is unproven as a result of the first only as far as its targets were down: %s',
+    (_, fault, expected) => {
+      expect(consequences(fault)).toEqual(expected);
+    },
+  );
+
+  test('is no result of an unproven or simultaneous fault', () => {
+    expect(consequences({ proofs: [down] }, { proofs: [PROVEN, UNPROVEN] })).toEqual([
+      undefined,
+      undefined,
+    ]);
+    expect(consequences({ proofs: [down] }, { from: 2_500 })).toEqual([undefined]);
+  });
+
+  test('that was withheld or skipped rules out a pass, and the first still needs its proofs', () => {
+    const withheld = { ...steady, t: 2_500, index: 1, steady: false };
+    expect(twoFaults(...faultEvents(), withheld)).toMatchObject([{ notInjected: second }]);
+    expect(twoFaults(...faultEvents(), { ...withheld, stoppedBy: 0 })).toMatchObject([
+      { because: 'fault 2 was skipped, because ', notInjected: second },
+    ]);
+    expect(twoFaults(withheld)).toHaveLength(3);
+  });
+});
+
+describe('a slow host alone explains a wait without recovery', () => {
+  const full = (t: number, more = {}): HistoryEvent => ({
+    t,
+    type: 'redundancy',
+    system: 'toy',
+    full: true,
+    detail: '',
+    ...more,
+  });
+  const served = (due: number, more: Partial<LiteralProbe> = {}) =>
+    probeEvents([{ due, after: 0, ...more }]);
+  const slow = hostAt(2_500, { cpuStealPercent: 50 });
+  const gaveUp = { ...steady, t: 2_900, steady: false };
+  const causeOf = (...events: readonly HistoryEvent[]) =>
+    twoFaults(...faultEvents(), slow, { ...gaveUp, index: 1 }, ...events)[0]?.about;
+
+  test.each([2_000, 2_900])('if everything worked at %i ms, within the wait', (t) => {
+    expect(causeOf(full(t), full(2_400, { full: false }), ...served(t), faultAt(2_950, 2))).toBe(
+      'host',
+    );
+  });
+
+  test.each<[string, HistoryEvent[]]>([
+    ['redundancy was full only at other times', [full(1_999), full(2_901), ...served(2_500)]],
+    [
+      'another system lacked redundancy',
+      [full(2_500), full(2_500, { system: 'other', full: false }), ...served(2_500)],
+    ],
+    ['clients were served only before', [full(2_500), ...served(1_999)]],
+    ['clients were served only later', [full(2_500), ...served(2_901)]],
+    ['clients were refused', [full(2_500), ...served(2_500, { type: 'fail' })]],
+  ])('but not if %s', (_, events) => {
+    expect(causeOf(...events)).toBe('run');
+  });
+
+  test('before the first fault, if every workload was served after the start of the load', () => {
+    const cause = (t: number, workloads = [workloadWith()]) =>
+      inconclusiveReasonsWithCause(
+        literalHistory(
+          [{ t: 1_000, type: 'phase', phase: 'steady' }, slow, gaveUp, full(t), ...served(t), end],
+          { workloads },
+        ),
+      )[0]?.about;
+    expect([
+      cause(1_500),
+      cause(500),
+      cause(1_500, [workloadWith(), workloadWith({ name: 'queue' })]),
+    ]).toEqual(['host', 'run', 'run']);
+  });
 });

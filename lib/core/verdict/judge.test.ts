@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { faultEvents, type LiteralFault } from '../../judge/measures/testing/literal-faults.ts';
 import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import type { Assertion } from '../history/format/assertion.ts';
 import type { HistoryEvent } from '../history/history.ts';
 import { judge } from './judge.ts';
 import type { Finding, Measure } from './measure.ts';
+import { violatedInAtMost } from './rate.ts';
+import { reportOf } from './report.ts';
 import { ofFault, ofSystem, ofWorkload } from './scoped-assertions.ts';
 
 const base = { subject: {}, evidence: [], note: '' };
@@ -124,4 +127,117 @@ test('a harness failure is an error, whatever was measured', () => {
 test('a scenario without assertions does not pass', () => {
   const history = literalHistory([complete]);
   expect(judge({ history, inconclusiveReasons: [], measures: [] }).kind).toBe('unknown');
+});
+
+test.each([
+  ['interrupted', 'error'],
+  ['skipped', 'skipped'],
+] as const)('a run that was %s does not pass', (outcome, kind) => {
+  expect(verdictOf([known(0)], { end: { ...complete, outcome } })).toBe(kind);
+});
+
+test('a lower bound at the limit decides nothing', () => {
+  expect(verdictOf([censored(10)])).toBe('unknown');
+});
+
+const limit = { measure: 'm', atMost: 10 };
+const holds = measure('timing', [known(0)]);
+const judged = (assertions: readonly Assertion[], ...measures: readonly Measure[]) =>
+  judge({
+    history: literalHistory([complete], { expect: [...assertions] }),
+    inconclusiveReasons: [],
+    measures,
+  });
+
+test('an assertion about an unknown measure is refused', () => {
+  expect(() => judged([{ measure: 'x', atMost: 1 }], holds)).toThrow("found 'x'");
+});
+
+test('no single assertion of an inconclusive run holds', () => {
+  const { verdict } = reportOf(
+    literalHistory([complete]),
+    [measure('safety', [known(0)])],
+    [limit],
+  );
+  expect(verdict).toMatchObject({
+    because: expect.stringContaining('never reached a steady state'),
+    judgements: [{ verdict: 'unknown' }],
+  });
+  expect(verdict.judgements[0]).not.toHaveProperty('heldUpBy');
+});
+
+test('one run decides no assertion about a share of trials', () => {
+  expect(judged([violatedInAtMost('1 %', limit)], holds)).toMatchObject({
+    kind: 'unknown',
+    judgements: [{ asTrial: 'pass' }],
+  });
+  expect(() => violatedInAtMost('100 %', limit)).toThrow('expected a share');
+});
+
+test('an assertion that cannot fail counts for no pass', () => {
+  const share = (atMost: number) =>
+    judged([{ ...limit, atMost }], { ...holds, unit: 'percent' }).kind;
+  expect([99, 100, Number.POSITIVE_INFINITY].map(share)).toEqual(['pass', 'unknown', 'pass']);
+  const idle = { ...known(0), notApplicable: 'it has no primary' };
+  expect(verdictOf([idle])).toBe('unknown');
+  expect(judged([limit], measure('safety', [idle, known(0)]))).toMatchObject({
+    because: 'the only assertion holds; 1 not applicable',
+    notApplicable: [{ because: idle.notApplicable }],
+  });
+});
+
+describe('an implied assertion', () => {
+  const implied = (...findings: readonly Finding[]): Measure => ({
+    ...measure('safety', findings),
+    name: 'down',
+    implied: true,
+  });
+
+  test('fails a run if any of its findings is above 0', () => {
+    expect(judged([limit], holds, implied(known(0), known(1))).kind).toBe('fail');
+  });
+
+  test('gives way to the limit of the scenario', () => {
+    expect(judged([limit, { measure: 'down', atMost: 1 }], holds, implied(known(1))).kind).toBe(
+      'pass',
+    );
+  });
+
+  test('counts for no pass', () => {
+    expect(judged([], implied(known(0))).kind).toBe('unknown');
+  });
+});
+
+test('a fault that found the cluster down excuses only its own time', () => {
+  const { schedule } = literalHistory([]).header;
+  const subjects = [{ faultIndex: 0 }, { faultIndex: 1 }, { faultIndex: 1, step: 0 }];
+  const late = measure(
+    'timing',
+    subjects.map((subject) => ({ ...known(11), subject })),
+  );
+  const steady: HistoryEvent = { t: 0, type: 'steadiness', steady: true, detail: '' };
+  const verdicts = (first: LiteralFault) => {
+    const events = [
+      steady,
+      ...faultEvents(first),
+      { ...steady, index: 1, steady: false },
+      complete,
+    ];
+    const history = literalHistory(events, { schedule: [...schedule, ...schedule] });
+    return reportOf(history, [late], [limit]).verdict.judgements.map(({ verdict }) => verdict);
+  };
+  expect(verdicts({})).toEqual(['fail', 'unknown', 'fail']);
+  expect(verdicts({ until: 'never' })).toEqual(['unknown', 'unknown', 'unknown']);
+});
+
+test('a failure names a failed step, or else the worst finding of the first failed assertion', () => {
+  const late = measure('timing', [known(11), known(30), known(20)]);
+  const other = (name: string) =>
+    judged([limit, { measure: name, atMost: 0 }], late, { ...measure('safety', [known(99)]), name })
+      .because;
+  expect(other('x')).toBe('m is 30 ms, expected at most 10 ms');
+  expect(other('failed-steps')).toMatch(/^failed-steps is 99 ms, expected none/);
+  expect(judged([limit], measure('timing', [known(30), censored(20)])).because).toMatch(
+    /^m is at least 20 ms/,
+  );
 });

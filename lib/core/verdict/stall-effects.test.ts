@@ -1,13 +1,17 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { faultEvents, workloadWith } from '../../judge/measures/testing/literal-faults.ts';
 import {
   faultAt,
   literalHistory,
   probeEvents,
 } from '../../judge/measures/testing/literal-history.ts';
 import type { Header } from '../history/format/header.ts';
+import type { DownService } from '../history/format/run-events.ts';
 import type { EventOf, HistoryEvent } from '../history/history.ts';
 import { judge } from './judge.ts';
+import { compareWithLimit } from './judge-assertion.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
+import { hostDelayOf, stallEffectOf } from './stall-effects.ts';
 
 // The literal workload has a deadline of 500 ms. A delay of 126 ms is a stall, and gives a margin
 // of error of 626 ms.
@@ -252,4 +256,144 @@ test('a comparison with the time before the fault is inconclusive if the host wa
   const subject = { workload: 'set', faultIndex: 0 };
   expect(judged(0, subject, [slow(2_000)], terms).kind).toBe('unknown');
   expect(judged(0, subject, [slow(15_000)], terms).kind).toBe('pass');
+});
+
+const recovery: Measure = {
+  name: 'm',
+  unit: 'ms',
+  kind: 'timing',
+  stalls: 'blur-until-recovered',
+  meaning: '',
+  of: () => [],
+};
+const found = { subject: { faultIndex: 0 }, resolution: 0, evidence: [], note: '' };
+const never: Finding = { ...found, status: 'censored', atLeast: 9_000 };
+
+test('a margin of error must be exceeded for a failure', () => {
+  const blur = { kind: 'blurred', byMs: 1_000, because: '' } as const;
+  for (const finding of [never, { ...found, status: 'known', value: 9_000 } as const])
+    expect(
+      [7_999, 8_000].map((limit) => compareWithLimit(finding, limit, recovery, blur).verdict),
+    ).toEqual(['fail', 'unknown']);
+});
+
+test('the margin of error of a stall includes the longest deadline', () => {
+  const workloads = [workloadWith(), workloadWith({ name: 'slow', deadlineMs: 3_000 })];
+  expect(
+    stallEffectOf(recovery, never, literalHistory([...FAULTS, late(19_000, 200)], { workloads })),
+  ).toMatchObject({ byMs: 3_200 });
+});
+
+test('a stall affects a step of a rolling fault from the first step to its own recovery, or to the next fault', () => {
+  const faults = [
+    { step: 1 },
+    { index: 1, step: 0, from: 5_000 },
+    { index: 2, from: 7_000 },
+    { index: 1, step: 1, from: 10_000 },
+    { index: 3, from: 20_000 },
+    { index: 4, from: 30_000 },
+  ].flatMap(faultEvents);
+  const affecting = (value: number) =>
+    [4_999, 5_000, 14_200, 14_201, 21_200, 21_201].filter((t) => {
+      const finding: Finding = {
+        ...found,
+        subject: { faultIndex: 1, step: 1 },
+        status: 'known',
+        value,
+      };
+      return (
+        stallEffectOf(recovery, finding, literalHistory([...faults, late(t, 200)])).kind ===
+        'blurred'
+      );
+    });
+  expect(affecting(2_000)).toEqual([5_000, 14_200]);
+  expect(affecting(60_000)).toEqual([5_000, 14_200, 14_201, 21_200]);
+});
+
+test('only a measure that declares it is safe from a stall', () => {
+  const stalls = [late(10_000, 200), late(12_000, 600)];
+  expect(judged(0, { faultIndex: 0 }, stalls, { kind: 'timing' }).kind).toBe('unknown');
+  expect(judged(0, {}, stalls, { kind: 'timing', stalls: 'blur' }).kind).toBe('unknown');
+  expect(judged(0, {}, stalls, { kind: 'timing', stalls: 'none' }).kind).toBe('pass');
+  expect(judged(0, {}, stalls, { kind: 'safety', stalls: 'pause' }).judgements).toMatchObject([
+    { finding: { resolution: 600 } },
+  ]);
+  expect(judged(0, {}, [], { kind: 'safety', stalls: 'pause' }).kind).toBe('pass');
+});
+
+test.each([
+  [2_800, 'ok', 'pass'],
+  [3_000, 'ok', 'pass'],
+  [2_799, 'ok', 'unknown'],
+  [3_001, 'ok', 'unknown'],
+  [2_900, 'fail', 'unknown'],
+] as const)(
+  'with a stall and a fault at 3 s, a write at %i ms that is %s makes zero loss %s',
+  (due, type, kind) => {
+    const workloads = [workloadWith({ name: 'slow', deadlineMs: 9_000 }), workloadWith()];
+    const events = [late(3_500, 600), ...probeEvents([{ due, after: 0, type }])];
+    expect(judged(0, { workload: 'set' }, events, { kind: 'safety' }, { workloads }).kind).toBe(
+      kind,
+    );
+  },
+);
+
+describe('an overloaded host', () => {
+  const slow = (t: number) => watched(t, { cpuStealPercent: 50 });
+
+  test('explains no damage, and no time of another fault', () => {
+    expect(
+      hostDelayOf({ ...recovery, kind: 'safety' }, never, literalHistory([...FAULTS, slow(9_000)])),
+    ).toBeUndefined();
+    expect(
+      [9_000, 25_000].map(
+        (t) => judged(LIMIT + 1, found.subject, [slow(t)], { kind: 'timing' }).kind,
+      ),
+    ).toEqual(['unknown', 'fail']);
+  });
+
+  test('adds its delay to that of an earlier slow disk', () => {
+    const history = literalHistory([
+      ...FAULTS,
+      slow(15_000),
+      watched(8_000, { diskWaitMaxMs: 500 }),
+    ]);
+    expect(hostDelayOf(recovery, never, history)?.upToMs).toBe(2_500 + 3_000);
+  });
+
+  test('does not explain a missing recovery after all nodes that stay down were stuck', () => {
+    const node = (sinceMs: number, state: DownService['state'] = 'exited'): DownService => ({
+      machine: `m${sinceMs}`,
+      service: 'db',
+      state,
+      sinceMs,
+      lastLines: [],
+    });
+    const explains = (finding: Finding, ...down: DownService[]) =>
+      hostDelayOf(
+        recovery,
+        finding,
+        literalHistory([
+          ...FAULTS,
+          slow(9_000),
+          { t: 30_000, type: 'phase', phase: 'final', down },
+          { t: 40_000, type: 'end', outcome: 'complete', down: [node(35_000)] },
+        ]),
+      ) !== undefined;
+    expect(explains(never, node(8_000))).toBe(false);
+    expect(explains(never, node(8_000), node(8_001))).toBe(true);
+    expect(explains(never, node(8_000), node(7_000, 'silent'))).toBe(true);
+    expect(explains({ ...never, isHealedFirst: true }, node(8_000))).toBe(true);
+    expect(explains({ ...found, status: 'known', value: 9_000 }, node(8_000))).toBe(true);
+  });
+});
+
+test('a late heal excuses only its own fault and step, and only if the fault has a duration', () => {
+  const healed = { t: 8_000, type: 'healed' as const, index: 0, proofs: [] };
+  expect(duration(LIMIT + 1, { ...healed, index: 1 }, { ...healed, step: 1 }).kind).toBe('fail');
+  const schedule = literalHistory([]).header.schedule.map((one) => ({ ...one, lastsMs: 0 }));
+  for (const header of [{ schedule }, { schedule: [] }])
+    expect(judged(LIMIT + 1, found.subject, [healed], { kind: 'timing' }, header).kind).toBe(
+      'fail',
+    );
 });

@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { exitCodes, type VerdictKind, worst } from './verdict.ts';
+
+const WORST_FIRST: readonly VerdictKind[] = ['error', 'fail', 'unknown', 'skipped', 'pass'];
+
+test('several runs have the worst of their verdicts', () => {
+  expect(WORST_FIRST.map((_, from) => worst(WORST_FIRST.slice(from).toReversed()))).toEqual(
+    WORST_FIRST,
+  );
+});
+
+test('no runs are no pass', () => {
+  expect(worst([])).toBe('unknown');
+});
+
+test('only a pass exits with 0', () => {
+  expect(WORST_FIRST.map((kind) => exitCodes[kind])).toEqual([3, 1, 2, 2, 0]);
+});
