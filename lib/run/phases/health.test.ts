@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { HarnessError } from '../../core/errors/errors.ts';
 import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
 import { awaitHealthy } from './health.ts';
 import type { LoadGenerator } from './load/generator.ts';
@@ -65,4 +66,39 @@ test('each unhealthy workload or system is named, with its last state', async ()
     'queue has been healthy for only 120 ms (last error: no answer; and: it is full); cache is not healthy; ceph has had full redundancy for only 50 ms: clean; rabbitmq lacks full redundancy: 2 of 3 nodes run; some machines of redis were not polled yet',
   );
   expect(detail).not.toMatch(/bank|galera/);
+});
+
+test('served clients without redundancy are not healthy, and neither is the reverse', async () => {
+  for (const [goodMs, fullMs] of [
+    [3_000, 2_999],
+    [2_999, 3_000],
+  ] as const) {
+    const clock = virtualClock();
+    const sources = {
+      clock,
+      generators: [generator('bank', goodMs)],
+      observers: [observer('galera', fullMs)],
+    };
+    expect((await clock.run(() => awaitHealthy(sources, WANTED))).steady).toBe(false);
+  }
+});
+
+test('an interrupted wait is no finding about the cluster', async () => {
+  const clock = virtualClock();
+  const signal = AbortSignal.abort(new HarnessError('TIMEOUT', 'out of time', { hint: '' }));
+  const sources = { clock, signal, generators: [generator('bank', 0)], observers: [] };
+  await expect(clock.run(() => awaitHealthy(sources, WANTED))).rejects.toThrow('out of time');
+});
+
+test('only a system that is not healthy yet extends the wait by improving', async () => {
+  const waitedMs = async (fullForMs: (now: number) => number) => {
+    const clock = virtualClock();
+    const generators = [{ ...generator('bank', 0), goodForMs: () => 3_000 + clock.now() }];
+    const observers = [{ ...observer('galera', 0), fullForMs: () => fullForMs(clock.now()) }];
+    await clock.run(() =>
+      awaitHealthy({ clock, generators, observers }, { ...WANTED, atMostMs: 1_500 }),
+    );
+    return clock.now();
+  };
+  expect([await waitedMs(() => 0), await waitedMs((now) => now)]).toEqual([500, 1_500]);
 });

@@ -1,0 +1,115 @@
+import { describe, expect, test } from 'vitest';
+import { silent } from '../../core/async/progress.ts';
+import type { ServiceState, Supervisor } from '../../core/cluster/service.ts';
+import { startTimeline } from '../../core/history/timeline.ts';
+import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
+import type { RunContext } from './context.ts';
+import type { FormedCluster } from './form.ts';
+import { settle } from './settle.ts';
+import type { RunningLoad } from './steady.ts';
+import { literalService, RUNNING } from './testing/literal-service.ts';
+
+/** A cluster as functions of the time since the start of the phase. It has 10 s to be healthy for 2 s. */
+interface Cluster {
+  readonly isServing?: (now: number) => boolean;
+  readonly services?: readonly ((now: number) => Partial<ServiceState>)[];
+  readonly isUsersDeployment?: boolean;
+  readonly lastInjectedAt?: number;
+  readonly waitedMs?: number;
+}
+
+async function settled({
+  isServing = () => true,
+  services = [],
+  isUsersDeployment = false,
+  lastInjectedAt = -9_000,
+  waitedMs = 0,
+}: Cluster) {
+  const clock = virtualClock();
+  const timing = { stabilityMs: 1_000, recoverWithinMs: 10_000 };
+  const context: unknown = {
+    clock,
+    timing,
+    timeline: startTimeline(clock),
+    progress: silent,
+    recorder: { record: () => undefined },
+  };
+  const expectedServices = new Map(
+    services.map((state, index) => [
+      literalService(() => state(clock.now()), { name: `s${index}`, supervisor: {} as Supervisor }),
+      RUNNING,
+    ]),
+  );
+  const formed: unknown = { expectedServices, isUsersDeployment };
+  const generator = { goodForMs: () => (isServing(clock.now()) ? 2_000 : 0), lastErrors: () => [] };
+  const load: unknown = { clock, observers: [], generators: [generator] };
+  const recovery = await clock.run(() =>
+    settle(context as RunContext, formed as FormedCluster, load as RunningLoad, {
+      lastInjectedAt,
+      waitedMs,
+    }),
+  );
+  return { ...recovery, tookMs: clock.now() };
+}
+
+test('a cluster that has recovered is not waited for', async () => {
+  expect(await settled({})).toEqual({ isHealthy: true, down: [], tookMs: 0 });
+});
+
+test('an unhealthy cluster gets the rest of its time, once', async () => {
+  const services = [() => ({ running: false })];
+  expect(
+    await settled({ isServing: () => false, services, waitedMs: 9_000, lastInjectedAt: 0 }),
+  ).toMatchObject({ isHealthy: false, tookMs: 1_000 });
+});
+
+test('an outage that begins shortly after the last fault is recorded', async () => {
+  expect(await settled({ lastInjectedAt: -500, isServing: (now) => now < 1_400 })).toMatchObject({
+    isHealthy: false,
+    tookMs: 11_500,
+  });
+});
+
+test('the outage of a service that has only just exited is recorded to its end', async () => {
+  const services = [(now: number) => ({ running: now >= 5_000 })];
+  expect(await settled({ services, isServing: (now) => now < 500 || now >= 5_000 })).toEqual({
+    isHealthy: true,
+    down: [],
+    tookMs: 5_000,
+  });
+});
+
+test('a unit that no client needs gets the time of the recovery to start', async () => {
+  const services = [(now: number) => (now < 9_000 ? { facts: { container: 'starting' } } : {})];
+  expect((await settled({ services })).down).toEqual([]);
+});
+
+describe('in a user’s deployment', () => {
+  const isUsersDeployment = true;
+  const lastExit = { number: 1, code: 1, at: 0, afterMs: 2_000 };
+  const looping = (now: number) => ({
+    lastExit: { ...lastExit, number: 1 + Math.floor(now / 2_000), at: now - (now % 2_000) },
+  });
+
+  test('a service in a crash loop is down, although it runs at every check', async () => {
+    expect((await settled({ isUsersDeployment, services: [looping] })).down).toMatchObject([
+      { crashLoop: true },
+    ]);
+  });
+
+  test('a service that exits for good while it is watched is down', async () => {
+    const isServing = (now: number) => now < 1_000;
+    const services = [(now: number) => ({ lastExit, running: isServing(now) })];
+    expect(await settled({ isUsersDeployment, services, isServing })).toMatchObject({
+      isHealthy: false,
+      down: [{ state: 'exited' }],
+    });
+  });
+
+  test('a service that stays up after one exit has recovered', async () => {
+    expect(await settled({ isUsersDeployment, services: [() => ({ lastExit })] })).toMatchObject({
+      isHealthy: true,
+      down: [],
+    });
+  });
+});
