@@ -1,0 +1,55 @@
+/** Code that decides verdicts, with the unit tests that must notice a change to it. Both are glob patterns. */
+export interface Part {
+  readonly name: string;
+  readonly sources: readonly string[];
+  readonly tests: readonly string[];
+}
+
+export const PARTS: readonly Part[] = [
+  {
+    name: 'run-verdict',
+    sources: ['lib/core/verdict/*.ts'],
+    tests: [
+      'lib/core/verdict/*.test.ts',
+      'lib/judge/measures/{not-applicable,availability/nodes-down}.test.ts',
+      'lib/judge/statistics/judge-trials.test.ts',
+      'lib/report/{damage,text/down-nodes}.test.ts',
+    ],
+  },
+  {
+    name: 'gate-verdict',
+    sources: ['lib/features/gate/verdict/*.ts'],
+    tests: [
+      'lib/features/gate/verdict/*.test.ts',
+      'lib/features/gate/run/{before-samples,run-gate}.test.ts',
+    ],
+  },
+  {
+    name: 'run-end',
+    sources: ['lib/run/phases/{run-phases,heal,settle,final,health,end/*}.ts'],
+    tests: [
+      'lib/run/phases/{settle,final,health,end/*}.test.ts',
+      'lib/platforms/simulated/{deployment,pipeline,rebuilds,staying-down}.test.ts',
+    ],
+  },
+];
+
+/** Tests, and the files that only present a verdict or give advice. */
+export const NOT_MUTATED: readonly string[] = [
+  '**/*.test.ts',
+  'lib/core/verdict/{format-*,public-report}.ts',
+  'lib/features/gate/verdict/{difference,next-step,time-left}.ts',
+];
+
+/** Slow tests of other things, which every survivor would have to pass. A pattern gets `<file> <group> > <test>`. */
+export const SLOW_TESTS: readonly RegExp[] = [
+  // Error rates.
+  /simulated gates|of 100|over all interim tests|is blamed in less than/,
+  // The gate's scheduler.
+  /run-gate.test.ts (a host |a budget|without --trials|a running gate)/,
+  // Kinds of faults, and their order.
+  /(pipeline|staying-down).test.ts .*(\$kind|prove|one by one|same seed|rolling|staggered|later fault)/,
+];
+
+/** Slow test files that run only for the mutants of the file with the same name. */
+export const ONLY_FOR_OWN_SOURCE: readonly string[] = ['lib/features/gate/verdict/comparable'];
