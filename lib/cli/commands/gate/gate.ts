@@ -63,7 +63,27 @@ export function gateCommand(exit: (code: number) => void): Command {
       '--seed <number>',
       'seed of the first run with each configuration; later runs count up from it',
       wholeNumber,
+    );
+  withMutationOptions(command)
+    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
+    .option('--reports <folder>', 'write the reports into this folder', 'reports')
+    .option(
+      '--dry-run',
+      'start no cluster; show the differences, the syntax checks and the predicted effect',
     )
+    .option('--json', 'print the result as JSON')
+    .addOption(
+      new Option('--format <name>', 'print the result in this format')
+        .choices(Object.keys(formats))
+        .conflicts('json'),
+    )
+    .addHelpText('after', EXAMPLES)
+    .action(async (given: GivenFlags, own: Command) => exit(await gate(given, own)));
+  return withShardOptions(withVersionOptions(withVersionOptions(command, 'baseline'), 'candidate'));
+}
+
+const withMutationOptions = (command: Command): Command =>
+  command
     .addOption(
       new Option(
         '--mutations [folder]',
@@ -85,51 +105,40 @@ export function gateCommand(exit: (code: number) => void): Command {
       'with --mutations: store results here, so that a later call can resume',
       RESULTS,
     )
-    .option('--table-only', 'with --mutations: print the stored results and run nothing')
-    .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
-    .option('--reports <folder>', 'write the reports into this folder', 'reports')
-    .option(
-      '--dry-run',
-      'start no cluster; show the differences, the syntax checks and the predicted effect',
-    )
-    .option('--json', 'print the result as JSON')
-    .addOption(
-      new Option('--format <name>', 'print the result in this format')
-        .choices(Object.keys(formats))
-        .conflicts('json'),
-    )
-    .addHelpText('after', EXAMPLES)
-    .action(async (given: Omit<GateFlags, 'trials'> & Partial<GateFlags>, own: Command) => {
-      // Shards do not see each other's samples, so they divide a fixed number.
-      const { trials = (given.shard ?? given.on) ? AMPLE_PAIRS : UNLIMITED_PAIRS } = given;
-      const flags = { ...given, trials };
-      const { mutations, candidate, only, system, tableOnly } = flags;
-      if (mutations !== undefined) return exit(await gateMutations({ ...flags, mutations }));
-      if ((only ?? system ?? tableOnly) !== undefined) {
-        throw new UsageError(ONLY_MUTATIONS, { hint: 'Add --mutations, or remove these options.' });
-      }
-      const format = flags.json === true ? 'json' : (flags.format ?? 'console');
-      const all = { ...flags, format };
-      const versions = givenVersions(flags);
-      const hasVersion = Object.values(versions).some((choices) => Object.keys(choices).length > 0);
-      const scenarios =
-        hasVersion && candidate === undefined
-          ? []
-          : candidateScenarios(candidate ?? '.', flags.baseline);
-      if (scenarios instanceof VerdictWithoutRuns) {
-        const own = await inShard(all, () => ({ candidate: 'rejected by its platform' }));
-        return exit(endWithoutRuns({ result: scenarios, syntax: [] }, own));
-      }
-      const isProject = scenarios.length > 0;
-      if (isProject && hasVersion)
-        throw new UsageError(NO_VERSIONS, {
-          hint: 'Change the version in its own files, and gate that change.',
-        });
-      if (!isProject && candidate === undefined) assertVersionAlone(flags);
-      if (flags.on !== undefined) return exit(await runOn(own));
-      exit(await (isProject ? gateProject(scenarios, all) : gateFiles(all)));
+    .option('--table-only', 'with --mutations: print the stored results and run nothing');
+
+type GivenFlags = Omit<GateFlags, 'trials'> & Partial<GateFlags>;
+
+/** Chooses the kind of gate, and runs it. Resolves to the exit code. */
+async function gate(given: GivenFlags, command: Command): Promise<number> {
+  // Shards do not see each other's samples, so they divide a fixed number.
+  const { trials = (given.shard ?? given.on) ? AMPLE_PAIRS : UNLIMITED_PAIRS } = given;
+  const flags = { ...given, trials };
+  const { mutations, candidate, only, system, tableOnly } = flags;
+  if (mutations !== undefined) return gateMutations({ ...flags, mutations });
+  if ((only ?? system ?? tableOnly) !== undefined) {
+    throw new UsageError(ONLY_MUTATIONS, { hint: 'Add --mutations, or remove these options.' });
+  }
+  const format = flags.json === true ? 'json' : (flags.format ?? 'console');
+  const all = { ...flags, format };
+  const versions = givenVersions(flags);
+  const hasVersion = Object.values(versions).some((choices) => Object.keys(choices).length > 0);
+  const scenarios =
+    hasVersion && candidate === undefined
+      ? []
+      : candidateScenarios(candidate ?? '.', flags.baseline);
+  if (scenarios instanceof VerdictWithoutRuns) {
+    const own = await inShard(all, () => ({ candidate: 'rejected by its platform' }));
+    return endWithoutRuns({ result: scenarios, syntax: [] }, own);
+  }
+  const isProject = scenarios.length > 0;
+  if (isProject && hasVersion)
+    throw new UsageError(NO_VERSIONS, {
+      hint: 'Change the version in its own files, and gate that change.',
     });
-  return withShardOptions(withVersionOptions(withVersionOptions(command, 'baseline'), 'candidate'));
+  if (!isProject && candidate === undefined) assertVersionAlone(flags);
+  if (flags.on !== undefined) return runOn(command);
+  return isProject ? gateProject(scenarios, all) : gateFiles(all);
 }
 
 /** Without files, the candidate is a version, and something must say of which system. */

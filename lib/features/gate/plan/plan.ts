@@ -84,7 +84,10 @@ export const AMPLE_PAIRS = 20;
 /** An assertion must hold in this many samples of each fault. */
 export const MIN_SAMPLES = 3;
 
-/** The fewest pairs that can show that a time is no worse, or that a loss is not random. */
+/**
+ * This many pairs can show that a time is no worse, or that a loss is not random. With `--trials 3`,
+ * a time needs only 3, because no later test shares the error rate.
+ */
 export const MIN_PAIRS = 4;
 
 /** This many pairs can show that a time is no worse even if one sample is an outlier. */

@@ -14,10 +14,10 @@ export interface Durations {
 /** The time for a pair of runs with one sample each. `turns` is 2 if they run one after the other. */
 export function shortestPairMs(
   { scenario, quotas }: PairPlan,
-  took: Durations,
+  durations: Durations,
   turns: number,
 ): number {
-  const { forming, ending, pair, samples } = took;
+  const { forming, ending, pair, samples } = durations;
   if (forming === undefined || ending === undefined)
     return pair ?? scenarioMs(scenario, ({ index }) => +!index);
   const sampleMs = Math.max(

@@ -24,25 +24,25 @@ import type { TrialRequest } from './trial-messages.ts';
 /** Executes one run of a gate on real containers. */
 export async function executeTrial(
   { key, scenario: named, suites, profile, config, versions, reports }: TrialRequest,
-  guide: TrialControl,
+  control: TrialControl,
   signal: AbortSignal,
 ): Promise<GateTrial> {
   const [scenario] = await namedScenarios([named], suites);
   if (scenario === undefined) throw new RangeError(`${named} is not a scenario`);
   const options = { seed: key.seed, suites, profile, config, versions, reports, signal };
   using repeated = withWaits(monotonicClock, (activity, detail) =>
-    guide.onActivity(withDetail(activity, detail)),
+    control.onActivity(withDetail(activity, detail)),
   );
   const runOptions = { ...options, progress: repeated.progress };
-  if (guide.repeats) return await takeSamples(scenario, { key, guide }, runOptions);
-  const watch = () => watchCapacity(scenario.topology, guide);
+  if (control.repeats) return await takeSamples(scenario, { key, control }, runOptions);
+  const watch = () => watchCapacity(scenario.topology, control);
   const { report, folder } = await runScenario(scenario, { ...runOptions, watch });
   return gateTrialOf(report, key, folder);
 }
 
 async function takeSamples(
   wanted: Scenario,
-  { key, guide }: { readonly key: TrialKey; readonly guide: TrialControl },
+  { key, control }: { readonly key: TrialKey; readonly control: TrialControl },
   options: RunOptions,
 ): Promise<GateTrial> {
   const prepared = await prepareRun(wanted, options);
@@ -51,14 +51,18 @@ async function takeSamples(
     injection.tick === undefined
       ? periodicTimersFor(injection, topology)
       : periodicTimersOf(topology);
-  const { scenario, watch, driver, taken } = samplerOf(prepared.scenario, { key, guide, timersOf });
+  const { scenario, watch, driver, taken } = samplerOf(prepared.scenario, {
+    key,
+    control,
+    timersOf,
+  });
   const folder = await recordRun(
     { ...prepared, scenario },
     {
       ...options,
       driver: () => driver,
       watch: (header) => {
-        const watchers = [watch(header), watchCapacity(topology, guide)];
+        const watchers = [watch(header), watchCapacity(topology, control)];
         return {
           record: (event) => {
             for (const watcher of watchers) watcher.record(event);

@@ -4,7 +4,7 @@ import type { GatePlan } from '../plan/plan.ts';
 import type { PredictedTime } from '../plan/predicted-times.ts';
 import type { Share } from '../plan/share.ts';
 import { runsOf } from '../verdict/groups.ts';
-import { judgeGate } from '../verdict/judge.ts';
+import { type GateRuns, judgeGate } from '../verdict/judge.ts';
 import type { GateJudgement } from '../verdict/judgement.ts';
 import { withNextStep } from '../verdict/next-step.ts';
 import type { Sample } from '../verdict/outcome.ts';
@@ -12,6 +12,7 @@ import type { Need } from '../verdict/regressions.ts';
 import { timeLeftMs } from '../verdict/time-left.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import { type BeforeSamplesOptions, beforeSamples } from './before-samples.ts';
+import type { PairPlan } from './pair-state.ts';
 import { type PairEvents, samplePairs } from './sample-pairs.ts';
 import { brokenTrial } from './trial.ts';
 import type { RunTrial } from './trial-control.ts';
@@ -50,79 +51,130 @@ export interface GateResult {
  * up.
  */
 export async function runGate(options: RunGateOptions): Promise<GateResult> {
-  const { plan, predictions = [], clock, budgetMs = Number.POSITIVE_INFINITY } = options;
   const run = catchingStartFailures(options.run);
-  const startedAt = clock.now();
-  const endBy = startedAt + budgetMs;
-  const setAside: GateTrial[] = [];
-  let trials = options.earlier ?? [];
-  let live: readonly Sample[] = [];
-  let judgement = judgeGate({ plan, trials });
-  let samplingFrom = startedAt;
-  let isOverBudget = false;
-  const judge = (): void => {
-    judgement = judgeGate({ plan, trials, live });
-  };
-  const needs = (): readonly Need[] | undefined => {
-    if (judgement.isSure && judgement.kind !== 'pass') return undefined;
-    const useful = usefulNeeds(judgement, { plan, trials, live });
-    return [...useful, ...(options.goesOn?.(judgement) ? moreOfCompared(plan) : [])];
-  };
-  const checkBudget = (): void => {
-    if (isOverBudget || options.onOverBudget === undefined) return;
-    const leftMs = timeLeftMs(judgement, { plan, trials, live }, clock.now() - samplingFrom);
-    const neededMs = clock.now() - startedAt + leftMs;
-    isOverBudget = leftMs > 0 && neededMs > budgetMs;
-    if (isOverBudget) options.onOverBudget({ neededMs, budgetMs });
-  };
-  const onTrial = (trial: GateTrial): void => {
-    trials = [...trials, trial];
-    live = live.filter((sample) => runsOf([sample], [trial]).length === 0);
-    judge();
-    options.onTrial?.(trial, judgement);
-  };
-  const end = (ranOutOf: 'pairs' | 'budget'): GateResult => {
-    const endedBy = judgement.isSure ? 'sure' : ranOutOf;
-    const spent = {
-      budgetMs,
-      totalMs: clock.now() - startedAt,
-      samplingMs: clock.now() - samplingFrom,
-    };
-    const advised = withNextStep(judgement, { plan, predictions, trials, endedBy, spent });
-    return { trials, setAside, endedBy, judgement: advised };
-  };
-
-  if (needs() === undefined) return end('pairs');
+  const gate = new GateState(options);
+  if (gate.cannotPass) return gate.result('pairs');
   for await (const trial of beforeSamples({ ...options, run })) {
-    onTrial(trial);
-    if (needs() === undefined) return end('pairs');
-    if (clock.now() > endBy) return end('budget');
+    gate.addTrial(trial);
+    if (gate.cannotPass) return gate.result('pairs');
+    if (options.clock.now() > gate.endBy) return gate.result('budget');
   }
-  samplingFrom = clock.now();
+  gate.beginSampling();
   const ranOutOf = await samplePairs({
     ...options,
     run,
-    endBy,
-    needs,
-    onTrial,
-    trials: () => trials,
-    onPair: (pair) => {
-      options.onPair?.(pair);
-      if (trials.some((trial) => trial.scenario === pair.scenario.name)) checkBudget();
-    },
-    onSample: (sample) => {
-      live = [...live, sample];
-      judge();
-      options.onSample?.(sample, judgement);
-      if (live.length >= SAMPLES_FOR_SPEED) checkBudget();
-    },
-    onSetAside: (runs) => {
-      setAside.push(...runs);
-      trials = trials.filter((trial) => !runs.includes(trial));
-      judge();
-    },
+    endBy: gate.endBy,
+    needs: () => gate.needs(),
+    trials: () => gate.trials,
+    onPair: (pair) => gate.beginPair(pair),
+    onSample: (sample) => gate.addSample(sample),
+    onTrial: (trial) => gate.addTrial(trial),
+    onSetAside: (runs) => gate.setAside(runs),
   });
-  return end(ranOutOf);
+  return gate.result(ranOutOf);
+}
+
+/** What a running gate has measured, how that is judged, and how much time it has taken. */
+class GateState {
+  readonly #options: RunGateOptions;
+  readonly #startedAt: number;
+  readonly #budgetMs: number;
+  readonly #setAside: GateTrial[] = [];
+  #runs: Required<GateRuns>;
+  #judgement: GateJudgement;
+  #samplingFrom: number;
+  #isOverBudget = false;
+
+  constructor(options: RunGateOptions) {
+    const { plan, clock, earlier = [], budgetMs = Number.POSITIVE_INFINITY } = options;
+    this.#options = options;
+    this.#startedAt = clock.now();
+    this.#samplingFrom = this.#startedAt;
+    this.#budgetMs = budgetMs;
+    this.#runs = { plan, trials: earlier, live: [] };
+    this.#judgement = judgeGate(this.#runs);
+  }
+
+  get trials(): readonly GateTrial[] {
+    return this.#runs.trials;
+  }
+
+  get endBy(): number {
+    return this.#startedAt + this.#budgetMs;
+  }
+
+  get cannotPass(): boolean {
+    return this.#judgement.isSure && this.#judgement.kind !== 'pass';
+  }
+
+  /** The questions that are still undecided; undefined if the runs should end. */
+  needs(): readonly Need[] | undefined {
+    if (this.cannotPass) return undefined;
+    const { plan, goesOn } = this.#options;
+    const useful = usefulNeeds(this.#judgement, this.#runs);
+    return [...useful, ...(goesOn?.(this.#judgement) ? moreOfCompared(plan) : [])];
+  }
+
+  beginSampling(): void {
+    this.#samplingFrom = this.#options.clock.now();
+  }
+
+  beginPair(pair: PairPlan): void {
+    this.#options.onPair?.(pair);
+    if (this.trials.some(({ scenario }) => scenario === pair.scenario.name)) this.#checkBudget();
+  }
+
+  addSample(sample: Sample): void {
+    this.#update({ live: [...this.#runs.live, sample] });
+    this.#options.onSample?.(sample, this.#judgement);
+    if (this.#runs.live.length >= SAMPLES_FOR_SPEED) this.#checkBudget();
+  }
+
+  addTrial(trial: GateTrial): void {
+    this.#update({
+      trials: [...this.trials, trial],
+      live: this.#runs.live.filter((sample) => runsOf([sample], [trial]).length === 0),
+    });
+    this.#options.onTrial?.(trial, this.#judgement);
+  }
+
+  setAside(runs: readonly GateTrial[]): void {
+    this.#setAside.push(...runs);
+    this.#update({ trials: this.trials.filter((trial) => !runs.includes(trial)) });
+  }
+
+  result(ranOutOf: 'pairs' | 'budget'): GateResult {
+    const { plan, predictions = [] } = this.#options;
+    const { trials } = this;
+    const endedBy = this.#judgement.isSure ? 'sure' : ranOutOf;
+    const spent = this.#spent();
+    const judgement = withNextStep(this.#judgement, { plan, predictions, trials, endedBy, spent });
+    return { trials, setAside: this.#setAside, endedBy, judgement };
+  }
+
+  #update(changes: Partial<GateRuns>): void {
+    this.#runs = { ...this.#runs, ...changes };
+    this.#judgement = judgeGate(this.#runs);
+  }
+
+  #checkBudget(): void {
+    const { onOverBudget } = this.#options;
+    if (this.#isOverBudget || onOverBudget === undefined) return;
+    const { budgetMs, totalMs, samplingMs } = this.#spent();
+    const leftMs = timeLeftMs(this.#judgement, this.#runs, samplingMs);
+    const neededMs = totalMs + leftMs;
+    this.#isOverBudget = leftMs > 0 && neededMs > budgetMs;
+    if (this.#isOverBudget) onOverBudget({ neededMs, budgetMs });
+  }
+
+  #spent(): Readonly<Record<'budgetMs' | 'totalMs' | 'samplingMs', number>> {
+    const now = this.#options.clock.now();
+    return {
+      budgetMs: this.#budgetMs,
+      totalMs: now - this.#startedAt,
+      samplingMs: now - this.#samplingFrom,
+    };
+  }
 }
 
 /** Fewer samples mostly show how long the first cluster took to form. */

@@ -5,6 +5,7 @@ import type { Sample } from '../verdict/outcome.ts';
 import type { Need } from '../verdict/regressions.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import type { Durations } from './durations.ts';
+import type { PairStart } from './host-capacity.ts';
 import { nextFault } from './next-fault.ts';
 import {
   type ArmState,
@@ -18,21 +19,28 @@ import {
 import type { RunTrial, SampleRequest, TrialControl } from './trial-control.ts';
 
 /** Wakes the waiting arms of all pairs when one of them has entered a new phase. */
-export interface Changes {
-  next(): Promise<void>;
-  announce(): void;
+export class PhaseChanges {
+  #changed = Promise.withResolvers<void>();
+
+  next(): Promise<void> {
+    return this.#changed.promise;
+  }
+
+  announce(): void {
+    this.#changed.resolve();
+    this.#changed = Promise.withResolvers();
+  }
 }
 
 export interface PairOptions extends Required<Pick<TrialControl, 'onCapacity'>> {
-  readonly changes: Changes;
+  readonly changes: PhaseChanges;
   readonly run: RunTrial;
   readonly clock: Clock;
   readonly seed: number;
-  /** `if room`: the second cluster is formed as soon as the host is known to have room for it. */
-  readonly start: 'at once' | 'if room' | 'in turn';
+  readonly start: PairStart;
   /** No sample is begun that would make the runs end after this time of the clock. */
   readonly endBy: number;
-  readonly took: Durations;
+  readonly durations: Durations;
   /** Until a run has ended, that is expected to take this many times as long as forming its cluster. */
   readonly endingPerForming: number;
   /** The questions that are still undecided; undefined if the runs should end. */
@@ -55,68 +63,53 @@ const WAIT_FOR_ROOM_MS = 10_000;
  * Runs both arms of a pair, side by side if there is room. Each arm takes its next sample as soon as it has recovered,
  * and both clusters stay up until neither has anything left to sample.
  */
-export async function runPair(
-  state: PairState,
-  options: PairOptions,
-): Promise<'done' | 'out of time'> {
-  const { run, clock, seed, start, endBy, took, endingPerForming, needs, changes } = options;
-  const { scenario, pair, quotas, arms } = state;
-  const [first, second] = [arms[orderOf(pair)[0]], arms[orderOf(pair)[1]]];
-  let isOutOfTime = false;
-  let sampledMs = 0;
+export function runPair(state: PairState, options: PairOptions): Promise<'done' | 'out of time'> {
+  return new PairRun(state, options).run();
+}
 
-  const enter = (own: ArmState, phase: ArmState['phase'], fault?: number): void => {
-    own.phase = phase;
-    own.fault = fault;
-    changes.announce();
-  };
+class PairRun {
+  readonly #state: PairState;
+  readonly #options: PairOptions;
+  readonly #first: ArmState;
+  readonly #second: ArmState;
+  /** The run of the second arm, if it was started beside the first. */
+  #secondRun: Promise<void> | undefined;
+  #isOutOfTime = false;
+  #sampledMs = 0;
 
-  const choose = (own: ArmState, other: ArmState): Quota | undefined => {
-    const open = needs()?.filter((need) => need.scenario === scenario.name);
-    const quota = open && nextFault({ state, needs: open, own, other });
-    if (quota === undefined) return undefined;
-    const { forming = 0, ending = endingPerForming * forming, samples } = took;
-    const ownMs = (samples.get(quota.fault.index) ?? quota.fault.sampleMs) + ending;
-    const otherMs = other.phase === 'later' ? forming + sampledMs + ownMs : 0;
-    if (clock.now() + ownMs + otherMs <= endBy) return quota;
-    isOutOfTime = true;
-    return undefined;
-  };
+  constructor(state: PairState, options: PairOptions) {
+    const [first, second] = orderOf(state.pair);
+    this.#state = state;
+    this.#options = options;
+    this.#first = state.arms[first];
+    this.#second = state.arms[second];
+  }
 
-  // The neighbours are taking the last planned samples of a fault, which may leave its question open.
-  const mayBeNeeded = (): boolean =>
-    !isOutOfTime &&
-    isAnyArm(state.neighbours, 'sampling') &&
-    (needs() ?? [])
-      .filter((need) => need.scenario === scenario.name && need.takes === 'sample')
-      .some((need) => {
-        const quota = quotas.find(({ fault, isOwn }) => fault.index === need.fault && !isOwn);
-        return quota !== undefined && (need.isUrgent || reservedBy(state.neighbours, quota) === 0);
-      });
+  async run(): Promise<'done' | 'out of time'> {
+    const { start, needs } = this.#options;
+    const firstRun = this.#runArm(this.#first, () => this.#startSecondBeside());
+    if (start === 'at once') this.#startSecondBeside();
+    await allAfterSettled([firstRun, firstRun.catch(() => {}).then(() => this.#secondRun)]);
+    if (this.#isOutOfTime && !this.#state.quotas.some((quota) => mayDecide(this.#first, quota)))
+      return 'out of time';
+    if (this.#secondRun === undefined && needs() !== undefined) await this.#runArm(this.#second);
+    return this.#isOutOfTime ? 'out of time' : 'done';
+  }
 
-  const next = async (own: ArmState, other: ArmState): Promise<SampleRequest | undefined> => {
-    if (start === 'if room' && own.phase === 'forming' && other.phase === 'later') {
-      const cancel = clock.alarm(WAIT_FOR_ROOM_MS, changes.announce);
-      await changes.next().then(cancel);
-      if (second.phase === 'later') options.onNoRoom();
-    }
-    for (enter(own, 'idle'); own.phase === 'idle'; await changes.next()) {
-      // A cluster that is still forming would disturb the sample.
-      if (other.phase === 'forming') continue;
-      const quota = choose(own, other);
-      if (quota !== undefined) {
-        enter(own, 'sampling', quota.fault.index);
-        return { fault: quota.fault.index, pair: takeNumber(state, own, quota) };
-      }
-      const goesOn = other.phase === 'sampling' || (other.phase === 'idle' && choose(other, own));
-      if (!(goesOn || (other.phase === 'idle' && mayBeNeeded())) || needs() === undefined) break;
-    }
-    enter(own, 'over');
-    return undefined;
-  };
+  #startSecondBeside(): void {
+    if (this.#options.start === 'in turn' || this.#secondRun !== undefined) return;
+    // Once the first arm has begun to sample alone, a second cluster would disturb it.
+    if (this.#first.phase !== 'forming') return;
+    this.#secondRun = this.#runArm(this.#second);
+    this.#secondRun.catch(() => '`run` throws it when both runs have ended');
+    this.#options.onSideBySide();
+  }
 
-  const runArm = async (own: ArmState, other: ArmState, onRoom: () => void): Promise<void> => {
-    enter(own, 'forming');
+  /** Runs one cluster, and measures how long it takes to form, to give a sample, and to end. */
+  async #runArm(own: ArmState, onRoom: () => void = () => {}): Promise<void> {
+    const { run, clock, seed, start, durations, onCapacity, onActivity, onTrial } = this.#options;
+    const { scenario, pair } = this.#state;
+    this.#enter(own, 'forming');
     let since = clock.now();
     let releasedAt: number | undefined;
     const key = { scenario: scenario.name, arm: own.arm, pair, seed };
@@ -124,44 +117,107 @@ export async function runPair(
       repeats: scenario.repeats,
       hasRoom: start === 'at once',
       onRoom,
-      onCapacity: options.onCapacity,
+      onCapacity,
       next: async () => {
-        if (own.phase === 'forming') took.forming = clock.now() - since;
-        const request = await next(own, other);
+        if (own.phase === 'forming') durations.forming = clock.now() - since;
+        const request = await this.#nextRequest(own);
         since = clock.now();
         if (request === undefined) releasedAt = since;
         return request;
       },
-      onSample: (sample) => {
-        own.sampled.push(sample.fault);
-        sampledMs += clock.now() - since;
-        took.samples.set(
-          sample.fault,
-          Math.max(took.samples.get(sample.fault) ?? 0, clock.now() - since),
-        );
-        options.onSample(sample);
-        if (sample.notRecovered !== undefined) enter(own, 'over');
-      },
-      onActivity: (activity) => options.onActivity(key, activity),
-    }).finally(() => enter(own, 'over'));
-    if (releasedAt !== undefined) took.ending = clock.now() - releasedAt;
-    options.onTrial(trial);
-  };
+      onSample: (sample) => this.#addSample(own, sample, clock.now() - since),
+      onActivity: (activity) => onActivity(key, activity),
+    }).finally(() => this.#enter(own, 'over'));
+    if (releasedAt !== undefined) durations.ending = clock.now() - releasedAt;
+    onTrial(trial);
+  }
 
-  let beside: Promise<void> | undefined;
-  const startSecond = (): void => {
-    // Once the first arm has begun to sample alone, a second cluster would disturb it.
-    if (start === 'in turn' || beside !== undefined || first.phase !== 'forming') return;
-    beside = runArm(second, first, () => {});
-    beside.catch(() => 'thrown below, when both runs have ended');
-    options.onSideBySide();
-  };
-  const begun = runArm(first, second, startSecond);
-  if (start === 'at once') startSecond();
-  await allAfterSettled([begun, begun.catch(() => {}).then(() => beside)]);
-  if (isOutOfTime && !quotas.some((quota) => mayDecide(first, quota))) return 'out of time';
-  if (beside === undefined && needs() !== undefined) await runArm(second, first, () => {});
-  return isOutOfTime ? 'out of time' : 'done';
+  /** Waits until this arm has a sample to take. Resolves to undefined if its run is to end. */
+  async #nextRequest(own: ArmState): Promise<SampleRequest | undefined> {
+    const { start, changes } = this.#options;
+    const other = this.#otherThan(own);
+    if (start === 'if room' && own.phase === 'forming' && other.phase === 'later')
+      await this.#waitForRoom();
+    for (this.#enter(own, 'idle'); own.phase === 'idle'; await changes.next()) {
+      // A cluster that is still forming would disturb the sample.
+      if (other.phase === 'forming') continue;
+      const quota = this.#chooseFault(own);
+      if (quota !== undefined) {
+        this.#enter(own, 'sampling', quota.fault.index);
+        return { fault: quota.fault.index, pair: takeNumber(this.#state, own, quota) };
+      }
+      if (!this.#staysUpFor(other)) break;
+    }
+    this.#enter(own, 'over');
+    return undefined;
+  }
+
+  async #waitForRoom(): Promise<void> {
+    const { clock, changes, onNoRoom } = this.#options;
+    const cancel = clock.alarm(WAIT_FOR_ROOM_MS, () => changes.announce());
+    await changes.next();
+    cancel();
+    if (this.#second.phase === 'later') onNoRoom();
+  }
+
+  #chooseFault(own: ArmState): Quota | undefined {
+    const other = this.#otherThan(own);
+    const needs = this.#needs();
+    const quota = needs && nextFault({ state: this.#state, needs, own, other });
+    if (quota === undefined || this.#hasTimeFor(quota, other)) return quota;
+    this.#isOutOfTime = true;
+    return undefined;
+  }
+
+  #hasTimeFor({ fault }: Quota, other: ArmState): boolean {
+    const { clock, endBy, durations, endingPerForming } = this.#options;
+    const { forming = 0, ending = endingPerForming * forming, samples } = durations;
+    const ownMs = (samples.get(fault.index) ?? fault.sampleMs) + ending;
+    const otherMs = other.phase === 'later' ? forming + this.#sampledMs + ownMs : 0;
+    return clock.now() + ownMs + otherMs <= endBy;
+  }
+
+  /** Whether an idle arm keeps its cluster, because the other arm may not have finished. */
+  #staysUpFor(other: ArmState): boolean {
+    if (this.#needs() === undefined) return false;
+    if (other.phase !== 'idle') return other.phase === 'sampling';
+    return this.#chooseFault(other) !== undefined || this.#mayBeNeeded();
+  }
+
+  /** The neighbours are taking the last planned samples of a fault, which may leave its question open. */
+  #mayBeNeeded(): boolean {
+    const { neighbours, quotas } = this.#state;
+    if (this.#isOutOfTime || !isAnyArm(neighbours, 'sampling')) return false;
+    return (this.#needs() ?? [])
+      .filter(({ takes }) => takes === 'sample')
+      .some((need) => {
+        const quota = quotas.find(({ fault, isOwn }) => fault.index === need.fault && !isOwn);
+        return quota !== undefined && (need.isUrgent || reservedBy(neighbours, quota) === 0);
+      });
+  }
+
+  #addSample(own: ArmState, sample: Sample, tookMs: number): void {
+    const { samples } = this.#options.durations;
+    own.sampled.push(sample.fault);
+    this.#sampledMs += tookMs;
+    samples.set(sample.fault, Math.max(samples.get(sample.fault) ?? 0, tookMs));
+    this.#options.onSample(sample);
+    if (sample.notRecovered !== undefined) this.#enter(own, 'over');
+  }
+
+  #enter(own: ArmState, phase: ArmState['phase'], fault?: number): void {
+    own.phase = phase;
+    own.fault = fault;
+    this.#options.changes.announce();
+  }
+
+  #needs(): readonly Need[] | undefined {
+    return this.#options.needs()?.filter(({ scenario }) => scenario === this.#state.scenario.name);
+  }
+
+  #otherThan(own: ArmState): ArmState {
+    return own === this.#first ? this.#second : this.#first;
+  }
 }
 
 /** Whether a fault would have enough pairs for a verdict, if the other arm took the same samples. */

@@ -1,13 +1,14 @@
 import type { Clock } from '../../../core/async/clock.ts';
-import type { GatePlan, PlannedScenario } from '../plan/plan.ts';
+import type { GatePlan } from '../plan/plan.ts';
 import type { Share } from '../plan/share.ts';
-import type { Sample } from '../verdict/outcome.ts';
+import type { Need } from '../verdict/regressions.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import { type Durations, shortestPairMs } from './durations.ts';
-import { blursSuspicion, isEvidence, isHostOverloaded, neverBegan } from './host-overload.ts';
+import { HostCapacity } from './host-capacity.ts';
+import { isEvidence, neverBegan } from './host-overload.ts';
 import { nextPair } from './next-pair.ts';
 import { joinPairs, type PairPlan, type PairState } from './pair-state.ts';
-import { type Changes, type PairOptions, runPair } from './run-pair.ts';
+import { type PairOptions, PhaseChanges, runPair } from './run-pair.ts';
 
 export interface PairEvents extends Partial<Pick<PairOptions, 'onActivity'>> {
   readonly onPair?: (pair: PairPlan) => void;
@@ -27,159 +28,164 @@ export interface SamplePairsOptions
   readonly onSetAside: (trials: readonly GateTrial[]) => void;
 }
 
-/** What this host has shown that it can run of one topology. */
-interface Room {
-  /** How many pairs of clusters. It is 0 until both arms have run side by side. */
-  pairs: number;
-  /** More pairs than these have overloaded it. */
-  limit: number;
-  /** The samples since it was last overloaded. */
-  samples: readonly Sample[];
-}
-
 /**
  * Runs pairs of clusters until nothing is left to sample, and resolves to what was used up. A cluster
  * mostly waits for timers, so as many pairs of one topology run at once as the host has room for.
  */
-export async function samplePairs(options: SamplePairsOptions): Promise<'pairs' | 'budget'> {
-  const { plan, share, clock, endBy, trials } = options;
-  const rooms = new Map<string, Room>();
-  const durations = new Map<string, Durations>();
-  const inTurn = new Set<PlannedScenario>();
-  const running: PairState[] = [];
-  const ends: Promise<void>[] = [];
-  const changes = createChanges();
-  let isOutOfTime = false;
-  let hasThrown = false;
-  const needs: PairOptions['needs'] = () => (hasThrown ? undefined : options.needs());
-
-  const roomOf = ({ name, topology = name }: PlannedScenario): Room => {
-    const room = rooms.get(topology) ?? { pairs: 0, limit: Number.POSITIVE_INFINITY, samples: [] };
-    rooms.set(topology, room);
-    return room;
-  };
-
-  const runsOf = ({ scenario, pair }: PairPlan): readonly GateTrial[] =>
-    trials().filter((one) => one.scenario === scenario.name && one.pair === pair);
-
-  const fits = (scenario: PlannedScenario): boolean =>
-    running.every(
-      (other) =>
-        roomOf(other.scenario) === roomOf(scenario) &&
-        running.length < roomOf(scenario).pairs &&
-        !inTurn.has(scenario) &&
-        !inTurn.has(other.scenario),
-    );
-
-  const takeTurns = (scenario: PlannedScenario): void => {
-    if (!inTurn.has(scenario)) options.onInTurn?.(scenario.name);
-    inTurn.add(scenario);
-  };
-
-  /** Reacts to an overload by this many pairs. The latest of them ends after its current sample. */
-  const shrink = (scenario: PlannedScenario, pairs: number): void => {
-    const room = roomOf(scenario);
-    room.limit = Math.min(room.limit, Math.max(1, pairs - 1));
-    room.pairs = Math.min(room.pairs, pairs - 1);
-    room.samples = [];
-    if (pairs === 1) takeTurns(scenario);
-  };
-
-  const fill = (): void => {
-    while (!isOutOfTime) {
-      const wanted = { ...plan, sampling: plan.sampling.filter(fits) };
-      const next = nextPair(wanted, { trials: trials(), needs: needs() ?? [], share, running });
-      if (next === undefined) return;
-      const took: Durations = durations.get(next.scenario.name) ?? { samples: new Map() };
-      durations.set(next.scenario.name, took);
-      const shortestMs = shortestPairMs(next, took, inTurn.has(next.scenario) ? 2 : 1);
-      if (trials().length + running.length > 0 && clock.now() + shortestMs > endBy) {
-        isOutOfTime = running.length === 0;
-        return;
-      }
-      const state = joinPairs(next, running);
-      running.push(state);
-      options.onPair?.(next);
-      const end = sample(state, took).then(fill);
-      // It is thrown below, when all runs have ended.
-      end.catch(() => {
-        hasThrown = true;
-      });
-      ends.push(end);
-    }
-  };
-
-  const sample = async (state: PairState, took: Durations): Promise<void> => {
-    const { scenario, pair } = state;
-    const [room, beganAt] = [roomOf(scenario), clock.now()];
-    let isBeside = false;
-    let mostPairs = running.length;
-    const ended = await runPair(state, {
-      ...options,
-      took,
-      changes,
-      seed: plan.seed + pair,
-      start: inTurn.has(scenario) ? 'in turn' : room.pairs > 0 ? 'at once' : 'if room',
-      // The run of a project has no final restart.
-      endingPerForming: plan.isProject ? 1 : 1.5,
-      needs: () => (isBeside && running.indexOf(state) >= room.pairs ? undefined : needs()),
-      onSideBySide: () => {
-        isBeside = true;
-        room.pairs = Math.max(1, room.pairs);
-      },
-      onNoRoom: () => takeTurns(scenario),
-      onCapacity: (pairs) => {
-        // The estimate takes all load of the host for that of one whole pair.
-        if (isBeside && mostPairs === 1 && room.pairs === 1 && runsOf(state).length === 0)
-          room.pairs = Math.max(1, Math.min(pairs, room.limit));
-        fill();
-      },
-      onActivity: (key, activity) => {
-        mostPairs = Math.max(mostPairs, running.length);
-        options.onActivity?.(key, activity);
-      },
-      onSample: (one) => {
-        options.onSample(one);
-        if (isBeside) noteLoad(scenario, [one], running.length);
-      },
-    }).finally(() => running.splice(running.indexOf(state), 1));
-    took.pair = clock.now() - beganAt;
-    isOutOfTime ||= ended === 'out of time';
-    if (!isBeside) return;
-    const runs = runsOf(state);
-    if (runs.some(neverBegan)) {
-      shrink(scenario, mostPairs);
-      if (!runs.some(isEvidence)) options.onSetAside(runs);
-    } else if (!scenario.repeats) {
-      const samples = runs.flatMap((run) => run.samples);
-      noteLoad(scenario, samples, mostPairs);
-    }
-  };
-
-  const noteLoad = (scenario: PlannedScenario, samples: readonly Sample[], pairs: number): void => {
-    const room = roomOf(scenario);
-    // The surplus pairs of an earlier overload have not ended yet.
-    if (pairs > room.pairs) return;
-    room.samples = [...room.samples, ...samples];
-    // One pair of samples often raises a suspicion by chance.
-    const isBlurred = samples.some((one) => one.pair > 1 && blursSuspicion(one, needs()));
-    if (isHostOverloaded(room.samples) || (pairs > 1 && isBlurred)) shrink(scenario, pairs);
-  };
-
-  fill();
-  // The list grows meanwhile.
-  for (const end of ends) await Promise.allSettled([end]);
-  await Promise.all(ends);
-  return isOutOfTime ? 'budget' : 'pairs';
+export function samplePairs(options: SamplePairsOptions): Promise<'pairs' | 'budget'> {
+  return new Scheduler(options).run();
 }
 
-function createChanges(): Changes {
-  let changed = Promise.withResolvers<void>();
-  return {
-    next: () => changed.promise,
-    announce: () => {
-      changed.resolve();
-      changed = Promise.withResolvers();
-    },
-  };
+/** The load on the host during the life of one pair. */
+interface PairLoad {
+  isSideBySide: boolean;
+  /** The most pairs that have run at once, including this one. */
+  mostPairs: number;
+}
+
+class Scheduler {
+  readonly #options: SamplePairsOptions;
+  readonly #capacity: HostCapacity;
+  readonly #durations = new Map<string, Durations>();
+  readonly #changes = new PhaseChanges();
+  readonly #running: PairState[] = [];
+  readonly #ends: Promise<void>[] = [];
+  #isOutOfTime = false;
+  #hasThrown = false;
+
+  constructor(options: SamplePairsOptions) {
+    this.#options = options;
+    this.#capacity = new HostCapacity(options.onInTurn);
+  }
+
+  async run(): Promise<'pairs' | 'budget'> {
+    this.#fillHost();
+    // The list grows meanwhile.
+    for (const end of this.#ends) await Promise.allSettled([end]);
+    await Promise.all(this.#ends);
+    return this.#isOutOfTime ? 'budget' : 'pairs';
+  }
+
+  /** Starts every pair that is needed, and for which there is room and time. */
+  #fillHost(): void {
+    while (!this.#isOutOfTime) {
+      const next = this.#choosePair();
+      if (next === undefined) return;
+      if (!this.#hasTimeFor(next)) {
+        this.#isOutOfTime = this.#running.length === 0;
+        return;
+      }
+      this.#start(next);
+    }
+  }
+
+  #choosePair(): PairPlan | undefined {
+    const { plan, share, trials } = this.#options;
+    const running = this.#running;
+    const scenarios = running.map(({ scenario }) => scenario);
+    const sampling = plan.sampling.filter((one) => this.#capacity.fits(one, scenarios));
+    const needs = this.#needs() ?? [];
+    return nextPair({ ...plan, sampling }, { trials: trials(), needs, share, running });
+  }
+
+  #hasTimeFor(pair: PairPlan): boolean {
+    const { clock, endBy, trials } = this.#options;
+    const isFirst = trials().length + this.#running.length === 0;
+    const turns = this.#capacity.startOf(pair.scenario) === 'in turn' ? 2 : 1;
+    return isFirst || clock.now() + shortestPairMs(pair, this.#durationsOf(pair), turns) <= endBy;
+  }
+
+  #start(pair: PairPlan): void {
+    const state = joinPairs(pair, this.#running);
+    this.#running.push(state);
+    this.#options.onPair?.(pair);
+    const end = this.#sample(state).then(() => this.#fillHost());
+    // `run` throws the error when all runs have ended.
+    end.catch(() => {
+      this.#hasThrown = true;
+    });
+    this.#ends.push(end);
+  }
+
+  async #sample(state: PairState): Promise<void> {
+    const { clock } = this.#options;
+    const beganAt = clock.now();
+    const load: PairLoad = { isSideBySide: false, mostPairs: this.#running.length };
+    const ended = await runPair(state, this.#optionsFor(state, load)).finally(() =>
+      this.#running.splice(this.#running.indexOf(state), 1),
+    );
+    this.#durationsOf(state).pair = clock.now() - beganAt;
+    this.#isOutOfTime ||= ended === 'out of time';
+    if (load.isSideBySide) this.#checkForOverload(state, load.mostPairs);
+  }
+
+  /** Connects the events of a pair to the host's capacity. */
+  #optionsFor(state: PairState, load: PairLoad): PairOptions {
+    const { plan, onActivity, onSample } = this.#options;
+    const { scenario, pair } = state;
+    const capacity = this.#capacity;
+    return {
+      ...this.#options,
+      durations: this.#durationsOf(state),
+      changes: this.#changes,
+      seed: plan.seed + pair,
+      start: capacity.startOf(scenario),
+      // The run of a project has no final restart.
+      endingPerForming: plan.isProject ? 1 : 1.5,
+      needs: () => (load.isSideBySide && this.#isSurplus(state) ? undefined : this.#needs()),
+      onSideBySide: () => {
+        load.isSideBySide = true;
+        capacity.noteSideBySide(scenario);
+      },
+      onNoRoom: () => capacity.noteNoRoom(scenario),
+      onCapacity: (pairs) => {
+        // The estimate takes all load of the host for that of one whole pair.
+        if (load.isSideBySide && load.mostPairs === 1 && this.#runsOf(state).length === 0)
+          capacity.noteEstimate(scenario, pairs);
+        this.#fillHost();
+      },
+      onActivity: (key, activity) => {
+        load.mostPairs = Math.max(load.mostPairs, this.#running.length);
+        onActivity?.(key, activity);
+      },
+      onSample: (sample) => {
+        onSample(sample);
+        if (!load.isSideBySide) return;
+        const pairs = this.#running.length;
+        capacity.noteSamples(scenario, [sample], { pairs, needs: this.#needs() });
+      },
+    };
+  }
+
+  /** After an overload, the latest pairs end with their current sample. */
+  #isSurplus(state: PairState): boolean {
+    return this.#running.indexOf(state) >= this.#capacity.pairsOf(state.scenario);
+  }
+
+  #checkForOverload(ended: PairPlan, pairs: number): void {
+    const { scenario } = ended;
+    const runs = this.#runsOf(ended);
+    if (runs.some(neverBegan)) {
+      this.#capacity.noteOverload(scenario, pairs);
+      if (!runs.some(isEvidence)) this.#options.onSetAside(runs);
+    } else if (!scenario.repeats) {
+      const samples = runs.flatMap((run) => run.samples);
+      this.#capacity.noteSamples(scenario, samples, { pairs, needs: this.#needs() });
+    }
+  }
+
+  #needs(): readonly Need[] | undefined {
+    return this.#hasThrown ? undefined : this.#options.needs();
+  }
+
+  #runsOf({ scenario, pair }: PairPlan): readonly GateTrial[] {
+    const { trials } = this.#options;
+    return trials().filter((one) => one.scenario === scenario.name && one.pair === pair);
+  }
+
+  #durationsOf({ scenario }: PairPlan): Durations {
+    const durations = this.#durations.get(scenario.name) ?? { samples: new Map() };
+    this.#durations.set(scenario.name, durations);
+    return durations;
+  }
 }

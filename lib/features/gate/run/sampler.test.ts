@@ -25,17 +25,17 @@ async function sampled(
   options: MemoryRunOptions = {},
   timers: readonly SystemTimer[] = [],
 ) {
-  const orders = faults.map((fault, place) => ({
+  const requests = faults.map((fault, place) => ({
     fault,
     pair: faults.slice(0, place).filter((one) => one === fault).length,
   }));
   const live: Sample[] = [];
-  const guide = { next: async () => orders.shift(), onSample: (one: Sample) => live.push(one) };
+  const control = { next: async () => requests.shift(), onSample: (one: Sample) => live.push(one) };
   const { history } = await runInMemory({
     schedule: [killed, calm],
     expect: [rto.all.atMost(seconds(2)), nothingLost],
     ...options,
-    sampler: (scenario) => samplerOf(scenario, { key, guide, timersOf: () => timers }),
+    sampler: (scenario) => samplerOf(scenario, { key, control, timersOf: () => timers }),
   });
   const report = reportOf(history, measures);
   const { events } = history;

@@ -23,7 +23,7 @@ import type { SampleRequest, TrialControl } from './trial-control.ts';
 
 export interface SamplerOptions {
   readonly key: TrialKey;
-  readonly guide: Pick<TrialControl, 'next' | 'onSample'>;
+  readonly control: Pick<TrialControl, 'next' | 'onSample'>;
   /** The timers that affect a fault, the most important first. */
   readonly timersOf: (injection: Injection) => readonly SystemTimer[];
 }
@@ -48,72 +48,42 @@ export interface TakenSample {
  * Repeats these steps: inject the fault that the gate requests, wait for full recovery, and report
  * the sample.
  */
-export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerOptions): Sampler {
+export function samplerOf(scenario: Scenario, { key, control, timersOf }: SamplerOptions): Sampler {
   const timing = timingOf(scenario);
   const stableMs = healthyForMs(timing);
   const schedule = checkSchedule(scenario, faultsAndSteps);
   const taken: TakenSample[] = [];
-  const unseenTimers = new Set<number>();
+  const context = { scenario, schedule, key, timersOf, unseenTimers: new Set<number>() };
   const recent: HistoryEvent[] = [];
   let header: Header | undefined;
 
-  const take = async ({ fault, pair }: SampleRequest, stage: Stage): Promise<Injection> => {
-    const { clock, timeline, recorder, signal } = stage;
-    const checked = schedule[fault];
-    if (checked === undefined) throw new RangeError(`${scenario.name} has no fault ${fault + 1}`);
-    const index = taken.length;
-    const timers = unseenTimers.has(fault) ? [] : timersOf(checked.injection);
-    const random = seededRandom(key.seed, `moment ${key.arm} ${index}`);
-    const { delayMs, ...tick } = injectionTimeOf(checked.injection, { timers, pair, random });
-    const when = { recoveredWithinMs: timing.recoverWithinMs };
-    const early = mayHealEarly(scenario, fault) && { until: 'served' as const };
-    const injection = { ...checked.injection, ...tick, ...early, when, jitterMs: 0 };
-    const expect = limitsOf(scenario, fault).map((one) => ({ ...one, blow: index }));
-    recorder.record({
-      t: timeline.now(),
-      type: 'ordered',
-      index,
-      entry: plannedFault(injection),
-      expect,
-    });
-    await clock.sleep(delayMs, signal);
-    const lastsMs = await injectFault(
-      {
-        index,
-        timers,
-        checked: { ...checked, injection },
-        purpose: `fault ${fault} ${pair}`,
-        onMissedTick:
-          checked.injection.tick === undefined ? () => unseenTimers.add(fault) : undefined,
-      },
-      stage,
-    );
-    return { ...injection, fault: { ...injection.fault, lastsMs } };
-  };
-
-  const sampleOf = (order: SampleRequest, { steady, detail }: Health): Sample => {
+  const sampleOf = (request: SampleRequest, { steady, detail }: Health): Sample => {
     if (header === undefined) throw new RangeError('the run is not watched');
     const report = sampleReport(header, recent.splice(0));
-    const limits = limitsOf(scenario, order.fault);
+    const limits = limitsOf(scenario, request.fault);
     const limited = limits.map(({ measure }) => measure);
     return {
-      ...order,
+      ...request,
       scenario: key.scenario,
       arm: key.arm,
       run: key.pair,
-      isFirst: !taken.some(({ sample }) => sample.fault === order.fault),
+      isFirst: !taken.some(({ sample }) => sample.fault === request.fault),
       isProven: report.verdict.inconclusiveReasons.length === 0,
       ...(idleTargetsIn(report.history).length > 0 && { isTargetIdle: true }),
       notRecovered: steady ? undefined : detail,
       heldUp: slowHostEffectIn(report, limited),
-      setUp: setUpOf(header, [order.fault, scenario.schedule[order.fault], limits]),
-      ...aboutFault(resultsIn(report), order.fault),
+      setUp: setUpOf(header, [request.fault, scenario.schedule[request.fault], limits]),
+      ...aboutFault(resultsIn(report), request.fault),
     };
   };
 
   const injectFaults = async (stage: Stage): Promise<number> => {
     const { timeline, recorder } = stage;
-    for (let order = await guide.next(); order !== undefined; order = await guide.next()) {
+    for (
+      let request = await control.next();
+      request !== undefined;
+      request = await control.next()
+    ) {
       // The cluster may have waited for the other arm.
       const before = await awaitHealthy(stage, {
         forMs: stableMs,
@@ -121,11 +91,11 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
       });
       recorder.record({ t: timeline.now(), type: 'steadiness', index: taken.length, ...before });
       if (!before.steady) return timing.recoverWithinMs;
-      const injection = await take(order, stage);
-      const after = await recovery(stage, stableMs, recoverWithinMs(scenario, order.fault));
-      const sample = sampleOf(order, after);
+      const injection = await injectRequested(request, { ...context, index: taken.length }, stage);
+      const after = await recovery(stage, stableMs, recoverWithinMs(scenario, request.fault));
+      const sample = sampleOf(request, after);
       taken.push({ sample, injection });
-      guide.onSample(sample);
+      control.onSample(sample);
       if (!after.steady) return timing.recoverWithinMs;
     }
     return 0;
@@ -140,6 +110,53 @@ export function samplerOf(scenario: Scenario, { key, guide, timersOf }: SamplerO
     driver: { injectFaults },
     taken,
   };
+}
+
+interface RequestContext extends Pick<SamplerOptions, 'key' | 'timersOf'> {
+  readonly scenario: Scenario;
+  readonly schedule: readonly CheckedFault[];
+  /** The position among the faults of this run. */
+  readonly index: number;
+  /** The faults for which a timer's tick was missed. Their later samples do not wait for it. */
+  readonly unseenTimers: Set<number>;
+}
+
+/** Resolves to the fault as it was injected, after it is healed. */
+async function injectRequested(
+  { fault, pair }: SampleRequest,
+  { scenario, schedule, key, timersOf, index, unseenTimers }: RequestContext,
+  stage: Stage,
+): Promise<Injection> {
+  const { clock, timeline, recorder, signal } = stage;
+  const checked = schedule[fault];
+  if (checked === undefined) throw new RangeError(`${scenario.name} has no fault ${fault + 1}`);
+  const timers = unseenTimers.has(fault) ? [] : timersOf(checked.injection);
+  const random = seededRandom(key.seed, `moment ${key.arm} ${index}`);
+  const { delayMs, ...tick } = injectionTimeOf(checked.injection, { timers, pair, random });
+  const when = { recoveredWithinMs: timingOf(scenario).recoverWithinMs };
+  const early = mayHealEarly(scenario, fault) && { until: 'served' as const };
+  const injection = { ...checked.injection, ...tick, ...early, when, jitterMs: 0 };
+  const expect = limitsOf(scenario, fault).map((one) => ({ ...one, blow: index }));
+  recorder.record({
+    t: timeline.now(),
+    type: 'ordered',
+    index,
+    entry: plannedFault(injection),
+    expect,
+  });
+  await clock.sleep(delayMs, signal);
+  const lastsMs = await injectFault(
+    {
+      index,
+      timers,
+      checked: { ...checked, injection },
+      purpose: `fault ${fault} ${pair}`,
+      onMissedTick:
+        checked.injection.tick === undefined ? () => unseenTimers.add(fault) : undefined,
+    },
+    stage,
+  );
+  return { ...injection, fault: { ...injection.fault, lastsMs } };
 }
 
 export interface InjectOptions {

@@ -1,5 +1,5 @@
 import { defaultMargin } from '../plan/margin.ts';
-import type { GateReport } from '../report/report.ts';
+import type { GatePreview, GateReport } from '../report/report.ts';
 import { compare } from '../verdict/comparison.ts';
 import type { Value } from '../verdict/groups.ts';
 import type { GateTrial } from '../verdict/trial.ts';
@@ -64,67 +64,7 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
   );
   const runs = [trial('baseline', 0), trial('candidate', 0)];
   return {
-    id: 'a-gate',
-    startedAt: '2026-01-01T00:00:00.000Z',
-    budgetMs: undefined,
-    baseline: 'profile <hardened>',
-    candidate: 'my-change',
-    plan: { scenarios: ['galera-kill'], sampling, pairs: 4, seed: 7, margin: defaultMargin },
-    changes: [
-      {
-        system: 'galera',
-        path: 'galera/zz.cnf',
-        patch:
-          '--- baseline/galera/zz.cnf\n+++ candidate/galera/zz.cnf\n@@ -1 +1 @@\n-a = <1>\n+a = 2',
-      },
-    ],
-    settings: [
-      { where: 'galera: a', before: '<1>', after: '2' },
-      { where: 'galera: b', before: undefined, after: '' },
-    ],
-    differences: [
-      {
-        file: 'galera/zz.cnf',
-        line: 1,
-        setting: 'a',
-        change: '<1> -> 2',
-        status: 'exercised',
-        reason: 'by the runs of galera-kill',
-      },
-      {
-        file: 'galera/<old>.ini',
-        change: 'added',
-        status: 'not judged',
-        reason: 'no run uses this file',
-        next: 'review it yourself',
-      },
-    ],
-    caveats: [{ where: 'galera/zz.cnf line 1', words: "galera takes a '<2>' for OFF" }],
-    translations: [
-      { where: 'galera/zz.cnf line 2', setting: 'port', said: '<3307>', becomes: '3306' },
-      { where: 'galera/zz.cnf line 3', setting: 'tmpdir', said: '/mnt/tmp' },
-    ],
-    notRead: ['galera/<old>.ini'],
-    kept: ['galera/my.cnf'],
-    gone: ['rabbitmq/zz-old.conf'],
-    predictions: [
-      {
-        scenario: 'galera-kill',
-        faultIndex: 0,
-        workload: 'set',
-        of: {
-          baseline: prediction(5_000),
-          candidate: prediction(2_000),
-        },
-      },
-    ],
-    notPredicted: [1, 2].map((injection) => ({
-      scenario: 'galera-kill',
-      faultIndex: injection,
-      workload: 'set',
-    })),
-    durability: [],
-    again: 'blackstart gate --candidate my-change --seed 7',
+    ...literalPreview(),
     trials: runs,
     setAside: [],
     judgement: {
@@ -167,6 +107,70 @@ export function literalGate(changes: Partial<GateReport> = {}): GateReport {
     ...changes,
   };
 }
+
+const literalPreview = (): GatePreview => ({
+  id: 'a-gate',
+  startedAt: '2026-01-01T00:00:00.000Z',
+  budgetMs: undefined,
+  baseline: 'profile <hardened>',
+  candidate: 'my-change',
+  plan: { scenarios: ['galera-kill'], sampling, pairs: 4, seed: 7, margin: defaultMargin },
+  changes: [
+    {
+      system: 'galera',
+      path: 'galera/zz.cnf',
+      patch:
+        '--- baseline/galera/zz.cnf\n+++ candidate/galera/zz.cnf\n@@ -1 +1 @@\n-a = <1>\n+a = 2',
+    },
+  ],
+  settings: [
+    { where: 'galera: a', before: '<1>', after: '2' },
+    { where: 'galera: b', before: undefined, after: '' },
+  ],
+  differences: [
+    {
+      file: 'galera/zz.cnf',
+      line: 1,
+      setting: 'a',
+      change: '<1> -> 2',
+      status: 'exercised',
+      reason: 'by the runs of galera-kill',
+    },
+    {
+      file: 'galera/<old>.ini',
+      change: 'added',
+      status: 'not judged',
+      reason: 'no run uses this file',
+      next: 'review it yourself',
+    },
+  ],
+  caveats: [{ where: 'galera/zz.cnf line 1', words: "galera takes a '<2>' for OFF" }],
+  translations: [
+    { where: 'galera/zz.cnf line 2', setting: 'port', said: '<3307>', becomes: '3306' },
+    { where: 'galera/zz.cnf line 3', setting: 'tmpdir', said: '/mnt/tmp' },
+  ],
+  notRead: ['galera/<old>.ini'],
+  kept: ['galera/my.cnf'],
+  gone: ['rabbitmq/zz-old.conf'],
+  predictions: [
+    {
+      scenario: 'galera-kill',
+      faultIndex: 0,
+      workload: 'set',
+      of: {
+        baseline: prediction(5_000),
+        candidate: prediction(2_000),
+      },
+    },
+  ],
+  notPredicted: [1, 2].map((injection) => ({
+    scenario: 'galera-kill',
+    faultIndex: injection,
+    workload: 'set',
+  })),
+  durability: [],
+  again: 'blackstart gate --candidate my-change --seed 7',
+});
 
 const prediction = (suspectMs: number) => ({
   minMs: suspectMs,

@@ -1,0 +1,102 @@
+import type { PlannedScenario } from '../plan/plan.ts';
+import type { Sample } from '../verdict/outcome.ts';
+import type { Need } from '../verdict/regressions.ts';
+import { blursSuspicion, isHostOverloaded } from './host-overload.ts';
+
+/** `if room`: the second cluster is formed as soon as the host is known to have room for it. */
+export type PairStart = 'at once' | 'if room' | 'in turn';
+
+/** What this host has shown that it can run of one topology. */
+interface Room {
+  /** How many pairs of clusters. It is 0 until both arms have run side by side. */
+  pairs: number;
+  /** More pairs than these have overloaded it. */
+  limit: number;
+  /** The samples since it was last overloaded. */
+  samples: readonly Sample[];
+}
+
+/** Learns from the runs of a gate how many clusters this host can run at once. */
+export class HostCapacity {
+  readonly #rooms = new Map<string, Room>();
+  readonly #inTurn = new Set<PlannedScenario>();
+  readonly #onInTurn: (scenario: string) => void;
+
+  constructor(onInTurn: (scenario: string) => void = () => {}) {
+    this.#onInTurn = onInTurn;
+  }
+
+  /** How many pairs of this scenario's topology may run side by side. */
+  pairsOf(scenario: PlannedScenario): number {
+    return this.#roomOf(scenario).pairs;
+  }
+
+  /** Whether a new pair may start. `running` has the scenario of each running pair. */
+  fits(scenario: PlannedScenario, running: readonly PlannedScenario[]): boolean {
+    const room = this.#roomOf(scenario);
+    return running.every(
+      (other) =>
+        this.#roomOf(other) === room &&
+        running.length < room.pairs &&
+        !this.#inTurn.has(scenario) &&
+        !this.#inTurn.has(other),
+    );
+  }
+
+  startOf(scenario: PlannedScenario): PairStart {
+    if (this.#inTurn.has(scenario)) return 'in turn';
+    return this.pairsOf(scenario) > 0 ? 'at once' : 'if room';
+  }
+
+  noteSideBySide(scenario: PlannedScenario): void {
+    const room = this.#roomOf(scenario);
+    room.pairs = Math.max(1, room.pairs);
+  }
+
+  /** From now on the arms of this scenario run one after the other. */
+  noteNoRoom(scenario: PlannedScenario): void {
+    if (!this.#inTurn.has(scenario)) this.#onInTurn(scenario.name);
+    this.#inTurn.add(scenario);
+  }
+
+  /** The load of a single pair suggests that the host can run this many. */
+  noteEstimate(scenario: PlannedScenario, pairs: number): void {
+    const room = this.#roomOf(scenario);
+    if (room.pairs === 1) room.pairs = Math.max(1, Math.min(pairs, room.limit));
+  }
+
+  /** This many pairs have overloaded the host. */
+  noteOverload(scenario: PlannedScenario, pairs: number): void {
+    const room = this.#roomOf(scenario);
+    room.limit = Math.min(room.limit, Math.max(1, pairs - 1));
+    room.pairs = Math.min(room.pairs, pairs - 1);
+    room.samples = [];
+    if (pairs === 1) this.noteNoRoom(scenario);
+  }
+
+  /** Checks for an overload in samples that were taken while this many pairs were running. */
+  noteSamples(
+    scenario: PlannedScenario,
+    samples: readonly Sample[],
+    { pairs, needs }: { readonly pairs: number; readonly needs?: readonly Need[] | undefined },
+  ): void {
+    const room = this.#roomOf(scenario);
+    // The surplus pairs of an earlier overload have not ended yet.
+    if (pairs > room.pairs) return;
+    room.samples = [...room.samples, ...samples];
+    // One pair of samples often raises a suspicion by chance.
+    const isBlurred = samples.some((one) => one.pair > 1 && blursSuspicion(one, needs));
+    if (isHostOverloaded(room.samples) || (pairs > 1 && isBlurred))
+      this.noteOverload(scenario, pairs);
+  }
+
+  #roomOf({ name, topology = name }: PlannedScenario): Room {
+    const room = this.#rooms.get(topology) ?? {
+      pairs: 0,
+      limit: Number.POSITIVE_INFINITY,
+      samples: [],
+    };
+    this.#rooms.set(topology, room);
+    return room;
+  }
+}
