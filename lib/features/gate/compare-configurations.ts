@@ -2,14 +2,13 @@ import { join } from 'node:path';
 import type { RunOptions } from '../../run/run-scenario.ts';
 import { announceRun } from '../../run/store/announce.ts';
 import { type ExecuteOptions, executeGate } from './execute.ts';
-import type { PreparedGate } from './prepare/files-gate.ts';
-import { gateTrials } from './prepare/gate-trials.ts';
-import type { ReadyGate } from './prepare/ready-gate.ts';
+import type { PreparedGate } from './prepare/prepared-gate.ts';
 import { type Display, showProgress } from './report/progress.ts';
 import type { GateReport } from './report/report.ts';
 import type { GateFiles } from './report/write.ts';
 import { baselineStore } from './run/baseline-store.ts';
 import { reusingBaseline } from './run/reuse-baseline.ts';
+import { trialRunner } from './run/trial-runner.ts';
 
 export interface CompareOptions
   extends Display,
@@ -21,23 +20,19 @@ export interface CompareOptions
 
 /** Compares two configurations on real containers, and shows the progress. */
 export async function compareConfigurations(
-  prepared: PreparedGate | ReadyGate,
+  prepared: PreparedGate,
   options: CompareOptions,
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
-  const { preview, folder } = prepared;
+  const { preview, folder, provision } = prepared;
   const { progress, goesOn } = options;
-  const real = 'run' in prepared ? prepared.run : gateTrials(prepared, options);
-  const provision = 'run' in prepared ? prepared.provision : undefined;
   const store = baselineStore(join(folder, '..', 'baselines'));
-  const run = reusingBaseline(real, store, preview.plan.margin);
-  const { report, files } = await executeGate(
-    { preview, folder, run },
-    {
-      goesOn,
-      provision: provision && ((arm) => provision(arm, options)),
-      ...showProgress(preview.plan, options),
-    },
-  );
+  const run = reusingBaseline(trialRunner(prepared, options), store, preview.plan.margin);
+  const { report, files } = await executeGate(prepared, {
+    run,
+    goesOn,
+    provision: provision && ((arm) => provision(arm, options)),
+    ...showProgress(preview.plan, options),
+  });
   const { GITHUB_STEP_SUMMARY } = process.env;
   announceRun({ folder, files }, { env: { GITHUB_STEP_SUMMARY }, progress });
   return { report, files };

@@ -1,25 +1,27 @@
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
 import { describeBeside } from './diff/beside-versions.ts';
 import { describeAccepted } from './diff/summary.ts';
-import type { ReadyGate } from './prepare/ready-gate.ts';
+import type { PreparedGate } from './prepare/prepared-gate.ts';
 import { exceededPredictions } from './report/exceeded-predictions.ts';
 import type { GatePreview, GateReport } from './report/report.ts';
 import { type GateFiles, writeGateReports } from './report/write.ts';
 import { type GateEvents, type GateResult, type RunGateOptions, runGate } from './run/run-gate.ts';
 import { differencesAsRead } from './verdict/unread-files.ts';
 
-export interface ExecuteOptions extends GateEvents, Pick<RunGateOptions, 'goesOn' | 'provision'> {
+export interface ExecuteOptions
+  extends GateEvents,
+    Pick<RunGateOptions, 'run' | 'goesOn' | 'provision'> {
   readonly clock?: Clock;
 }
 
 /** Runs a gate to its verdict, and writes its reports. */
 export async function executeGate(
-  { preview, folder, run }: ReadyGate,
-  { clock = monotonicClock, ...events }: ExecuteOptions = {},
+  { preview, folder }: Pick<PreparedGate, 'preview' | 'folder'>,
+  { clock = monotonicClock, ...options }: ExecuteOptions,
 ): Promise<{ readonly report: GateReport; readonly files: GateFiles }> {
   const { plan, budgetMs, predictions } = preview;
   const beganAt = clock.now();
-  const result = await runGate({ plan, predictions, clock, budgetMs, run, ...events });
+  const result = await runGate({ plan, predictions, clock, budgetMs, ...options });
   const report = gateReportOf(preview, result, Math.round(clock.now() - beganAt));
   return { report, files: writeGateReports(report, folder) };
 }

@@ -13,17 +13,14 @@ import {
 import { armVersions } from '../../../features/gate/diff/versions.ts';
 import { withExtraSets } from '../../../features/gate/plan/extra-sets.ts';
 import { gateScenarios, loadGateSets } from '../../../features/gate/plan/scenario-sets.ts';
-import {
-  type PreparedGate,
-  type PrepareGateOptions,
-  prepareGate,
-} from '../../../features/gate/prepare/files-gate.ts';
+import { type PrepareGateOptions, prepareGate } from '../../../features/gate/prepare/files-gate.ts';
 import {
   knownRegressions,
+  untestableRegression,
   versionSpecificProblems,
 } from '../../../features/gate/prepare/known-regressions.ts';
+import type { PreparedGate } from '../../../features/gate/prepare/prepared-gate.ts';
 import { type Folders, readFolders } from '../../../features/gate/prepare/read-folders.ts';
-import { untestableRegression } from '../../../features/gate/prepare/untestable-regression.ts';
 import { gateExitCodes } from '../../../features/gate/report/json.ts';
 import { sandboxIfReady, sandboxWithSetUp } from '../../../run/preflight/sandboxes.ts';
 import { newSeed } from '../../../run/run-id.ts';
@@ -53,7 +50,7 @@ export async function gateFiles(given: CandidateFlags): Promise<number> {
 async function prepareAndCheck(
   flags: CandidateFlags,
   sandbox: Sandbox,
-): Promise<PreparedGate | WithoutRuns> {
+): Promise<(PreparedGate & Pick<Folders, 'baseline'>) | WithoutRuns> {
   const folders = await readFolders(foldersOptions(flags));
   const { candidate, baseline } = folders;
   const today = baseline.kind === 'folder' ? baseline.layer : undefined;
@@ -79,7 +76,7 @@ async function prepareAndCheck(
   }
   const refusal = refusedSyntax(syntax, prepared.preview.differences);
   if (refusal !== undefined) return { result: refusal, syntax };
-  return { ...prepared, preview: { ...prepared.preview, syntax } };
+  return { ...prepared, baseline, preview: { ...prepared.preview, syntax } };
 }
 
 async function scenariosFor(

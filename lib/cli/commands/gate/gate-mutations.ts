@@ -116,19 +116,17 @@ async function gateOf(
     return promise;
   }
   const { report } = await withProgress((display) => {
-    const run = { ...display, suites: flags.suites };
     const gate = prepareOptionsGate({
       ...flags,
       scenarios,
       settings,
-      run,
       pairs: flags.trials,
       budgetMs: budgetOf(flags),
       profile: baseline ?? undefined,
       candidate: folder,
       again: `blackstart gate --mutations --only ${name}`,
     });
-    return compareConfigurations(gate, run);
+    return compareConfigurations(gate, { ...display, suites: flags.suites });
   });
   return report;
 }

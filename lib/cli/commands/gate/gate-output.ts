@@ -12,10 +12,8 @@ import type { ArmVersions } from '../../../features/gate/diff/versions.ts';
 import { expectedMs } from '../../../features/gate/plan/expected-time.ts';
 import { formatMargin, type Margin } from '../../../features/gate/plan/margin.ts';
 import { DEFAULT_BUDGET_MS, UNLIMITED_PAIRS } from '../../../features/gate/plan/plan.ts';
-import type { PreparedGate } from '../../../features/gate/prepare/files-gate.ts';
-import { gateTrials } from '../../../features/gate/prepare/gate-trials.ts';
+import type { PreparedGate } from '../../../features/gate/prepare/prepared-gate.ts';
 import type { FoldersOptions } from '../../../features/gate/prepare/read-folders.ts';
-import type { ReadyGate } from '../../../features/gate/prepare/ready-gate.ts';
 import { gateConsole } from '../../../features/gate/report/console.ts';
 import { gateHtml } from '../../../features/gate/report/html.ts';
 import { gateExitCodes, gateJson } from '../../../features/gate/report/json.ts';
@@ -27,6 +25,7 @@ import {
   filesVerdict,
   writeFilesVerdict,
 } from '../../../features/gate/report/without-runs.ts';
+import { trialRunner } from '../../../features/gate/run/trial-runner.ts';
 import { runShardGate, type ShardGate } from '../../../features/shards/commands/gate.ts';
 import type { OpenShard } from '../../../features/shards/open-shard.ts';
 import { newRunId } from '../../../run/run-id.ts';
@@ -175,15 +174,12 @@ export function printPreview(preview: GatePreview, { format, dryRun }: Candidate
 }
 
 /** Runs a gate or its shard, prints the result, and returns the exit code. */
-export async function runToVerdict(
-  prepared: PreparedGate | ReadyGate,
-  flags: CandidateFlags,
-): Promise<number> {
+export async function runToVerdict(prepared: PreparedGate, flags: CandidateFlags): Promise<number> {
   const { format, suites, open, shard } = flags;
   if (open !== undefined && shard !== undefined) {
     return withProgress((options) => {
-      const run = 'run' in prepared ? prepared.run : gateTrials(prepared, { ...options, suites });
-      return runShardGate(open, { ...options, shard, gate: { ...prepared, run } });
+      const run = trialRunner(prepared, { ...options, suites });
+      return runShardGate(open, { ...options, shard, run, gate: prepared });
     });
   }
   const { report, files } = await withProgress((options) =>

@@ -35,7 +35,6 @@ export async function proveAdvice(
 ): Promise<AdviceTestResult> {
   const { scenario, seed, asked, folder } = stored;
   const { profile, config, suites } = asked;
-  const run = { ...options, suites };
   const plan = {
     scenarios: [scenario],
     seed,
@@ -56,13 +55,12 @@ export async function proveAdvice(
           ...plan,
           profile,
           config,
-          run,
           settings: { topology: advice.options },
           candidate: advice.folder,
         });
   // The gate normally stops once a change is no worse, but advice must be shown to be faster.
   const goesOn = (judgement: GateJudgement): boolean => fasterIn(judgement).length === 0;
-  const { report, files } = await compareConfigurations(prepared, { ...run, goesOn });
+  const { report, files } = await compareConfigurations(prepared, { ...options, suites, goesOn });
   const outcomes = report.trials.flatMap((trial) => [trial, ...trial.samples]);
   return { ...adviceOutcome(report.judgement, outcomes), page: files.html };
 }

@@ -32,8 +32,10 @@ test.for([
 ] as const)(
   'from RabbitMQ %s to %s, both runs read the same queue type',
   async ([from, to, gap]) => {
-    const { arms, preview } = await gateOf('rabbitmq-gate', from, to);
-    const saved = readScenario(arms[0]?.scenario.file ?? '');
+    const { armOf, preview } = await gateOf('rabbitmq-gate', from, to);
+    const saved = readScenario(
+      armOf({ scenario: 'rabbitmq-gate', arm: 'candidate' }).scenario.file ?? '',
+    );
     for (const rabbitmq of [from, to])
       expect(withVersions(saved, { rabbitmq }).topology.settings['queue']).toBe('quorum');
     expect(preview.besideVersions).toEqual({

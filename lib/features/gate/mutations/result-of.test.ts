@@ -80,16 +80,15 @@ async function toyMutation(mutation: Mutation, dials: Partial<ToySettings>, lose
     again: '',
   };
   const { report } = await executeGate(
+    { preview, folder },
     {
-      preview,
-      folder,
+      clock: virtualClock(),
       run: async (key) => {
         const own = key.arm === 'candidate' ? dials : {};
         const { history } = await runInMemory({ dials: own, seed: key.seed });
         return gateTrialOf(reportOf(history, measures), key);
       },
     },
-    { clock: virtualClock() },
   );
   const result = resultOf({ mutation, digest: 'one' }, report);
   return { result, outcome: outcomeOf(mutation, result) };

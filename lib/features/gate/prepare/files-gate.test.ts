@@ -28,8 +28,11 @@ import { withExtraSets } from '../plan/extra-sets.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import { previewReport } from '../report/preview.ts';
 import { prepareGate } from './files-gate.ts';
-import { knownRegressions, versionSpecificProblems } from './known-regressions.ts';
-import { untestableRegression } from './untestable-regression.ts';
+import {
+  knownRegressions,
+  untestableRegression,
+  versionSpecificProblems,
+} from './known-regressions.ts';
 
 const withNoise = { ...defaultMargin, allowsNoise: true } as const;
 
@@ -256,10 +259,12 @@ const withGrace = (before: number, after: number) => {
 };
 
 test('a fault that ends before the baseline detects it is made longer and run first', () => {
-  const { preview, arms } = withGrace(20, 90);
+  const { preview, armOf } = withGrace(20, 90);
   expect(preview.plan.scenarios).toEqual(['hangs-fault-1', 'hangs']);
   // The predicted maximum is 35.4 s, and the margin is 25 %.
-  expect(readScenario(arms[0]?.scenario.file ?? '')).toMatchObject({
+  expect(
+    readScenario(armOf({ scenario: 'hangs-fault-1', arm: 'candidate' }).scenario.file ?? ''),
+  ).toMatchObject({
     schedule: [{ fault: { kind: 'pause', lastsMs: 48_000 } }],
     expect: [{ measure: 'rto.all', atMost: 44_250, workload: 'objects' }],
   });
@@ -349,7 +354,7 @@ test('a partition in which the candidate may lose writes lasts until the baselin
   const deployment = (handling: string) => ({
     'rabbitmq.conf': `net_ticktime = 60\ncluster_partition_handling = ${handling}\n`,
   });
-  const { preview, arms } = prepareGate({
+  const { preview, armOf } = prepareGate({
     scenarios: [
       chaos('cut', {
         title: '',
@@ -369,7 +374,9 @@ test('a partition in which the candidate may lose writes lasts until the baselin
     margin: defaultMargin,
   });
   expect(preview.plan.scenarios).toEqual(['cut-fault-1', 'cut']);
-  const added = readScenario(arms[0]?.scenario.file ?? '');
+  const added = readScenario(
+    armOf({ scenario: 'cut-fault-1', arm: 'candidate' }).scenario.file ?? '',
+  );
   expect(added.expect).toEqual([nothingLost]);
   expect(added.schedule[0]?.fault.lastsMs).toBeGreaterThan(75_000);
 });

@@ -1,16 +1,19 @@
-import { resolve } from 'node:path';
+import { relative } from 'node:path';
 import { systemsOf } from '../../../configuration/files.ts';
-import type { FolderOf } from '../../../configuration/predict/predict-fault.ts';
 import type { Layer } from '../../../configuration/read/layer.ts';
+import type { FoundCaveat } from '../../../configuration/warnings/warnings.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { whyNotPredicted } from '../../../core/model/versioned.ts';
 import { configured } from '../../../run/prepare-run.ts';
-import { newRunId } from '../../../run/run-id.ts';
 import { withVersions } from '../../../run/selection/with-versions.ts';
 import { namesSetting } from '../diff/accept.ts';
-import type { Arm, Arms } from '../diff/arms.ts';
+import type { Arm } from '../diff/arms.ts';
 import { type Baseline, describeBaseline } from '../diff/baseline.ts';
-import { otherDifferences, withEqualOptions } from '../diff/beside-versions.ts';
+import {
+  type BesideVersions,
+  otherDifferences,
+  withEqualOptions,
+} from '../diff/beside-versions.ts';
 import { compareFiles } from '../diff/compare-files.ts';
 import { durabilityChanges, mayLoseMore } from '../diff/durability-changes.ts';
 import { newCaveats } from '../diff/new-caveats.ts';
@@ -21,101 +24,121 @@ import {
   describeVersions,
   NO_VERSIONS,
 } from '../diff/versions.ts';
-import type { GatePlan } from '../plan/plan.ts';
 import { isLonger, planSampling } from '../plan/sampling.ts';
-import { asFileIn, writeAddedFault, writeScenarioFiles } from '../plan/write-scenarios.ts';
+import {
+  asFileIn,
+  type WrittenScenario,
+  writeAddedFault,
+  writeScenarioFiles,
+} from '../plan/write-scenarios.ts';
 import type { GatePreview } from '../report/report.ts';
+import type { ArmOfRun } from '../run/trial-runner.ts';
 import { hiddenLosses, hiddenSlowdowns, hiddenStartFailures } from './blind-spots.ts';
-import { filesOfRun } from './files-of-run.ts';
+import {
+  createGate,
+  type GateOptions,
+  type GateParts,
+  type PreparedGate,
+} from './prepared-gate.ts';
 
-export interface PrepareGateOptions
-  extends Omit<
-    GatePlan,
-    'scenarios' | 'sampling' | 'outOfSight' | 'changed' | 'startFailureIsCertain'
-  > {
+export interface PrepareGateOptions extends GateOptions {
   readonly scenarios: readonly Scenario[];
   readonly baseline: Baseline;
   readonly candidate: Layer;
   readonly versions?: ArmVersions;
   /** The patterns of `--accept`. */
   readonly accept?: readonly string[] | undefined;
-  readonly budgetMs: number | undefined;
-  /** The folder in which the gate creates its own folder. */
-  readonly reports: string;
-  /** The command that repeats this gate. */
-  readonly again: string;
 }
 
-/** A gate that is ready to start, with everything that is known without a run. */
-export interface PreparedGate {
-  readonly preview: GatePreview;
-  readonly arms: readonly Arms[];
-  /** The folders with each arm's files, by scenario name. */
-  readonly folders: ReadonlyMap<string, Readonly<Record<Arm, FolderOf>>>;
-  /** The gate's own folder. */
-  readonly folder: string;
-  readonly baseline: Baseline;
+/** Compares the two configurations, writes their files to disk, and predicts recovery times. */
+export function prepareGate(given: PrepareGateOptions): PreparedGate {
+  const { baseline, candidate, versions = NO_VERSIONS } = given;
+  const systems = [
+    ...new Set([...configuredSystems(baseline, candidate), ...Object.keys(versions.candidate)]),
+  ];
+  const options = { ...given, versions, systems };
+  return createGate(options, (folder) => {
+    const change = writeChange(options, folder);
+    return {
+      plan: planOf(change, options),
+      preview: previewOf(change, options),
+      scenarios: Object.values(versions).flatMap((choices) =>
+        change.arms.map(({ scenario }) => withVersions(scenario, choices)),
+      ),
+      armOf: ({ scenario: name, arm }) => {
+        const written = change.arms.find(({ scenario }) => scenario.name === name);
+        if (written === undefined) throw new RangeError(`no arms of ${name}`);
+        const files = filesOfRun(written, arm, options);
+        return { scenario: written.scenario, versions: versions[arm], ...files };
+      },
+    };
+  });
+}
+
+interface ResolvedOptions extends PrepareGateOptions {
   readonly versions: ArmVersions;
   /** The systems for which the baseline or the candidate has files or a version. */
   readonly systems: readonly string[];
 }
 
-/** Compares the two configurations, writes their files to disk, and predicts recovery times. */
-export function prepareGate(options: PrepareGateOptions): PreparedGate {
-  const { baseline, candidate, budgetMs, again, reports, pairs, seed, margin } = options;
-  const { versions = NO_VERSIONS } = options;
-  const isChanged = (scenario: Scenario): boolean => changesVersion(scenario, versions);
+/** How the two configurations differ, and the scenarios that test the difference. */
+interface WrittenChange
+  extends Pick<GatePreview, 'differences' | 'settings' | 'durability' | 'caveats'>,
+    Pick<BesideVersions, 'keptEqual'> {
+  readonly arms: readonly WrittenScenario[];
+  /** Those of `arms` that the gate has added. */
+  readonly added: readonly WrittenScenario[];
+}
+
+function writeChange(options: ResolvedOptions, folder: string): WrittenChange {
+  const { baseline, versions, margin } = options;
   const equalised = options.scenarios.map((one) => withEqualOptions(one, versions));
   const { arms: changed, differences } = compareFiles(
     equalised.map(({ scenario }) => scenario),
-    { ...options, isChanged },
+    { ...options, isChanged: (scenario) => changesVersion(scenario, versions) },
   );
-  const startedAt = new Date();
-  const id = newRunId(startedAt);
-  const folder = resolve(reports, `gate-${id}`);
   const chosen = changed.map((one) => {
     // Each run is a process of its own, so it can get changed options only from a file.
     const scenario = options.scenarios.includes(one.scenario)
       ? one.scenario
-      : asFileIn(`${folder}/files`, one.scenario);
+      : asFileIn(folder, one.scenario);
     if (scenario === undefined) throw new RangeError(`${one.scenario.name} cannot be saved`);
-    return writeScenarioFiles({ ...one, scenario }, `${folder}/files`);
+    return writeScenarioFiles({ ...one, scenario }, folder);
   });
   const durability = distinct(
     chosen.flatMap(({ files, folders }) => durabilityChanges(systemsOf(files.candidate), folders)),
   );
-  const fitted =
-    baseline.kind === 'folder'
-      ? writeAddedFault(chosen, { margin, durability }, `${folder}/files`)
-      : [];
-  const arms = [...fitted, ...chosen];
-  const systems = [
-    ...new Set([...configuredSystems(baseline, candidate), ...Object.keys(versions.candidate)]),
-  ];
-  // The lists of known settings are those of the default versions. A chosen version decides for itself.
-  const isExact = systems.every((system) => system in versions.candidate);
-  const caveats = newCaveats(
-    candidate,
-    baseline.kind === 'folder' ? baseline.layer : undefined,
-  ).filter(({ mayBeOfOtherVersion, isSlip }) => !(isExact && (mayBeOfOtherVersion || isSlip)));
-  const scenarios = arms.map(({ scenario }) => scenario);
-  const named = describeVersions(scenarios, versions);
-  const alsoDiffers = chosen
-    .filter(({ scenario }) => isChanged(scenario))
-    .flatMap(({ scenario, folders }) => {
-      const files = filesOfRun(scenario, folders.baseline, { baseline, systems });
-      const on = (arm: Arm): Scenario =>
-        configured(scenario, { ...files, versions: versions[arm] });
-      return otherDifferences({ baseline: on('baseline'), candidate: on('candidate') });
-    });
-  const keptEqual = equalised.flatMap((one) => one.keptEqual);
-  // The formulas still plan the faults for another version, because that can only add evidence.
-  const isPredicted = scenarios.every((scenario) =>
-    Object.values(versions)
-      .map((choices) => withVersions(scenario, choices).topology)
-      .every((topology) => topology.systems.every(({ name }) => !whyNotPredicted(topology, name))),
-  );
-  const settings = distinct(arms.flatMap((one) => one.settings));
+  const added =
+    baseline.kind === 'folder' ? writeAddedFault(chosen, { margin, durability }, folder) : [];
+  const arms = [...added, ...chosen];
+  return {
+    arms,
+    added,
+    differences,
+    durability,
+    settings: distinct(arms.flatMap((one) => one.settings)),
+    caveats: caveatsOf(options),
+    keptEqual: equalised.flatMap((one) => one.keptEqual),
+  };
+}
+
+/** The lists of known settings are those of the default versions. A chosen version decides for itself. */
+function caveatsOf(options: ResolvedOptions): readonly FoundCaveat[] {
+  const { baseline, candidate } = options;
+  const all = newCaveats(candidate, baseline.kind === 'folder' ? baseline.layer : undefined);
+  return hasChosenVersions(options)
+    ? all.filter(({ mayBeOfOtherVersion, isSlip }) => !(mayBeOfOtherVersion || isSlip))
+    : all;
+}
+
+const hasChosenVersions = ({ systems, versions }: ResolvedOptions): boolean =>
+  systems.every((system) => system in versions.candidate);
+
+function planOf(
+  { arms, differences, settings, durability, caveats }: WrittenChange,
+  options: ResolvedOptions,
+): GateParts['plan'] {
+  const { margin } = options;
   const notJudged = describeNotJudged(differences);
   const outOfSight = [
     ...hiddenStartFailures(caveats),
@@ -126,52 +149,81 @@ export function prepareGate(options: PrepareGateOptions): PreparedGate {
   const isAcceptable = (where: string): boolean =>
     (options.accept ?? []).some((pattern) => namesSetting(pattern, where)) &&
     !durability.some((one) => mayLoseMore(one) && namesSetting(one.knob, where));
-  const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
-  const predictions = arms.flatMap(({ times }) => times);
   // A user who has made a timer longer wants to know whether that is within the margin, so noise
   // gets no extra allowance then.
-  const { allowsNoise: _, ...strictly } = margin;
-  const preview: GatePreview = {
-    id,
-    startedAt: startedAt.toISOString(),
-    budgetMs,
-    again,
-    plan: {
-      ...planSampling(arms, durability),
-      pairs,
-      seed,
-      margin: predictions.some(isLonger) ? strictly : margin,
-      outOfSight,
-      changed: settings.filter(({ where }) => !isAcceptable(where)),
-      ...((isExact || caveats.some(({ isSlip }) => isSlip)) && { startFailureIsCertain: true }),
-    },
+  const { allowsNoise: _, ...strictMargin } = margin;
+  const startFailureIsCertain = hasChosenVersions(options) || caveats.some(({ isSlip }) => isSlip);
+  return {
+    ...planSampling(arms, durability),
+    margin: arms.some(({ times }) => times.some(isLonger)) ? strictMargin : margin,
+    outOfSight,
+    changed: settings.filter(({ where }) => !isAcceptable(where)),
+    ...(startFailureIsCertain && { startFailureIsCertain }),
+  };
+}
+
+function previewOf(
+  { arms, added, keptEqual, ...found }: WrittenChange,
+  options: ResolvedOptions,
+): GateParts['preview'] {
+  const { baseline, candidate, versions } = options;
+  const scenarios = arms.map(({ scenario }) => scenario);
+  const named = describeVersions(scenarios, versions);
+  const withNewVersion = arms.filter(
+    (one) => !added.includes(one) && changesVersion(one.scenario, versions),
+  );
+  const alsoDiffers = withNewVersion.flatMap((one) => {
+    const files = filesOfRun(one, 'baseline', options);
+    const on = (arm: Arm): Scenario =>
+      configured(one.scenario, { ...files, versions: versions[arm] });
+    return otherDifferences({ baseline: on('baseline'), candidate: on('candidate') });
+  });
+  // The formulas still plan the faults for another version, because that can only add evidence.
+  const isPredicted = scenarios.every((scenario) =>
+    Object.values(versions)
+      .map((choices) => withVersions(scenario, choices).topology)
+      .every((topology) => topology.systems.every(({ name }) => !whyNotPredicted(topology, name))),
+  );
+  return {
+    ...found,
     baseline: describeBaseline(baseline),
     candidate: candidate.folder,
     ...(named && { versions: named }),
-    ...(scenarios.some(isChanged) && {
+    ...(withNewVersion.length > 0 && {
       besideVersions: { keptEqual, alsoDiffers: distinct(alsoDiffers) },
     }),
     changes: distinct(arms.flatMap(({ changes }) => changes)),
-    settings,
-    differences,
-    caveats,
     translations: distinct(arms.flatMap(({ translations }) => translations)),
-    notRead: distinct(layers.flatMap(({ passedOver }) => passedOver)),
+    notRead: distinct(layersOf(baseline, candidate).flatMap(({ passedOver }) => passedOver)),
     kept: distinct(arms.flatMap(({ kept }) => kept)),
     gone: distinct(arms.flatMap(({ gone }) => gone)),
-    predictions: isPredicted ? predictions : [],
+    predictions: isPredicted ? arms.flatMap(({ times }) => times) : [],
     notPredicted: isPredicted ? arms.flatMap((one) => one.notPredicted) : [],
-    durability,
-    added: fitted.map(({ scenario: { name, title } }) => `${name}: ${title}`),
+    added: added.map(({ scenario: { name, title } }) => `${name}: ${title}`),
   };
-  const folders = new Map(arms.map((one) => [one.scenario.name, one.folders]));
-  return { preview, arms, folders, folder, baseline, versions, systems };
 }
 
-const configuredSystems = (baseline: Baseline, candidate: Layer): readonly string[] => {
-  const layers = [candidate, ...(baseline.kind === 'folder' ? [baseline.layer] : [])];
-  return distinct(layers.flatMap(({ files }) => files.map(({ system }) => system)));
-};
+/** The profile and the folders that a run applies to its scenario, for those of `systems` that it has. */
+function filesOfRun(
+  { scenario: { topology }, folders }: WrittenScenario,
+  arm: Arm,
+  { baseline, systems }: ResolvedOptions,
+): Required<Pick<ArmOfRun, 'profile' | 'config'>> {
+  const present = topology.machines.flatMap(({ services }) => services.map(({ system }) => system));
+  const used = systems.filter((system) => present.includes(system));
+  return {
+    profile: baseline.kind === 'profile' ? baseline.name : undefined,
+    config: Object.fromEntries(
+      used.map((system) => [system, relative(process.cwd(), folders[arm](system))]),
+    ),
+  };
+}
+
+const configuredSystems = (baseline: Baseline, candidate: Layer): readonly string[] =>
+  layersOf(baseline, candidate).flatMap(({ files }) => files.map(({ system }) => system));
+
+const layersOf = (baseline: Baseline, candidate: Layer): readonly Layer[] =>
+  baseline.kind === 'folder' ? [candidate, baseline.layer] : [candidate];
 
 /** Removes duplicates: several scenarios may have the same difference. */
 const distinct = <T>(all: readonly T[]): readonly T[] => [

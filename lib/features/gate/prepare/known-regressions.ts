@@ -1,6 +1,7 @@
 import { canPredict } from '../diff/can-predict.ts';
 import { losesMore } from '../diff/durability-changes.ts';
 import { syntaxLines } from '../diff/syntax/result.ts';
+import { regressionInFiles, type VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import { formatCaveat, formatDurabilityChange } from '../report/format.ts';
 import type { GatePreview } from '../report/report.ts';
 
@@ -27,3 +28,19 @@ export const versionSpecificProblems = ({
   ...caveats.filter((one) => one.mayBeOfOtherVersion).map(formatCaveat),
   ...syntaxLines(syntax.filter(({ isNew }) => isNew)),
 ];
+
+/**
+ * A `fail` verdict for a problem that no run would show, for example in a host-specific line that
+ * runs replace. It applies at once, whatever else differs, because no run could change it.
+ */
+export function untestableRegression({
+  caveats,
+  translations,
+  differences,
+}: Pick<GatePreview, 'caveats' | 'translations' | 'differences'>): VerdictWithoutRuns | undefined {
+  const translated = new Set(translations.map(({ where }) => where));
+  return regressionInFiles(
+    caveats.filter((one) => one.isBeyondRuns || translated.has(one.where)),
+    differences,
+  );
+}

@@ -1,38 +1,37 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { newRunId } from '../../../run/run-id.ts';
 import { changedScenario, type OptionChanges } from '../../../scenario/files/changed-scenario.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { describeBaseline } from '../diff/baseline.ts';
 import { type Change, patchOf } from '../diff/patches.ts';
 import { planSampling } from '../plan/sampling.ts';
-import type { GatePreview } from '../report/report.ts';
-import { type ArmOfRun, type TrialRunOptions, trialRunner } from '../run/trial-runner.ts';
-import type { PrepareGateOptions } from './files-gate.ts';
-import type { ReadyGate } from './ready-gate.ts';
+import type { ArmOfRun } from '../run/trial-runner.ts';
+import {
+  createGate,
+  type GateOptions,
+  type GateParts,
+  type PreparedGate,
+} from './prepared-gate.ts';
 
-export interface OptionsGate
-  extends Omit<PrepareGateOptions, 'baseline' | 'candidate'>,
-    Pick<ArmOfRun, 'profile' | 'config'> {
+export interface OptionsGate extends GateOptions, Pick<ArmOfRun, 'profile' | 'config'> {
+  readonly scenarios: readonly Scenario[];
   readonly settings: OptionChanges;
   /** The name of the change in reports. */
   readonly candidate: string;
-  readonly run: TrialRunOptions;
 }
 
 /**
  * Prepares a gate that changes scenario options instead of product files. The candidate is written
  * as its own scenario file.
  */
-export function prepareOptionsGate(options: OptionsGate): ReadyGate {
+export const prepareOptionsGate = (options: OptionsGate): PreparedGate =>
+  createGate(options, (folder) => partsOf(options, folder));
+
+function partsOf(options: OptionsGate, folder: string): GateParts {
   const { scenarios, settings, profile, config = {}, candidate } = options;
-  const { pairs, seed, margin, budgetMs, again, reports } = options;
-  const startedAt = new Date();
-  const id = newRunId(startedAt);
-  const folder = join(reports, `gate-${id}`);
   const arms = scenarios.map((scenario) => {
-    const path = join(folder, 'files', scenario.name, 'candidate.yaml');
+    const path = join(folder, scenario.name, 'candidate.yaml');
     mkdirSync(join(path, '..'), { recursive: true });
     const { before, after } = changedScenario(scenario, settings, join(path, '..'));
     writeFileSync(path, after);
@@ -40,38 +39,19 @@ export function prepareOptionsGate(options: OptionsGate): ReadyGate {
     return { baseline: scenario, candidate: readScenario(relative(process.cwd(), path)), change };
   });
   const unpredicted = scenarios.map((scenario) => ({ scenario, times: [] }));
-  const preview: GatePreview = {
-    id,
-    startedAt: startedAt.toISOString(),
-    budgetMs,
-    again,
-    plan: { ...planSampling(unpredicted, []), pairs, seed, margin },
-    baseline: describeBaseline(
-      profile === undefined ? { kind: 'own' } : { kind: 'profile', name: profile },
-    ),
-    candidate,
-    changes: arms.map(({ change }) => change),
-    settings: [],
-    differences: [],
-    caveats: [],
-    translations: [],
-    notRead: [],
-    kept: [],
-    gone: [],
-    predictions: [],
-    notPredicted: [],
-    durability: [],
-  };
-  const run = trialRunner(
-    arms.flatMap((one) => [one.baseline, one.candidate]),
-    options.run,
-    ({ scenario: name, arm }) => {
-      const scenario = arms.find(({ baseline }) => baseline.name === name)?.[arm];
-      if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
-      return { scenario, reports: join(folder, 'runs'), profile, config };
-    },
+  const baseline = describeBaseline(
+    profile === undefined ? { kind: 'own' } : { kind: 'profile', name: profile },
   );
-  return { preview, folder, run };
+  return {
+    plan: planSampling(unpredicted, []),
+    preview: { baseline, candidate, changes: arms.map(({ change }) => change) },
+    scenarios: arms.flatMap((one) => [one.baseline, one.candidate]),
+    armOf: ({ scenario: name, arm }) => {
+      const scenario = arms.find((one) => one.baseline.name === name)?.[arm];
+      if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
+      return { scenario, profile, config };
+    },
+  };
 }
 
 function changeOf(scenario: Scenario, before: string, after: string): Change {

@@ -1,11 +1,10 @@
 import { mkdirSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, relative } from 'node:path';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
-import { newRunId } from '../../../run/run-id.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { withAccepted } from '../diff/accept.ts';
@@ -20,22 +19,23 @@ import { describeAccepted, describeNotJudged, inOrder } from '../diff/summary.ts
 import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import { planSampling } from '../plan/sampling.ts';
-import type { GatePreview } from '../report/report.ts';
-import { type TrialRunOptions, trialRunner } from '../run/trial-runner.ts';
+import type { TrialRunOptions } from '../run/trial-runner.ts';
 import { NOT_READ } from '../verdict/unread-files.ts';
-import type { PrepareGateOptions } from './files-gate.ts';
+import {
+  createGate,
+  type GateOptions,
+  type GateParts,
+  type PreparedGate,
+} from './prepared-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
 import { prepareVersion, provisionerOf } from './project-platform.ts';
 import { canRollOut, planRollouts } from './project-rollout.ts';
 import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
-import type { ReadyGate } from './ready-gate.ts';
 import { unusableCandidate } from './unusable-candidate.ts';
 
-export interface ProjectGateOptions
-  extends Pick<
-    PrepareGateOptions,
-    'pairs' | 'seed' | 'margin' | 'budgetMs' | 'again' | 'reports' | 'accept'
-  > {
+export interface ProjectGateOptions extends GateOptions {
+  /** The patterns of `--accept`. */
+  readonly accept?: readonly string[] | undefined;
   /** The names of the two versions in reports. */
   readonly baseline: string;
   readonly candidate: string;
@@ -46,19 +46,8 @@ export interface ProjectGateOptions
 export async function prepareProjectGate(
   project: ProjectArms,
   options: ProjectGateOptions,
-): Promise<ReadyGate | VerdictWithoutRuns> {
-  const {
-    baseline,
-    candidate,
-    pairs,
-    seed,
-    margin,
-    budgetMs,
-    again,
-    reports,
-    accept = [],
-  } = options;
-  const { arms } = project;
+): Promise<PreparedGate | VerdictWithoutRuns> {
+  const { accept = [] } = options;
   const compared = await compare(project, options.run);
   if (compared instanceof VerdictWithoutRuns) return compared;
   const { changes, changesRuns, edited, files, ...found } = compared;
@@ -75,12 +64,25 @@ export async function prepareProjectGate(
     ...rerun.map((file) => exercised({ file, change: 'changed' })),
   ]);
   if (!isExercised && rerun.length === 0) return withoutRuns(differences);
-  const startedAt = new Date();
-  const id = newRunId(startedAt);
-  const folder = resolve(reports, `gate-${id}`);
+  return createGate(options, (folder) =>
+    partsOf(project, { changes, differences, files, notJudged }, { ...options, folder }),
+  );
+}
+
+interface ProjectChange extends Pick<ProjectDifferences, 'changes' | 'differences' | 'files'> {
+  readonly notJudged: string | undefined;
+}
+
+/** Plans the runs, and writes their scenarios into the folder. */
+function partsOf(
+  project: ProjectArms,
+  { changes, differences, files, notJudged }: ProjectChange,
+  { baseline, candidate, accept = [], folder }: ProjectGateOptions & { readonly folder: string },
+): GateParts {
+  const { arms } = project;
   // Each run is a process of its own, which reads its scenario from a file.
   const save = (scenario: Scenario, arm: string, name: string): string => {
-    const path = join(folder, 'files', scenario.name, `${arm}.yaml`);
+    const path = join(folder, scenario.name, `${arm}.yaml`);
     mkdirSync(join(path, '..'), { recursive: true });
     saveScenario(path, scenario, [`On the project of the ${arm}: ${name.replaceAll('\n', ' ')}.`]);
     return path;
@@ -96,23 +98,13 @@ export async function prepareProjectGate(
   }));
   const rollouts = planRollouts(project, (one) => save(one, 'candidate', candidate));
   const rolledOut = rollouts.map(({ scenario }) => saved(scenario, 'baseline', baseline));
-  const preview: GatePreview = {
-    id,
-    startedAt: startedAt.toISOString(),
-    budgetMs,
-    again,
-    baseline,
-    candidate,
-    changes,
-    differences,
+  return {
+    preview: { baseline, candidate, changes, differences },
     plan: {
       ...planSampling(
         arms.map((one) => ({ scenario: one.candidate, times: [] })),
         [],
       ),
-      pairs,
-      seed,
-      margin,
       isProject: true,
       ...(rollouts.length > 0 && {
         rollouts: rollouts.map(({ planned }) => planned),
@@ -120,31 +112,14 @@ export async function prepareProjectGate(
       }),
       outOfSight: notJudged === undefined ? [] : [notJudged],
     },
-    settings: [],
-    caveats: [],
-    translations: [],
-    notRead: [],
-    kept: [],
-    gone: [],
-    predictions: [],
-    notPredicted: [],
-    durability: [],
-  };
-  const run = trialRunner(
-    arms.map((one) => one.candidate),
-    options.run,
-    ({ scenario: name, arm }) => {
+    scenarios: arms.map((one) => one.candidate),
+    armOf: ({ scenario: name, arm }) => {
       const scenario =
         written.find((one) => one.candidate.name === name)?.[arm] ??
         rolledOut.find((one) => one.name === name);
       if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
-      return { scenario, reports: join(folder, 'runs'), profile: undefined };
+      return { scenario, profile: undefined };
     },
-  );
-  return {
-    preview,
-    folder,
-    run,
     ...(rollouts.length > 0 && { provision: provisionerOf(distinct(arms), baseline) }),
   };
 }

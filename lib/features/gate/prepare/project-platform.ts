@@ -4,9 +4,9 @@ import type { PreparedPlatform } from '../../../platforms/docker/driver.ts';
 import { preparePlatform } from '../../../platforms/index.ts';
 import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 import type { TrialRunOptions } from '../run/trial-runner.ts';
+import type { Provision } from './prepared-gate.ts';
 import { baselineError } from './project-arms.ts';
 import type { ScenarioArms } from './project-scenarios.ts';
-import type { Provision } from './ready-gate.ts';
 
 /** Builds the images of one version of a project, or provisions its machines. */
 export async function prepareVersion(

@@ -10,7 +10,7 @@ export interface BeforeSamplesOptions {
   readonly run: RunTrial;
   /** The runs that an earlier attempt of a shard has finished. */
   readonly earlier?: readonly GateTrial[] | undefined;
-  /** See `ReadyGate`. */
+  /** See `PreparedGate`. */
   readonly provision?: ((arm: Arm) => Promise<string | undefined>) | undefined;
   readonly onRollout?: (activity: string) => void;
 }

@@ -9,7 +9,7 @@ import { readBaseline } from '../diff/baseline.ts';
 import { executeGate } from '../execute.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import { prepareGate } from '../prepare/files-gate.ts';
-import { gateTrials } from '../prepare/gate-trials.ts';
+import { trialRunner } from './trial-runner.ts';
 
 /** Four black starts of each arm, on a busy host. */
 const GATE_MS = 1_200_000;
@@ -28,8 +28,8 @@ async function gate(baseline: string, candidate: string, scenario: string, pairs
     candidate: readLayer('--candidate', candidate),
     scenarios: chooseScenarios(await loadScenarios(), [scenario]),
   });
-  const run = gateTrials(prepared, { progress: console.error });
-  const { report } = await executeGate({ ...prepared, run });
+  const run = trialRunner(prepared, { progress: console.error });
+  const { report } = await executeGate(prepared, { run });
   return report;
 }
 

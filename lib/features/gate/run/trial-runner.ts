@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 import { hasRoomForTwo } from '../../../run/recording/watch-capacity.ts';
@@ -12,18 +13,26 @@ import type { TrialRequest } from './trial-messages.ts';
 export type TrialRunOptions = Pick<RunOptions, 'suites' | 'progress' | 'confirm' | 'signal'>;
 
 /** What differs from run to run. */
-export interface ArmOfRun extends Pick<TrialRequest, 'profile' | 'reports' | 'versions'> {
+export interface ArmOfRun extends Pick<TrialRequest, 'profile' | 'versions'> {
   readonly scenario: Scenario;
   readonly config?: TrialRequest['config'];
+}
+
+/** What the runs of a gate are made from. */
+export interface TrialSources {
+  /** The gate's own folder, for its reports and its runs. */
+  readonly folder: string;
+  /** The scenarios whose images are needed. */
+  readonly scenarios: readonly Scenario[];
+  readonly armOf: (key: Pick<TrialKey, 'scenario' | 'arm'>) => ArmOfRun;
 }
 
 /**
  * Runs a gate's trials on real containers. The shared set-up is done once, before the first run.
  */
 export function trialRunner(
-  scenarios: readonly Scenario[],
+  { folder, scenarios, armOf }: TrialSources,
   { suites, progress = () => {}, confirm, signal }: TrialRunOptions,
-  armOf: (key: TrialKey) => ArmOfRun,
 ): RunTrial {
   const env = { ...process.env };
   // The gate writes one step summary. Its runs must not write their own.
@@ -31,6 +40,7 @@ export function trialRunner(
   const topologies = scenarios.map((scenario) => withUpgrades(scenario).topology);
   // If the user has fixed the subnet, only one cluster can run at a time.
   const hasSubnets = env['BLACKSTART_SUBNET'] === undefined;
+  const reports = join(folder, 'runs');
   let ready: Promise<unknown> | undefined;
   return async (key, control) => {
     const { scenario, config = {}, ...rest } = armOf(key);
@@ -44,7 +54,14 @@ export function trialRunner(
     )
       control.onRoom();
     signal?.throwIfAborted();
-    const request = { key, scenario: scenario.file ?? scenario.name, suites, config, ...rest };
+    const request = {
+      key,
+      scenario: scenario.file ?? scenario.name,
+      suites,
+      config,
+      reports,
+      ...rest,
+    };
     return startTrial(request, {
       env,
       signal,

@@ -66,9 +66,9 @@ async function shard(
     reports,
     say: () => {},
   });
-  const gate = { preview, run, folder: open.folder };
+  const gate = { preview };
   const code = await clock.run(() =>
-    runShardGate(open, { gate, shard: { index, count }, clock, progress: () => {} }),
+    runShardGate(open, { gate, run, shard: { index, count }, clock, progress: () => {} }),
   );
   return { code, started };
 }

@@ -7,7 +7,7 @@ import { type Html, html } from '../../../report/html/markup.ts';
 import { gateReportOf } from '../../gate/execute.ts';
 import type { GatePlan } from '../../gate/plan/plan.ts';
 import { planOfShare, shareOf } from '../../gate/plan/share.ts';
-import type { ReadyGate } from '../../gate/prepare/ready-gate.ts';
+import type { PreparedGate } from '../../gate/prepare/prepared-gate.ts';
 import { gateConsole } from '../../gate/report/console.ts';
 import { gateJson } from '../../gate/report/json.ts';
 import { type Display, showProgress } from '../../gate/report/progress.ts';
@@ -19,6 +19,7 @@ import {
 } from '../../gate/report/without-runs.ts';
 import { writeGateReports } from '../../gate/report/write.ts';
 import { type GateResult, runGate } from '../../gate/run/run-gate.ts';
+import type { RunTrial } from '../../gate/run/trial-control.ts';
 import { isHarnessError } from '../../gate/verdict/early-verdict.ts';
 import { judgeGate } from '../../gate/verdict/judge.ts';
 import { withNextStep } from '../../gate/verdict/next-step.ts';
@@ -53,7 +54,8 @@ interface GateWithoutRuns {
 }
 
 export interface ShardGateOptions extends Display {
-  readonly gate: ReadyGate;
+  readonly gate: Pick<PreparedGate, 'preview' | 'provision'>;
+  readonly run: RunTrial;
   readonly shard: Shard;
   readonly clock?: Clock;
   readonly signal?: AbortSignal;
@@ -64,7 +66,7 @@ export async function runShardGate(
   open: OpenShard<ShardGate>,
   options: ShardGateOptions,
 ): Promise<number> {
-  const { gate, shard, clock = monotonicClock } = options;
+  const { gate, run, shard, clock = monotonicClock } = options;
   const { preview, provision } = gate;
   const share = shareOf(preview.plan, shard);
   if (share.size === 0) return open.finish('unknown', { preview, trials: [] });
@@ -81,7 +83,7 @@ export async function runShardGate(
     share,
     earlier,
     clock,
-    run: gate.run,
+    run,
     provision: provision && ((arm) => provision(arm, options)),
     predictions: preview.predictions,
     budgetMs: preview.budgetMs,

@@ -1,0 +1,68 @@
+import { resolve } from 'node:path';
+import { newRunId } from '../../../run/run-id.ts';
+import type { Arm } from '../diff/arms.ts';
+import type { GatePlan } from '../plan/plan.ts';
+import type { GatePreview } from '../report/report.ts';
+import type { TrialRunOptions, TrialSources } from '../run/trial-runner.ts';
+
+/** A gate before its first run. */
+export interface PreparedGate extends TrialSources {
+  readonly preview: GatePreview;
+  /** Set if the arms' machines must be provisioned before their first run. */
+  readonly provision?: Provision;
+}
+
+/**
+ * Resolves to the reason if the candidate's files cannot provision its machines.
+ *
+ * @throws UsageError if the baseline's cannot
+ */
+export type Provision = (arm: Arm, options: TrialRunOptions) => Promise<string | undefined>;
+
+/** The options of every kind of gate. */
+export interface GateOptions
+  extends Pick<GatePlan, 'pairs' | 'seed' | 'margin'>,
+    Pick<GatePreview, 'budgetMs' | 'again'> {
+  /** The folder in which the gate creates its own folder. */
+  readonly reports: string;
+}
+
+/** What one kind of gate supplies. The lists that its preview leaves out are empty. */
+export interface GateParts extends Omit<PreparedGate, 'preview' | 'folder'> {
+  readonly plan: Pick<GatePlan, 'scenarios' | 'sampling'> & Partial<GatePlan>;
+  readonly preview: Pick<GatePreview, 'baseline' | 'candidate' | 'changes'> &
+    Partial<Omit<GatePreview, 'plan'>>;
+}
+
+/** Gives a gate its ID and its folder. `prepare` gets the folder for the files that the runs read. */
+export function createGate(
+  { pairs, seed, margin, budgetMs, again, reports }: GateOptions,
+  prepare: (filesFolder: string) => GateParts,
+): PreparedGate {
+  const startedAt = new Date();
+  const id = newRunId(startedAt);
+  const folder = resolve(reports, `gate-${id}`);
+  const { plan, preview, ...parts } = prepare(resolve(folder, 'files'));
+  return {
+    ...parts,
+    folder,
+    preview: {
+      id,
+      startedAt: startedAt.toISOString(),
+      budgetMs,
+      again,
+      plan: { pairs, seed, margin, ...plan },
+      settings: [],
+      differences: [],
+      caveats: [],
+      translations: [],
+      notRead: [],
+      kept: [],
+      gone: [],
+      predictions: [],
+      notPredicted: [],
+      durability: [],
+      ...preview,
+    },
+  };
+}
