@@ -22,7 +22,6 @@ const wording: Wording = {
   project: 'playbook',
   page: 'hosts.md',
   start: 'play',
-  rejected: 'bad playbook',
   hints: {
     unknownService: '',
     noNetwork: '',

@@ -133,6 +133,7 @@ function gateWithEveryField() {
     knob: 'flush',
     value,
     loses,
+    extent: 'some' as const,
   });
   const settings = [{ where: 'galera: a', byDefault: 'before', before: '1', after: '2' }] as const;
   return literalGate({

@@ -23,12 +23,14 @@ test('with the project’s files, a power cut loses nothing in Galera and one se
       system: 'galera',
       knob: 'innodb_flush_log_at_trx_commit',
       value: '1',
+      extent: 'none',
       loses: 'nothing that was acknowledged',
     },
     {
       system: 'galera',
       knob: 'sync_binlog',
       value: 'no log_bin',
+      extent: 'none',
       loses: 'nothing that was acknowledged',
     },
   ]);

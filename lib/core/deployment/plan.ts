@@ -55,8 +55,6 @@ export interface Wording {
   readonly page: string;
   /** The command with which the user starts it. */
   readonly start: string;
-  /** A part of each message about invalid files. The errors of a scenario file keep only their messages. */
-  readonly rejected: string;
   readonly hints: Readonly<
     Record<
       | 'unknownService'

@@ -3,6 +3,9 @@ import { messageOf, UsageError } from '../errors/errors.ts';
 import type { MountedFile } from '../user-files/mounted-files.ts';
 import type { CommonPlan, DeploymentPlan, PlacedContainer, Wording } from './plan.ts';
 
+/** The platform itself finds the user's files invalid. The gate blames a change for that. */
+export class ProjectRejectedError extends UsageError {}
+
 /** The user's files, as their platform has read them. */
 export interface UserProject extends Pick<DeploymentPlan, 'folder' | 'wording'> {
   /** The folder in which the user runs commands. */

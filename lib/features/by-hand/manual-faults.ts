@@ -6,7 +6,7 @@ import type { HistoryEvent } from '../../core/history/history.ts';
 import type { StepResult } from '../../core/history/step-result.ts';
 import type { AnyFault, FaultSpec } from '../../core/model/fault.ts';
 import { scopeOf } from '../../core/model/fault-scope.ts';
-import { isStep } from '../../core/model/step.ts';
+import { entryName, isStep } from '../../core/model/step.ts';
 import { describeTarget, type Target } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { type CheckedFault, checkSchedule } from '../../run/phases/chaos/check-schedule.ts';
@@ -197,7 +197,8 @@ function checkSingleFault(
     return checked;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const message = error.message.replace(/^(fault|step) 1(: |, )/, '');
+    const position = RegExp.escape(entryName(injection.fault.kind, 0));
+    const message = error.message.replace(new RegExp(`^${position}[:,] `), '');
     throw new UsageError(message, { hint: error.hint, cause: error });
   }
 }

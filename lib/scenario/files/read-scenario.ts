@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import { ProjectRejectedError } from '../../core/deployment/project.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { relativeTo } from '../../core/schema/folder.ts';
@@ -41,7 +42,11 @@ export function readScenarios(reference: string): readonly Scenario[] {
       problems.push(...built.map(locate));
       return [];
     });
-  if (problems.length > 0) throw refuse(problems, hintFor(problems));
+  if (problems.length > 0) {
+    const error = refuse(problems, hintFor(problems));
+    const isRejected = problems.some(({ isProjectRejected }) => isProjectRejected);
+    throw isRejected ? new ProjectRejectedError(error.message, { hint: error.hint }) : error;
+  }
   if (wanted === undefined || scenarios[0]?.name === wanted) return scenarios;
   const names = entries.map(({ name }) => name ?? scenarios[0]?.name);
   throw new UsageError(

@@ -1,3 +1,4 @@
+import { ProjectRejectedError } from '../../core/deployment/project.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import { chaos } from '../../core/model/chaos.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
@@ -180,6 +181,7 @@ export function make<Made extends object>(
     report({
       path: [...path, ...inner, ...(setting === undefined ? [] : [setting])],
       message: withHint(error),
+      ...(error instanceof ProjectRejectedError && { isProjectRejected: true }),
     });
     return undefined;
   }

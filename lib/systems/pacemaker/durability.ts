@@ -1,4 +1,4 @@
-import { type DurabilitySetting, NOTHING_LOST } from '../../core/product/durability.ts';
+import { type DurabilitySetting, type Loss, NO_LOSS } from '../../core/product/durability.ts';
 import { type ConfigTexts, lastOf } from '../../core/product/parsed-setting.ts';
 import { readCib } from './config/parse-cib.ts';
 import { FALSE } from './config/values.ts';
@@ -13,8 +13,11 @@ export function pacemakerLosses(texts: ConfigTexts): readonly DurabilitySetting[
   const fences = !FALSE.test(
     (lastOf(settings, 'fencing-enabled') ?? lastOf(settings, knob))?.value ?? '',
   );
-  const loses = fences
-    ? NOTHING_LOST
-    : 'writes made while two nodes both run the service during a partition';
-  return [{ system: PACEMAKER, knob, value: `${fences}`, loses }];
+  return [{ system: PACEMAKER, knob, value: `${fences}`, ...(fences ? NO_LOSS : SPLIT_BRAIN) }];
 }
+
+const SPLIT_BRAIN: Loss = {
+  extent: 'some',
+  needsPartition: true,
+  loses: 'writes made while two nodes both run the service during a partition',
+};

@@ -135,12 +135,15 @@ async function inspect(
     signal.throwIfAborted();
     if (!(error instanceof HarnessError) || read.platform.init.servicesKey !== undefined)
       throw error;
-    // Only a run has a folder with logs.
-    const hint = error.hint.includes('folder of this run')
-      ? '`blackstart run` starts it again, and keeps all logs.'
-      : error.hint;
-    return `warning: the project could not be started: ${error.message}\n  ${hint}`;
+    return `warning: the project could not be started: ${error.message}\n  ${startHint(error)}`;
   }
+}
+
+/** The hints of a failed start refer to logs, which only a run keeps. */
+export function startHint({ code, hint }: Pick<HarnessError, 'code' | 'hint'>): string {
+  const runIt = '`blackstart run` starts it again, and keeps all logs.';
+  if (code === 'SERVICE_ENDED') return runIt;
+  return code === 'NOT_STARTED' || code === 'TIMEOUT' ? `${runIt} ${hint}` : hint;
 }
 
 const EXAMPLES = `

@@ -2,11 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Files, filesOf, systemsOf } from '../../../configuration/files.ts';
 import { durabilityOf } from '../../../configuration/predict/durability.ts';
 import type { FolderOf } from '../../../configuration/predict/predict-fault.ts';
-import {
-  type DurabilitySetting,
-  NOTHING_LOST,
-  UNKNOWN_LOSS,
-} from '../../../core/product/durability.ts';
+import type { DurabilitySetting } from '../../../core/product/durability.ts';
 import { productNamed } from '../../../systems/index.ts';
 import type { Arm } from './arms.ts';
 
@@ -55,15 +51,15 @@ function changesOf(
 
 /** Whether the data loss needs a network partition. */
 export const needsPartition = ({ after }: DurabilityChange): boolean =>
-  /partition|cut off/.test(after.loses);
+  after.needsPartition === true;
 
 /**
  * Whether the candidate can lose more: from nothing to some, from some to all, or the same plus
  * more. Other changes cannot be ranked.
  */
 export function losesMore({ before, after }: DurabilityChange): boolean {
-  if (after.loses.startsWith(`${before.loses}, and `)) return true;
-  const [was, is] = [rankOf(before.loses), rankOf(after.loses)];
+  if (after.worseThan === before.value) return true;
+  const [was, is] = [RANKS[before.extent], RANKS[after.extent]];
   return was !== undefined && is !== undefined && is > was;
 }
 
@@ -71,10 +67,6 @@ export function losesMore({ before, after }: DurabilityChange): boolean {
 export const mayLoseMore = ({ before, after, ...setting }: DurabilityChange): boolean =>
   after.loses !== before.loses &&
   !losesMore({ ...setting, before: after, after: before }) &&
-  (rankOf(after.loses) !== 0 || losesMore({ ...setting, before, after }));
+  after.extent !== 'none';
 
-function rankOf(loses: string): number | undefined {
-  if (loses === UNKNOWN_LOSS) return undefined;
-  if (loses.startsWith(NOTHING_LOST)) return 0;
-  return /^all\b/.test(loses) ? 2 : 1;
-}
+const RANKS = { none: 0, some: 1, all: 2, unknown: undefined } as const;

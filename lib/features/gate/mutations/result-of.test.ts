@@ -73,8 +73,8 @@ async function toyMutation(mutation: Mutation, dials: Partial<ToySettings>, lose
     durability: [
       {
         ...setting,
-        before: { ...setting, value: 'early', loses: '' },
-        after: { ...setting, value: 'late', loses },
+        before: { ...setting, value: 'early', extent: 'none', loses: '' },
+        after: { ...setting, value: 'late', extent: 'all', loses },
       },
     ],
     again: '',

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { afterRecovery, at, type Injection } from '../../../core/model/schedule.ts';
 import { all, one, rolling } from '../../../core/model/target.ts';
+import { type Loss, NO_LOSS } from '../../../core/product/durability.ts';
 import { seconds } from '../../../core/text/duration.ts';
 import { ofFault } from '../../../core/verdict/scoped-assertions.ts';
 import { availability, nothingLost, rto } from '../../../judge/measures/assertions.ts';
@@ -44,13 +45,13 @@ const predicted = (all: readonly Scenario[], longer?: string) =>
       },
     ],
   }));
-const setting = (loses: string) => ({ system: 'galera', knob: 'flush', value: loses, loses });
-const losing = (loses: string) => [
+const setting = (loss: Loss) => ({ system: 'galera', knob: 'flush', value: loss.extent, ...loss });
+const losing = (loss: Partial<Loss> = {}) => [
   {
     system: 'galera',
     knob: 'flush',
-    before: setting('nothing that was acknowledged'),
-    after: setting(loses),
+    before: setting(NO_LOSS),
+    after: setting({ extent: 'some', loses: 'writes', ...loss }),
   },
 ];
 const planOf = (one: Scenario) => planSampling(predicted([one]), []);
@@ -62,15 +63,15 @@ test('scenarios keep their order if nothing is at risk', () => {
 });
 
 test('a fault that is predicted to take longer comes first', () => {
-  const [first] = planSampling(predicted(scenarios, 'rolling'), losing('a second')).sampling;
+  const [first] = planSampling(predicted(scenarios, 'rolling'), losing()).sampling;
   expect(first).toMatchObject({ name: 'rolling', faults: [{ risk: 'slower' }] });
 });
 
 test.each([
-  ['a second when all lose power', 'all', [undefined, 'loss']],
-  ['what one side of a partition took', 'cut off', ['loss']],
-])('for a change that may lose %s, the matching fault comes first', (loses, name, risks) => {
-  const [first] = planSampling(predicted(scenarios), losing(loses)).sampling;
+  ['a second when all lose power', {}, 'all', [undefined, 'loss']],
+  ['what one side of a partition took', { needsPartition: true as const }, 'cut off', ['loss']],
+])('for a change that may lose %s, the matching fault comes first', (_, loss, name, risks) => {
+  const [first] = planSampling(predicted(scenarios), losing(loss)).sampling;
   expect([first?.name, first?.faults.map(({ risk }) => risk)]).toEqual([name, risks]);
 });
 

@@ -1,23 +1,23 @@
 import { expect, test } from 'vitest';
-import { NOTHING_LOST, UNKNOWN_LOSS } from '../../../core/product/durability.ts';
+import { type Loss, NO_LOSS, UNKNOWN_LOSS } from '../../../core/product/durability.ts';
 import { knownRegressions } from './known-regressions.ts';
 
-const SOME = 'a second of writes when all machines lose power';
-const ALL = 'all since the last dump, if there is any';
+const SOME: Loss = { extent: 'some', loses: 'a second of writes' };
+const ALL: Loss = { extent: 'all', loses: 'the writes since the last snapshot' };
 
-const change = (before: string, after: string) => {
+const change = (before: Loss, after: Loss) => {
   const setting = { system: 'redis', knob: 'appendfsync', value: 'x' };
-  const arms = { before: { ...setting, loses: before }, after: { ...setting, loses: after } };
+  const arms = { before: { ...setting, ...before }, after: { ...setting, value: 'y', ...after } };
   return { system: 'redis', knob: 'appendfsync', ...arms };
 };
 
 test.each([
-  ['some writes instead of none', NOTHING_LOST, SOME, 1],
+  ['some writes instead of none', NO_LOSS, SOME, 1],
   ['all writes instead of some', SOME, ALL, 1],
-  ['the same and more', SOME, `${SOME}, and half a minute of writes`, 1],
-  ['as much as before', SOME, 'half a minute of writes', 0],
-  ['less than before', SOME, `${NOTHING_LOST} and on the disk`, 0],
-  ['an unknown amount', NOTHING_LOST, UNKNOWN_LOSS, 0],
+  ['the same and more', SOME, { ...SOME, worseThan: 'x' }, 1],
+  ['as much as before', SOME, { ...SOME, loses: 'all writes of half a minute' }, 0],
+  ['less than before', SOME, NO_LOSS, 0],
+  ['an unknown amount', NO_LOSS, UNKNOWN_LOSS, 0],
 ])('files that lose %s', (_, before, after, count) => {
   expect(knownRegressions({ caveats: [], durability: [change(before, after)] })).toHaveLength(
     count,
@@ -26,7 +26,7 @@ test.each([
 
 test('no data loss is predicted from a file that its product cannot parse', () => {
   const caveats = [{ where: 'a line 1', words: 'no list', stops: true, unread: 'redis' } as const];
-  expect(knownRegressions({ caveats, durability: [change(NOTHING_LOST, SOME)] })).toHaveLength(1);
+  expect(knownRegressions({ caveats, durability: [change(NO_LOSS, SOME)] })).toHaveLength(1);
 });
 
 test('a product that does not start is a regression, and a warning is not', () => {

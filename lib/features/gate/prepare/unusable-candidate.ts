@@ -1,8 +1,8 @@
 import { statSync } from 'node:fs';
+import { ProjectRejectedError } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { checkOut } from '../../../deployment/revision.ts';
-import { deploymentPlatforms } from '../../../platforms/index.ts';
 import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import { ofBaseline, projectScenariosIn } from './project-arms.ts';
 
@@ -23,10 +23,7 @@ export function candidateScenarios(
   try {
     return projectScenariosIn(candidate);
   } catch (error) {
-    const isRejected =
-      error instanceof UsageError &&
-      deploymentPlatforms.some(({ wording }) => error.message.includes(wording.rejected));
-    if (!isRejected || baseline === undefined) throw error;
+    if (!(error instanceof ProjectRejectedError) || baseline === undefined) throw error;
     const isFolder = statSync(baseline, { throwIfNoEntry: false })?.isDirectory() === true;
     const folder = isFolder ? baseline : checkOut(baseline, candidate).folder;
     if (ofBaseline(baseline, () => projectScenariosIn(folder)).length === 0) throw error;

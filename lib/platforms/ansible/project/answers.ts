@@ -12,11 +12,12 @@ import {
 } from 'node:fs';
 import { homedir } from 'node:os';
 import { extname, join } from 'node:path';
-import { HarnessError, receivedError } from '../../../core/errors/errors.ts';
+import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import type { Provisioner } from '../plan.ts';
 import { copyDigest } from './copy.ts';
 import type { Inventory } from './inventory.ts';
+import { type ErrorReply, errorOfReply } from './refusal.ts';
 import { vaultFiles } from './vault.ts';
 
 /** Ansible's answers. They have the values of the vault, so only their owner may read them. */
@@ -25,10 +26,10 @@ export const answersFolder = (): string =>
 
 const KEPT_ANSWERS = 50;
 
-type Reply = Inventory | Parameters<typeof receivedError>[0];
+type Reply = Inventory | ErrorReply;
 
 /** Each scenario of a file reads the project, also if Ansible rejects it. */
-const refusals = new Map<string, HarnessError>();
+const refusals = new Map<string, ErrorReply>();
 
 /**
  * Asks Ansible, unless it has answered for the same inputs.
@@ -40,8 +41,9 @@ export function inventoryOf(provisioner: Provisioner): Inventory {
   if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
   const reply = refusals.get(path) ?? ask(provisioner);
   if ('code' in reply) {
-    if (reply.code === 'USAGE') refusals.set(path, receivedError(reply));
-    throw receivedError(reply);
+    const error = errorOfReply(reply);
+    if (error instanceof UsageError) refusals.set(path, reply);
+    throw error;
   }
   keep(path, reply);
   return reply;

@@ -1,10 +1,10 @@
 // The child process of answers.ts. It reads a provisioner, and prints its inventory or an error.
 
 import { text } from 'node:stream/consumers';
-import { describeError } from '../../../core/text/describe-error.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import { setUp } from '../../docker/setup/set-up.ts';
 import { askInContainer } from './container.ts';
+import { replyOfError } from './refusal.ts';
 
 const shown = new Set<string>();
 
@@ -20,5 +20,5 @@ try {
   const image = ready.images.get('ansible') ?? '';
   console.log(JSON.stringify(await askInContainer(ready.docker, image, provisioner)));
 } catch (error) {
-  console.log(JSON.stringify(describeError(error)));
+  console.log(JSON.stringify(replyOfError(error)));
 }

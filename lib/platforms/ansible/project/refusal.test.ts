@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { refusalError } from './refusal.ts';
+import { ProjectRejectedError } from '../../../core/deployment/project.ts';
+import { errorOfReply, refusalError, replyOfError } from './refusal.ts';
 
 test.for<[string, string[], string]>([
   ['Decryption failed', [], 'Name its file'],
@@ -13,3 +14,15 @@ test.for<[string, string[], string]>([
 ])('the hint fits the error %s with the password files %j', ([text, files, hint]) => {
   expect(refusalError({ kind: 'invalid', text, vaulted: [] }, files).hint).toContain(hint);
 });
+
+test.each([
+  ['invalid', 'hosts: Failed to parse', true],
+  ['invalid', 'Decryption failed', false],
+  ['limit', 'web', false],
+] as const)(
+  'the parent process learns whether Ansible rejects the project: %s, %s',
+  (kind, text, isRejected) => {
+    const error = errorOfReply(replyOfError(refusalError({ kind, text, vaulted: [] }, [])));
+    expect([error.code, error instanceof ProjectRejectedError]).toEqual(['USAGE', isRejected]);
+  },
+);

@@ -1,4 +1,6 @@
-import { UsageError } from '../../../core/errors/errors.ts';
+import { ProjectRejectedError } from '../../../core/deployment/project.ts';
+import { type HarnessError, receivedError, UsageError } from '../../../core/errors/errors.ts';
+import { describeError } from '../../../core/text/describe-error.ts';
 import { maskable, maskerOf } from '../../../core/text/masker.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { MAX_HOSTS } from './inventory.ts';
@@ -48,7 +50,7 @@ export function refusalError(
                 ? `Check the password in ${vaultFiles.join(', ')}.`
                 : 'Name its file in `vaultPasswordFile`, or in ANSIBLE_VAULT_PASSWORD_FILE.',
           })
-        : new UsageError(`${WORDING.rejected}: ${said}`, { hint: hintFor(text) });
+        : new ProjectRejectedError(`Ansible rejects the project: ${said}`, { hint: hintFor(text) });
   }
 }
 
@@ -61,3 +63,18 @@ function hintFor(text: string): string {
     return `Ansible has only a copy of the project. Install roles and collections into it, such as with \`ansible-galaxy role install -r requirements.yml -p roles\`; see ${WORDING.page}#files.`;
   return 'Fix that file. Ansible reads it without a network, and without the variables of your shell.';
 }
+
+/** An error of the process that asks Ansible, as plain data. */
+export type ErrorReply = Parameters<typeof receivedError>[0];
+
+const REJECTED = 'PROJECT_REJECTED';
+
+export const replyOfError = (error: unknown): ErrorReply => ({
+  ...describeError(error),
+  ...(error instanceof ProjectRejectedError && { code: REJECTED }),
+});
+
+export const errorOfReply = (reply: ErrorReply): HarnessError =>
+  reply.code === REJECTED
+    ? new ProjectRejectedError(reply.message, { hint: reply.hint })
+    : receivedError(reply);

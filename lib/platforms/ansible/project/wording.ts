@@ -4,7 +4,6 @@ export const WORDING: Wording = {
   project: 'playbook',
   page: 'docs/ansible.md',
   start: 'ansible-playbook',
-  rejected: 'Ansible rejects the project',
   hints: {
     unknownService: 'Write <host or group>/<unit>, such as galera/mariadb.',
     noNetwork: 'Give the host an `ansible_host`.',

@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { z } from 'zod';
+import { ProjectRejectedError } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { shortList } from '../../../core/text/short-list.ts';
@@ -8,7 +9,6 @@ import { variablesInUse } from './config/unset-variables.ts';
 import type { ComposeSource } from './plan.ts';
 import { findCompose } from './program.ts';
 import { type Project, projectSchema, unescaped } from './project.ts';
-import { WORDING } from './wording.ts';
 
 /**
  * Lets Compose resolve a project: includes, profiles, `.env`, overrides and variables. It needs no
@@ -80,9 +80,12 @@ export function interpolated(source: ComposeSource, texts: readonly string[]): r
 function documentOf({ document, failure, unset }: Printed, source: ComposeSource): unknown {
   if (failure === undefined) return document;
   assertNoneUnset(unset, source);
-  throw new UsageError(`${nameOf(source)}: ${WORDING.rejected}: ${withoutSecrets(failure).text}`, {
-    hint: 'Check it with `docker compose config`.',
-  });
+  throw new ProjectRejectedError(
+    `${nameOf(source)}: Compose rejects the project: ${withoutSecrets(failure).text}`,
+    {
+      hint: 'Check it with `docker compose config`.',
+    },
+  );
 }
 
 /** The name of a project in messages: its first file. */

@@ -4,7 +4,6 @@ export const WORDING: Wording = {
   project: 'Compose project',
   page: 'docs/compose.md',
   start: 'docker compose up',
-  rejected: 'Compose rejects the project',
   hints: {
     unknownService:
       'A service with a profile is part of the project only if `profiles` names that profile.',

@@ -13,6 +13,8 @@ export interface Problem {
   readonly message: string;
   /** Set for a name that resembles none of the known ones. */
   readonly isUnknownName?: boolean;
+  /** Set if a platform rejects the project that the file names. */
+  readonly isProjectRejected?: true;
 }
 
 /** Formats a path for the user: `schedule[2].fault.kill`. */

@@ -37,7 +37,8 @@ export function cacheLosses(settings: readonly ParsedSetting[]): readonly Durabi
   const unflushed = 'the writes after the last flush, if a client dies';
   const all = waits ? unflushed : `${unflushed}, or any write of a guest that never flushes`;
   const loses = keepsBack ? all : NOTHING_LOST;
-  return KNOBS.map((knob) => ({ system: 'ceph', knob, value: valueFor(knob), loses }));
+  const extent = keepsBack ? 'some' : 'none';
+  return KNOBS.map((knob) => ({ system: 'ceph', knob, value: valueFor(knob), extent, loses }));
 }
 
 /** With these values no writes are cached, or none of a guest that never flushes. */

@@ -19,6 +19,7 @@ export function cephLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
       system: 'ceph',
       knob: 'osd_pool_default_min_size',
       value: `${minSize}`,
+      extent: minSize === 1 ? 'some' : 'none',
       loses:
         minSize === 1
           ? 'writes that only one copy received while the others were down, if that copy is lost too'
@@ -28,6 +29,7 @@ export function cephLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
       system: 'ceph',
       knob: 'osd_pool_default_size',
       value: `${size}`,
+      extent: size === 1 ? 'all' : 'none',
       loses:
         size === 1
           ? 'all data on a disk, if that disk is lost: there is no other copy'

@@ -42,6 +42,7 @@ export function commitLosses(settings: readonly ParsedSetting[]): DurabilitySett
     system: 'galera',
     knob: 'innodb_flush_log_at_trx_commit',
     value: beside.some(Boolean) ? `${commit} with ${listed(beside)}` : commit,
+    extent: lost.some(Boolean) ? 'some' : 'none',
     loses: listed(lost) || NOTHING_LOST,
   };
 }

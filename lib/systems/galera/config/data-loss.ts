@@ -1,4 +1,4 @@
-import { type DurabilitySetting, NOTHING_LOST } from '../../../core/product/durability.ts';
+import { type DurabilitySetting, type Loss, NO_LOSS } from '../../../core/product/durability.ts';
 import {
   type ConfigTexts,
   lastOf,
@@ -24,14 +24,12 @@ export function galeraLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
  */
 function binaryLogLoss(settings: readonly ParsedSetting[]): DurabilitySetting {
   const log = lastOf(settings, 'log_bin')?.value ?? '0';
-  const [value, loses] =
-    log === '0'
-      ? ['no log_bin', NOTHING_LOST]
-      : lossOf(lastOf(settings, 'sync_binlog')?.value ?? '0');
-  return { system: 'galera', knob: 'sync_binlog', value, loses };
+  const value = log === '0' ? 'no log_bin' : (lastOf(settings, 'sync_binlog')?.value ?? '0');
+  const loss = log === '0' || value === '1' ? NO_LOSS : UNFLUSHED_LOG;
+  return { system: 'galera', knob: 'sync_binlog', value, ...loss };
 }
 
-const lossOf = (value: string): readonly [string, string] =>
-  value === '1'
-    ? [value, NOTHING_LOST]
-    : [value, 'the last writes when all machines lose power, because log_bin is on'];
+const UNFLUSHED_LOG: Loss = {
+  extent: 'some',
+  loses: 'the last writes when all machines lose power, because log_bin is on',
+};

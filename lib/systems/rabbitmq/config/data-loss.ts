@@ -1,13 +1,18 @@
 import {
   type DurabilitySetting,
   durabilityIn,
+  type Loss,
   NOTHING_LOST,
 } from '../../../core/product/durability.ts';
 import type { ConfigTexts } from '../../../core/product/parsed-setting.ts';
 import { readRabbitmqFiles } from './parse.ts';
 
 /** Quorum queues use their own majority, whatever the partition handling is. */
-const exceptQuorumQueues = (what: string): string => `${what}; quorum queues lose nothing`;
+const exceptQuorumQueues = (what: string): Loss => ({
+  extent: 'some',
+  needsPartition: true,
+  loses: `${what}; quorum queues lose nothing`,
+});
 
 /**
  * The data that may be lost with these settings. docs/systems/rabbitmq.md lists where each loss was
@@ -24,7 +29,10 @@ export function rabbitmqLosses(texts: ConfigTexts): readonly DurabilitySetting[]
       knob: 'cluster_partition_handling',
       unset: 'ignore',
       loses: {
-        pause_minority: `${NOTHING_LOST}, if the mirrors are synchronised: the minority side pauses`,
+        pause_minority: {
+          extent: 'none',
+          loses: `${NOTHING_LOST}, if the mirrors are synchronised: the minority side pauses`,
+        },
         autoheal: exceptQuorumQueues('the messages that the losing side of a partition accepted'),
         ignore: exceptQuorumQueues(
           'the messages that one side of a partition accepted: both sides have a leader and never merge',

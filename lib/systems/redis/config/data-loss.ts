@@ -23,17 +23,21 @@ export function redisLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
       knob: 'appendfsync',
       unset: 'everysec',
       loses: {
-        always: `${NOTHING_LOST} and on the disk of the primary`,
-        everysec: 'a second of writes when all machines lose power',
-        no: 'writes that the kernel has not flushed yet (half a minute) when all machines lose power',
+        always: { extent: 'none', loses: `${NOTHING_LOST} and on the disk of the primary` },
+        everysec: { extent: 'some', loses: 'a second of writes when all machines lose power' },
+        no: {
+          extent: 'some',
+          loses:
+            'writes that the kernel has not flushed yet (half a minute) when all machines lose power',
+        },
       },
     },
     {
       knob: 'appendonly',
       unset: 'no',
       loses: {
-        yes: 'as much as appendfsync allows',
-        no: 'all writes since the last snapshot, if there is one',
+        yes: { extent: 'some', loses: 'as much as appendfsync allows' },
+        no: { extent: 'all', loses: 'all writes since the last snapshot, if there is one' },
       },
     },
   ]);
@@ -49,14 +53,16 @@ export function redisLosses(texts: ConfigTexts): readonly DurabilitySetting[] {
  */
 function isolatedPrimaryLoss(
   settings: readonly ParsedSetting[],
-): Pick<DurabilitySetting, 'value' | 'loses'> {
+): Omit<DurabilitySetting, 'system' | 'knob'> {
   const odd = ['min-replicas-to-write', 'min-replicas-max-lag']
     .map((name) => lastOf(settings, name)?.value ?? '0')
     .find((value) => !/^\d+$/.test(value));
-  if (odd !== undefined) return { value: odd, loses: UNKNOWN_LOSS };
+  if (odd !== undefined) return { value: odd, ...UNKNOWN_LOSS };
   const check = replicaCheckIn(settings);
   return {
     value: check.wanted === 0 ? '0' : `${check.wanted} within ${check.lagSeconds} s`,
+    extent: check.acknowledgesForMs === Number.POSITIVE_INFINITY ? 'all' : 'some',
+    needsPartition: true,
     loses: `${amountOf(check)} writes that a primary acknowledges while it is cut off together with its clients`,
   };
 }
@@ -96,8 +102,9 @@ const withOthers = (
   );
   if (found === undefined) return one;
   const value = `${one.value} with ${found.name} ${found.value || '""'}`;
-  const anyway = one.loses.startsWith(NOTHING_LOST) ? '' : `${one.loses}, and `;
-  return { ...one, value, loses: `${anyway}${found.loses}` };
+  return one.extent === 'none'
+    ? { ...one, value, extent: 'some', loses: found.loses }
+    : { ...one, value, worseThan: one.value, loses: `${one.loses}, and ${found.loses}` };
 };
 
 const amountOf = ({ acknowledgesForMs }: ReplicaCheck): string =>
