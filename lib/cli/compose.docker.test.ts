@@ -251,6 +251,7 @@ describe('bad input', () => {
       'variables without a value',
       files('store: { image: $IMAGE, command: $COMMAND }'),
       /found none for COMMAND, IMAGE/,
+      64,
     ],
     [
       'missing images',
@@ -258,6 +259,7 @@ describe('bad input', () => {
         'store: { image: absent/one, pull_policy: never }, b: { image: absent/two, pull_policy: never }',
       ),
       /missing:\n +absent\/two \(b\)\n +absent\/one \(store\)/,
+      64,
     ],
     [
       'access to the host',
@@ -265,29 +267,33 @@ describe('bad input', () => {
         'store: { image: a, pid: host, devices: [/dev/kvm], volumes: ["/var/run/docker.sock:/s"] }',
       ),
       /store: the Docker socket.*\n.*process table.*\n.*host devices/,
+      64,
     ],
     [
       'too many containers',
       files('store: { image: a, deploy: { replicas: 33 } }'),
       /1 to 32 containers, found 33/,
+      64,
     ],
     [
       'too little memory',
       files('store: { image: a, mem_reservation: 4000g }'),
       /memory: \d+ MiB available, 4096000 MiB needed/,
+      3,
     ],
-    ['a misspelt service', files('stor: { image: a }'), /found 'store'; did you mean 'stor'/],
-    ['an invalid file', files('store: { imag: a }'), /Compose rejects the project: .*imag/],
+    ['a misspelt service', files('stor: { image: a }'), /found 'store'; did you mean 'stor'/, 64],
+    ['an invalid file', files('store: { imag: a }'), /Compose rejects the project: .*imag/, 64],
     [
       'a password in the scenario',
       files('store: { image: a }', `, password: ${PASSWORD}`),
       /expected \$VARIABLE/,
+      64,
     ],
-  ] as const)('%s: one message, before anything starts', async ([, given, message]) => {
+  ] as const)('%s: one message, before anything starts', async ([, given, message, exitCode]) => {
     const { status, output, cwd } = await run(given);
     expect(output).toMatch(message);
     expect(output).not.toContain(PASSWORD);
-    expect([64, 3]).toContain(status);
+    expect(status).toBe(exitCode);
     expect(existsSync(join(cwd, 'reports'))).toBe(false);
   });
 

@@ -14,13 +14,19 @@ import { trialRunner } from './trial-runner.ts';
 /** Four black starts of each arm, on a busy host. */
 const GATE_MS = 1_200_000;
 
-async function gate(baseline: string, candidate: string, scenario: string, pairs: number) {
+async function gate(
+  baseline: string,
+  candidate: string,
+  scenario: string,
+  pairs: number,
+  margin = defaultMargin,
+) {
   const reports = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   onTestFinished(() => rmSync(reports, { recursive: true }));
   const prepared = prepareGate({
     pairs,
     seed: 1,
-    margin: defaultMargin,
+    margin,
     budgetMs: undefined,
     again: '',
     reports,
@@ -58,16 +64,27 @@ test(
   GATE_MS,
 );
 
+// The margin is half as long as the fault, so that noise cannot leave a time undecided.
 test(
-  'option socket-stats passes, unless the times on this host vary too much to compare',
-  async () => {
+  'option socket-stats passes',
+  async ({ skip }) => {
     const candidate = fixtureFolder('field/haproxy-socket-stats');
-    const { judgement, trials } = await gate('hardened', candidate, 'edge-nginx-killed', 10);
+    const margin = { ...defaultMargin, ms: 3_000 };
+    const { judgement, trials, plan } = await gate(
+      'hardened',
+      candidate,
+      'edge-nginx-killed',
+      20,
+      margin,
+    );
     expect(trials.flatMap(({ error }) => error ?? [])).toEqual([]);
-    const isOpen =
-      trials.some(({ onSlowHost }) => onSlowHost) ||
-      judgement.comparisons.some(({ verdict }) => verdict === 'open');
-    expect(isOpen ? ['pass', 'unknown'] : ['pass'], judgement.because).toContain(judgement.kind);
+    expect(plan.outOfSight).toEqual([]);
+    // Only the baseline can show a slow host, because the candidate may be the cause of its own delays.
+    const ofBaseline = trials.flatMap(({ arm, samples }) => (arm === 'baseline' ? samples : []));
+    const delayed = ofBaseline.filter(({ heldUp }) => heldUp !== undefined);
+    if (judgement.kind === 'unknown' && !judgement.isSure && 2 * delayed.length > ofBaseline.length)
+      skip(`slow host: ${delayed[0]?.heldUp}`);
+    expect(judgement.kind, judgement.because).toBe('pass');
   },
   GATE_MS,
 );
