@@ -106,8 +106,8 @@ describe('before the first run', () => {
     const durability = [
       {
         ...setting,
-        before: { ...setting, value: '1', extent: 'none', loses: 'nothing' },
-        after: { ...setting, value: '0', extent: 'some', loses: 'a second' },
+        before: { ...setting, value: '1', extent: 'none' as const, loses: 'nothing' },
+        after: { ...setting, value: '0', extent: 'some' as const, loses: 'a second' },
       },
     ];
     const words = 'flush 1 -> 0: may lose a second (before: nothing)';
