@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { rebuiltMachinesOf } from '../../core/history/harness-log.ts';
 import { at } from '../../core/model/schedule.ts';
 import type { System } from '../../core/model/system.ts';
 import { all } from '../../core/model/target.ts';
@@ -43,6 +44,10 @@ test('the console names every rebuild of a run that passes', async () => {
     '  repair: rebuilt toy-2 from a copy',
     '  repair: rebuilt toy-3 from a copy',
   ]);
+});
+
+test('the history records which machines were rebuilt', async () => {
+  expect(rebuiltMachinesOf((await run([])).history)).toEqual(['toy-2', 'toy-3']);
 });
 
 test('a repair is the shown activity while it runs', async () => {
