@@ -1,4 +1,5 @@
 import type { Events, History } from '../../../lib/core/history/events.ts';
+import { sum } from '../../../lib/core/lists.ts';
 import { amountOf } from '../../../lib/core/verdict/measure.ts';
 import { rtoAll } from '../../../lib/judge/measures/recovery/rto.ts';
 
@@ -34,7 +35,7 @@ export function gateProfile(
   const startOf = ({ header }: History): number => Date.parse(header.startedAt);
   const first = Math.min(to, ...histories.map(startOf));
   const last = Math.max(first, ...histories.map((one) => startOf(one) + one.events.endMs));
-  const scale = (last - first) / histories.reduce((sum, { events }) => sum + events.endMs, 0);
+  const scale = (last - first) / sum(histories, ({ events }) => events.endMs);
   const profile = { ...emptyProfile(), starting: first - from, reading: to - last };
   for (const run of histories.map(runProfile)) {
     for (const part of PARTS) profile[part] += run[part] * scale;

@@ -2,6 +2,7 @@ import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../../lib/core/errors/errors.ts';
+import { sum } from '../../../lib/core/lists.ts';
 import { fixtureFolder, packageFolder } from '../../../lib/core/package-folder.ts';
 import { runProgram } from '../../../lib/platforms/docker/host/run-program.ts';
 import { newRunId } from '../../../lib/run/run-id.ts';
@@ -82,7 +83,7 @@ async function describeGate(
     floorMs === 0
       ? 'no floor'
       : `floor ${inSeconds(floorMs)}, ratio ${(wallMs / floorMs).toFixed(1)}`;
-  const samples = gate.runs.reduce((sum, run) => sum + run.samples, 0);
+  const samples = sum(gate.runs, (run) => run.samples);
   return [
     `  ${gate.verdict} in ${(wallMs / 60_000).toFixed(1)} min; ${floor}; ${histories.length} clusters, ${samples} samples`,
     `  ${PARTS.map((part) => `${part} ${inSeconds(profile[part])}`).join(', ')}`,

@@ -2,6 +2,7 @@ import { relative } from 'node:path';
 import { systemsOf } from '../../../configuration/files.ts';
 import type { Layer } from '../../../configuration/read/layer.ts';
 import type { FoundCaveat } from '../../../configuration/warnings/warnings.ts';
+import { distinct } from '../../../core/lists.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { whyNotPredicted } from '../../../core/model/versioned.ts';
 import { configured } from '../../../run/prepare-run.ts';
@@ -105,7 +106,7 @@ function writeChange(options: ResolvedOptions, folder: string): WrittenChange {
     if (scenario === undefined) throw new RangeError(`${one.scenario.name} cannot be saved`);
     return writeScenarioFiles({ ...one, scenario }, folder);
   });
-  const durability = distinct(
+  const durability = distinctByContent(
     chosen.flatMap(({ files, folders }) => durabilityChanges(systemsOf(files.candidate), folders)),
   );
   const added =
@@ -116,7 +117,7 @@ function writeChange(options: ResolvedOptions, folder: string): WrittenChange {
     added,
     differences,
     durability,
-    settings: distinct(arms.flatMap((one) => one.settings)),
+    settings: distinctByContent(arms.flatMap((one) => one.settings)),
     caveats: caveatsOf(options),
     keptEqual: equalised.flatMap((one) => one.keptEqual),
   };
@@ -190,13 +191,15 @@ function previewOf(
     candidate: candidate.folder,
     ...(named && { versions: named }),
     ...(withNewVersion.length > 0 && {
-      besideVersions: { keptEqual, alsoDiffers: distinct(alsoDiffers) },
+      besideVersions: { keptEqual, alsoDiffers: distinctByContent(alsoDiffers) },
     }),
-    changes: distinct(arms.flatMap(({ changes }) => changes)),
-    translations: distinct(arms.flatMap(({ translations }) => translations)),
-    notRead: distinct(layersOf(baseline, candidate).flatMap(({ passedOver }) => passedOver)),
-    kept: distinct(arms.flatMap(({ kept }) => kept)),
-    gone: distinct(arms.flatMap(({ gone }) => gone)),
+    changes: distinctByContent(arms.flatMap(({ changes }) => changes)),
+    translations: distinctByContent(arms.flatMap(({ translations }) => translations)),
+    notRead: distinctByContent(
+      layersOf(baseline, candidate).flatMap(({ passedOver }) => passedOver),
+    ),
+    kept: distinctByContent(arms.flatMap(({ kept }) => kept)),
+    gone: distinctByContent(arms.flatMap(({ gone }) => gone)),
     predictions: isPredicted ? arms.flatMap(({ times }) => times) : [],
     notPredicted: isPredicted ? arms.flatMap((one) => one.notPredicted) : [],
     added: added.map(({ scenario: { name, title } }) => `${name}: ${title}`),
@@ -226,6 +229,4 @@ const layersOf = (baseline: Baseline, candidate: Layer): readonly Layer[] =>
   baseline.kind === 'folder' ? [candidate, baseline.layer] : [candidate];
 
 /** Removes duplicates: several scenarios may have the same difference. */
-const distinct = <T>(all: readonly T[]): readonly T[] => [
-  ...new Map(all.map((one) => [JSON.stringify(one), one])).values(),
-];
+const distinctByContent = <T>(all: readonly T[]): readonly T[] => distinct(all, JSON.stringify);

@@ -1,5 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { distinct } from '../../../core/lists.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
@@ -120,7 +121,7 @@ function partsOf(
       if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
       return { scenario, profile: undefined };
     },
-    ...(rollouts.length > 0 && { provision: provisionerOf(distinct(arms), baseline) }),
+    ...(rollouts.length > 0 && { provision: provisionerOf(distinctArms(arms), baseline) }),
   };
 }
 
@@ -169,11 +170,8 @@ const NEXT_SHARED =
   'If none of these has changed, add --accept shared. Otherwise give each version its own: commit the file, or pin the image by its digest.';
 
 /** Scenarios usually share their topology, which is then prepared and compared once. */
-const distinct = (arms: readonly ScenarioArms[]): readonly ScenarioArms[] => [
-  ...new Map(
-    arms.map((one) => [JSON.stringify([one.baseline, one.candidate].map(optionsOf)), one]),
-  ).values(),
-];
+const distinctArms = (arms: readonly ScenarioArms[]): readonly ScenarioArms[] =>
+  distinct(arms, (one) => JSON.stringify([one.baseline, one.candidate].map(optionsOf)));
 
 async function compare(
   { arms, folders }: ProjectArms,
@@ -185,7 +183,7 @@ async function compare(
     return { ...deploymentIn(scenario.topology), images: prepared?.imageIds ?? new Map() };
   };
   const all: ProjectDifferences[] = [];
-  for (const one of distinct(arms)) {
+  for (const one of distinctArms(arms)) {
     const baseline = await armOf(one.baseline);
     const candidate = await armOf(one.candidate).catch(unusableCandidate);
     if (candidate instanceof VerdictWithoutRuns) return candidate;

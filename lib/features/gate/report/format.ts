@@ -2,6 +2,7 @@ import type { Unpredicted } from '../../../configuration/predict/predict-fault.t
 import type { FoundCaveat } from '../../../configuration/warnings/warnings.ts';
 import type { DurationRange } from '../../../core/product/prediction.ts';
 import { formatMs } from '../../../core/text/duration.ts';
+import { nounFor } from '../../../core/text/plural.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { formatSubject } from '../../../core/verdict/format-subject.ts';
 import { formatValue } from '../../../core/verdict/format-value.ts';
@@ -120,7 +121,7 @@ export function formatFaults(all: readonly FaultSubject[]): string {
   return shortList(
     [...scenarios].map(([scenario, of]) => {
       const injections = [...new Set(of.map(({ faultIndex }) => faultIndex + 1))];
-      return `${scenario} (${injections.length === 1 ? 'fault' : 'faults'} ${injections.join(', ')})`;
+      return `${scenario} (${nounFor(injections.length, 'fault')} ${injections.join(', ')})`;
     }),
   );
 }

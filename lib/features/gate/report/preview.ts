@@ -3,6 +3,7 @@ import Table from 'cli-table3';
 import { describeTranslation, type Translation } from '../../../configuration/apply/translate.ts';
 import { differenceLine } from '../../../configuration/changes/difference.ts';
 import { type ChangedSetting, isNotUnderstood } from '../../../configuration/changes/settings.ts';
+import { nounFor, plural } from '../../../core/text/plural.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import type { ConsoleOptions } from '../../../report/console/run.ts';
@@ -119,9 +120,7 @@ export function hostSpecificLines(translations: readonly Translation[]): readonl
 const isLeft = ({ said, becomes = said }: Translation): boolean => becomes === said;
 
 const formatPairs = (pairs: number): string =>
-  pairs === UNLIMITED_PAIRS
-    ? 'as many samples as needed'
-    : `up to ${pairs} ${pairs === 1 ? 'sample' : 'samples'}`;
+  pairs === UNLIMITED_PAIRS ? 'as many samples as needed' : `up to ${plural(pairs, 'sample')}`;
 
 function formatExpectedTime({ plan, budgetMs = Number.POSITIVE_INFINITY }: GatePreview): string {
   if (plan.pairs < MIN_SAMPLES) return `the gate cannot pass with --trials below ${MIN_SAMPLES}`;
@@ -204,7 +203,7 @@ const isChanged = (time: PredictedTime): boolean => {
 function predictionTable(predictions: readonly PredictedTime[], isBeyond: boolean): string {
   const moved = predictions.filter(isChanged);
   const same = predictions.length - moved.length;
-  const rest = `${same} predicted recovery ${same === 1 ? 'time' : 'times'}: the same for baseline and candidate`;
+  const rest = `${same} predicted recovery ${nounFor(same, 'time')}: the same for baseline and candidate`;
   if (moved.length === 0) {
     return predictions.length === 0
       ? 'predicted: no formula is known for these faults'

@@ -1,4 +1,5 @@
 import type { Progress } from '../../../core/async/progress.ts';
+import { nounFor } from '../../../core/text/plural.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { GateEvents } from '../run/run-gate.ts';
 import type { Comparison } from '../verdict/comparison.ts';
@@ -95,5 +96,5 @@ function doneOf({ sampling }: GatePlan, judgement: GateJudgement | undefined): s
     ),
   );
   const { length } = areOpen;
-  return `[${areOpen.filter((isOpen) => !isOpen).length} of ${length} ${length === 1 ? 'fault' : 'faults'} done]`;
+  return `[${areOpen.filter((isOpen) => !isOpen).length} of ${length} ${nounFor(length, 'fault')} done]`;
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../../core/lists.ts';
 import {
   AMPLE_PAIRS,
   type GatePlan,
@@ -77,10 +78,7 @@ function savesTime(plan: PairPlan & Pick<Need, 'isUrgent'>, others: readonly Pai
     const pairs = Math.max(0, quota.fewest - begun, begun - MIN_PAIRS);
     return sum + Math.min(pairs, quota.most - begun) * quota.fault.sampleMs;
   }, 0);
-  const reservedMs = quotas.reduce(
-    (sum, quota) => sum + reservedBy(others, quota) * quota.fault.sampleMs,
-    0,
-  );
+  const reservedMs = sum(quotas, (quota) => reservedBy(others, quota) * quota.fault.sampleMs);
   const savedMs = leftMs / others.length - leftMs / (others.length + 1);
   return Math.min(savedMs, leftMs - reservedMs) > scenario.clusterMs;
 }

@@ -1,4 +1,5 @@
 import { formatMs } from '../../../../core/text/duration.ts';
+import { plural } from '../../../../core/text/plural.ts';
 import type { MutationRow, MutationTable, Outcome, Tally } from '../table.ts';
 
 /** A symbol for each outcome, so that it can be read without colours. */
@@ -35,7 +36,7 @@ const found = (against: readonly string[] = []): string => against.join(', ');
 export function formatEffort({ result }: MutationRow): string {
   if (result === undefined) return '';
   const { pairs, runs, durationMs } = result;
-  return `${runs} runs (${pairs} ${pairs === 1 ? 'pair' : 'pairs'}), ${formatMs(durationMs)}`;
+  return `${runs} runs (${plural(pairs, 'pair')}), ${formatMs(durationMs)}`;
 }
 
 /** `harmless: 5 of 30 passed; 1 failed, 2 inconclusive, 22 not run`. */
