@@ -5,6 +5,7 @@ import { silent } from '../../core/async/progress.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { at, chaos, diskStall, exec, machine, nothingLost, runScenario, set } from '../../index.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { type Ready, setUp } from '../../platforms/docker/setup/set-up.ts';
 import { galera } from './topology.ts';
@@ -53,4 +54,19 @@ test.each([
   const transfers = lines.filter((line) => line.includes(`Running: 'wsrep_sst_${method} --role`));
   const joiners = transfers.filter((line) => line.includes("'joiner'"));
   expect(joiners.length, transfers.join('\n')).toBeGreaterThanOrEqual(2);
+});
+
+test('the sync of a donor does not wait for the stalled disk of another machine', async () => {
+  const scenario = chaos('galera-own-sync', {
+    title: 'One node runs sync while the disk of another one is stalled',
+    topology: galera({ nodes: 3 }),
+    workloads: [set({ ratePerSecond: 20 })],
+    schedule: [
+      at(0, diskStall({ lasts: 10_000 }), machine(1)),
+      at(2_000, exec({ script: 'sync', withinMs: 5_000 }), machine(2)),
+    ],
+    expect: [nothingLost],
+  });
+  const { verdict } = (await runScenario(scenario)).report;
+  expect(verdict.kind, verdict.because).toBe('pass');
 });
