@@ -23,6 +23,7 @@ test.each([
   [REDIS, 'min-replicas-to-write 1', 'min-replicas-to-write 0', true],
   [GALERA, '[mysqld]', 'innodb_flush_log_at_trx_commit = 2', false],
   [GALERA, '[mysqld]', 'log_bin', false],
+  [GALERA, '[mysqld]', 'wsrep_provider_options = "pc.ignore_sb = true"', true],
   [CEPH, '[global]', 'osd_pool_default_min_size = 1', false],
   [CEPH, '[global]\nosd_pool_default_size = 2', 'osd_pool_default_size = 1', false],
   [CEPH, '[global]\nrbd_cache = false', 'rbd_cache = true', false],

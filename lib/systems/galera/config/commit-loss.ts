@@ -44,6 +44,7 @@ export function commitLosses(settings: readonly ParsedSetting[]): DurabilitySett
     value: beside.some(Boolean) ? `${commit} with ${listed(beside)}` : commit,
     extent: lost.some(Boolean) ? 'some' : 'none',
     loses: listed(lost) || NOTHING_LOST,
+    ...(withoutMajority.length > 0 && !byPower.some(Boolean) && { needsPartition: true }),
   };
 }
 
