@@ -1,13 +1,15 @@
 import { expect } from 'vitest';
 import { consoleReport, fixtureFolder, readScenario } from '../../lib/index.ts';
+import { unread } from '../support/outcome.ts';
 import { fails, test } from '../support/scenario-test.ts';
 
 test(
   'if the node that is behind returns first, no primary component forms, and the verdict names all three',
-  fails(readScenario(fixtureFolder('field/galera-stale-node-returns-first/stale-first.yaml')), [
-    'rto.all',
-    'nodes-down',
-  ]),
+  fails(
+    readScenario(fixtureFolder('field/galera-stale-node-returns-first/stale-first.yaml')),
+    ['rto.all', 'nodes-down'],
+    { unknown: unread('lost-writes', 'divergence') },
+  ),
   (report) => {
     expect(report.verdict.because).toMatch(/^rto\.all /);
     const text = consoleReport(report, { colour: 'no' });

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Outcome } from '../support/outcome.ts';
+import { type Outcome, unread } from '../support/outcome.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, test } from '../support/scenario-test.ts';
 import { pacemakerMountedTwice, pacemakerThaws } from './unfenced.ts';
@@ -19,7 +19,7 @@ function databaseStayedDown(report: Report): Outcome | undefined {
     name: 'MariaDB cannot use the damaged disk',
     failsBy: ['two-primaries'],
     mayFail: [{ measure: 'nodes-down', atMost: 2 }],
-    mayBeUnknown: /^(lost-writes|phantoms): no final read/,
+    mayBeUnknown: unread('lost-writes', 'phantoms'),
   };
 }
 

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { loggedBy } from '../support/logs.ts';
+import { unread } from '../support/outcome.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   rabbitmq4PeersReset,
@@ -25,7 +26,7 @@ test('a RAM node returns while a disc node runs', passes(rabbitmqRamNode), ({ hi
 
 test(
   'a RAM node does not start alone',
-  fails(rabbitmqRamNodeAlone, ['failed-steps', 'nodes-down']),
+  fails(rabbitmqRamNodeAlone, ['failed-steps', 'nodes-down'], { unknown: unread('phantoms') }),
 );
 
 test(

@@ -1,6 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import type { Judgement, Verdict } from '../../lib/core/verdict/verdict.ts';
-import { differences, RUNS_AT_MOST, untilUsualOutcome } from '../support/outcome.ts';
+import {
+  differences,
+  RUNS_AT_MOST,
+  undecidedByHost,
+  unread,
+  untilUsualOutcome,
+} from '../support/outcome.ts';
 
 const judged = (verdict: string, name: string, finding: object = {}) =>
   ({
@@ -84,4 +90,29 @@ test('a scenario runs again only until it has that outcome', async () => {
 test('a run with a wrong verdict is never repeated', async () => {
   const run = vi.fn().mockRejectedValueOnce(new Error('wrong')).mockResolvedValue(undefined);
   await expect(untilUsualOutcome(run)).rejects.toThrow('wrong');
+});
+
+test('an unread node excuses only the assertions that the test names', () => {
+  const notRead = (name: string) => ({
+    ...judged('unknown', name),
+    because: `${name}: no final read`,
+  });
+  const verdict = verdictOf('fail', [
+    judged('fail', 'rto.all'),
+    notRead('phantoms'),
+    notRead('lost-writes'),
+  ]);
+  expect(differences(verdict, { failsBy: ['rto.all'], mayBeUnknown: unread('phantoms') })).toEqual([
+    'unknown: lost-writes: no final read',
+  ]);
+});
+
+test('a slow host explains an unknown time, but no other difference beside it', () => {
+  const late = { ...judged('unknown', 'rto.all'), heldUpBy: 'host' as const };
+  const why = (...more: Judgement[]) =>
+    undecidedByHost(verdictOf('fail', [lost, ...more]), { failsBy: ['lost-writes'] });
+  expect(why(late)).toBe('unknown: rto.all');
+  expect(why()).toBeUndefined();
+  expect(why(late, judged('unknown', 'phantoms'))).toBeUndefined();
+  expect(why(late, judged('fail', 'phantoms'))).toBeUndefined();
 });

@@ -31,6 +31,10 @@ export interface Limit {
  */
 export type Variation = (report: Report) => Outcome | undefined;
 
+/** Names assertions that are unknown because a node could not be read. */
+export const unread = (...measures: readonly [string, ...string[]]): RegExp =>
+  new RegExp(`^(${measures.join('|')}): no final read`);
+
 /** If three runs in ten have another outcome, five in a row occur in one test of 400. */
 export const RUNS_AT_MOST = 5;
 
@@ -77,6 +81,16 @@ export function differences(verdict: Verdict, outcome: Omit<Outcome, 'name'>): r
       .filter((one) => !mayBeUnknown?.test(one.because))
       .map((one) => `unknown: ${one.because}`),
   ];
+}
+
+/** Why a verdict differs from an outcome, if assertions that a slow host left unknown are the only difference. */
+export function undecidedByHost(
+  verdict: Verdict,
+  outcome: Omit<Outcome, 'name'>,
+): string | undefined {
+  const judgements = verdict.judgements.filter(({ heldUpBy }) => heldUpBy !== 'host');
+  if (differences({ ...verdict, judgements }, outcome).length > 0) return undefined;
+  return differences(verdict, outcome)[0];
 }
 
 const isWithin = ({ measure, finding }: Judgement, limit: Limit): boolean =>

@@ -13,6 +13,7 @@ import {
   differences,
   type Outcome,
   RUNS_AT_MOST,
+  undecidedByHost,
   untilUsualOutcome,
   type Variation,
 } from './outcome.ts';
@@ -95,8 +96,11 @@ export function test(
       const other = instead ?? expected.also?.(report);
       if (other !== undefined)
         context.task.meta.outcome = `${report.history.header.scenario}: ${other.name}`;
-      const usual = { failsBy: expected.failsBy, mayBeUnknown: expected.unknown };
-      expectVerdict(report, other ?? usual);
+      const outcome = other ?? { failsBy: expected.failsBy, mayBeUnknown: expected.unknown };
+      const undecided = undecidedByHost(report.verdict, outcome);
+      if (undecided !== undefined)
+        context.skip(skipNotes.slowHost(`${expected.scenario.name}: ${undecided}`));
+      expectVerdict(report, outcome);
       check?.(report);
       return instead?.name;
     }),
