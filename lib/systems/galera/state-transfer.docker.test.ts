@@ -63,7 +63,7 @@ test('the sync of a donor does not wait for the stalled disk of another machine'
     workloads: [set({ ratePerSecond: 20 })],
     schedule: [
       at(0, diskStall({ lasts: 10_000 }), machine(1)),
-      at(2_000, exec({ script: 'sync', withinMs: 5_000 }), machine(2)),
+      at(2_000, exec({ command: ['sync'], withinMs: 5_000 }), machine(2)),
     ],
     expect: [nothingLost],
   });
