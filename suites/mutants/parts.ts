@@ -29,7 +29,7 @@ export const PARTS: readonly Part[] = [
     sources: ['lib/run/phases/{run-phases,heal,settle,final,health,end/*}.ts'],
     tests: [
       'lib/run/phases/{settle,final,health,end/*}.test.ts',
-      'lib/platforms/simulated/{deployment,pipeline,rebuilds,staying-down}.test.ts',
+      'lib/platforms/simulated/{deployment,pipeline,rebuilds,run-end,staying-down}.test.ts',
     ],
   },
 ];

@@ -41,6 +41,7 @@ test.each<[string, LiteralFault[]]>([
   ['two faults that overlap', [{}, { machines: ['b'], from: 1_200 }]],
   ['the second of three faults', [{ ...allOff, from: 0 }, allOff, { ...allOff, from: 3_000 }]],
   ['a fault that follows a step', [{ fault: 'exec', from: 500 }, allOff]],
+  ['a fault that begins with a step', [{ fault: 'exec' }, allOff]],
   ['a fault that another one joins', [allOff, { fault: 'partition', from: 1_200 }]],
 ])('all nodes are off in %s', (_, faults) => {
   expect(bypassedNodes(historyOf(faults)).has('set')).toBe(true);

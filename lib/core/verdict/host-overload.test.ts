@@ -62,3 +62,13 @@ test('a host that was overloaded for less than half of a time range does not cou
   expect([4_000, 5_000].map(within)).toEqual([true, false]);
   expect(busy(...calm)).toBeUndefined();
 });
+
+test('an overload counts for the whole run, but not for a later time range', () => {
+  const history = literalHistory([
+    poll(1_000, { cpuStealPercent: 60 }),
+    poll(2_000, {}),
+    poll(3_000, {}),
+  ]);
+  const spans = [undefined, { from: 1_000, until: 2_000 }, { from: 1_001, until: 2_000 }];
+  expect(spans.map((span) => busyHostIn(history, span) !== undefined)).toEqual([true, true, false]);
+});

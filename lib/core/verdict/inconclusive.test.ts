@@ -211,6 +211,7 @@ describe('a slow host alone explains a wait without recovery', () => {
     ['clients were served only before', [full(2_500), ...served(1_999)]],
     ['clients were served only later', [full(2_500), ...served(2_901)]],
     ['clients were refused', [full(2_500), ...served(2_500, { type: 'fail' })]],
+    ['it worked only before a later injection', [full(2_100), ...served(2_100), faultAt(2_200, 2)]],
   ])('but not if %s', (_, events) => {
     expect(causeOf(...events)).toBe('run');
   });
@@ -229,4 +230,24 @@ describe('a slow host alone explains a wait without recovery', () => {
       cause(1_500, [workloadWith(), workloadWith({ name: 'queue' })]),
     ]).toEqual(['host', 'run', 'run']);
   });
+});
+
+test('an unproven heal is never the result of an earlier fault', () => {
+  const second = faultEvents({
+    index: 1,
+    from: 2_500,
+    until: 'never',
+    proofs: [{ ...UNPROVEN, alreadyDown: true }],
+  });
+  const found = twoFaults(...faultEvents(), ...second, {
+    ...healed,
+    t: 2_600,
+    index: 1,
+    proofs: [UNPROVEN],
+  });
+  expect(found.map(({ notInjected }) => notInjected)).toEqual([{ faultIndex: 1 }, undefined]);
+});
+
+test('an unsteady start is not the result of a fault', () => {
+  expect(twoFaults({ ...steady, steady: false })[0]).not.toHaveProperty('notInjected');
 });

@@ -91,6 +91,7 @@ test('an assertion about one fault is checked only against the findings for that
   expect(verdict(2)).toBe('fail');
   expect(verdict(3)).toBe('unknown');
   expect(() => ofFault(0, { measure: 'm', atMost: 10 })).toThrow(RangeError);
+  expect(() => ofFault(1.5, { measure: 'm', atMost: 10 })).toThrow(RangeError);
 });
 
 test('an assertion about one workload or system is checked only against that one', () => {
@@ -240,4 +241,21 @@ test('a failure names a failed step, or else the worst finding of the first fail
   expect(judged([limit], measure('timing', [known(30), censored(20)])).because).toMatch(
     /^m is at least 20 ms/,
   );
+});
+
+test('no assertion holds if a fault was withheld', () => {
+  const steady: HistoryEvent = { t: 0, type: 'steadiness', steady: true, detail: '' };
+  const history = literalHistory([steady, { ...steady, index: 0, steady: false }, complete]);
+  expect(reportOf(history, [holds], [limit]).verdict.judgements).toMatchObject([
+    { verdict: 'unknown' },
+  ]);
+});
+
+test('an assertion without data is unknown for its own subject, which the gate matches by', () => {
+  const subjectOf = (assertion: Assertion) =>
+    judged([assertion], measure('timing', [])).judgements[0]?.finding.subject;
+  expect(subjectOf(ofFault(2, ofWorkload('set', limit)))).toStrictEqual({
+    faultIndex: 1,
+    workload: 'set',
+  });
 });

@@ -223,3 +223,52 @@ test('the verdict first says how slow the host was, and what to do', () => {
   }
   expect(neverSteady(calmHost, []).verdict).not.toHaveProperty('hint');
 });
+
+describe('a slow host does not explain', () => {
+  const nothingFound = { measure: 'two-primaries', atMost: 0 };
+
+  test('a run without assertions, or with one that is unknown for another reason', () => {
+    const { history } = afterFault({ host: slowHost, downMs: 3_000 });
+    const inTime = rto.all.atMost(2_000);
+    const byTrials = { ...nothingLost, rate: { percent: 1, confidence: 0.95 } };
+    for (const assertions of [[], [inTime, nothingFound], [inTime, byTrials]])
+      expect(heldUpByHost(reportOf(history, measures, assertions))).toBeUndefined();
+  });
+
+  test('missing data after a fault that was too slow', () => {
+    const report = afterFault({
+      host: slowHost,
+      downMs: 1_000,
+      injected: measuredTooSlow,
+      expected: nothingFound,
+    });
+    expect(heldUpByHost(report)).toBeUndefined();
+  });
+
+  test('an expected failure that has no data, or a failure that was not expected', () => {
+    const { history } = afterFault({ host: slowHost, downMs: 3_000, lost: 7 });
+    const report = reportOf(history, measures, [
+      rto.all.atMost(2_000),
+      nothingLost,
+      nothingFound,
+      { measure: 'rpo', atMost: 0 },
+    ]);
+    const expected = ['rto.all', 'lost-writes'];
+    expect(heldUpByHost(report, [...expected, 'rpo'])).toContain('this host was slow');
+    expect(heldUpByHost(report, [...expected, 'rpo', 'two-primaries'])).toBeUndefined();
+    expect(heldUpByHost(report, expected)).toBeUndefined();
+  });
+
+  test('a failure of the harness, or missing data without a fault', () => {
+    const broken = literalHistory([
+      full,
+      ...answered,
+      ...slowHost,
+      steadiness(false),
+      { ...end, outcome: 'error' },
+    ]);
+    const idle = literalHistory([steadiness(true), end], { schedule: [] });
+    for (const history of [broken, idle])
+      expect(heldUpByHost(reportOf(history, measures, [nothingLost]))).toBeUndefined();
+  });
+});

@@ -397,3 +397,28 @@ test('a late heal excuses only its own fault and step, and only if the fault has
       'fail',
     );
 });
+
+test('a host that was overloaded before the fault does not affect other times within their limit', () => {
+  const [judgement] = judged(0, {}, [watched(2_000, { cpuStealPercent: 50 })], {
+    kind: 'timing',
+  }).judgements;
+  expect(judgement?.verdict).toBe('pass');
+  expect(judgement).not.toHaveProperty('heldUpBy');
+});
+
+test('a stall is named as the cause of the unknown results that it has made', () => {
+  for (const { judgements } of [duration(LIMIT, late(10_000, 200)), data(0, late(3_500, 600))])
+    expect(judgements).toMatchObject([{ verdict: 'unknown', heldUpBy: 'host' }]);
+});
+
+test('an overload and a late heal explain no more than their sum', () => {
+  const healed: HistoryEvent = { t: 8_000, type: 'healed', index: 0, proofs: [] };
+  expect(duration(LIMIT + 6_501, watched(6_000, { cpuStealPercent: 50 }), healed).kind).toBe(
+    'fail',
+  );
+});
+
+test('a measure with its own rule for a slow host gets no other allowance', () => {
+  const history = literalHistory([...FAULTS, watched(6_000, { cpuStealPercent: 50 })]);
+  expect(hostDelayOf({ ...recovery, excuse: () => undefined }, never, history)).toBeUndefined();
+});

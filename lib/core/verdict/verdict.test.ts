@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { amountOf } from './measure.ts';
 import { exitCodes, type VerdictKind, worst } from './verdict.ts';
 
 const WORST_FIRST: readonly VerdictKind[] = ['error', 'fail', 'unknown', 'skipped', 'pass'];
@@ -15,4 +16,17 @@ test('no runs are no pass', () => {
 
 test('only a pass exits with 0', () => {
   expect(WORST_FIRST.map((kind) => exitCodes[kind])).toEqual([3, 1, 2, 2, 0]);
+});
+
+test('a lower bound proves its amount', () => {
+  expect(
+    amountOf({
+      status: 'censored',
+      atLeast: 7,
+      resolution: 0,
+      subject: {},
+      evidence: [],
+      note: '',
+    }),
+  ).toBe(7);
 });

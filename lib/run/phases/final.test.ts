@@ -217,6 +217,7 @@ describe('a repair', () => {
       { elements: ['old'] },
       { error: { code: 'UNREADABLE' } },
     ]);
+    expect(reads[0]).toHaveProperty('beforeRebuild');
     expect(notes).toEqual([expect.stringContaining('a from b')]);
   });
 });
@@ -288,4 +289,23 @@ describe('the load of a user’s system', () => {
     const { actions, results } = await ended({ ...deployment, ...changes });
     expect([actions, results]).toEqual([['stop load', ...READ], {}]);
   });
+});
+
+test('a busy host gives a restart more time, unless no service came back', async () => {
+  const node: Recovery['down'][number] = {
+    machine: 'a',
+    service: 'db',
+    state: 'exited',
+    sinceMs: 0,
+    lastLines: [],
+  };
+  const seen: unknown[] = [];
+  const form: System['form'] = async (_, { isHostBusy }) => void seen.push(isHostBusy?.());
+  for (const down of [[node], [node, { ...node, machine: 'b' }]])
+    await ended({
+      system: { form },
+      recovery: { down },
+      context: { platform: { isBusy: () => true } },
+    });
+  expect(seen).toEqual([true, undefined]);
 });

@@ -102,3 +102,12 @@ test('only a system that is not healthy yet extends the wait by improving', asyn
   };
   expect([await waitedMs(() => 0), await waitedMs((now) => now)]).toEqual([500, 1_500]);
 });
+
+test('a failure of the harness is no finding about the cluster', async () => {
+  const clock = virtualClock();
+  const goodForMs = () => {
+    throw new HarnessError('ENGINE_GONE', 'Docker is gone', { hint: '' });
+  };
+  const sources = { clock, generators: [{ ...generator('bank', 0), goodForMs }], observers: [] };
+  await expect(clock.run(() => awaitHealthy(sources, WANTED))).rejects.toThrow('Docker is gone');
+});

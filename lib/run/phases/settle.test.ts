@@ -113,3 +113,9 @@ describe('in a user’s deployment', () => {
     });
   });
 });
+
+test('a user’s deployment gets no second wait for its recovery', async () => {
+  expect(
+    await settled({ isUsersDeployment: true, isServing: (now) => now > 11_000 }),
+  ).toMatchObject({ isHealthy: false, tookMs: 10_000 });
+});

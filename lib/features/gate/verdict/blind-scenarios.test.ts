@@ -193,6 +193,11 @@ describe('a scenario that cannot show a regression', () => {
       },
     });
     const three = times(3, bound({ isHealedFirst: true }));
+    const unlimited = three.map(({ sample }) => ({
+      ...figure('lost-writes', undefined, 0, 0),
+      sample: { ...sample, assertions: [] },
+    }));
+    expect(gateOf(unlimited, unlimited).kind).toBe('pass');
     const candidates = [three, three.slice(1), three.with(0, {}), three.with(0, bound({}))];
     expect(candidates.map((runs) => gateOf(three, runs).needs.length > 0)).toEqual([
       false,

@@ -3,7 +3,8 @@ import { type Random, seededRandom } from '../../../core/async/random.ts';
 import type { Span } from '../../../judge/statistics/sample.ts';
 import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
 import { type Margin, withMargin } from '../plan/margin.ts';
-import { compare } from './comparison.ts';
+import { times } from '../testing/literal-samples.ts';
+import { blocksPass, compare } from './comparison.ts';
 
 const defaultMargin: Margin = { share: 0.1, ms: 500 };
 const withNoise: Margin = { ...defaultMargin, allowsNoise: true };
@@ -295,4 +296,89 @@ test('two samples are enough if they take three times as long as six of the base
   expect(verdictOf(times(6, 7_000), 20_000)).toBe('open');
   expect(verdictOf(times(6, 0), 9_000)).toBe('open');
   expect(verdictOf([...times(5, 7_000), exactly(60_000)], 62_000)).toBe('open');
+});
+
+const at = (ms: number) => found(exactly(ms));
+
+test('the margin in ms applies to a short time, up to its end', () => {
+  expect(compared(times(4, at(1_000)), times(4, at(1_500))).verdict).toBe('no worse');
+});
+
+test('four good pairs do not pass a time that is worse in most later ones', () => {
+  expect(
+    compared(times(9, at(5_000)), [...times(4, at(5_000)), ...times(5, at(9_000))]).verdict,
+  ).toBe('open');
+});
+
+describe('a time of the candidate that a slow host may explain', () => {
+  const blurred = (value: number): TrialFinding => ({
+    ...found({ atLeast: 0, atMost: value + 10 }),
+    caution: 'this host was slow',
+    finding: { status: 'known', subject, evidence: [], note: '', value, resolution: 10 },
+  });
+  const baseline = times(12, at(5_000));
+
+  test('rules out a pass as it was measured, but proves no regression', () => {
+    expect(compared(baseline, times(12, blurred(5_511)))).toMatchObject({
+      verdict: 'open',
+      leansWorse: true,
+    });
+    expect(compared(baseline, times(12, blurred(5_510))).leansWorse).toBe(false);
+    expect(compared(baseline, times(12, { ...blurred(9_000), span: undefined })).leansWorse).toBe(
+      false,
+    );
+  });
+
+  test('does not speak against a regression, as a good time does', () => {
+    const after = (first: TrialFinding) =>
+      compared(baseline, [...times(4, first), ...times(8, at(9_000))]).verdict;
+    expect([blurred(9_000), at(4_000)].map(after)).toEqual(['worse', 'open']);
+  });
+});
+
+test('a time of the baseline is dropped only if a slow host has blurred it by more than a quarter of the margin', () => {
+  const pairsWith = (byMs: number, caution: string) =>
+    compared(
+      [
+        ...times(3, at(5_000)),
+        { ...found({ atLeast: 5_000 - byMs, atMost: 5_000 }), caution },
+        found(undefined),
+      ],
+      times(5, at(5_000)),
+    ).counted;
+  const all = [pairsWith(125, 'slow'), pairsWith(126, 'slow'), pairsWith(900, '')];
+  expect(all.map(({ baseline, candidate }) => [baseline.length, candidate.length])).toEqual([
+    [4, 4],
+    [3, 3],
+    [4, 4],
+  ]);
+});
+
+describe('with a margin that allows for noise', () => {
+  const blocks = (baseline: readonly number[], candidate: readonly number[]) =>
+    blocksPass(compared(baseline.map(at), candidate.map(at), 20, withNoise));
+
+  test('a range within the margin is no noise', () => {
+    expect(
+      [1_500, 1_501].map((ms) => blocks([1_000, 1_000, 1_000, ms], [1_000, 1_000, 1_000, 1_900])),
+    ).toEqual([true, false]);
+  });
+
+  test('the median must still be within the margin, and every time within the noise', () => {
+    const baseline = [1_000, 2_000, 2_000, 3_000];
+    expect([2_500, 2_501].map((ms) => blocks(baseline, times(4, ms)))).toEqual([false, true]);
+    expect(blocks(baseline, baseline.with(3, 3_501))).toBe(true);
+  });
+
+  test('a blurred time of the baseline counts if it is within the noise', () => {
+    const blurred = { ...found({ atLeast: 1_000, atMost: 2_000 }), caution: 'slow' };
+    expect(
+      compared([at(1_000), at(3_000), blurred], times(3, at(2_000)), 20, withNoise).pairs,
+    ).toBe(3);
+  });
+});
+
+test('too few planned pairs leave a time undecided', () => {
+  expect(compared(times(2, at(1_000)), times(2, at(9_000)), 2).verdict).toBe('open');
+  expect(compared(times(2, at(1_000)), [], 2).verdict).toBe('open');
 });

@@ -151,3 +151,10 @@ test('a failure by a time also names lost writes and what stayed down', () => {
   ]);
   expect(next).toContain('inspect the runs that lost writes');
 });
+
+test('a certain failure needs no samples of other faults', () => {
+  expect(gateOf(times(5, {}), times(5, recoversIn(10_000)), planOf({ a: 2 }))).toMatchObject({
+    kind: 'fail',
+    needs: [],
+  });
+});

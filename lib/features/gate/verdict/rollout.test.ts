@@ -105,3 +105,26 @@ describe('changed files', () => {
     });
   });
 });
+
+test('an inconclusive rollout does not end the gate before the final read', () => {
+  const live = trialsOf(GOOD, GOOD).flatMap(({ samples }) => samples);
+  expect(
+    judgeGate({ plan: { ...planOf({ a: 1 }), rollouts: [planned] }, trials: [], live }),
+  ).toMatchObject({ kind: 'unknown', isSure: false });
+});
+
+test('no file counts as unread if none has changed, or if one rollout may have read it', () => {
+  expect(gate([{ filesRead: [] }]).kind).toBe('pass');
+  const ifUnread: Difference[] = [{ file: 'x', change: 'added', status: 'not judged', reason: '' }];
+  const plan = {
+    ...planOf({ a: 1 }),
+    rollouts: [planned, { ...planned, name: 'other' }],
+    changedFiles: { ifUnread, isWholeChange: true },
+  };
+  const trials = [
+    ...trialsOf(GOOD, GOOD),
+    ...trialsOf([], [{ filesRead: [] }], 'rollout'),
+    ...trialsOf([], [{}], 'other'),
+  ];
+  expect(judgeGate({ plan, trials }).kind).toBe('pass');
+});

@@ -74,3 +74,8 @@ test('a far slower candidate waits only while the baseline has some samples, but
     );
   expect([0, 1, 5, 6].map(waits)).toEqual([false, true, true, false]);
 });
+
+test('a candidate that is no slower does not wait for the baseline', () => {
+  const spans = times(2, exactly(4));
+  expect(lacksOnlyBaseline({ baseline: spans, candidate: spans }, options, 'ms')).toBe(false);
+});

@@ -85,3 +85,15 @@ describe('an anomaly without an assertion', () => {
     expect(gateOf(runs(name, 0, limit), runs(name, 100, limit)).rates).toEqual([]);
   });
 });
+
+test('good repetitions on one cluster do not hide a slow first failover', () => {
+  const later = times(9, { sample: { isFirst: false } });
+  expect(
+    gateOf([{}, ...later], [{ sample: figure('rto.all', 0, 15_000, 20_000) }, ...later]),
+  ).toMatchObject({ kind: 'unknown', needs: [{ takes: 'new cluster' }] });
+});
+
+test('anomalies are counted by runs, and not again by samples', () => {
+  const runs = times(4, beside('phantoms', 0));
+  expect(gateOf(runs, runs).rates).toEqual([]);
+});

@@ -62,3 +62,9 @@ test.each([
 ])('in 10 pairs, a problem in %f of the candidate’s runs alone is blamed in %f', (rate, share) => {
   expect(blamed(10, { baseline: 0, candidate: rate })).toBeCloseTo(share, 3);
 });
+
+test('beyond 20 pairs, a difference must be clearer', () => {
+  const isRandom = (events: number) =>
+    mayBeRandom({ baseline: { events: 0, n: 40 }, candidate: { events, n: 40 } });
+  expect([11, 12].map(isRandom)).toEqual([true, false]);
+});

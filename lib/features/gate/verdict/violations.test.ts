@@ -3,12 +3,14 @@ import {
   GOOD,
   gateOf,
   type LiteralRun,
+  planOf,
   recoversIn,
   times,
   trialsOf,
   unmeasured,
 } from '../testing/literal-samples.ts';
 import { figure } from '../testing/simulated-gate.ts';
+import { judgeGate } from './judge.ts';
 import { hasFailed } from './violations.ts';
 
 const phantoms = (...all: readonly number[]) =>
@@ -89,4 +91,24 @@ test('only a result, or a run that passed, shows whether an assertion has failed
     false,
     undefined,
   ]);
+});
+
+test('a cluster that never recovers fails after four runs of each arm, even without samples', () => {
+  const down = times(4, { unrecovered: 'a/db is down', samples: [] });
+  const kindAfter = (count: number) =>
+    judgeGate({
+      plan: planOf({ a: 1, b: 1 }),
+      trials: [...trialsOf(times(count, { samples: [] }), down), ...trialsOf(GOOD, GOOD, 'b')],
+    }).kind;
+  expect([3, 4].map(kindAfter)).toEqual(['unknown', 'fail']);
+});
+
+test('a run without a proven fault does not show that its arm recovers', () => {
+  const spare = { samples: [] };
+  const down = times(4, { unrecovered: 'a/db is down' });
+  expect(gateOf([...GOOD, spare], [...down, spare]).kind).toBe('fail');
+  const unproven = times(4, { sample: { isProven: false } });
+  expect(gateOf(unproven, times(4, { sample: { notRecovered: 'no quorum' } })).kind).toBe(
+    'unknown',
+  );
 });

@@ -162,3 +162,10 @@ test.each([
     expect(clock.now()).toBe(waitedMs);
   },
 );
+
+test('a node that may still join by itself does not wait for an operator', async () => {
+  const latest = new Map([['a', { ...output('none'), outside: 'it is joining' }]]);
+  const observer = { system: 'db', latest, downSince: () => 0 } as Partial<Observer> as Observer;
+  const down = await downOf([literalService(() => ({}))], [observer]);
+  expect(down.map(({ needsOperator }) => needsOperator)).toEqual([undefined]);
+});
