@@ -422,3 +422,7 @@ test('a measure with its own rule for a slow host gets no other allowance', () =
   const history = literalHistory([...FAULTS, watched(6_000, { cpuStealPercent: 50 })]);
   expect(hostDelayOf({ ...recovery, excuse: () => undefined }, never, history)).toBeUndefined();
 });
+
+test('a simultaneous fault does not end the time in which a stall counts', () => {
+  expect(duration(LIMIT, faultAt(3_000, 2), late(10_000, 200)).kind).toBe('unknown');
+});

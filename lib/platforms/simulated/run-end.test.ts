@@ -31,7 +31,9 @@ test('a fault that is still active is healed before the wait for the recovery', 
 test('a failure of the harness ends the history with its error, and never as complete', async () => {
   const events: HistoryEvent[] = [];
   const error = new HarnessError('ENGINE_GONE', 'Docker is gone', { hint: '' });
-  await expect(runWith(() => Promise.reject(error), events)).rejects.toBe(error);
+  await expect(
+    runWith(({ clock }) => clock.sleep(300).then(() => Promise.reject(error)), events),
+  ).rejects.toBe(error);
   expect(events.slice(-2)).toMatchObject([
     { type: 'harness' },
     { type: 'end', outcome: 'error', error: { code: 'ENGINE_GONE' } },

@@ -19,6 +19,7 @@ import { literalService, RUNNING } from './testing/literal-service.ts';
 interface Ending {
   readonly formed?: object;
   readonly context?: object;
+  readonly ratePerSecond?: number;
   readonly recovery?: Partial<Recovery>;
   readonly system?: Partial<System>;
   /** The state of `a/db`. */
@@ -34,6 +35,7 @@ async function ended({
   system: changes,
   state = {},
   workloads = [{}],
+  ratePerSecond = 4,
 }: Ending) {
   const clock = virtualClock();
   const actions: string[] = [];
@@ -51,7 +53,7 @@ async function ended({
   }));
   const system = { name: 'db', stop: does('stop'), form: does('form'), ...changes };
   const loads = workloads.map(({ on = 'db', ...dataModel }, index) => ({
-    workload: { ...set({ on }), name: `w${index}`, lanes: 1, ratePerSecond: 4 },
+    workload: { ...set({ on }), name: `w${index}`, lanes: 1, ratePerSecond },
     machines: on === 'db' ? machines : machines.slice(1),
     dataModel: {
       readAll: async ({ name }: Machine) => [name],
@@ -108,13 +110,15 @@ async function ended({
   return { results, actions, events, reads, notes };
 }
 
-/** A data model whose operations succeed at the given times. */
-const succeeds = (isOk: (now: number) => boolean): Pick<DataModel, 'open'> => ({
+/** A data model whose operations succeed if they end at the given times. */
+const succeeds = (isOk: (now: number) => boolean, takesMs = 0): Pick<DataModel, 'open'> => ({
   open: (_, { clock }) => ({
-    invoke: async () =>
-      isOk(clock.now())
+    invoke: async () => {
+      if (takesMs > 0) await clock.sleep(takesMs);
+      return isOk(clock.now())
         ? { type: 'ok', machine: 'a' }
-        : { type: 'fail', error: { code: 'REFUSED', message: '' } },
+        : { type: 'fail', error: { code: 'REFUSED', message: '' } };
+    },
     [Symbol.asyncDispose]: async () => undefined,
   }),
 });
@@ -279,6 +283,15 @@ describe('the load of a user’s system', () => {
       { workload: 'w0', sent: 5, succeeded: 0 },
       { workload: 'w1', sent: 5, succeeded: 5 },
     ]);
+  });
+
+  test('has the successes counted that arrive only after the check', async () => {
+    const { results } = await ended({ ...deployment, workloads: [succeeds(() => true, 2_100)] });
+    expect(results.nodesOff).toEqual([{ workload: 'w0', sent: 6, succeeded: 6 }]);
+  });
+
+  test('shows nothing if it sends no operation while the nodes are off', async () => {
+    expect((await ended({ ...deployment, ratePerSecond: 0.1 })).results).toEqual({});
   });
 
   test.each<Ending>([

@@ -111,3 +111,24 @@ test('a failure of the harness is no finding about the cluster', async () => {
   const sources = { clock, generators: [{ ...generator('bank', 0), goodForMs }], observers: [] };
   await expect(clock.run(() => awaitHealthy(sources, WANTED))).rejects.toThrow('Docker is gone');
 });
+
+test('a wait late in a run lasts its full time', async () => {
+  const clock = virtualClock();
+  await clock.run(() => clock.sleep(60_000));
+  const { detail } = await clock.run(() =>
+    awaitHealthy({ clock, generators: [generator('bank', 0)], observers: [] }, WANTED),
+  );
+  expect(detail).toContain('within 0.5 s');
+});
+
+test('workloads that were healthy only in turns extend the wait by improving together', async () => {
+  const clock = virtualClock();
+  const generators = [0, 50].map((at) => ({
+    ...generator('bank', 0),
+    goodForMs: () => (clock.now() === at ? 3_000 : clock.now()),
+  }));
+  const { steady } = await clock.run(() =>
+    awaitHealthy({ clock, generators, observers: [] }, { ...WANTED, atMostMs: 4_000 }),
+  );
+  expect(steady).toBe(true);
+});

@@ -28,7 +28,7 @@ function loopsOf(exits: readonly number[], code = 1, changes: Partial<Service> =
 
 test('a service that exits twice more is in a crash loop, even if each life is longer by half', async () => {
   const lastLines = async () => [...'123456', ' '];
-  expect(await loopsOf([4, 10, 19], 1, { lastLines })).toEqual([
+  expect(await loopsOf([4, 10.1, 19], 1, { lastLines })).toEqual([
     {
       machine: 'a',
       service: 'db',
