@@ -97,6 +97,14 @@ describe('in a user’s deployment', () => {
     ]);
   });
 
+  test('a service that is slow to start does not hide the crash loop of another', async () => {
+    const slow = () => ({ facts: { container: 'starting' } });
+    expect((await settled({ isUsersDeployment, services: [slow, looping] })).down).toMatchObject([
+      { state: 'silent' },
+      { crashLoop: true },
+    ]);
+  });
+
   test('a service that exits for good while it is watched is down', async () => {
     const isServing = (now: number) => now < 1_000;
     const services = [(now: number) => ({ lastExit, running: isServing(now) })];

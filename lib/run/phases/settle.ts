@@ -47,10 +47,16 @@ export async function settle(
     await becomesHealthy();
     down = await findDown();
   }
-  if (!isUsersDeployment || down.length > 0) return { isHealthy, down };
+  // A node that is only slow may not fail the run, so it must not hide a crash loop.
+  if (!isUsersDeployment || down.some(({ state }) => state === 'exited'))
+    return { isHealthy, down };
 
   const crashLoops = await crashLoopsAmong([...expectedServices.keys()], context);
-  if (crashLoops.length > 0) return { isHealthy, down: crashLoops };
+  const others = down.filter(({ machine, service }) =>
+    crashLoops.every((loop) => loop.machine !== machine || loop.service !== service),
+  );
+  down = [...others, ...crashLoops];
+  if (down.length > 0) return { isHealthy, down };
   // A service may have exited once more meanwhile.
   return { isHealthy: isHealthy && (await becomesHealthy()), down: await findDown() };
 }
