@@ -7,7 +7,8 @@ test('objects survive the loss of a node, of a disk, and a power cut of all', pa
 
 test(
   'a partition gives stale objects and listings, until the replicas agree again',
-  fails(swiftPartition, ['stale-reads']),
+  // If an object is overwritten after a stale read, no read shows whether that write was lost or late.
+  fails(swiftPartition, ['stale-reads'], { unknown: /^lost-writes: .* was then overwritten/ }),
   (report) => {
     const failed = report.verdict.judgements.filter(({ verdict }) => verdict === 'fail');
     expect(failed.map(({ finding }) => finding.subject.workload)).toEqual(['objects', 'set']);
