@@ -40,7 +40,7 @@ function runStryker({ name, sources, tests }: Part): void {
   const options = {
     mutate: sources,
     mutator: { excludedMutations: ['StringLiteral', 'Regex', 'ObjectLiteral', 'OptionalChaining'] },
-    plugins: [resolve('suites/mutants/stryker-runner.ts')],
+    plugins: [resolve('suites/runner/mutants/stryker-runner.ts')],
     testRunner: 'warm',
     warm: { sources, tests },
     warnings: { unknownOptions: false },

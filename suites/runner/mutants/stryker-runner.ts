@@ -1,5 +1,5 @@
 import { pathToFileURL } from 'node:url';
-import '../runner/seed-properties.ts';
+import '../seed-properties.ts';
 import { type CollectedTest, collectTests } from './collect-tests.ts';
 import { ONLY_FOR_OWN_SOURCE, SLOW_TESTS } from './parts.ts';
 
