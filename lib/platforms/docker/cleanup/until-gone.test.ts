@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { untilGone } from './until-gone.ts';
 
 /** Removes a resource for which Docker has this status at each time. Returns how long that took. */
@@ -22,6 +22,13 @@ test.for([204, 404])('a removal waits until a conflict ends with %i', async (sta
 
 test('a conflict that lasts is an error', async () => {
   await expect(removal(() => 409)).rejects.toThrow('409 at 30000');
+});
+
+test('a container whose folder Docker could not empty is removed again', async () => {
+  const error = new Error('unable to remove filesystem for a: unlinkat /a: directory not empty');
+  const remove = vi.fn().mockRejectedValueOnce(Object.assign(error, { statusCode: 500 }));
+  await untilGone(remove, { now: () => 0, sleep: async () => undefined });
+  expect(remove).toHaveBeenCalledTimes(2);
 });
 
 test('any other error is thrown at once', async () => {

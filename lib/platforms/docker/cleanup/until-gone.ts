@@ -1,4 +1,5 @@
 import { type Clock, monotonicClock } from '../../../core/async/clock.ts';
+import { messageOf } from '../../../core/errors/errors.ts';
 
 const CONFLICT_ENDS_WITHIN_MS = 30_000;
 const POLL_MS = 100;
@@ -19,7 +20,9 @@ export async function untilGone(
     } catch (error) {
       const status = error instanceof Error && 'statusCode' in error ? error.statusCode : undefined;
       if (status === 404) return;
-      if (status !== 409 || clock.now() >= deadline) throw error;
+      // Docker may write into the folder of a container while it removes that folder.
+      const isConflict = status === 409 || messageOf(error).includes('directory not empty');
+      if (!isConflict || clock.now() >= deadline) throw error;
     }
     await clock.sleep(POLL_MS);
   }
