@@ -9,7 +9,11 @@ const filesOf = (pattern: string, exclude: readonly string[] = []) =>
   globSync(pattern, { cwd: packageFolder, exclude }).map((file) => join(packageFolder, file));
 
 async function coveredBySuites(except: readonly string[]) {
-  const files = filesOf('suites/*/*.test.ts', ['suites/{advice,bench,runner}/*', ...except]);
+  // An example would register its product for all tests of this worker.
+  const files = filesOf('suites/*/*.test.ts', [
+    'suites/{advice,bench,examples,runner}/*',
+    ...except,
+  ]);
   const covered = (await readExpectedResults(files)).flatMap(({ scenario, failsBy }) => [
     ...scenario.schedule.map(({ fault }) => `the fault ${fault.kind}`),
     ...scenario.topology.systems.map(({ name }) => `the system ${name}`),
