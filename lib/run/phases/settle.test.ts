@@ -105,6 +105,14 @@ describe('in a user’s deployment', () => {
     ]);
   });
 
+  test('the watch for crash loops gives a slow service no more time', async () => {
+    const late = (now: number) => (now < 14_000 ? { facts: { container: 'starting' } } : {});
+    const watched = () => ({ lastExit: { ...lastExit, afterMs: 10_000 } });
+    const { down, tookMs } = await settled({ isUsersDeployment, services: [late, watched] });
+    expect(tookMs).toBeGreaterThan(14_000);
+    expect(down).toMatchObject([{ service: 's0', state: 'silent' }]);
+  });
+
   test('a service that exits for good while it is watched is down', async () => {
     const isServing = (now: number) => now < 1_000;
     const services = [(now: number) => ({ lastExit, running: isServing(now) })];
