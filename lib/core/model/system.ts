@@ -28,6 +28,11 @@ export interface Observation {
   readonly outside?: string;
   /** Set if its settings show that it will not return by itself. */
   readonly needsOperator?: true;
+  /**
+   * How far a node is that is not back yet, such as the position that it has applied or the bytes that it
+   * has loaded. A number that is higher than ever before is progress, and extends the wait for recovery.
+   */
+  readonly catchingUp?: number;
   readonly state: Readonly<Record<string, Fact>>;
 }
 
