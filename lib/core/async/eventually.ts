@@ -5,6 +5,8 @@ import { beginWait } from './waits.ts';
 export interface EventuallyOptions {
   readonly clock: Clock;
   readonly withinMs: number;
+  /** With this limit on the whole wait, `withinMs` starts again whenever a poll reports progress. */
+  readonly withProgressMs?: number;
   /** The interval between polls. The first poll is immediate. */
   readonly everyMs?: number;
   /**
@@ -27,8 +29,13 @@ export interface EventuallyOptions {
  */
 const BUSY_TIME_WEIGHT = 0.25;
 
-/** The result of one poll: the awaited value, or a description of the current state. */
-export type PollResult<T> = { readonly done: T } | { readonly state: string };
+/**
+ * The result of one poll: the awaited value, or a description of the current state. `reached` is a position or a count.
+ * It is progress if it is higher than in every earlier poll.
+ */
+export type PollResult<T> =
+  | { readonly done: T }
+  | { readonly state: string; readonly reached?: number | undefined };
 
 /**
  * Polls until a condition holds. On timeout, the error says what was awaited and what the last
@@ -43,6 +50,7 @@ export async function eventually<T>(
   {
     clock,
     withinMs,
+    withProgressMs = 0,
     everyMs = 50,
     slowsToMs = everyMs,
     signal,
@@ -54,10 +62,11 @@ export async function eventually<T>(
   let countedMs = 0;
   let countedAt = startedAt;
   let state = 'not polled yet';
+  let furthest: number | undefined;
   using wait = beginWait(clock, what, withinMs);
   for (;;) {
     signal?.throwIfAborted();
-    const found = await poll().catch((error: unknown) => {
+    const found = await poll().catch((error: unknown): PollResult<T> => {
       if (error instanceof HarnessError) throw error;
       return { state: messageOf(error) };
     });
@@ -66,6 +75,11 @@ export async function eventually<T>(
     const now = clock.now();
     countedMs += (now - countedAt) * (isHostBusy() ? BUSY_TIME_WEIGHT : 1);
     countedAt = now;
+    const { reached = Number.NaN } = found;
+    if (reached > (furthest ?? Number.NEGATIVE_INFINITY)) {
+      if (furthest !== undefined && now - startedAt + withinMs <= withProgressMs) countedMs = 0;
+      furthest = reached;
+    }
     wait.state = state;
     wait.limitMs = now - startedAt + withinMs - countedMs;
     if (countedMs >= withinMs) break;

@@ -33,6 +33,11 @@ export interface Observation {
    * has loaded. A number that is higher than ever before is progress, and extends the wait for recovery.
    */
   readonly catchingUp?: number;
+  /**
+   * For a replica that does not receive: the longest time for which it may wait, by its own settings, before it
+   * notices a silent source and connects again. Absent if it will not try again.
+   */
+  readonly retriesWithinMs?: number;
   readonly state: Readonly<Record<string, Fact>>;
 }
 
