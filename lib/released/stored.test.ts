@@ -42,6 +42,25 @@ const withoutWording = (json: string) =>
 /** A stored command is shown as it is typed today. */
 const withoutNpx = (json: string): string => json.replaceAll('"npx blackstart ', '"blackstart ');
 
+/**
+ * Results that a release got wrong, as replacements in its JSON. In this run, one operation failed
+ * 10 s after the heal, which is no failover of 23.6 s. The first lost write came 4 ms before the fault.
+ */
+const CORRECTED: Readonly<Record<string, readonly (readonly [RegExp, string])[]>> = {
+  f013e36: [
+    [/"outages":\[.*?"way":"the primary".*?\]\}\],/g, ''],
+    [/"value":23597.017,"resolution":27.351/g, '"value":24.354,"resolution":41.053'],
+    [/"value":23554.288,"resolution":[\d.]+/g, '"value":23558.405,"resolution":46.378'],
+    [/rpo is 23.55 s/g, 'rpo is 23.56 s'],
+  ],
+};
+
+const corrected = (release: string, results: unknown): string =>
+  (CORRECTED[release] ?? []).reduce(
+    (json, [wrong, right]) => json.replaceAll(wrong, right),
+    JSON.stringify(results),
+  );
+
 test('every release is tested', () => {
   expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36', '7e07913']));
 });
@@ -52,7 +71,7 @@ describe.each(releases)('%s', (name) => {
   test('a stored history gets the same findings as at the release', async () => {
     const history = await readHistoryFile(join(release, 'run', 'history.jsonl'));
     const today = JSON.stringify(jsonReport(reportOf(history, measures)));
-    const then = readFileSync(join(release, 'run', 'results.json'), 'utf8');
+    const then = corrected(name, readJson(release, 'run', 'results.json'));
     const [is, was] = [today, withoutNpx(then)].map(withoutWording);
     // The verdict's reason may go on with its subject and the damage of the run.
     const because = was.because && is.because.slice(0, was.because.length);

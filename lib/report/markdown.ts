@@ -126,7 +126,7 @@ function cell(found: ServiceCell | undefined): string {
     ...(found.fault === undefined ? [] : [`after ${found.fault}`]),
     ...(limit === undefined ? [] : [`(${allowed(found, limit)})`]),
   ];
-  return escapeMarkdown(parts.join(' '));
+  return escapeMarkdown([parts.join(' '), ...found.impact].join(', '));
 }
 
 const allowed = ({ measure }: ServiceCell, limit: number): string =>

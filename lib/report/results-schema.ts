@@ -121,7 +121,11 @@ const phase = z
 
 const outage = z.object({
   subject: subject.describe('Its fault and workload.'),
-  outageMs: z.number().describe('Its rto.all, which is the sum of the observed phases.'),
+  outageMs: z
+    .number()
+    .describe(
+      'The sum of the observed phases. It equals rto.all, unless later outages make that longer.',
+    ),
   way: z
     .string()
     .optional()

@@ -94,11 +94,7 @@ const logins = predictKeystoneSilence({ databaseMs: database, addressMs: masterL
   fixtureFolder('profiles/hardened/keystone'),
 ]).maxMs;
 
-/**
- * Asserts that each service recovers within its limit. The cost of a controller's return is
- * reported but has no limit, because no setting determines how much CPU time it takes to start all
- * services at once.
- */
+/** Asserts that each service recovers within its limit, from a controller's loss and from its return. */
 const inTime = (limits: Readonly<Record<string, number>>): readonly Assertion[] =>
   Object.entries(limits).map(([name, maxMs]) => ofWorkload(name, rto.all.atMost(maxMs)));
 

@@ -189,7 +189,10 @@ function lateHealOf(finding: Finding, atMost: number, history: History): string 
   if (from === undefined || until === undefined) return undefined;
   const { fault, lastsMs } = planned;
   const lastedMs = until - from;
-  const waitedMs = Math.min(lastedMs, finding.value) - lastsMs;
+  // An outage that began after the planned end did not wait for it.
+  const waiting = finding.outages?.findLast((one) => one.isCounted && one.from < from + lastsMs);
+  const servedAfterMs = finding.outages ? (waiting?.until ?? from) - from : finding.value;
+  const waitedMs = Math.min(lastedMs, servedAfterMs) - lastsMs;
   if (waitedMs <= 0 || finding.value - waitedMs > atMost) return undefined;
   return `${fault} was planned to last ${formatMs(lastsMs)}, but lasted ${formatMs(lastedMs)} on this host`;
 }

@@ -1,4 +1,5 @@
 import type { History } from '../history/events.ts';
+import { roundToMicrosecond } from '../text/duration.ts';
 
 /** What a finding is about: one fault, workload or system. Empty for the whole run. */
 export interface Subject {
@@ -19,6 +20,18 @@ interface FindingBase {
   readonly note: string;
   /** Why nothing else could have been found. An assertion on such a finding can't fail, and is not counted. */
   readonly notApplicable?: string;
+  /** For the recovery time of clients: the outages after the fault, in order. */
+  readonly outages?: readonly {
+    /** On the history's clock, in ms. */
+    readonly from: number;
+    readonly until: number;
+    /** Whether its length is part of the value. */
+    readonly isCounted: boolean;
+    /** Whether `from` is the fault, as for a failover. */
+    readonly isFromFault: boolean;
+    /** If not, `until` is the end of the recording. */
+    readonly hasEnded: boolean;
+  }[];
 }
 
 /** A measured value and its resolution, both in the measure's unit. */
@@ -52,6 +65,13 @@ export type Finding = Known | Censored | Unknown;
 export function amountOf(finding: Finding): number {
   if (finding.status === 'unknown') return 0;
   return finding.status === 'known' ? finding.value : finding.atLeast;
+}
+
+/** A recovery time without the later outages. A prediction describes only this part. */
+export function failoverMsOf(finding: Finding): number {
+  if (finding.outages === undefined) return amountOf(finding);
+  const failover = finding.outages.find(({ isFromFault }) => isFromFault);
+  return failover === undefined ? 0 : roundToMicrosecond(failover.until - failover.from);
 }
 
 /**

@@ -149,6 +149,13 @@ function spanOf({ stalls }: Measure, finding: Finding, history: History): Span |
   const { faultIndex, step } = finding.subject;
   if (faultIndex === undefined || (stalls !== 'blur' && stalls !== 'blur-until-recovered')) return;
   const whole = spanOfFault(history, faultIndex);
+  const counted = finding.outages?.filter(({ isCounted }) => isCounted) ?? [];
+  const [first, last] = [counted[0], counted.at(-1)];
+  if (first !== undefined && last !== undefined) {
+    const { stabilityMs } = history.header;
+    const from = Math.max(whole.from, first.from - stabilityMs - longestDeadline(history));
+    return { from, until: last.until + stabilityMs };
+  }
   // If no downtime was seen, a stall at any time may have hidden some.
   if (stalls === 'blur' || finding.status !== 'known' || finding.value === 0) return whole;
   const injectedAt = history.events

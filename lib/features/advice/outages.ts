@@ -1,7 +1,8 @@
+import { failoverMsOf } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 
 /**
- * The downtime of one workload after one fault. It is a lower bound if the outage had not ended.
+ * The failover time of one workload after one fault. It is a lower bound if the outage had not ended.
  */
 export interface MeasuredOutage {
   readonly faultIndex: number;
@@ -18,7 +19,7 @@ export const measuredOutages = ({ measurements }: Report): readonly MeasuredOuta
     (finding) => {
       const { faultIndex, step, workload } = finding.subject;
       if (finding.status === 'unknown' || step !== undefined) return [];
-      const ms = finding.status === 'known' ? finding.value : finding.atLeast;
+      const ms = failoverMsOf(finding);
       return faultIndex === undefined || workload === undefined || ms === 0
         ? []
         : [{ faultIndex, workload, ms }];

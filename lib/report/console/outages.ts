@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import { formatMs } from '../../core/text/duration.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { formatSubject } from '../../core/verdict/format-subject.ts';
-import type { Subject } from '../../core/verdict/measure.ts';
+import { amountOf, type Subject } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
+import { findingsOf } from '../facts/findings.ts';
 import { describePhase, explainedOutages, mainCause, overrun } from '../facts/phases.ts';
 
 /** Only this many of the longest outages are shown. The page has all of them. */
@@ -18,8 +19,12 @@ export function outageLines(report: Report, only?: readonly Subject[]): readonly
     .slice(0, OUTAGES);
   return explained.flatMap((outage) => {
     const { subject, outageMs } = outage;
+    const rto = findingsOf(report, 'rto.all').find((one) =>
+      isDeepStrictEqual(one.subject, subject),
+    );
+    const name = rto !== undefined && amountOf(rto) > outageMs ? 'first outage' : 'RTO';
     const why = [
-      `  RTO of ${formatMs(outageMs)} (${formatSubject(subject, report.history)}): ${shortLine(mainCause(outage))}`,
+      `  ${name} of ${formatMs(outageMs)} (${formatSubject(subject, report.history)}): ${shortLine(mainCause(outage))}`,
       `    length of each phase: ${describePhase(outage)}`,
     ];
     const late = overrun(outage);

@@ -33,7 +33,7 @@ export function servicesTable(
     table.push([
       verdict === undefined ? 'no limits' : mark(verdict),
       shortLine(workload === system ? workload : `${workload} (${system})`),
-      cellText(rto),
+      [cellText(rto), ...(rto?.impact ?? [])].join('\n'),
       rto?.limit === undefined ? NONE : formatValue(rto.measure, rto.limit),
       cellText(rpo),
       cellText(lost),

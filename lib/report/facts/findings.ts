@@ -45,7 +45,11 @@ export function shownFinding(
         one.measure.name === name &&
         isDeepStrictEqual(one.finding.subject, subject),
     );
-  return worstOf(findings.filter(hasFailed)) ?? worstOf(findings);
+  // Faults that share an outage can have the same value. The one that it counts from wins.
+  const rank = ({ outages }: Finding): number =>
+    outages?.some(({ isCounted, isFromFault }) => isCounted && isFromFault) === false ? 1 : 0;
+  const ordered = findings.toSorted((one, other) => rank(one) - rank(other));
+  return worstOf(ordered.filter(hasFailed)) ?? worstOf(ordered);
 }
 
 /** The fields that are needed to rank findings. */

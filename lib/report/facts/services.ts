@@ -1,8 +1,11 @@
 import type { WorkloadFacts } from '../../core/history/format/header.ts';
+import { formatMs } from '../../core/text/duration.ts';
+import { plural } from '../../core/text/plural.ts';
 import { formatFault } from '../../core/verdict/format-subject.ts';
 import { amountOf, type Finding, type Measure } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { Judgement } from '../../core/verdict/verdict.ts';
+import { impactIn } from '../../judge/measures/availability/client-impact.ts';
 import { asJudged, limitOf, shownFinding, worstOf } from './findings.ts';
 
 /** The findings of one measure for one service, over all faults. */
@@ -13,6 +16,8 @@ export interface ServiceCell {
   readonly findings: number;
   /** The fault of that finding, if there are several and it is above 0: `fault 2`. */
   readonly fault: string | undefined;
+  /** What clients had, if the RTO is much longer than their time without service. Otherwise empty. */
+  readonly impact: readonly string[];
   /** The number of unknown findings, and the worst of the others. */
   readonly unknown: number;
   readonly worstSeen: Finding | undefined;
@@ -86,6 +91,7 @@ function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceC
       findings.length > 1 && worst.subject.faultIndex !== undefined && amountOf(worst) > 0
         ? formatFault(worst.subject, report.history)
         : undefined,
+    impact: name === 'rto.all' ? impactBeside(report, workload, worst) : [],
     unknown: findings.filter(({ status }) => status === 'unknown').length,
     worstSeen: worstOf(findings.filter(({ status }) => status !== 'unknown')),
     limit: limitOf(report, name, worst),
@@ -95,6 +101,19 @@ function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceC
         ? 'unknown'
         : undefined),
   };
+}
+
+/** An RTO is much longer if it is more than twice as long, and longer by more than a deadline. */
+function impactBeside(
+  { history }: Report,
+  workload: WorkloadFacts,
+  rto: Finding,
+): readonly string[] {
+  const counted = rto.outages?.filter(({ isCounted }) => isCounted);
+  if (counted === undefined) return [];
+  const { unservedMs, affected } = impactIn(history, workload, counted);
+  if (amountOf(rto) <= unservedMs + Math.max(unservedMs, workload.deadlineMs)) return [];
+  return [`${formatMs(unservedMs)} without service`, `${plural(affected, 'operation')} affected`];
 }
 
 const isOf = (subject: Finding['subject'], { name, system }: WorkloadFacts): boolean =>

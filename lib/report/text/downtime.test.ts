@@ -92,7 +92,7 @@ test('with overlapping faults, the downtime counts from the first failure', () =
   expect(downtimeSentences(report)).toEqual([
     'Nothing was served for 2.11 s',
     '21 operations failed (HTTP_503 try later)',
-    'Service was stable again 3.01 s after fault 1 (RTO)',
+    'Service was stable again 2.11 s after fault 2 (RTO)',
   ]);
 });
 

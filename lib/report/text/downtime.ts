@@ -1,7 +1,7 @@
 import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { afterEntry, formatFault } from '../../core/verdict/format-subject.ts';
-import { amountOf, type Finding } from '../../core/verdict/measure.ts';
+import { amountOf, type Censored, type Finding } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { clientImpactOf } from '../../judge/measures/availability/client-impact.ts';
 import { findingsOf, limitOf, shownFinding } from '../facts/findings.ts';
@@ -89,6 +89,11 @@ function accountOf({ impact, findings, worst, after, limitMs }: Downtime): reado
   // The fault that exceeded its limit need not be the last one.
   const isOpen = findings.some((one) => one.status === 'censored' && !one.isHealedFirst);
   const later = isOpen ? ', but had not recovered from another fault when the recording ended' : '';
+  const outages = laterOutages(worst, after);
+  if (outages !== undefined) {
+    const end = worst.status === 'censored' ? openEnd(worst) : later;
+    return [...impact, `${outages}${limit || ' (RTO)'}${end}`];
+  }
   if (worst.status !== 'censored')
     return [...impact, `service was stable again ${when}${limit || ' (RTO)'}${later}`];
   return [
@@ -98,6 +103,23 @@ function accountOf({ impact, findings, worst, after, limitMs }: Downtime): reado
       : `service had not recovered when the recording ended, ${when}${limit}`,
   ];
 }
+
+/** Describes an RTO that is not simply the time from the fault to the end of its first outage. */
+function laterOutages(rto: Finding, after: string): string | undefined {
+  const { outages = [] } = rto;
+  const relevant = outages.filter(({ isCounted }) => isCounted || rto.status === 'censored');
+  if (relevant.every(({ isFromFault }) => isFromFault)) return undefined;
+  const { length } = outages.filter(({ isCounted }) => isCounted);
+  const time = formatMs(amountOf(rto));
+  if (length > 1) return `service was interrupted ${length} times ${after}, for ${time} in total`;
+  const which = outages.length > 1 ? ` in the longest of ${outages.length} outages` : ' some time';
+  return `service was interrupted for ${time}${which} ${after}`;
+}
+
+const openEnd = ({ isHealedFirst }: Censored): string =>
+  isHealedFirst
+    ? ', and was stable again only once the fault had ended'
+    : ', and had not recovered when the recording ended';
 
 /** Bad news comes first. Without any, only the slowest service is described. */
 function manyServices(services: readonly Downtime[]): readonly string[] {

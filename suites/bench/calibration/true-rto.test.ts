@@ -42,8 +42,8 @@ test('outages within the stability window count as one', () => {
   expect(expectedRto([...down(0, 200), ...down(400, 600), ...down(700, 3_000)], terms)).toBe(3_000);
 });
 
-test('an outage after the stability window is a separate outage', () => {
-  expect(expectedRto([...down(0, 200), ...down(1_210, 1_500)], terms)).toBe(200);
+test('a separate outage, whose length depends on the probes, is rejected', () => {
+  expect(() => expectedRto([...down(0, 200), ...down(1_210, 1_500)], terms)).toThrow(RangeError);
 });
 
 test('an outage that never ends has no recovery', () => {

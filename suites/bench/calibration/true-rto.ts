@@ -12,7 +12,7 @@ export interface RecoveryParameters {
 
 /**
  * The true RTO of a script, in ms from its start: the earliest time at which the first probe of the
- * stable period can complete. That is the end of the first outage that no other follows within W.
+ * stable period can complete. That is the end of the last outage, as they all begin within W.
  * Requests sent up to D before that time get their response then, within the deadline.
  *
  * It describes only the server. A client that is still waiting to reconnect recovers that much later.
@@ -23,13 +23,9 @@ export function expectedRto(
   script: Script,
   { intervalMs, deadlineMs, stabilityMs }: RecoveryParameters,
 ): number {
-  const [first, ...later] = outagesOf(script);
-  if (first === undefined) return 0;
-  let last = first;
-  for (const next of later) {
-    if (next.from - last.until >= stabilityMs + intervalMs) break;
-    last = next;
-  }
+  const outages = outagesOf(script);
+  const [first, last] = [outages[0], outages.at(-1)];
+  if (first === undefined || last === undefined) return 0;
   if (last.until - last.from <= deadlineMs + intervalMs) {
     throw new RangeError('an outage shorter than D + d may not fail any probe');
   }

@@ -52,3 +52,13 @@ test('a time without a prediction gives no finding', () => {
   const unread = { ...time, of: { ...time.of, candidate: { why: 'no duration' } } };
   expect(exceededPredictions([unread], [trial('candidate', 0, 60_000, 60_000)])).toEqual([]);
 });
+
+test('a later outage is not compared with the prediction of the failover', () => {
+  const outages = [
+    { from: 0, until: 5_000, isFromFault: true, isCounted: false, hasEnded: true },
+    { from: 20_000, until: 29_000, isFromFault: false, isCounted: true, hasEnded: true },
+  ];
+  const sample = trial('candidate', 0, 9_000, 9_000);
+  const findings = sample.findings.map((one) => ({ ...one, finding: { ...one.finding, outages } }));
+  expect(exceededPredictions([time], [{ ...sample, findings }])).toEqual([]);
+});

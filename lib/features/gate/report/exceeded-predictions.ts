@@ -1,3 +1,4 @@
+import { amountOf, failoverMsOf } from '../../../core/verdict/measure.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { PredictedTime } from '../plan/predicted-times.ts';
 import type { Outcome } from '../verdict/outcome.ts';
@@ -19,7 +20,7 @@ export interface ExceededPrediction {
   readonly pairs: readonly number[];
 }
 
-/** Every prediction that a sample of either arm certainly exceeded. */
+/** Every prediction that a failover of either arm certainly exceeded. */
 export function exceededPredictions(
   predictions: readonly PredictedTime[],
   samples: readonly Outcome[],
@@ -39,7 +40,10 @@ export function exceededPredictions(
                 subject.faultIndex === faultIndex &&
                 subject.workload === workload,
             )
-            .map(({ span }) => ({ pair: sample.pair, atLeast: span?.atLeast ?? 0 })),
+            .map(({ span, finding }) => ({
+              pair: sample.pair,
+              atLeast: (span?.atLeast ?? 0) - (amountOf(finding) - failoverMsOf(finding)),
+            })),
         )
         .filter(({ atLeast }) => atLeast > predicted.maxMs);
       if (longer.length === 0) return [];

@@ -68,6 +68,41 @@ export function clientImpactOf(
   };
 }
 
+/** What clients had in the periods that make up a recovery time. */
+export interface PeriodImpact {
+  /** For how long no operation succeeded, or none of one kind. */
+  readonly unservedMs: number;
+  /** The operations that failed or were late. */
+  readonly affected: number;
+}
+
+export function impactIn(
+  history: History,
+  workload: WorkloadFacts,
+  periods: readonly Pick<Outage, 'from' | 'until'>[],
+): PeriodImpact {
+  const all = probesOf(history, workload);
+  const outages = periods.map(({ from, until }) => ({
+    from,
+    until,
+    probes: all.filter(({ due, settledAt }) => settledAt >= from && due <= until),
+  }));
+  const bad = outages.flatMap(({ probes }) => probes.filter(({ good }) => !good));
+  const unservedMs = (counts: (probe: Probe) => boolean): number =>
+    sum(
+      outages.flatMap((one) => unservedIn({ ...one, probes: one.probes.filter(counts) }, 0)),
+      (ms) => ms,
+    );
+  const ofKinds = [...new Set(bad.map(({ f }) => f))].map((f) => unservedMs((one) => one.f === f));
+  return {
+    unservedMs: Math.max(
+      unservedMs(() => true),
+      ...ofKinds,
+    ),
+    affected: bad.length,
+  };
+}
+
 interface Outage {
   readonly from: number;
   readonly until: number;

@@ -161,20 +161,20 @@ describe('lost objects', () => {
         [5, 1],
         [6, 2],
       ]),
-    ).toMatchObject({ value: 690, note: '1 lost' });
+    ).toMatchObject({ value: 690, note: expect.stringMatching(/^1 lost/) });
     expect(
       point([
         [5, 0],
         [6, 2],
       ]),
-    ).toMatchObject({ value: 890, note: '2 lost' });
-    expect(point([[6, 2]])).toMatchObject({ value: 990, note: '3 lost' });
+    ).toMatchObject({ value: 890, note: expect.stringMatching(/^2 lost/) });
+    expect(point([[6, 2]])).toMatchObject({ value: 990, note: expect.stringMatching(/^3 lost/) });
     expect(
       point([
         [5, -1],
         [6, 2],
       ]),
-    ).toMatchObject({ value: 690, note: '1 lost' });
+    ).toMatchObject({ value: 690, note: expect.stringMatching(/^1 lost/) });
   });
 });
 

@@ -126,7 +126,11 @@ describe('lost messages', () => {
 
   test('the RPO is determined by the oldest lost confirmation', () => {
     const found = measure(rpo, three, [faultAt(1_000), ...left([0])]);
-    expect(found).toMatchObject({ status: 'known', value: 890, note: '2 lost' });
+    expect(found).toMatchObject({
+      status: 'known',
+      value: 890,
+      note: expect.stringMatching(/^2 lost/),
+    });
   });
 });
 

@@ -97,7 +97,7 @@ describe('RPO', () => {
   });
 
   test('is never 0 if a write is acknowledged after the fault and then lost', () => {
-    expect(rpo.of(held([0, 1, 2]))).toMatchObject([{ status: 'known', value: 205 }]);
+    expect(rpo.of(held([0, 1, 2]))).toMatchObject([{ status: 'known', value: 100 }]);
   });
 });
 

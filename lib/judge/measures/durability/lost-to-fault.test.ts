@@ -48,7 +48,7 @@ test('a recovery between two faults separates their losses', () => {
     [0, 5],
     [1, 3],
   ]);
-  expect(rpoOf(history)).toEqual([405, 295]);
+  expect(rpoOf(history)).toEqual([400, 295]);
 });
 
 test.each([

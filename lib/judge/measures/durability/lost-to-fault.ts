@@ -13,7 +13,7 @@ const QUIET_MS = 1_000;
  * If the cluster recovered between two faults, and no write from the first second after that is
  * lost, that second separates their losses. Otherwise a write between two faults counts for both.
  */
-export function lostTo(
+function lostTo(
   fault: InjectedFault,
   lost: readonly Probe[],
   { header, events }: History,

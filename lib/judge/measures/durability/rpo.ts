@@ -1,41 +1,65 @@
+import { formatMs, roundToMicrosecond } from '../../../core/text/duration.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { runCheck } from '../data-models/index.ts';
 import { injectedFaults, subjectOf } from '../history/injections.ts';
-import { lostTo } from './lost-to-fault.ts';
+import { probesOf } from '../history/probes.ts';
+import { type LossWindow, lossWindows, writesAmong } from './loss-windows.ts';
 
 /**
- * The recovery point (RPO): the longest time between the fault and the acknowledgement of a lost
- * write.
- *
- * A write can also be acknowledged after the fault and then lost, by the losing side of a split
- * brain. Its distance from the fault counts too, so the value is never 0 or negative if a write was
- * lost. `lostTo` determines which fault lost a write.
+ * The recovery point (RPO): the longest window of lost writes that a fault may have caused. A write
+ * stands for at least the interval between two operations, so a loss never gives 0.
  */
 export const rpo: Measure = {
   name: 'rpo',
   unit: 'ms',
   kind: 'safety',
-  meaning:
-    'data loss window (RPO): longest time between the fault and the acknowledgement of a lost write',
+  meaning: 'data loss window (RPO): length of the period from which acknowledged writes were lost',
   of: (history) =>
     runCheck('lost', history).flatMap(
-      ({ workload, count: { gone = [], missing, notApplicable } }) =>
-        injectedFaults(history).map((injection): Finding => {
-          const { at, uncertaintyMs, evidence } = injection;
-          const mine = lostTo(injection, gone, history);
-          const value = mine.map(({ settledAt }) => Math.abs(at - settledAt)).reduce(max, 0);
+      ({ workload, count: { gone = [], missing, notApplicable } }) => {
+        const windows = lossWindows(history, workload, gone).toSorted(
+          (one, other) => lengthOf(other) - lengthOf(one),
+        );
+        const { intervalMs } = workload;
+        const probes = probesOf(history, workload);
+        const writeEveryMs = (intervalMs * probes.length) / writesAmong(probes, gone).length;
+        return injectedFaults(history).map((injection): Finding => {
+          const { uncertaintyMs, evidence } = injection;
+          const own = windows.filter(({ suspects }) =>
+            suspects.some((one) => one.evidence === evidence),
+          );
+          const [longest] = own;
+          const value = longest ? roundToMicrosecond(Math.max(intervalMs, lengthOf(longest))) : 0;
           const base = {
             subject: { ...subjectOf(injection), workload: workload.name },
-            resolution: uncertaintyMs,
-            evidence: [evidence, ...mine.map(({ settled }) => settled)],
-            note: `${mine.length} lost`,
+            // Each end of a window lies somewhere between two writes.
+            resolution: longest
+              ? roundToMicrosecond(uncertaintyMs + 2 * writeEveryMs)
+              : uncertaintyMs,
+            evidence: [
+              evidence,
+              ...own.flatMap(({ writes }) => writes).map(({ settled }) => settled),
+            ],
+            note: noteOf(own, 2 * writeEveryMs),
           };
           if (missing === undefined)
             return { ...base, status: 'known', value, ...(notApplicable && { notApplicable }) };
-          if (mine.length === 0) return { ...base, status: 'unknown', reason: missing };
+          if (longest === undefined) return { ...base, status: 'unknown', reason: missing };
           return { ...base, status: 'censored', atLeast: value };
-        }),
+        });
+      },
     ),
 };
 
-const max = (one: number, other: number): number => Math.max(one, other);
+const lengthOf = ({ from, until }: LossWindow): number => until - from;
+
+function noteOf([longest, ...others]: readonly LossWindow[], resolutionMs: number): string {
+  if (longest === undefined) return '0 lost';
+  const { writes, until } = longest;
+  const ageMs = until - (writes.at(-1)?.settledAt ?? until);
+  return [
+    `${writes.length} lost`,
+    ...(ageMs > resolutionMs ? [`the newest of them was already ${formatMs(ageMs)} old`] : []),
+    ...(others.length > 0 ? [`the longest of ${others.length + 1} separate losses`] : []),
+  ].join('; ');
+}

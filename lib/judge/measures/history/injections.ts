@@ -7,7 +7,13 @@ export interface InjectedFault {
   readonly index: number;
   /** The step, for a fault that affects machines one after another. */
   readonly step: number | undefined;
+  /** A control period is the fault `none`. */
+  readonly kind: 'fault' | 'step' | 'control';
   readonly at: number;
+  /** When its healing began, or when the step ended; Infinity if neither happened. */
+  readonly endsAt: number;
+  /** When the run had last found the cluster steady or recovered; -Infinity if never. */
+  readonly steadyAt: number;
   readonly uncertaintyMs: number;
   /**
    * The earliest time at which the fault may have taken effect. It may have caused any failure from
@@ -35,6 +41,8 @@ export function injectedFaults({ events, header }: History): readonly InjectedFa
     .filter(({ event }) => kinds.get(event.index) !== 'wait')
     .toSorted((one, other) => one.event.t - other.event.t);
   const isAStep = ({ index }: EventOf<'injected'>): boolean => isStep(kinds.get(index) ?? '');
+  const endOf = (own: EventOf<'injected'>): EventOf<'healed'> | undefined =>
+    events.of('healed').find((one) => one.index === own.index && one.step === own.step);
   // An outage that begins while a fault is active may be due to it, whichever steps ran meanwhile. The
   // same holds for a fault that follows too soon to distinguish the two.
   const nextAfter = (own: EventOf<'injected'>, order: number): EventOf<'injected'> | undefined => {
@@ -42,13 +50,21 @@ export function injectedFaults({ events, header }: History): readonly InjectedFa
     const overlaps = (one: EventOf<'injected'>): boolean =>
       isAStep(one) || (one.index !== own.index && one.t < own.t + header.stabilityMs);
     if (later[0] === undefined || !overlaps(later[0])) return later[0];
-    const end = events.of('healed').find((one) => one.index === own.index && one.step === own.step);
+    const end = endOf(own);
     return later.find((one) => !overlaps(one) || (end !== undefined && one.t >= end.t));
   };
   return injected.map(({ event, position }, order) => ({
     index: event.index,
     step: event.step,
+    kind: kindOf(kinds.get(event.index) ?? ''),
     at: event.t,
+    endsAt:
+      (isAStep(event) ? undefined : endOf(event)?.orderedAt) ??
+      endOf(event)?.t ??
+      Number.POSITIVE_INFINITY,
+    steadyAt:
+      events.of('steadiness').findLast(({ t, steady }) => steady && t <= event.t)?.t ??
+      Number.NEGATIVE_INFINITY,
     uncertaintyMs: event.uncertaintyMs,
     from: earliest(event),
     previousAt: injected[order - 1]?.event.t ?? Number.NEGATIVE_INFINITY,
@@ -56,6 +72,14 @@ export function injectedFaults({ events, header }: History): readonly InjectedFa
     evidence: position,
   }));
 }
+
+function kindOf(fault: string): InjectedFault['kind'] {
+  if (fault === 'none') return 'control';
+  return isStep(fault) ? 'step' : 'fault';
+}
+
+/** Whether an entry of the schedule is meant to do damage, unlike a step or a control period. */
+export const isFault = ({ kind }: InjectedFault): boolean => kind === 'fault';
 
 function earliest(injected: EventOf<'injected'> | undefined): number {
   if (injected === undefined) return Number.POSITIVE_INFINITY;

@@ -6,13 +6,13 @@ import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
 import { type InjectedFault, subjectOf } from '../history/injections.ts';
 import { type Probe, probesAffectedAt } from '../history/probes.ts';
-import { effectiveAt, isWithinDeadline } from './find-outage.ts';
+import { effectiveAt, isWithinDeadline } from './outage-causes.ts';
 import { type OutageSpan, outageSpans } from './outages.ts';
 
 /**
  * The longest outage that begins between a fault and the next fault. This is the downtime when
- * machines fail or the downtime when they return, whichever is longer. RTO spans both outages only
- * if clients noticed both.
+ * machines fail or the downtime when they return, whichever is longer. Unlike an RTO, it adds
+ * nothing up, and leaves out the time between the fault and the first bad probe.
  */
 export const longestOutage: Measure = {
   name: 'longest-outage',

@@ -12,9 +12,9 @@ import type { Known, Subject } from '../../../core/verdict/measure.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { type InjectedFault, injectedFaults } from '../history/injections.ts';
 import { probesAffectedAt, probesOf } from '../history/probes.ts';
-import { rtoAll } from './rto.ts';
+import { failoverTimes } from './rto.ts';
 
-/** One outage, split into phases that add up to its `rto.all`. */
+/** The outage that counts from a fault, split into phases that add up to its length. */
 export interface SplitOutage {
   readonly subject: Subject;
   readonly outageMs: number;
@@ -53,11 +53,10 @@ interface End {
  */
 const LOG_DELAY_MS = 20;
 
-/** Splits every outage that has ended into phases, using the log lines and responses within it. */
-export function outagePhases({ history, measurements }: Report): readonly SplitOutage[] {
-  const findings = measurements.find(({ measure }) => measure.name === rtoAll.name)?.findings ?? [];
+/** Splits every failover that has ended into phases, using the log lines and responses within it. */
+export function outagePhases({ history }: Report): readonly SplitOutage[] {
   const injections = injectedFaults(history);
-  return findings.flatMap((finding) => {
+  return failoverTimes(history).flatMap((finding) => {
     const { subject } = finding;
     const injection = injections.find(
       ({ index, step }) => index === subject.faultIndex && step === subject.step,

@@ -7,6 +7,8 @@ import { noOperations, type Probe, probesOf } from '../history/probes.ts';
 export interface OutageSpan {
   /** The first probe that was not good. */
   readonly from: Probe;
+  /** All of its probes that were not good. */
+  readonly bad: readonly Probe[];
   /**
    * The first probe of the period that stayed good. Undefined if the recording ended before such a
    * period.
@@ -53,18 +55,21 @@ function describe({ from, until }: OutageSpan): string {
 export function outageSpans(probes: readonly Probe[], stabilityMs: number): readonly OutageSpan[] {
   const spans: OutageSpan[] = [];
   let from: Probe | undefined;
+  let bad: Probe[] = [];
   let until: Probe | undefined;
   for (const probe of probes) {
     if (!probe.good) {
       from ??= probe;
+      bad.push(probe);
       until = undefined;
     } else if (from !== undefined) {
       until ??= probe;
       if (probe.due - until.due < stabilityMs) continue;
-      spans.push({ from, until });
+      spans.push({ from, bad, until });
+      bad = [];
       from = undefined;
       until = undefined;
     }
   }
-  return from === undefined ? spans : [...spans, { from, until: undefined }];
+  return from === undefined ? spans : [...spans, { from, bad, until: undefined }];
 }

@@ -2,7 +2,7 @@ import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
 import { type InjectedFault, injectedFaults, subjectOf } from '../history/injections.ts';
 import { firstDueFrom, type Probe, probesAffectedAt, probesOf } from '../history/probes.ts';
-import { isWithinDeadline } from './find-outage.ts';
+import { isWithinDeadline } from './outage-causes.ts';
 
 /** Latency has recovered if its 95th percentile is within this factor of the steady phase's. */
 const TOLERATED_FACTOR = 1.5;

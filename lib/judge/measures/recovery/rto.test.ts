@@ -114,11 +114,11 @@ test('a successful response after its deadline is not good', () => {
   expect(found).toMatchObject({ status: 'known', value: 205 });
 });
 
-test('a failure after the stable period is not attributed to this fault', () => {
+test('a second outage that has not ended makes the RTO a lower bound', () => {
   const noise = { due: 3_950, after: 20, type: 'fail' as const };
   const outage = { due: 1_100, after: 20, type: 'fail' as const };
   const found = measure([...goodProbes(0, 1_100), outage, ...goodProbes(1_200, 3_900), noise]);
-  expect(found).toMatchObject({ status: 'known', value: 205 });
+  expect(found).toMatchObject({ status: 'censored', atLeast: 205 });
 });
 
 test('a probe belongs to the next fault if it was still within its deadline then, but not if it was overdue', () => {
@@ -178,5 +178,5 @@ test('an outage right after two overlapping faults counts for both', () => {
   const outage = [1_500, 1_600].map((due) => ({ due, after: 20, type: 'fail' as const }));
   const probes = [...goodProbes(0, 1_500), ...outage, ...goodProbes(1_700, 6_000)];
   const history = literalHistory([faultAt(F), faultAt(1_400, 1), ...probeEvents(probes)]);
-  expect(rtoAll.of(history)).toMatchObject([{ value: 705 }, { value: 305 }]);
+  expect(rtoAll.of(history)).toMatchObject([{ value: 305 }, { value: 305 }]);
 });

@@ -1,13 +1,12 @@
 import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import { roundToMicrosecond } from '../../../core/text/duration.ts';
-import { failoverFault } from '../../../core/verdict/fault-reach.ts';
-import { afterEntry } from '../../../core/verdict/format-subject.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
-import { type InjectedFault, subjectOf } from '../history/injections.ts';
-import type { Probe } from '../history/probes.ts';
-import { type Outage, outageAfter } from './find-outage.ts';
+import { injectedFaults, subjectOf } from '../history/injections.ts';
+import { type Probe, probesOf } from '../history/probes.ts';
+import { type Outage, outagesWithCauses } from './outage-causes.ts';
+import { type Measured, outagesAfter, rtoFinding } from './rto-finding.ts';
 
 /** The recovery time (RTO) until every client is served again. */
 export const rtoAll: Measure = {
@@ -16,12 +15,14 @@ export const rtoAll: Measure = {
   kind: 'timing',
   stalls: 'blur-until-recovered',
   meaning: 'recovery time (RTO): from the fault until every client is served reliably again',
-  of: (history) =>
-    eachFault(history, (injection, workload, probes) => {
-      const outage = outageAfter(injection, probes, thresholdsOf(history, workload));
-      return finding(outage, { history, injection, workload }, workload.intervalMs);
-    }),
+  of: (history) => history.header.workloads.flatMap((workload) => recoveryTimes(history, workload)),
 };
+
+/** `rto.all` of only the outage that counts from each fault. Phases and predictions describe that one. */
+export const failoverTimes = (history: History): readonly Finding[] =>
+  history.header.workloads.flatMap((workload) =>
+    recoveryTimes(history, workload, { counts: ({ isFromCause }) => isFromCause }),
+  );
 
 /** The recovery time (RTO) until the first client is served again. */
 export const rtoAny: Measure = {
@@ -31,17 +32,13 @@ export const rtoAny: Measure = {
   stalls: 'blur-until-recovered',
   meaning: 'recovery time (RTO): from the fault until the first client is served reliably again',
   of: (history) =>
-    eachFault(history, (injection, workload, probes) => {
-      const clients = Map.groupBy(probes, ({ clientIndex }) => clientIndex);
-      const perClient = [...clients.values()].map((client) =>
-        finding(
-          outageAfter(injection, client, thresholdsOf(history, workload)),
-          { history, injection, workload },
-          workload.intervalMs * workload.lanes,
-        ),
-      );
-      return perClient.reduce(sooner);
-    }),
+    history.header.workloads.flatMap((workload) =>
+      recoveryTimes(history, workload, {
+        sequenceOf: ({ clientIndex }) => String(clientIndex),
+        intervalsOf: () => workload.lanes,
+        combine: (clients) => [[...clients.values()].reduce(sooner)],
+      }),
+    ),
 };
 
 /** The recovery time (RTO) of each RPC server, until it responds to calls again. */
@@ -53,27 +50,18 @@ export const rtoServers: Measure = {
   meaning:
     'recovery time (RTO) per server: from the fault until it responds to calls reliably again',
   of: (history) =>
-    eachFault(
-      history,
-      (injection, workload, probes) => {
-        const calls = Map.groupBy(
-          probes.filter(({ f }) => f === 'call'),
-          ({ clientIndex }) => serverOf(workload, clientIndex),
-        );
-        return [...calls]
-          .toSorted(([one], [other]) => one.localeCompare(other))
-          .map(([machine, own]): Finding => {
-            const outage = outageAfter(injection, own, thresholdsOf(history, workload));
-            const found = finding(
-              outage,
-              { history, injection, workload },
-              workload.intervalMs * calls.size,
-            );
-            return { ...found, subject: { ...found.subject, machine } };
-          });
-      },
-      history.header.workloads.filter(({ vocabulary: dataModel }) => dataModel === 'rpc'),
-    ),
+    history.header.workloads
+      .filter(({ vocabulary: dataModel }) => dataModel === 'rpc')
+      .flatMap((workload) =>
+        recoveryTimes(history, workload, {
+          sequenceOf: ({ f, clientIndex }) =>
+            f === 'call' ? serverOf(workload, clientIndex) : undefined,
+          combine: (servers) =>
+            [...servers]
+              .toSorted(([one], [other]) => one.localeCompare(other))
+              .map(([machine, found]) => ({ ...found, subject: { ...found.subject, machine } })),
+        }),
+      ),
 };
 
 /** Clients are distributed evenly over the servers. Each client calls one server. */
@@ -81,64 +69,67 @@ function serverOf({ machines = [] }: WorkloadFacts, client: number): string {
   return machines[client % machines.length] ?? `server ${client}`;
 }
 
-const thresholdsOf = ({ header: { stabilityMs } }: History, { deadlineMs }: WorkloadFacts) => ({
-  stabilityMs,
-  deadlineMs,
-});
-
-interface Measured {
-  readonly history: History;
-  readonly injection: InjectedFault;
-  readonly workload: WorkloadFacts;
+interface RecoveryOptions {
+  /** The sequence in which a probe is measured, if in any. By default, all probes form one. */
+  readonly sequenceOf?: (probe: Probe) => string | undefined;
+  /** How many of the workload's intervals lie between two probes of one of so many sequences. */
+  readonly intervalsOf?: (sequences: number) => number;
+  /** Makes the findings of a fault from that of each sequence. */
+  readonly combine?: (found: ReadonlyMap<string, Finding>) => readonly Finding[];
+  readonly counts?: (outage: Outage) => boolean;
 }
 
-function finding(
-  outage: Outage,
-  { history, injection, workload }: Measured,
-  probeIntervalMs: number,
+function recoveryTimes(
+  history: History,
+  workload: WorkloadFacts,
+  {
+    sequenceOf = () => 'all',
+    intervalsOf = (sequences) => sequences,
+    combine = (found) => [...found.values()],
+    counts = () => true,
+  }: RecoveryOptions = {},
+): readonly Finding[] {
+  const sequences = [...Map.groupBy(probesOf(history, workload), sequenceOf)].flatMap(
+    ([name, probes]) =>
+      name === undefined ? [] : { name, all: outagesWithCauses(history, workload, probes) },
+  );
+  const intervalMs = workload.intervalMs * intervalsOf(sequences.length);
+  // These keep their next fault even if the load paused before it, as the outages cover the whole run.
+  const entries = new Map(injectedFaults(history).map((one) => [one.evidence, one]));
+  return eachFault(
+    history,
+    (injection, _, probes) => {
+      const measured = { history, injection, workload, intervalMs };
+      const found = sequences.map(({ name, all }): [string, Finding] => {
+        const entry = entries.get(injection.evidence) ?? injection;
+        const outages = outagesAfter(entry, workload, all).filter(counts);
+        const last = probes.findLast((probe) => sequenceOf(probe) === name);
+        return [
+          name,
+          outages.length > 0 ? rtoFinding(measured, outages) : withoutOutage(measured, last),
+        ];
+      });
+      return combine(new Map(found));
+    },
+    [workload],
+  );
+}
+
+/** 0, if the probes went on until the next fault or for the stability window. */
+function withoutOutage(
+  { history, injection, workload, intervalMs }: Measured,
+  last: Probe | undefined,
 ): Finding {
+  const { stabilityMs } = history.header;
   const subject = { ...subjectOf(injection), workload: workload.name };
-  const late = outage.kind === 'recovered' ? startedLateMs(outage.until) : 0;
-  const resolution = roundToMicrosecond(probeIntervalMs + injection.uncertaintyMs + late);
-  const base = { subject, evidence: [injection.evidence], note: '' };
-  switch (outage.kind) {
-    case 'none':
-      return { ...base, status: 'known', value: 0, resolution, note: 'no downtime observed' };
-    case 'unseen':
-      return { ...base, status: 'unknown', reason: outage.reason };
-    case 'lasting':
-      return {
-        ...base,
-        status: 'censored',
-        atLeast: roundToMicrosecond(outage.recordedMs),
-        resolution,
-        evidence: [injection.evidence, outage.from.settled],
-        note: 'not recovered when the recording ended',
-      };
-    case 'recovered': {
-      const ms = roundToMicrosecond(outage.rtoMs);
-      const found = { subject, resolution, evidence: [injection.evidence, ...evidenceOf(outage)] };
-      const note = `operations failed or were slow between ${seconds(Math.max(0, outage.from.due - injection.at))} and ${seconds(outage.rtoMs)} ${afterEntry(subject, history)}`;
-      const healedAt = failoverFault(history, workload, subject)?.until ?? Number.POSITIVE_INFINITY;
-      if (healedAt < outage.from.due || outage.until.settledAt < healedAt)
-        return { ...found, status: 'known', value: ms, note };
-      return {
-        ...found,
-        status: 'censored',
-        atLeast: ms,
-        isHealedFirst: true,
-        note: `${note}, which ended after ${seconds(healedAt - injection.at)}`,
-      };
-    }
+  const base = { subject, evidence: [injection.evidence] };
+  if (last && (last.due >= injection.at + stabilityMs || Number.isFinite(injection.nextFrom))) {
+    const resolution = roundToMicrosecond(intervalMs + injection.uncertaintyMs);
+    return { ...base, status: 'known', value: 0, resolution, note: 'no downtime observed' };
   }
+  const reason = `the recording ended less than ${stabilityMs} ms after the fault`;
+  return { ...base, status: 'unknown', note: '', reason };
 }
-
-const evidenceOf = ({ from, last, until }: Extract<Outage, { kind: 'recovered' }>) => [
-  ...new Set([from.settled, last.settled, until.settled]),
-];
-
-/** The harness's own delay in starting the probe. It makes the recovery seem later by that much. */
-const startedLateMs = ({ invokedAt, due }: Probe): number => Math.max(0, invokedAt - due);
 
 /** Picks the earlier recovery of two clients. An unknown finding ranks last. */
 function sooner(one: Finding, other: Finding): Finding {
@@ -155,5 +146,3 @@ function rank(finding: Finding): number {
       return Number.POSITIVE_INFINITY;
   }
 }
-
-const seconds = (ms: number): string => `${(ms / 1_000).toFixed(2)} s`;

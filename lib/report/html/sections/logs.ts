@@ -38,7 +38,7 @@ export function selectLogs(report: Report, injection: FaultFacts): LogExcerpt | 
   const ends = header.workloads.flatMap(({ name }) =>
     recoveriesOf(report, 'rto.all', { workload: name })
       .filter((recovery) => recovery.fault === injection.index && recovery.step === injection.step)
-      .map(({ to }) => to ?? from + DEFAULT_LENGTH_MS),
+      .map((recovery) => recovery.to ?? recovery.from + DEFAULT_LENGTH_MS),
   );
   const until = ends.length > 0 ? Math.max(...ends) : from + DEFAULT_LENGTH_MS;
   const lines = events

@@ -28,7 +28,7 @@ export function servicesSection(report: Report): Html | undefined {
 <table class="services key">
 <thead><tr>${heads(['Service', 'RTO', 'Limit', 'RPO', 'Lost writes', 'Other assertions'])}</tr></thead>
 <tbody>${rows.map((row) => keyRow(report, row, end))}</tbody></table>
-<p class="hint soft">RTO is the time from the fault until all clients are served again${hasMany ? '; the worst of all faults is shown' : ''}. The line across its bar is the limit. RPO is the time between the fault and the most distant acknowledged write that was lost. ${rows.length > 1 ? 'Click a service to see it alone in the timeline.' : undefined}</p>
+<p class="hint soft">RTO is the time from the fault until all clients are served again, and later outages count too${hasMany ? '; the worst of all faults is shown' : ''}. The line across its bar is the limit. RPO is the length of the period from which acknowledged writes were lost. ${rows.length > 1 ? 'Click a service to see it alone in the timeline.' : undefined}</p>
 </section>`;
 }
 
@@ -37,7 +37,7 @@ function keyRow(report: Report, row: ServiceRow, end: number): Html {
   const limit = rto?.limit === undefined ? undefined : formatValue(rto.measure, rto.limit);
   return html`<tr>
 <th scope="row"><a href="#timeline" data-service="${row.workload}">${row.workload}</a><span class="meaning">${row.system}</span></th>
-<td data-head="RTO">${valueCell(rto, { end })}</td>
+<td data-head="RTO">${valueCell(rto, { end, remark: rto?.impact.join(', ') })}</td>
 <td data-head="Limit">${limit ?? html`<span class="soft">no limit</span>`}</td>
 <td data-head="RPO">${valueCell(rpo)}</td>
 <td data-head="Lost writes">${valueCell(lost, { remark: lost?.worst.note.split(';')[0] })}</td>

@@ -34,6 +34,15 @@ export function recoveriesOf(
     if (finding.status === 'unknown' || (finding.status === 'known' && finding.value === 0)) {
       return [];
     }
+    if (finding.outages !== undefined) {
+      return finding.outages.map(({ from, until, hasEnded }) => ({
+        fault,
+        step,
+        from,
+        to: hasEnded ? until : undefined,
+        length: `${hasEnded ? '' : '> '}${formatMs(until - from)}`,
+      }));
+    }
     const from = injected.t;
     return finding.status === 'known'
       ? [{ fault, step, from, to: from + finding.value, length: formatMs(finding.value) }]

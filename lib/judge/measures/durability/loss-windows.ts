@@ -1,0 +1,142 @@
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { type InjectedFault, injectedFaults, isFault } from '../history/injections.ts';
+import { firstDueFrom, type Probe, probesOf } from '../history/probes.ts';
+import { type Outage, outagesWithCauses } from '../recovery/outage-causes.ts';
+
+/** A period whose acknowledged writes were lost, all or some. Times are on the history's clock. */
+export interface LossWindow extends Loss {
+  /** The faults and steps that may have caused it. There is at least one, if the run had any. */
+  readonly suspects: readonly InjectedFault[];
+}
+
+interface Loss {
+  /** In order of acknowledgement. */
+  readonly writes: readonly Probe[];
+  /** The first acknowledgement. */
+  readonly from: number;
+  /** The last acknowledgement, or the earliest time at which older data can have been destroyed. */
+  readonly until: number;
+}
+
+interface Run {
+  readonly entries: readonly InjectedFault[];
+  readonly outages: readonly Outage[];
+  readonly probes: readonly Probe[];
+  /** Two events that are closer than this coincide. */
+  readonly nearMs: number;
+  readonly stabilityMs: number;
+}
+
+const NEAR_MS = 1_000;
+
+/** Groups the lost writes of a workload. Each is in exactly one window. */
+export function lossWindows(
+  history: History,
+  workload: WorkloadFacts,
+  lost: readonly Probe[],
+): readonly LossWindow[] {
+  if (lost.length === 0) return [];
+  const probes = probesOf(history, workload);
+  const run: Run = {
+    entries: injectedFaults(history),
+    outages: outagesWithCauses(history, workload, probes),
+    probes,
+    nearMs: Math.max(NEAR_MS, 2 * workload.intervalMs),
+    stabilityMs: history.header.stabilityMs,
+  };
+  const losses = separateLosses(lost, run).map((loss) => ({ ...loss, ...endOf(loss, run) }));
+  // A fault that loses a write now and then has one window, however many it keeps in between.
+  return [...Map.groupBy(losses, (one) => one.during ?? one).values()].map((parts) => {
+    const loss = {
+      writes: parts.flatMap(({ writes }) => writes),
+      from: Math.min(...parts.map(({ from }) => from)),
+      until: Math.max(...parts.map(({ until }) => until)),
+    };
+    return { ...loss, suspects: suspectsOf(loss, run) };
+  });
+}
+
+/** The operations of the same kinds as the lost writes. */
+export function writesAmong(probes: readonly Probe[], lost: readonly Probe[]): readonly Probe[] {
+  const kinds = new Set(lost.map(({ f }) => f));
+  return probes.filter(({ f }) => kinds.has(f));
+}
+
+/** Splits the lost writes wherever writes were acknowledged for `nearMs`, and all of them were kept. */
+function separateLosses(lost: readonly Probe[], { probes, nearMs }: Run): readonly Loss[] {
+  const ids = new Set(lost.map(({ id }) => id));
+  const kept = writesAmong(probes, lost).filter(
+    ({ id, outcome }) => outcome === 'ok' && !ids.has(id),
+  );
+  const losses: { writes: Probe[]; from: number; until: number }[] = [];
+  let current: (typeof losses)[number] | undefined;
+  let keptSince: number | undefined;
+  for (const write of [...lost, ...kept].sort((one, other) => one.settledAt - other.settledAt)) {
+    const t = write.settledAt;
+    if (!ids.has(write.id)) {
+      keptSince ??= t;
+      if (t - keptSince >= nearMs) current = undefined;
+      continue;
+    }
+    if (current === undefined) {
+      current = { writes: [], from: t, until: t };
+      losses.push(current);
+    }
+    current.writes.push(write);
+    current.until = t;
+    keptSince = undefined;
+  }
+  return losses;
+}
+
+/**
+ * The end of a loss's window. The latest writes before a fault, and writes during one, count by their
+ * own span. Other writes were destroyed later, while newer ones were kept, so their age counts. The
+ * next outage shows best when that was, because an entry of the schedule may have been harmless.
+ */
+function endOf(
+  { from, until: last }: Loss,
+  { entries, outages, probes, nearMs, stabilityMs }: Run,
+): { readonly until: number; readonly during?: InjectedFault } {
+  const faults = entries.filter(isFault);
+  const steps = entries.filter(({ kind }) => kind === 'step');
+  const nextOutage = Math.max(
+    last,
+    outages.find(({ end }) => end >= last)?.start ?? Number.POSITIVE_INFINITY,
+  );
+  const near = [...faults, ...steps].find(({ at }) => Math.abs(at - last) <= nearMs);
+  if (near !== undefined) {
+    if (nextOutage <= last + nearMs) return { until: nextOutage };
+    const nextDue = probes[firstDueFrom(probes, last)]?.due ?? near.at;
+    return { until: Math.max(last, Math.min(near.at, nextDue)) };
+  }
+  const covers = (one: InjectedFault): boolean =>
+    one.from - nearMs <= from && last <= one.endsAt + stabilityMs;
+  const hasOutage = Number.isFinite(nextOutage);
+  const during = faults.findLast(covers) ?? (hasOutage ? undefined : steps.findLast(covers));
+  if (during !== undefined) return { until: last, during };
+  if (hasOutage) return { until: nextOutage };
+  return { until: [...faults, ...steps].find(({ at }) => at > last)?.at ?? last };
+}
+
+/**
+ * The faults that were in effect in a window, and whatever began in it or in the outage that ended
+ * it. If no fault is among them, the last fault and step before it are suspects too.
+ */
+function suspectsOf(
+  { from, until }: Loss,
+  { entries, outages, nearMs }: Run,
+): readonly InjectedFault[] {
+  const outage = outages.find(({ start, end }) => start <= until + nearMs && end >= until);
+  const begun = entries.filter((one) => one.from <= Math.max(until + nearMs, outage?.end ?? until));
+  const direct = begun.filter(
+    (one) => one.kind !== 'control' && (isFault(one) ? one.endsAt : one.at) >= from,
+  );
+  if (direct.some((one) => isFault(one) && one.from <= until + nearMs)) return direct;
+  const steadyAt = begun.at(-1)?.steadyAt ?? Number.NEGATIVE_INFINITY;
+  const before = begun.filter(({ at }) => at >= steadyAt && at < from);
+  const last = [before.findLast(isFault), before.at(-1)];
+  const suspects = [...before.filter((one) => last.includes(one) || one.endsAt >= from), ...direct];
+  return suspects.length > 0 ? suspects : entries;
+}

@@ -1,0 +1,56 @@
+import { expect, test } from 'vitest';
+import { amountOf } from '../../../core/verdict/measure.ts';
+import { type Script, scriptedHistory } from '../testing/scripted-cluster.ts';
+import { rpo } from './rpo.ts';
+
+const span = (from: number, until: number) => ({ from: from * 1_000, until: until * 1_000 });
+const entry = (fault: string, from: number, until: number) => ({ fault, ...span(from, until) });
+
+test.each<[string, Omit<Script, 'endMs'>, readonly number[]]>([
+  [
+    'a loss that goes on across a second fault is one window',
+    {
+      entries: [entry('disk-full', 1, 31), entry('disk-full', 16, 33), entry('exec', 35, 36)],
+      outages: [span(29, 40)],
+      losses: [span(2, 29)],
+    },
+    [27, 27, 27],
+  ],
+  [
+    'a step before a power cut adds nothing to its loss',
+    {
+      entries: [entry('exec', 1, 9), entry('power-cycle', 9, 10)],
+      outages: [span(9, 12)],
+      losses: [span(8, 9)],
+    },
+    [0, 1],
+  ],
+  [
+    'a split brain counts from its first lost write',
+    { entries: [entry('exec', 1, 39)], outages: [span(40, 40.1)], losses: [span(21, 40)] },
+    [19],
+  ],
+  [
+    'a fault that loses a write every 5 s has one window',
+    { entries: [entry('partition', 2, 33)], losses: [{ ...span(2, 33), every: 50 }] },
+    [25],
+  ],
+  [
+    'the losses at a fault and at its heal are two windows',
+    { entries: [entry('kill', 5, 30)], outages: [span(5, 8)], losses: [span(4, 5), span(30, 32)] },
+    [2],
+  ],
+  [
+    'old data counts by its age, also without an outage',
+    { entries: [entry('exec', 10, 11), entry('kill', 30, 31)], losses: [span(2, 2.1)] },
+    [28, 28],
+  ],
+  [
+    'a loss long after the last fault counts for it',
+    { entries: [entry('kill', 1, 2), entry('exec', 10, 11)], losses: [span(20, 23)] },
+    [3, 3],
+  ],
+])('%s', (_, script, seconds) => {
+  const found = rpo.of(scriptedHistory({ ...script, endMs: 45_000 }));
+  expect(found.map((one) => Math.round(amountOf(one) / 1_000))).toEqual(seconds);
+});

@@ -1,0 +1,116 @@
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { type InjectedFault, injectedFaults, isFault } from '../history/injections.ts';
+import { loadPeriods, probesDueIn } from '../history/load-periods.ts';
+import { type Probe, probesAffectedAt } from '../history/probes.ts';
+import { type OutageSpan, outageSpans } from './outages.ts';
+
+/** An outage, and the one fault or step that it is attributed to. Times are on the history's clock. */
+export interface Outage extends OutageSpan {
+  readonly cause: InjectedFault;
+  /** Whether it counts from its cause, as a failover does. Otherwise it counts from its first bad probe. */
+  readonly isFromCause: boolean;
+  readonly start: number;
+  /** The completion of `until`, or the end of the recording. */
+  readonly end: number;
+}
+
+/**
+ * Every outage since the first fault or step, in order. The outages follow from the probes alone.
+ * The schedule only determines their causes, so none can fall between two of its entries.
+ *
+ * @param probes some or all of the workload, in order of due time
+ */
+export function outagesWithCauses(
+  history: History,
+  { name, deadlineMs }: WorkloadFacts,
+  probes: readonly Probe[],
+): readonly Outage[] {
+  const entries = injectedFaults(history);
+  const [first] = entries;
+  if (first === undefined) return [];
+  const { stabilityMs } = history.header;
+  // An operation that a truncated history leaves open within its deadline has not failed.
+  const decided = probesAffectedAt(probes, first.from).filter(
+    ({ outcome, due }) => outcome !== 'open' || due + deadlineMs < history.events.endMs,
+  );
+  const outages: Outage[] = [];
+  for (const period of loadPeriods(history, name)) {
+    const own = probesDueIn(decided, period);
+    for (const span of outageSpans(own, stabilityMs)) {
+      const { from, until } = span;
+      const before = entries.filter((one) => isWithinDeadline(from, one.from, deadlineMs));
+      const { steadyAt } = before.at(-1) ?? first;
+      const onset: Onset = {
+        t: from.due,
+        suspects: before.filter(({ at, endsAt }) => at >= steadyAt || endsAt > from.due),
+        earlier: outages.filter(({ end }) => end > steadyAt),
+        stabilityMs,
+      };
+      const cause = causeOf(onset) ?? first;
+      const isFromCause = countsFrom(cause, onset);
+      const start = isFromCause ? effectiveAt(cause.at, from) : from.due;
+      const end = Math.max(start, until?.settledAt ?? own.at(-1)?.due ?? start);
+      outages.push({ ...span, cause, isFromCause, start, end });
+    }
+  }
+  return outages;
+}
+
+/** The beginning of an outage, and what has happened since the run last found the cluster steady. */
+interface Onset {
+  readonly t: number;
+  readonly suspects: readonly InjectedFault[];
+  readonly earlier: readonly Outage[];
+  readonly stabilityMs: number;
+}
+
+/** Most steps are harmless. So a step takes an outage from a fault only if it follows this soon. */
+const AFTER_STEP_MS = 1_000;
+
+/** The latest suspect that meets the strongest criterion. */
+function causeOf({ t, suspects, earlier, stabilityMs }: Onset): InjectedFault | undefined {
+  const hasCaused = (one: InjectedFault): boolean => earlier.some(({ cause }) => cause === one);
+  const known = suspects.findLast(hasCaused);
+  // What overlapped the known cause has done no damage so far, and a step never replaces a fault.
+  const newer = suspects.filter(
+    (one) =>
+      (isFault(one) || (one.kind === 'step' && known?.kind === 'step')) &&
+      (!known || one.at >= known.endsAt),
+  );
+  return (
+    suspects.findLast((one) => isFault(one) && t < one.at + stabilityMs) ??
+    suspects.findLast((one) => one.kind === 'step' && t < one.at + AFTER_STEP_MS) ??
+    suspects.findLast((one) => t < one.endsAt && hasCaused(one)) ??
+    newer.findLast((one) => t < one.endsAt) ??
+    newer.at(-1) ??
+    known ??
+    suspects.findLast((one) => t < one.endsAt && one.kind === 'step') ??
+    suspects.at(-1)
+  );
+}
+
+/**
+ * Whether the time between a cause and its outage counts. It does if the service was never stable
+ * in between, or if the cause is still in effect and nothing else can explain the outage.
+ */
+function countsFrom(cause: InjectedFault, { t, suspects, earlier, stabilityMs }: Onset): boolean {
+  if (earlier.some((one) => one.cause === cause || one.end > cause.at)) return false;
+  if (t < cause.at + stabilityMs) return true;
+  const isBetween = (time: number): boolean => time > cause.at && time <= t;
+  const hasRival = suspects.some((one) => isFault(one) && [one.at, one.endsAt].some(isBetween));
+  return t < cause.endsAt && earlier.length === 0 && !hasRival;
+}
+
+/**
+ * The latest time at which a fault took effect: its injection time, or an earlier failure of the
+ * probe.
+ */
+export const effectiveAt = (at: number, { settledAt }: Probe): number => Math.min(at, settledAt);
+
+/** Whether a probe could still have been good at `t`: due later, or in flight and not overdue. */
+export const isWithinDeadline = (
+  { due, settledAt }: Probe,
+  t: number,
+  deadlineMs: number,
+): boolean => due >= t || (settledAt > t && due + deadlineMs > t);

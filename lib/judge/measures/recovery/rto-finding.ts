@@ -1,0 +1,126 @@
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { sum } from '../../../core/lists.ts';
+import { roundToMicrosecond } from '../../../core/text/duration.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { failoverFault } from '../../../core/verdict/fault-reach.ts';
+import { afterEntry } from '../../../core/verdict/format-subject.ts';
+import type { Finding } from '../../../core/verdict/measure.ts';
+import { type InjectedFault, subjectOf } from '../history/injections.ts';
+import type { Probe } from '../history/probes.ts';
+import { effectiveAt, isWithinDeadline, type Outage } from './outage-causes.ts';
+
+/** What one recovery time is about. */
+export interface Measured {
+  readonly history: History;
+  readonly injection: InjectedFault;
+  readonly workload: WorkloadFacts;
+  /** The interval between the probes that it is measured with. */
+  readonly intervalMs: number;
+}
+
+/**
+ * The outages that a fault caused, and those of other causes that clients had before the next
+ * fault. It may share the blame for these, but not for the time before its injection.
+ */
+export function outagesAfter(
+  injection: InjectedFault,
+  workload: WorkloadFacts,
+  all: readonly Outage[],
+): readonly Outage[] {
+  return all.flatMap((outage) => {
+    if (outage.cause.evidence === injection.evidence) return outage;
+    if (isWithinDeadline(outage.from, injection.nextFrom, workload.deadlineMs)) return [];
+    const from = outage.bad.find(({ settledAt }) => settledAt > injection.from);
+    if (from === undefined) return [];
+    const at = effectiveAt(injection.at, from);
+    const start = Math.max(outage.start, at);
+    return { ...outage, from, start, end: Math.max(start, outage.end), isFromCause: start === at };
+  });
+}
+
+/** The recovery time for the outages after a fault. There must be at least one. */
+export function rtoFinding(measured: Measured, outages: readonly Outage[]): Finding {
+  const { history, injection, workload, intervalMs } = measured;
+  const subject = { ...subjectOf(injection), workload: workload.name };
+  const counted = worstGroup(injection, outages);
+  const open = outages.filter(({ until }) => until === undefined);
+  const ms = lengthOf(counted);
+  // The beginning of an outage is only as exact as a probe, unless it is the fault itself.
+  const blurOf = ({ isFromCause, until }: Outage): number =>
+    (isFromCause ? injection.uncertaintyMs : intervalMs) + intervalMs + startedLateMs(until);
+  const found = {
+    subject,
+    resolution: roundToMicrosecond(sum(counted, blurOf)),
+    evidence: [injection.evidence, ...new Set([...counted, ...open].flatMap(evidenceOf))],
+    outages: outages.map((one) => ({
+      from: one.start,
+      until: one.end,
+      isCounted: counted.includes(one),
+      isFromFault: one.isFromCause,
+      hasEnded: one.until !== undefined,
+    })),
+  };
+  const note = noteOf(measured, outages, counted);
+  if (open.length > 0) {
+    const isPlain = outages.length === 1 && outages[0]?.isFromCause;
+    const notes = [...(isPlain ? [] : [note]), 'not recovered when the recording ended'];
+    return { ...found, status: 'censored', atLeast: ms, note: notes.join('; ') };
+  }
+  const healedAt = failoverFault(history, workload, subject)?.until ?? Number.POSITIVE_INFINITY;
+  if (!outages.some(({ from, end }) => from.due <= healedAt && healedAt <= end))
+    return { ...found, status: 'known', value: ms, note };
+  return {
+    ...found,
+    status: 'censored',
+    atLeast: ms,
+    isHealedFirst: true,
+    note: `${note}, which ended after ${seconds(healedAt - injection.at)}`,
+  };
+}
+
+/**
+ * A cluster has to recover twice: from a fault, and from its end, when a node returns. The outages
+ * of each recovery add up, so that flapping cannot stay below a limit. An outage of another cause is
+ * added up there, and counts alone here.
+ */
+function worstGroup(injection: InjectedFault, outages: readonly Outage[]): readonly Outage[] {
+  const groups = Map.groupBy(outages, (one) => {
+    if (one.cause.evidence !== injection.evidence) return one;
+    return one.isFromCause || one.start < injection.endsAt ? 'during' : 'after';
+  });
+  return [...groups.values()].reduce((worst, one) =>
+    lengthOf(one) > lengthOf(worst) ? one : worst,
+  );
+}
+
+const lengthOf = (outages: readonly Outage[]): number =>
+  roundToMicrosecond(sum(outages, ({ start, end }) => end - start));
+
+/** The harness's own delay in starting the probe. It makes the recovery seem later by that much. */
+const startedLateMs = (probe: Probe | undefined): number =>
+  probe === undefined ? 0 : Math.max(0, probe.invokedAt - probe.due);
+
+const evidenceOf = ({ from, bad, until }: Outage): readonly number[] =>
+  [from, ...(until === undefined ? [] : [...bad.slice(-1), until])].map(({ settled }) => settled);
+
+function noteOf(
+  { history, injection }: Measured,
+  outages: readonly Outage[],
+  counted: readonly Outage[],
+): string {
+  const origin = Math.min(injection.at, ...counted.map(({ start }) => start));
+  const times = counted.map(
+    ({ from, end }) =>
+      `between ${seconds(Math.max(0, from.due - injection.at))} and ${seconds(end - origin)}`,
+  );
+  const text = `operations failed or were slow ${shortList(times)} ${afterEntry(subjectOf(injection), history)}`;
+  if (outages.length === 1) return text;
+  const which =
+    counted.length === 1
+      ? `outage ${outages.findIndex((one) => counted.includes(one)) + 1} of ${outages.length}`
+      : `the sum of ${counted.length}${counted.length < outages.length ? ` of ${outages.length}` : ''} outages`;
+  return `${which}: ${text}`;
+}
+
+const seconds = (ms: number): string => `${(ms / 1_000).toFixed(2)} s`;
