@@ -3,6 +3,7 @@ import type { PollResult } from '../core/async/eventually.ts';
 import type { Machine } from '../core/cluster/machine.ts';
 import type { Service } from '../core/cluster/service.ts';
 import { CRASH_LOOP_RESTARTS, exitedError } from '../core/cluster/service-startup.ts';
+import { pathOf } from '../core/deployment/plan.ts';
 import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
 import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
@@ -50,6 +51,25 @@ export const formOf =
     );
     await logInAt(entries, { ...waiting, withinMs: Math.min(withinMs, ENTRY_WITHIN_MS) });
   };
+
+/** Clients go to the next proxy if one is broken, so each needs a check of its own. */
+export const loginsAtProxies =
+  ({
+    members,
+    system: { logIn },
+  }: Omit<Forming, 'protocol'>): NonNullable<System['healthChecks']> =>
+  async (machines) =>
+    members.entries.map((entry) => ({
+      name: `${members.name}/proxies`,
+      needs: [pathOf(entry)],
+      check: async () =>
+        logIn?.(entry, firstOf(machines)).then(
+          () => undefined,
+          (error: unknown) => ({
+            problem: `a login at ${entry.id}:${entry.port} fails: ${members.mask(messageOf(error))}`,
+          }),
+        ),
+    }));
 
 /** Node's codes for a certificate that is not accepted, and for a peer that does not speak TLS. */
 const TLS_ERROR = /CERT|SIGNATURE|^ERR_SSL_|^HANDSHAKE_(NO_)?SSL/;

@@ -10,7 +10,7 @@ import type { System } from '../core/model/system.ts';
 import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { type Builder, recipe } from '../core/schema/recipe.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
-import { formOf } from './form.ts';
+import { formOf, loginsAtProxies } from './form.ts';
 import { protocolOf } from './members.ts';
 import { type CommonOptions, commonOptions } from './options.ts';
 import { type PlannedProject, planProject } from './plan.ts';
@@ -81,6 +81,7 @@ function topologyOn(
     const { logIn: _, inspect: __, ...rest } = system;
     return {
       traffic: trafficOf(members),
+      healthChecks: loginsAtProxies({ members, system }),
       ...rest,
       name: members.name,
       after: [],

@@ -3,6 +3,7 @@ import { type Current, runNames } from '../core/stored-names.ts';
 import { downNodesIn } from '../core/verdict/down-nodes.ts';
 import type { Finding } from '../core/verdict/measure.ts';
 import type { Report } from '../core/verdict/report.ts';
+import { unhealthyPartsIn } from '../core/verdict/unhealthy.ts';
 import { exitCodes } from '../core/verdict/verdict.ts';
 import type { SplitOutage } from '../judge/measures/recovery/outage-phases.ts';
 import { type FaultFacts, faultsOf } from './facts/faults.ts';
@@ -19,6 +20,7 @@ export function jsonReport(report: Report): Results {
   const { header, events } = history;
   const settings = reportedSettings(history);
   const down = downNodesIn(history).map(({ evidence: _, ...node }) => node);
+  const unhealthy = [...unhealthyPartsIn(history)];
   const outages = reportedOutages(report).map((outage) => outageValue(outage, history));
   return runNames.toStored<Values>({
     format: 'blackstart-results',
@@ -47,6 +49,7 @@ export function jsonReport(report: Report): Results {
     inconclusiveReasons: [...verdict.inconclusiveReasons],
     ...(verdict.damage === undefined ? {} : { damage: [...verdict.damage] }),
     ...(down.length === 0 ? {} : { down }),
+    ...(unhealthy.length === 0 ? {} : { unhealthy }),
     summary: summaryOf(report),
     assertions: verdict.judgements.map((judgement) => ({
       measure: judgement.measure.name,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { downSchema, effectiveSchema } from '../core/history/format/run-events.ts';
+import { downSchema, effectiveSchema, unhealthySchema } from '../core/history/format/run-events.ts';
 import { OUTAGE_PHASES, predictedSchema } from '../core/history/outage-records.ts';
 import { stepResultSchema } from '../core/history/step-result.ts';
 
@@ -223,6 +223,14 @@ export const resultsSchema = z
       )
       .optional()
       .describe('Services that did not come back; absent if all did.'),
+    unhealthy: z
+      .array(
+        unhealthySchema.omit({ lacks: true }).extend({
+          isAllowed: z.boolean().describe("Whether the scenario's mayStayUnhealthy names it."),
+        }),
+      )
+      .optional()
+      .describe('What else was healthy before the first fault, and not at the end.'),
     summary: z.string().describe('What happened, with downtime and data loss, in a few sentences.'),
     expectations: z
       .array(assertion)

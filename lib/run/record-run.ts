@@ -12,6 +12,7 @@ import { whyNotPredicted } from '../core/model/versioned.ts';
 import type { Workload } from '../core/model/workload.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
 import { faultsAndSteps } from '../scenario/faults/index.ts';
+import { probesFor } from '../scenario/workloads/probes.ts';
 import { productNamed } from '../systems/index.ts';
 import type { ChaosDriver } from './phases/driver.ts';
 import { headerOf } from './phases/header.ts';
@@ -130,6 +131,7 @@ export async function recordRun(
     progress,
     signal,
     idle,
+    probes: probesFor(scenario),
     platform: platform.open({ journal, keep, subnet, degrader, diskStore: prepared.medium }),
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     driver: driver?.({ run, folder, lacking }),

@@ -20,6 +20,7 @@ import { consistent, dataIntact } from '../support/assertions.ts';
 /** Neither MHA nor keepalived takes the old primary back, so redundancy is never full again. */
 const common = {
   workloads: [set({ on: 'mariadb', ratePerSecond: 50 })],
+  mayStayUnhealthy: ['mariadb/redundancy'],
   timing: { recoverWithinMs: seconds(5) },
 };
 const primary = role('primary');

@@ -55,7 +55,7 @@ export const mariadbSemiSyncPromoted = chaos('mariadb-semi-sync-promoted', {
   topology: mariadb(semiSync),
   workloads: [set({ on: 'mariadb', ratePerSecond: 50, readEvery: 5, timeoutMs: 300 })],
   // The new primary waits 10 s for a replica, and must then acknowledge writes too.
-  timing: { recoverWithinMs: seconds(12) },
+  timing: { recoverWithinMs: seconds(15) },
   schedule: loseAfterCut(seconds(3)),
   expect: dataIntact,
 });

@@ -1,6 +1,7 @@
 import type { Proof } from '../history/format/fault-events.ts';
 import type { Instant, TickSource } from '../history/instant.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
+import type { HealthCheck } from './health-check.ts';
 import type {
   ImposeOptions,
   MachineInterfaces,
@@ -123,6 +124,8 @@ export interface Machine extends Optional<MachineParts> {
    * then do less damage than in production. Absent if their data paths are known.
    */
   readonly missingData?: () => Promise<readonly Proof[]>;
+  /** Checks for what is active on it now besides its services, such as timers and containers. */
+  readonly healthChecks?: () => Promise<readonly HealthCheck[]>;
   /** Ticks for each of its packets that matches a pcap-filter(7) expression. */
   readonly packets?: (filter: string) => TickSource;
   /** Counts the bytes that its servers receive, except the harness's status checks. */

@@ -1,5 +1,6 @@
 import type { Fact } from '../history/format/values.ts';
 import type { Instant } from '../history/instant.ts';
+import type { CheckHealth } from './health-check.ts';
 import type { ServiceUpgrade } from './upgrade.ts';
 
 /** The current state of a service according to its platform, not according to the product. */
@@ -158,6 +159,8 @@ export interface Service extends Partial<ServiceParts> {
    */
   crash?(): Promise<void>;
   state(): Promise<ServiceState>;
+  /** Runs the health check that the user has given it. It passes if there is none. */
+  readonly checkHealth?: CheckHealth;
   /**
    * The last 100 lines of its output at most. If it has exited, they include its very last line.
    */

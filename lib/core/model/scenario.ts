@@ -17,7 +17,7 @@ export interface Timing {
   readonly stabilityMs: number;
   /**
    * How long to wait for recovery after the last fault is healed. If it is not given, the wait also outlasts every
-   * limit on a recovery time.
+   * limit on a recovery time. A recovery that makes progress gets three times as long.
    */
   readonly recoverWithinMs: number;
   /**
@@ -48,6 +48,11 @@ export interface Scenario {
   readonly setup?: readonly SetupStep[];
   readonly schedule: readonly Injection[];
   readonly expect: readonly Assertion[];
+  /**
+   * What need not be as healthy at the end as before the first fault. Each is a name from the verdict, such
+   * as `db/redundancy` or `web1/exporter`, or one of its two parts.
+   */
+  readonly mayStayUnhealthy?: readonly string[];
   readonly timing?: Partial<Timing>;
   /**
    * The scenario file that it was read from, unless it is from a suite. The replay command names

@@ -1,5 +1,6 @@
 import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
+import type { HealthCheck } from '../cluster/health-check.ts';
 import type { Host, Machine } from '../cluster/machine.ts';
 import type { Fact, Json, OperationError } from '../history/format/values.ts';
 import type { Fencing, FencingContext } from './fencing.ts';
@@ -209,6 +210,11 @@ export interface System {
    * workload creates.
    */
   readonly redundancyWithoutLoad?: System['redundancy'];
+  /** Checks for what neither its redundancy nor its clients show. `operations` has the first of each of its workloads. */
+  readonly healthChecks?: (
+    machines: readonly Machine[],
+    operations: readonly Operation[],
+  ) => Promise<readonly HealthCheck[]>;
   /** For a power switch: executes the fencing requests of machines while the cluster is running. */
   readonly fencing?: (context: FencingContext) => Fencing;
   /** What the reader of a report must know, once it has formed, such as a missing right. One sentence each. */

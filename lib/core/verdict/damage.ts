@@ -17,7 +17,10 @@ export function withDamage(
 ): Verdict {
   const { kind, because } = verdict;
   if (kind === 'error' || kind === 'skipped') return verdict;
-  const found = [...wrongData(verdict, history, measurements), ...degraded(history, measurements)];
+  const found = [
+    ...wrongData(verdict, history, measurements),
+    ...degraded(verdict, history, measurements),
+  ];
   if (found.length === 0) return verdict;
   const added = found.filter(({ isNamed }) => !isNamed).map(({ words }) => words);
   const more =
@@ -79,6 +82,7 @@ function wrongData(
 
 /** The last report counts, because a system may lose its redundancy again after `rto.redundancy` has ended. */
 function degraded(
+  { because }: Verdict,
   { events, header }: History,
   measurements: readonly Measurement[],
 ): readonly Damage[] {
@@ -95,7 +99,7 @@ function degraded(
       words: full
         ? `${system} had been fully redundant for less than ${formatMs(header.stabilityMs)} at the end`
         : `${system} ended without full redundancy (${shortLine(detail)})`,
-      isNamed: false,
+      isNamed: because.includes(`${system}/redundancy`),
     }));
 }
 

@@ -118,9 +118,16 @@ export const summarizeDown = (nodes: readonly DownNode[]): string =>
 const describeState = ({ state }: DownService): string =>
   state === 'no-primary' ? 'out of service' : 'down';
 
-const nameOf = ({ machine, service }: DownService): string => `${machine}/${service}`;
+export const nameOf = ({ machine, service }: DownService): string => `${machine}/${service}`;
 
-function howDown({ state, exitCode, notRestarted, crashLoop, outside }: DownService): string {
+/** `it was running but did not respond`. */
+export function howDown({
+  state,
+  exitCode,
+  notRestarted,
+  crashLoop,
+  outside,
+}: DownService): string {
   switch (state) {
     case 'exited':
       if (crashLoop) return `it kept exiting with code ${exitCode} and being restarted`;

@@ -24,9 +24,19 @@ export interface JudgeOptions {
  */
 export function judge({ history, measures, inconclusiveReasons, expect }: JudgeOptions): Verdict {
   const asserted = expect ?? history.header.expect;
-  const all = [...asserted, ...impliedBy(asserted, history, measures)].flatMap((assertion) =>
-    judgeAssertion(assertion, history, measures, inconclusiveReasons).map(asOneTrial),
-  );
+  const judgeAll = (assertions: readonly Assertion[]): readonly Judgement[] =>
+    assertions.flatMap((assertion) =>
+      judgeAssertion(assertion, history, measures, inconclusiveReasons).map(asOneTrial),
+    );
+  const implied = (kind: Measure['implied']): readonly Assertion[] =>
+    impliedBy(
+      asserted,
+      history,
+      measures.filter((one) => one.implied === kind),
+    );
+  const first = judgeAll([...asserted, ...implied(true)]);
+  const hasFailed = first.some(({ verdict }) => verdict === 'fail');
+  const all = hasFailed ? first : [...first, ...judgeAll(implied('unless-failed'))];
   const judgements = all.filter((one) => whyNotApplicable(one) === undefined);
   const notApplicable = all.flatMap((one): readonly NotApplicable[] => {
     const { assertion, measure, finding } = one;
@@ -63,7 +73,7 @@ function impliedBy(
   measures: readonly Measure[],
 ): readonly Assertion[] {
   return measures
-    .filter(({ implied, name }) => implied && !asserted.some(({ measure }) => measure === name))
+    .filter(({ name }) => !asserted.some(({ measure }) => measure === name))
     .filter(({ of }) => of(history).some((found) => found.status === 'known' && found.value > 0))
     .map(({ name }) => ({ measure: name, atMost: 0 }));
 }
@@ -88,6 +98,13 @@ function overallVerdict(
   const step = failures.find(({ measure }) => measure.name === 'failed-steps');
   if (step !== undefined) return { kind: 'fail', because: `${step.because}: ${step.finding.note}` };
   const failed = decisiveOf(failures);
+  if (failed?.measure.name === 'unhealthy') {
+    return {
+      kind: 'fail',
+      because: `not as healthy as before the faults: ${failed.finding.note}`,
+      hint: 'If it only needs more time, raise `recoverWithinMs`. If it may stay so, name it in `mayStayUnhealthy`.',
+    };
+  }
   if (failed !== undefined) {
     const down = downNodesIn(history);
     const nodes = down.length === 0 ? '' : `; ${summarizeDown(down)}`;

@@ -102,8 +102,11 @@ export interface Measure {
    * lib/core/verdict/stall-effects.ts.
    */
   readonly excuse?: (history: History) => string | undefined;
-  /** A finding above 0 fails a scenario that asserts nothing about this measure. */
-  readonly implied?: true;
+  /**
+   * A finding above 0 fails a scenario that asserts nothing about this measure. With `unless-failed`, it is not
+   * judged beside another failure, which it would mostly repeat.
+   */
+  readonly implied?: true | 'unless-failed';
   /** One sentence that says what it measures. */
   readonly meaning: string;
   /** Returns one finding per subject. No findings at all means unknown. */

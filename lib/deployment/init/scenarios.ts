@@ -121,16 +121,16 @@ function scenario(
 }
 
 function blackoutLines(clusters: readonly FoundCluster[]): readonly string[] {
-  const stores = clusters.filter(({ protocol }) => protocol.storesData);
+  const hasStore = clusters.some(({ protocol }) => protocol.storesData);
   return [
     '- name: blackout',
     '  title: All machines lose power at once',
     '  workloads:',
-    ...(stores.length > 0 ? stores : clusters).map(workloadLine),
+    ...clusters.map(workloadLine),
     '  schedule:',
     '    - { at: 3s, fault: { power-cycle: { offFor: 3s } }, target: all }',
     '  expect:   # a service that stays down fails every scenario',
-    stores.length > 0 ? NOTHING_LOST : limitLine(60),
+    hasStore ? NOTHING_LOST : limitLine(60),
     '',
   ];
 }

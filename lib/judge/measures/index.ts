@@ -9,6 +9,7 @@ import { nodesDown } from './availability/nodes-down.ts';
 import { operatorLateness } from './availability/operator-lateness.ts';
 import { refusedTokens } from './availability/refused-tokens.ts';
 import { unavailability } from './availability/unavailability.ts';
+import { unhealthy } from './availability/unhealthy.ts';
 import { bankErrors } from './consistency/bank-errors.ts';
 import { flicker } from './consistency/flicker.ts';
 import { linearizability } from './consistency/linearizability.ts';
@@ -44,6 +45,7 @@ export const measures: readonly Measure[] = [
   rtoPerformance,
   rtoRedundancy,
   nodesDown,
+  unhealthy,
   failedSteps,
   lostWrites,
   rpo,

@@ -177,7 +177,7 @@ test('a cluster that never becomes steady is given up without a restart or a fin
   expect(verdict.kind).toBe('unknown');
   expect(verdict.inconclusiveReasons).toEqual([
     expect.stringMatching(
-      /^the cluster was not steady before the fault: not healthy for 3.00 s within 30 s; last/,
+      /^the cluster was not steady before the fault: not healthy for 3.00 s within 30.1 s; last/,
     ),
   ]);
   const unread = verdict.judgements.find(({ measure }) => measure.name === 'lost-writes');

@@ -1,3 +1,4 @@
+import type { Clock } from '../../core/async/clock.ts';
 import { type Progress, silent } from '../../core/async/progress.ts';
 import { allParts } from '../../core/cluster/parts.ts';
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
@@ -45,6 +46,7 @@ export interface MemoryRunOptions {
   readonly setup?: Scenario['setup'];
   readonly schedule?: readonly Injection[];
   readonly expect?: readonly Assertion[];
+  readonly mayStayUnhealthy?: readonly string[];
   readonly seed?: number;
   readonly timing?: Partial<Timing> | undefined;
   readonly progress?: Progress;
@@ -53,7 +55,7 @@ export interface MemoryRunOptions {
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
   /** Changes the toy system. */
-  readonly system?: (toy: System) => System;
+  readonly system?: (toy: System, clock: Clock) => System;
   readonly paths?: readonly RecoveryPath[];
   readonly timers?: readonly SystemTimer[];
   /** Turns the toy scenario into a run that chooses its own faults. */
@@ -83,6 +85,7 @@ export async function runInMemory({
     nothingDiverged,
     twoPrimaries.never,
   ],
+  mayStayUnhealthy,
   seed = 1,
   timing = {},
   progress = silent,
@@ -107,7 +110,10 @@ export async function runInMemory({
     ...(journal === undefined ? {} : { journal }),
   });
   const topology = deployment ? deployedTopology(toyTopology(cluster)) : toyTopology(cluster);
-  const systems = topology.systems.map((toy) => ({ ...system(toy), ...(fencing && { fencing }) }));
+  const systems = topology.systems.map((toy) => ({
+    ...system(toy, clock),
+    ...(fencing && { fencing }),
+  }));
   const planned: Scenario = {
     name: 'toy-kill',
     title: 'A toy cluster loses a node',
@@ -116,6 +122,7 @@ export async function runInMemory({
     setup,
     schedule,
     expect,
+    ...(mayStayUnhealthy && { mayStayUnhealthy }),
     timing,
   };
   const { scenario = planned, watch, driver } = sampler?.(planned) ?? {};

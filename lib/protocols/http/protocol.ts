@@ -8,6 +8,7 @@ import type { WireProtocol } from '../protocol.ts';
 import { firstOf, rotated, type Server } from '../servers.ts';
 import { type HttpTarget, openHttpClient, outcomeByStatus } from './client.ts';
 import { connectHttp } from './connection.ts';
+import { answersAsNow } from './health-check.ts';
 import { basicAuth } from './request.ts';
 import { findWebLoad, httpRequest, largeRequest } from './web-load.ts';
 
@@ -84,6 +85,14 @@ function httpSystem(members: Members, { user, password, vhost }: HttpOptions): P
     watch: watchContainers(name, 'none'),
     minPollIntervalMs: CONTAINER_POLL_MS,
     redundancy: allUp,
+    healthChecks: (machines, [first]) => {
+      const path = String(first?.value ?? '/');
+      const targetOf = (server: Server) => ({ ...targetAt(server, firstOf(machines)), path });
+      return Promise.all([
+        answersAsNow(`${name}/nodes`, nodes, targetOf),
+        answersAsNow(`${name}/proxies`, entries, targetOf),
+      ]);
+    },
     roles: [],
     dataModels: {
       requests: {

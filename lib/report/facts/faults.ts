@@ -7,6 +7,7 @@ import type { StepResult } from '../../core/history/step-result.ts';
 import { isStep } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { unreadableMachinesIn } from '../../core/verdict/down-nodes.ts';
+import { uncheckedNotes } from '../../core/verdict/unhealthy.ts';
 import { faultPhrases } from '../text/wording.ts';
 
 /** A scheduled fault, with everything that the history records about it. */
@@ -66,6 +67,7 @@ export const clusterNotes = (history: History): readonly string[] => [
 
 /** The notes on a run's cluster and on its faults, each once. */
 export const runNotes = (history: History): readonly string[] => [
+  ...uncheckedNotes(history),
   ...clusterNotes(history),
   ...new Set(history.events.of('injection').flatMap(({ note }) => note ?? [])),
 ];

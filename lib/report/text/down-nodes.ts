@@ -1,19 +1,31 @@
 import type { History } from '../../core/history/events.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
+import { describeUnhealthy, unhealthyPartsIn } from '../../core/verdict/unhealthy.ts';
 
 /** A whole control plane may be down. The page and results.json list every node. */
 const SHOWN = 9;
 
-/** Which nodes did not come back and since when, each with its last log lines, as plain text. */
+/** Which nodes did not come back and since when, each with its last log lines, and what else is unhealthy, as plain text. */
 export function downLines(history: History): readonly string[] {
   const nodes = downNodesIn(history);
   const shown = nodes.slice(0, SHOWN).flatMap((node) => [
     describeDown(node),
     // A node that responds goes on logging, so its last lines are about its clients.
     ...(node.state === 'no-primary' ? [] : node.lastLines).map(
-      (line) => `  | ${shortLine(line).replaceAll(/\p{Cc}/gu, ' ')}`,
+      (line) => `  | ${printable(shortLine(line))}`,
     ),
   ]);
-  return nodes.length > SHOWN ? [...shown, `and ${nodes.length - SHOWN} more`] : shown;
+  const parts = unhealthyPartsIn(history).map(describeUnhealthy);
+  return [
+    ...shown,
+    ...moreThanShown(nodes),
+    ...parts.slice(0, SHOWN).map(printable),
+    ...moreThanShown(parts),
+  ];
 }
+
+const moreThanShown = ({ length }: readonly unknown[]): readonly string[] =>
+  length > SHOWN ? [`and ${length - SHOWN} more`] : [];
+
+const printable = (line: string): string => line.replaceAll(/\p{Cc}/gu, ' ');

@@ -32,6 +32,8 @@ export interface RunPhasesOptions {
    * after that preparation.
    */
   readonly idle?: readonly Workload[] | undefined;
+  /** For systems without a workload: those from which single operations check their health. */
+  readonly probes?: readonly Workload[] | undefined;
   /**
    * Queries the settings in effect, after all systems have formed and before the load starts. Never
    * rejects.
@@ -58,7 +60,7 @@ export interface RunContext extends RunPhasesOptions {
 
 export type PhaseDetails = Pick<
   EventOf<'phase'>,
-  'addresses' | 'settings' | 'setup' | 'notes' | 'down'
+  'addresses' | 'settings' | 'setup' | 'notes' | 'down' | 'unhealthy'
 >;
 
 /** Records the start of a phase, and shows its activity. Throws if the run was interrupted. */

@@ -26,7 +26,7 @@ test('a scenario without faults has only the steady and settle waits', () => {
   expect(chaosOf([])).toEqual({
     steady: { leastMs: 2_000, mostMs: 90_000 },
     chaos: { leastMs: 0, mostMs: 0 },
-    settle: { leastMs: 5_000, mostMs: 30_000 },
+    settle: { leastMs: 5_000, mostMs: 90_000 },
   });
 });
 
@@ -38,9 +38,9 @@ test('faults at fixed times overlap', () => {
   expect(chaos).toEqual({ leastMs: 15_200, mostMs: 15_200 });
 });
 
-test('a fault after recovery waits for the earlier ones, and then up to its timeout', () => {
+test('a fault after recovery waits for the earlier ones, and then up to three times its timeout', () => {
   const injections = [at(0, fault, one()), afterRecovery(fault, one(), { withinMs: seconds(20) })];
-  expect(chaosOf(injections).chaos).toEqual({ leastMs: 25_000, mostMs: 40_000 });
+  expect(chaosOf(injections).chaos).toEqual({ leastMs: 25_000, mostMs: 80_000 });
 });
 
 test('a rolling fault takes its duration for each machine, and a staggered one adds its intervals', () => {

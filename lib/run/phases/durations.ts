@@ -1,7 +1,7 @@
 import { type Scenario, type Timing, timingOf } from '../../core/model/scenario.ts';
 import type { Injection } from '../../core/model/schedule.ts';
 import { isStep } from '../../core/model/step.ts';
-import { healthyForMs, steadyAtMostMs } from './health.ts';
+import { healthyForMs, PATIENCE } from './health.ts';
 
 /** The minimum and maximum of a duration. */
 export interface Span {
@@ -24,7 +24,7 @@ export function phaseSpans(scenario: Scenario, jitters: readonly number[]): Phas
   const timing = timingOf(scenario);
   const ends = entrySpans(scenario, jitters).map(({ end }) => end);
   return {
-    steady: { leastMs: timing.steadyMs, mostMs: steadyAtMostMs(timing) },
+    steady: { leastMs: timing.steadyMs, mostMs: PATIENCE * timing.steadyWithinMs },
     chaos: latestOf(ends),
     settle: settleOf(timing, healthyForMs(timing)),
   };
@@ -64,7 +64,7 @@ const latestOf = (spans: readonly Span[]): Span => ({
 
 const settleOf = ({ recoverWithinMs }: Timing, well: number): Span => ({
   leastMs: Math.min(well, recoverWithinMs),
-  mostMs: recoverWithinMs,
+  mostMs: PATIENCE * recoverWithinMs,
 });
 
 /** `all` is the end of all earlier entries, and `previous` the end of the last one. */
@@ -80,7 +80,7 @@ function beginOf(
   }
   return {
     leastMs: all.leastMs + Math.min(well, when.recoveredWithinMs),
-    mostMs: all.mostMs + when.recoveredWithinMs,
+    mostMs: all.mostMs + PATIENCE * when.recoveredWithinMs,
   };
 }
 

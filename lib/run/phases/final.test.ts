@@ -100,7 +100,7 @@ async function ended({
       observers: [],
       loadController: { loads, end: silent, nextId: () => 9 },
     },
-    { isHealthy: true, down: [], ...recovery },
+    { isHealthy: true, down: [], unhealthy: [], ...recovery },
   ];
   const results = await clock.run(() =>
     final(...(parts as [RunContext, FormedCluster, RunningLoad, Recovery])),

@@ -21,7 +21,10 @@ export async function final(
   load: RunningLoad,
   recovery: Recovery,
 ): Promise<FinalResults> {
-  enterPhase(context, 'final', 'stopping the load', { down: [...recovery.down] });
+  enterPhase(context, 'final', 'stopping the load', {
+    down: [...recovery.down],
+    unhealthy: [...recovery.unhealthy],
+  });
   for (const generator of load.generators) await generator.stop();
   await formed.fencing?.restore();
   await yieldCpus(formed.cluster);

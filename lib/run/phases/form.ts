@@ -1,4 +1,7 @@
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { seededRandom } from '../../core/async/random.ts';
+import type { HealthCheck } from '../../core/cluster/health-check.ts';
+import type { Service } from '../../core/cluster/service.ts';
 import { codeOf } from '../../core/errors/errors.ts';
 import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
 import type { StepResult } from '../../core/history/step-result.ts';
@@ -9,6 +12,7 @@ import { enterPhase, type RunContext } from './context.ts';
 import { runningServicesOf } from './end/down-services.ts';
 import { loadsOf } from './load/loads.ts';
 import { createLoadPreparer, type LoadPreparer } from './load/prepare.ts';
+import { prepareProbe } from './load/probe.ts';
 import {
   assertDeploymentRuns,
   type ProvisionedCluster,
@@ -23,7 +27,11 @@ export interface FormedCluster extends ProvisionedCluster, AsyncDisposable {
   /** The results of each setup step. */
   readonly setup: readonly (readonly StepResult[])[];
   readonly loadPreparer: LoadPreparer;
+  /** One operation on each system that has no workload. */
+  readonly probes: readonly HealthCheck[];
   readonly settings: readonly EffectiveSettings[];
+  /** The services that ran before the first fault. */
+  readonly firstServices: readonly Service[];
   /** The services that must run at the end. Faults and steps may change them. */
   readonly expectedServices: FaultContext['expectedServices'];
 }
@@ -37,6 +45,7 @@ export async function form(context: RunContext): Promise<FormedCluster> {
   await yieldCpus(cluster);
   const setup = await formAndSetUp(context, provisioned);
   const loadPreparer = await prepareWorkloads(context, provisioned);
+  const probes = await prepareProbes(context, provisioned);
   const [settings = []] = await Promise.all([
     context.askSettings?.(systems),
     // Otherwise the data from forming would still be in the page cache when the power is cut.
@@ -49,7 +58,9 @@ export async function form(context: RunContext): Promise<FormedCluster> {
     ...provisioned,
     setup,
     loadPreparer,
+    probes,
     settings,
+    firstServices: [...expectedServices.keys()],
     expectedServices,
     [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
   };
@@ -107,4 +118,14 @@ async function prepareWorkloads(
   for (const load of loadsOf(idle, scenario.topology.systems, cluster.machines).loads)
     await preparer.ahead(load);
   return preparer;
+}
+
+/** By hand, a user may start a workload later, which would find the data of a probe. */
+async function prepareProbes(
+  { scenario, probes = [], driver, clock }: RunContext,
+  { cluster }: ProvisionedCluster,
+): Promise<readonly HealthCheck[]> {
+  if (driver.isInteractive) return [];
+  const { loads } = loadsOf(probes, scenario.topology.systems, cluster.machines);
+  return allAfterSettled(loads.map((load) => prepareProbe(load, clock)));
 }

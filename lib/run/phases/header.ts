@@ -72,6 +72,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     stabilityMs: timing?.stabilityMs ?? defaultTiming.stabilityMs,
     observeEveryMs: timing?.observeEveryMs ?? defaultTiming.observeEveryMs,
     expect: [...expect],
+    ...(scenario.mayStayUnhealthy && { mayStayUnhealthy: [...scenario.mayStayUnhealthy] }),
     ...(notApplicable.length === 0 ? {} : { notApplicable }),
     ...(topology.platform?.startsServices && { finalRestart: false as const }),
     replay:

@@ -13,7 +13,12 @@ const generator = (
   ({ workload, goodForMs: () => goodForMs, lastErrors: () => lastErrors }) as LoadGenerator;
 
 const observer = (system: string, fullForMs: number, detail?: string): Observer =>
-  ({ system, fullForMs: () => fullForMs, detail: () => detail }) as Observer;
+  ({
+    system,
+    latest: new Map(),
+    fullForMs: () => fullForMs,
+    detail: () => detail,
+  }) as Partial<Observer> as Observer;
 
 const WANTED = { forMs: 3_000, withinMs: 500 };
 
@@ -39,9 +44,10 @@ test('the wait is extended while the cluster improves, up to the maximum', async
     return { steady: found.steady, after: Math.round(clock.now() / 100) / 10 };
   };
   expect(await waited((now) => now / 2)).toEqual({ steady: true, after: 6 });
-  expect(await waited((now) => now / 4)).toEqual({ steady: false, after: 9 });
-  expect(await waited(() => 500)).toEqual({ steady: false, after: 3 });
-  expect(await waited((now) => Math.min(now / 4, 1_000))).toEqual({ steady: false, after: 5 });
+  // At each limit, the wait goes on for the time that the cluster has already been healthy.
+  expect(await waited((now) => now / 10)).toEqual({ steady: false, after: 10 });
+  expect(await waited(() => 500)).toEqual({ steady: false, after: 3.5 });
+  expect(await waited((now) => Math.min(now / 4, 1_000))).toEqual({ steady: false, after: 6 });
 });
 
 test('each unhealthy workload or system is named, with its last state', async () => {
@@ -100,7 +106,7 @@ test('only a system that is not healthy yet extends the wait by improving', asyn
     );
     return clock.now();
   };
-  expect([await waitedMs(() => 0), await waitedMs((now) => now)]).toEqual([500, 1_500]);
+  expect([await waitedMs(() => 0), await waitedMs((now) => now / 4)]).toEqual([500, 2_000]);
 });
 
 test('a failure of the harness is no finding about the cluster', async () => {

@@ -18,11 +18,18 @@ export const healthyForMs = ({ stabilityMs }: Pick<Timing, 'stabilityMs'>): numb
   stabilityMs + MARGIN_MS;
 
 /**
- * The time in ms within which a cluster that keeps improving must be steady. Other clusters get
- * only `steadyWithinMs`.
+ * A cluster that makes progress gets this many times its time limit. It must have made some within that
+ * limit divided by the same number.
  */
-export const steadyAtMostMs = ({ steadyWithinMs }: Pick<Timing, 'steadyWithinMs'>): number =>
-  3 * steadyWithinMs;
+export const PATIENCE = 3;
+
+/** The clock times of a wait for recovery. */
+export interface RecoveryWait {
+  readonly startedAt: number;
+  /** The wait ends here, unless the recovery makes progress. */
+  readonly dueAt: number;
+  readonly latestAt: number;
+}
 
 /** The sources of information on the health of a cluster under load. */
 export interface HealthSources {
@@ -42,9 +49,7 @@ export interface HealthWaitOptions {
   /** How long the cluster must be healthy. */
   readonly forMs: number;
   readonly withinMs: number;
-  /**
-   * The total wait for a cluster that keeps improving. Otherwise the wait ends after `withinMs`.
-   */
+  /** The total wait for a cluster that makes progress. By default, `PATIENCE` times `withinMs`. */
   readonly atMostMs?: number;
 }
 
@@ -54,7 +59,7 @@ export interface HealthWaitOptions {
  */
 export async function awaitHealthy(
   { clock, generators, observers, signal }: HealthSources,
-  { forMs, withinMs, atMostMs = withinMs }: HealthWaitOptions,
+  { forMs, withinMs, atMostMs = PATIENCE * withinMs }: HealthWaitOptions,
 ): Promise<Health> {
   const what = `healthy for ${formatMs(forMs)}`;
   const since = clock.now();
@@ -68,12 +73,15 @@ export async function awaitHealthy(
     if (lacking.length === 0) return { done: true };
     state = lacking.join('; ');
     const waitedMs = clock.now() - since;
-    const isWorthIt = improvement.lastMsAgo() < withinMs / 3;
-    if (isWorthIt || waitedMs < withinMs || waitedMs >= atMostMs) return { state };
+    const progressMs = waitedMs - improvement.lastMsAgo();
+    const dueMs = Math.max(withinMs, progressMs + withinMs / PATIENCE, lastRetryMs(observers));
+    // A cluster that was healthy in time only has to stay so.
+    const healthyMs = Math.min(...healthyTimes({ generators, observers }));
+    if (waitedMs - healthyMs < Math.min(dueMs, atMostMs)) return { state };
     throw new HarnessError('TIMEOUT', `${what}: timed out`, { hint: '' });
   };
   try {
-    await eventually(`the cluster is ${what}`, poll, { clock, withinMs: atMostMs, signal });
+    await eventually(`the cluster is ${what}`, poll, { clock, withinMs: atMostMs + forMs, signal });
     return { steady: true, detail: `for ${forMs} ms` };
   } catch (error) {
     const waitedInVain = error instanceof HarnessError && error.code === 'TIMEOUT';
@@ -84,7 +92,27 @@ export async function awaitHealthy(
   }
 }
 
-function describeWorkload(generator: LoadGenerator): string {
+/** For how long each workload and each system has been healthy, in ms. */
+const healthyTimes = ({
+  generators,
+  observers,
+}: Pick<HealthSources, 'generators' | 'observers'>): readonly number[] => [
+  ...generators.map((generator) => generator.goodForMs()),
+  ...observers.map((observer) => observer.fullForMs()),
+];
+
+/** A node's timer may have started a little after the wait. */
+const RETRY_MARGIN_MS = 5_000;
+
+/** A replica shows no progress while it waits to connect again. */
+const lastRetryMs = (observers: readonly Observer[]): number =>
+  Math.max(
+    ...observers
+      .flatMap(({ latest }) => [...latest.values()])
+      .flatMap(({ retriesWithinMs: ms }) => (ms === undefined ? [] : ms + RETRY_MARGIN_MS)),
+  );
+
+export function describeWorkload(generator: LoadGenerator): string {
   const errors = generator.lastErrors().map((one) => shortLine(one));
   const last = errors.length === 0 ? '' : ` (last error: ${errors.join('; and: ')})`;
   const goodMs = generator.goodForMs();
@@ -93,7 +121,7 @@ function describeWorkload(generator: LoadGenerator): string {
   return `${generator.workload} ${state}${last}`;
 }
 
-function describeRedundancy({ system, detail, fullForMs }: Observer): string {
+export function describeRedundancy({ system, detail, fullForMs }: Observer): string {
   const [report, fullMs] = [detail(), fullForMs()];
   if (report === undefined) return `some machines of ${system} were not polled yet`;
   const state =
@@ -105,23 +133,27 @@ const ms = (value: number): string => `${Math.round(value)} ms`;
 
 /**
  * Tracks when a cluster last improved: when a workload, a system, or all of them together had been
- * healthy for longer than ever before.
+ * healthy for longer than ever before, or when a node had caught up further.
  */
 function watchImprovement(
   { clock, generators, observers }: HealthSources,
   forMs: number,
 ): { readonly lastMsAgo: () => number } {
-  const best: number[] = [];
+  const best = new Map<number | string, number>();
   let improvedAt = clock.now();
   return {
     lastMsAgo: () => {
-      const each = [
-        ...generators.map((generator) => generator.goodForMs()),
-        ...observers.map((observer) => observer.fullForMs()),
-      ].map((wellMs) => Math.min(wellMs, forMs));
-      for (const [index, wellMs] of [...each, Math.min(...each)].entries()) {
-        if (wellMs <= (best[index] ?? 0)) continue;
-        best[index] = wellMs;
+      const each = healthyTimes({ generators, observers }).map((ms) => Math.min(ms, forMs));
+      const positions = observers
+        .filter((observer) => observer.fullForMs() === 0)
+        .flatMap(({ system, latest }) =>
+          [...latest].map(
+            ([name, { catchingUp = 0 }]) => [`${system} ${name}`, catchingUp] as const,
+          ),
+        );
+      for (const [key, value] of [...[...each, Math.min(...each)].entries(), ...positions]) {
+        if (value <= (best.get(key) ?? 0)) continue;
+        best.set(key, value);
         improvedAt = clock.now();
       }
       return clock.now() - improvedAt;

@@ -30,6 +30,7 @@ async function settled({
   const context: unknown = {
     clock,
     timing,
+    scenario: { workloads: [] },
     timeline: startTimeline(clock),
     progress: silent,
     recorder: { record: () => undefined },
@@ -40,10 +41,21 @@ async function settled({
       RUNNING,
     ]),
   );
-  const formed: unknown = { expectedServices, isUsersDeployment };
+  const formed: unknown = {
+    expectedServices,
+    isUsersDeployment,
+    firstServices: [],
+    cluster: { machines: [] },
+  };
   const generator = { goodForMs: () => (isServing(clock.now()) ? 2_000 : 0), lastErrors: () => [] };
-  const load: unknown = { clock, observers: [], generators: [generator] };
-  const recovery = await clock.run(() =>
+  const load: unknown = {
+    clock,
+    observers: [],
+    generators: [generator],
+    health: { steady: true },
+    baseline: { passing: [] },
+  };
+  const { unhealthy: _, ...recovery } = await clock.run(() =>
     settle(context as RunContext, formed as FormedCluster, load as RunningLoad, {
       lastInjectedAt,
       waitedMs,
@@ -84,6 +96,21 @@ test('a unit that no client needs gets the time of the recovery to start', async
   expect((await settled({ services })).down).toEqual([]);
 });
 
+test('a unit that takes longer to start is waited for, and then its clients', async () => {
+  const services = [(now: number) => (now < 25_000 ? { facts: { container: 'starting' } } : {})];
+  expect(await settled({ services, isServing: (now) => now >= 27_000 })).toEqual({
+    isHealthy: true,
+    down: [],
+    tookMs: 27_000,
+  });
+});
+
+test('a unit whose start has failed twice gets no more time', async () => {
+  const lastExit = { number: 2, code: 1, at: 0, afterMs: 100 };
+  const services = [() => ({ lastExit, facts: { container: 'starting' } })];
+  expect((await settled({ services, isServing: () => false })).tookMs).toBe(10_000);
+});
+
 describe('in a user’s deployment', () => {
   const isUsersDeployment = true;
   const lastExit = { number: 1, code: 1, at: 0, afterMs: 2_000 };
@@ -106,10 +133,10 @@ describe('in a user’s deployment', () => {
   });
 
   test('the watch for crash loops gives a slow service no more time', async () => {
-    const late = (now: number) => (now < 14_000 ? { facts: { container: 'starting' } } : {});
-    const watched = () => ({ lastExit: { ...lastExit, afterMs: 10_000 } });
+    const late = (now: number) => (now < 34_000 ? { facts: { container: 'starting' } } : {});
+    const watched = () => ({ lastExit: { ...lastExit, afterMs: 24_000 } });
     const { down, tookMs } = await settled({ isUsersDeployment, services: [late, watched] });
-    expect(tookMs).toBeGreaterThan(14_000);
+    expect(tookMs).toBeGreaterThan(34_000);
     expect(down).toMatchObject([{ service: 's0', state: 'silent' }]);
   });
 

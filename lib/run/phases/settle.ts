@@ -1,10 +1,16 @@
-import type { DownService } from '../../core/history/format/run-events.ts';
+import type { DownService, Unhealthy } from '../../core/history/format/run-events.ts';
 import type { FaultTimes } from './chaos.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import { crashLoopsAmong } from './end/crash-loops.ts';
 import { downAmong, untilStarted } from './end/down-services.ts';
+import {
+  awaitChecks,
+  type FailedCheck,
+  failedUnderLoad,
+  unlessStoppedOnPurpose,
+} from './end/health-checks.ts';
 import type { FormedCluster } from './form.ts';
-import { awaitHealthy, healthyForMs } from './health.ts';
+import { awaitHealthy, healthyForMs, PATIENCE } from './health.ts';
 import type { RunningLoad } from './steady.ts';
 
 /** How far a cluster has recovered by itself. */
@@ -12,22 +18,30 @@ export interface Recovery {
   /** Whether its clients were served, and its redundancy was full. */
   readonly isHealthy: boolean;
   readonly down: readonly DownService[];
+  /** What else was healthy before the first fault, and is not now. */
+  readonly unhealthy: readonly Unhealthy[];
 }
 
-/** The phase `settle`: waits under load for the recovery, and finds the services that stay down. */
+/** The phase `settle`: waits under load until all is as healthy as before, and finds what is not. */
 export async function settle(
   context: RunContext,
-  { expectedServices, fencing, isUsersDeployment }: FormedCluster,
+  formed: FormedCluster,
   load: RunningLoad,
   { lastInjectedAt, waitedMs }: FaultTimes,
 ): Promise<Recovery> {
   enterPhase(context, 'settle', 'waiting for the cluster to recover');
   const { clock, timeline, timing, signal } = context;
+  const { expectedServices, fencing, isUsersDeployment } = formed;
   const forMs = healthyForMs(timing);
   const withinMs = Math.max(0, timing.recoverWithinMs - waitedMs);
-  const dueAt = clock.now() + withinMs;
-  const becomesHealthy = async (): Promise<boolean> =>
-    (await awaitHealthy(load, { forMs, withinMs })).steady;
+  const startedAt = clock.now();
+  let underLoad: readonly FailedCheck[] = [];
+  const becomesHealthy = async (): Promise<boolean> => {
+    const { steady } = await awaitHealthy(load, { forMs, withinMs });
+    // A cluster that is driven by hand may never have been healthy.
+    underLoad = steady || !load.health.steady ? [] : failedUnderLoad(context, formed, load);
+    return steady;
+  };
   const findDown = (): Promise<Recovery['down']> =>
     downAmong(expectedServices, { clock, timeline, fencing, observers: load.observers });
 
@@ -39,7 +53,14 @@ export async function settle(
     isHealthy = await becomesHealthy();
   }
 
-  await untilStarted(expectedServices, dueAt, context);
+  // What depends on a cluster can only recover after it.
+  const dueAt = Math.max(startedAt + withinMs, isHealthy ? clock.now() + withinMs / PATIENCE : 0);
+  const wait = { startedAt, dueAt, latestAt: Math.max(dueAt, startedAt + PATIENCE * withinMs) };
+  const hasStarted = await untilStarted(expectedServices, wait, context);
+  const checks = unlessStoppedOnPurpose(load.baseline.passing, formed);
+  const { failed, hasImproved } = await awaitChecks(checks, wait, context);
+  if (isHealthy || hasStarted || hasImproved) isHealthy = await becomesHealthy();
+
   let down = await findDown();
   if (isHealthy && down.length > 0) {
     // It went down so recently that clients and observers have not noticed yet.
@@ -48,15 +69,23 @@ export async function settle(
     down = await findDown();
   }
   // A node that is only slow may not fail the run, so it must not hide a crash loop.
-  if (!isUsersDeployment || down.some(({ state }) => state === 'exited'))
-    return { isHealthy, down };
-
-  const crashLoops = await crashLoopsAmong([...expectedServices.keys()], context);
-  const others = down.filter(({ machine, service }) =>
-    crashLoops.every((loop) => loop.machine !== machine || loop.service !== service),
-  );
-  down = [...others, ...crashLoops];
-  if (down.length > 0) return { isHealthy, down };
-  // A service may have exited once more meanwhile.
-  return { isHealthy: isHealthy && (await becomesHealthy()), down: await findDown() };
+  if (isUsersDeployment && down.every(({ state }) => state !== 'exited')) {
+    const crashLoops = await crashLoopsAmong([...expectedServices.keys()], context);
+    const looping = crashLoops.map(pathOf);
+    down = [...down.filter((one) => !looping.includes(pathOf(one))), ...crashLoops];
+    if (down.length === 0) {
+      // A service may have exited once more meanwhile.
+      isHealthy &&= await becomesHealthy();
+      down = await findDown();
+    }
+  }
+  const all = [...failed, ...unlessStoppedOnPurpose(underLoad, formed)];
+  return { isHealthy, down, unhealthy: all.map((one) => recorded(one, down)) };
 }
+
+function recorded({ name, problem, needs }: FailedCheck, down: Recovery['down']): Unhealthy {
+  const lacks = down.map(pathOf).filter((one) => needs.includes(one));
+  return { name, problem, ...(lacks.length > 0 && { lacks }) };
+}
+
+const pathOf = ({ machine, service }: DownService): string => `${machine}/${service}`;

@@ -1,7 +1,8 @@
 import { whyNotPredicted } from '../../core/model/versioned.ts';
+import { type Baseline, takeBaseline } from './baseline.ts';
 import { enterPhase, type PhaseDetails, type RunContext } from './context.ts';
 import type { FormedCluster } from './form.ts';
-import { awaitHealthy, type Health, type HealthSources, steadyAtMostMs } from './health.ts';
+import { awaitHealthy, type Health, type HealthSources } from './health.ts';
 import { type LoadController, startLoadController } from './load/controller.ts';
 import { asLoaded } from './load/loads.ts';
 import { startObserver } from './observer.ts';
@@ -13,6 +14,7 @@ export interface RunningLoad extends HealthSources, AsyncDisposable {
   readonly loadController: LoadController;
   /** The result of the wait for a steady cluster. */
   readonly health: Health;
+  readonly baseline: Baseline;
   readonly isReadyForFaults: boolean;
 }
 
@@ -40,13 +42,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
   const { generators } = loadController;
   onFailure.use(startSelfMonitor({ platform, timeline, recorder, generators }));
   const sources = { clock, generators, observers, signal };
-  const health = await awaitHealthy(sources, {
-    forMs: timing.steadyMs,
-    withinMs: timing.steadyWithinMs,
-    // An interactive cluster is handed over in any case, so the user need not wait longer.
-    atMostMs: driver.isInteractive ? timing.steadyWithinMs : steadyAtMostMs(timing),
-  });
-  recorder.record({ t: timeline.now(), type: 'steadiness', ...health });
+  const { health, baseline } = await awaitSteady(context, formed, sources);
   const isReadyForFaults = health.steady || driver.isInteractive === true;
   if (!isReadyForFaults) await assertDeploymentRuns(formed);
   const cleanUp = onFailure.move();
@@ -54,9 +50,35 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
     ...sources,
     loadController,
     health,
+    baseline,
     isReadyForFaults,
     [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
   };
+}
+
+/** Waits until the cluster is steady, runs its health checks, and records both. */
+async function awaitSteady(
+  context: RunContext,
+  formed: FormedCluster,
+  sources: HealthSources,
+): Promise<Pick<RunningLoad, 'health' | 'baseline'>> {
+  const { timing, driver, timeline, recorder } = context;
+  const wait = {
+    forMs: timing.steadyMs,
+    withinMs: timing.steadyWithinMs,
+    // An interactive cluster is handed over in any case, so the user need not wait longer.
+    ...(driver.isInteractive && { atMostMs: timing.steadyWithinMs }),
+  };
+  let health = await awaitHealthy(sources, wait);
+  let baseline: Baseline = { passing: [], failing: [] };
+  if (health.steady) {
+    baseline = await takeBaseline(context, formed);
+    // The checks may have delayed clients.
+    health = await awaitHealthy(sources, wait);
+  }
+  const failing = baseline.failing.length > 0 && { unhealthy: [...baseline.failing] };
+  recorder.record({ t: timeline.now(), type: 'steadiness', ...health, ...failing });
+  return { health, baseline };
 }
 
 /** What the history records about the formed cluster. */

@@ -48,6 +48,7 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
       scheduleEntryOf(injection, entryOf(injection.fault, entryName(injection.fault.kind, index))),
     ),
     expect: expect.map(assertionEntryOf),
+    ...(scenario.mayStayUnhealthy && { mayStayUnhealthy: [...scenario.mayStayUnhealthy] }),
     ...(timing === undefined ? {} : { timing }),
   };
   return because.length === 0 ? document : { because };

@@ -53,7 +53,7 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
     (...found) => problems.push(...found),
   );
   if (topology === undefined || problems.length > 0) return problems;
-  const { name, title, timing } = document;
+  const { name, title, mayStayUnhealthy, timing } = document;
   return chaos(name, {
     title,
     topology,
@@ -63,6 +63,7 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
     }),
     schedule: schedule.filter(isThere),
     expect: expect.filter(isThere),
+    ...(mayStayUnhealthy && { mayStayUnhealthy }),
     ...(timing === undefined ? {} : { timing: withoutUndefined(timing) }),
   });
 }

@@ -40,6 +40,9 @@ export function suiteOf({ document, written }: BothForms): string {
     ...(steps.length === 0 ? [] : [`setup: ${list(steps)},`]),
     `schedule: ${list(injections)},`,
     `expect: ${list(expect.map((one) => assertionCode(one, use)))},`,
+    ...(document.mayStayUnhealthy
+      ? [`mayStayUnhealthy: ${list(document.mayStayUnhealthy.map(text))},`]
+      : []),
     ...(timing === undefined ? [] : [`timing: ${literal(timing, written.timing, use)},`]),
   ];
   const imports = [...words].toSorted((one, other) => one.localeCompare(other, 'en'));

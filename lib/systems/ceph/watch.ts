@@ -70,6 +70,7 @@ export function healthOf({ quorum, manager, osds, pgs }: z.infer<typeof healthSc
     reachable: true,
     role: 'none',
     members: [],
+    catchingUp: sum(clean, ({ num }) => num),
     state: {
       quorum: quorum.length,
       manager,

@@ -13,6 +13,7 @@ export const PARTS: readonly Part[] = [
       'lib/core/verdict/*.test.ts',
       'lib/judge/measures/{not-applicable,availability/nodes-down}.test.ts',
       'lib/judge/statistics/judge-trials.test.ts',
+      'lib/platforms/simulated/as-healthy-as-before.test.ts',
       'lib/report/{damage,text/down-nodes}.test.ts',
     ],
   },
@@ -26,10 +27,10 @@ export const PARTS: readonly Part[] = [
   },
   {
     name: 'run-end',
-    sources: ['lib/run/phases/{run-phases,heal,settle,final,health,end/*}.ts'],
+    sources: ['lib/run/phases/{run-phases,heal,settle,final,baseline,health,end/*}.ts'],
     tests: [
       'lib/run/phases/{settle,final,health,end/*}.test.ts',
-      'lib/platforms/simulated/{deployment,pipeline,rebuilds,run-end,staying-down}.test.ts',
+      'lib/platforms/simulated/{as-healthy-as-before,deployment,pipeline,rebuilds,run-end,staying-down}.test.ts',
     ],
   },
 ];

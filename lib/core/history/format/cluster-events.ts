@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { phaseMarkerSchema } from '../outage-records.ts';
+import { unhealthySchema } from './run-events.ts';
 import { facts, machine, time } from './values.ts';
 
 export const observation = z.object({
@@ -56,6 +57,10 @@ export const steadiness = z.object({
       'Set if the entry was to follow the previous one: the position of the entry that failed or was skipped.',
     ),
   detail: z.string(),
+  unhealthy: z
+    .array(unhealthySchema)
+    .optional()
+    .describe('For the initial steady state: checks that did not pass, and are not repeated.'),
 });
 
 export const log = z.object({

@@ -96,6 +96,10 @@ export const headerSchema = z.object({
     .positive()
     .describe('The interval between status checks of a machine.'),
   expect: z.array(assertionSchema),
+  mayStayUnhealthy: z
+    .array(z.string())
+    .optional()
+    .describe('What need not be as healthy at the end as before the first fault.'),
   notApplicable: z
     .array(z.object({ workload: z.string(), measure: z.string(), because: z.string() }))
     .optional()

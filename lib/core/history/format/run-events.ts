@@ -64,6 +64,16 @@ export const downSchema = z.object({
   lastLines: z.array(z.string()).describe('The last lines of its log.'),
 });
 
+/** A check of the cluster's health that does not pass. */
+export const unhealthySchema = z.object({
+  name: z.string().describe('machine/service or system/part, for example db/redundancy.'),
+  problem: z.string().describe('What is wrong with it.'),
+  lacks: z
+    .array(z.string())
+    .optional()
+    .describe('The services that it needs, and that are down, as machine/service.'),
+});
+
 export const phase = z.object({
   t: time,
   type: z.literal('phase'),
@@ -90,6 +100,10 @@ export const phase = z.object({
     .array(downSchema)
     .optional()
     .describe('In the final phase: services that were down when the wait for recovery ended.'),
+  unhealthy: z
+    .array(unhealthySchema)
+    .optional()
+    .describe('In the final phase: checks that passed before the first fault, and not at the end.'),
 });
 
 const percentOfOne = z.number().nonnegative();
@@ -173,4 +187,5 @@ export const end = z.object({
 export type CpuUse = z.infer<typeof cpus>;
 export type EffectiveSettings = z.infer<typeof effectiveSchema>;
 export type DownService = z.infer<typeof downSchema>;
+export type Unhealthy = z.infer<typeof unhealthySchema>;
 export type NodesOff = z.infer<typeof nodesOff>;

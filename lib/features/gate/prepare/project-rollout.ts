@@ -72,13 +72,14 @@ function rolloutOf(pair: ScenarioArms, { name, tests, revision }: RolloutOptions
   const limits = workloads
     .map((one) => ({ workload: one.name, atMostMs: limitOf(one.system, tests) }))
     .filter(({ atMostMs }) => Number.isFinite(atMostMs));
-  const { topology, setup, timing } = tests[0] ?? pair.baseline;
+  const { topology, setup, mayStayUnhealthy, timing } = tests[0] ?? pair.baseline;
   const loaded: Scenario = {
     name,
     title: 'The candidate is applied to the running baseline',
     topology,
     workloads,
     ...(setup && { setup }),
+    ...(mayStayUnhealthy && { mayStayUnhealthy }),
     ...(timing && { timing }),
     schedule: [],
     expect: [],

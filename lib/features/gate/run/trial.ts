@@ -3,6 +3,7 @@ import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../../core/verdict/fault-reach.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
 import type { Report } from '../../../core/verdict/report.ts';
+import { describeUnhealthy, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
 import { reportedSettings } from '../../../report/facts/ignored-settings.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
@@ -123,5 +124,6 @@ export function notRecoveredIn({ history, verdict }: Report): string | undefined
     .flatMap(({ index, steady, detail }) =>
       steady || index === undefined ? [] : `before fault ${index + 1}: ${detail}`,
     );
-  return [...down, ...unwell][0];
+  const unhealthy = unhealthyPartsIn(history).filter(({ isAllowed }) => !isAllowed);
+  return [...down, ...unwell, ...unhealthy.map(describeUnhealthy)][0];
 }

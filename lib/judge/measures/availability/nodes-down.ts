@@ -1,4 +1,13 @@
-import { dueFrom, isStuck, stayingDown, summarizeDown } from '../../../core/verdict/down-nodes.ts';
+import { isExcepted } from '../../../core/cluster/health-check.ts';
+import type { History } from '../../../core/history/events.ts';
+import {
+  type DownNode,
+  dueFrom,
+  isStuck,
+  nameOf,
+  stayingDown,
+  summarizeDown,
+} from '../../../core/verdict/down-nodes.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
 
@@ -15,7 +24,7 @@ export const nodesDown: Measure = {
   implied: true,
   meaning: 'services that did not come back after the faults, or after the final restart',
   excuse: (history) => {
-    const nodes = stayingDown(history);
+    const nodes = countedIn(history);
     if (nodes.some((node) => isStuck(node, history))) return undefined;
     const busy = nodes.map((node) =>
       busyHostIn(history, { from: dueFrom(node, history), until: node.untilMs }),
@@ -24,7 +33,7 @@ export const nodesDown: Measure = {
   },
   of: (history) => {
     if (!history.events.of('phase').some(({ down }) => down !== undefined)) return [];
-    const nodes = stayingDown(history);
+    const nodes = countedIn(history);
     return [
       {
         status: 'known',
@@ -37,3 +46,6 @@ export const nodesDown: Measure = {
     ];
   },
 };
+
+const countedIn = (history: History): readonly DownNode[] =>
+  stayingDown(history).filter((node) => !isExcepted(nameOf(node), history.header.mayStayUnhealthy));

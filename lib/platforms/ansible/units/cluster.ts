@@ -10,6 +10,7 @@ import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import type { Guest } from '../machines/guest.ts';
 import { type ClientsOptions, startClients } from './clients.ts';
 import { allowHolds } from './drop-ins.ts';
+import { machineHealthChecks } from './health-checks.ts';
 import { type InspectedMachine, inspectUnits } from './inspector.ts';
 import { processFinder } from './processes.ts';
 import { unitService } from './service.ts';
@@ -92,6 +93,7 @@ function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptio
   return {
     ...machine,
     services,
+    healthChecks: () => machineHealthChecks(connected, plan.mask),
     power: power && {
       ...power,
       restore: async (how) => {

@@ -15,16 +15,17 @@ const PLAYBOOK = `
     - shell: |
         set -e
         mkdir /image && cp /.blackstart/busybox /image/httpd && echo hello > /image/index.html
+        mkdir /image/bin && ln /image/httpd /image/bin/sh
         tar -C /image -c . | docker import - web
         docker create --name web --network host web /httpd -fv -p 8080
-        docker run --detach --name side --restart always --publish 8081:80 web /httpd -f
+        docker run --detach --name side --restart always --publish 8081:80 --health-cmd '[ ! -e /broken ]' web /httpd -f
         printf '%s\\n' [Unit] After=docker.service [Service] Restart=always \\
           'ExecStart=/usr/bin/docker start -a web' 'ExecStop=/usr/bin/docker stop -t 1 web' \\
           [Install] WantedBy=multi-user.target > /etc/systemd/system/web.service
         systemctl enable --now web
 `;
 
-test('faults by hand reach the container of a unit that only waits for it', async () => {
+test('faults by hand reach the container of a unit that only waits for it, and a container’s health check counts', async () => {
   const cwd = temporaryFolder({
     inventory: 'web1 ansible_host=10.79.0.11\npeer ansible_host=10.79.0.12\n',
     'site.yml': PLAYBOOK,
@@ -40,6 +41,7 @@ topology:
 workloads: [{ requests: { on: site, ratePerSecond: 5 } }]
 schedule: []
 expect: [{ measure: rto.all, atMost: 5m }]
+timing: { recoverWithinMs: 3s }
 `,
   });
   const env = { XDG_STATE_HOME: temporaryFolder() };
@@ -63,6 +65,7 @@ expect: [{ measure: rto.all, atMost: 5m }]
     shell(
       `for port in 8080 8081; do timeout 3 /.blackstart/busybox wget -qO /dev/null http://127.0.0.1:$port && echo $port; done 2> /dev/null | xargs`,
     );
+  let report = '';
   try {
     await blackstart('up blackstart.yaml');
     expect(await answers()).toBe('8080 8081\n');
@@ -88,9 +91,13 @@ expect: [{ measure: rto.all, atMost: 5m }]
     expect(
       await blackstart('capture web1 --for 3s --write', join(env.XDG_STATE_HOME, 'web1.pcap')),
     ).toMatch(/: [1-9]\d* packets/);
+    await shell('docker exec side sh -c ": > /broken"');
   } finally {
-    await runInProcess(['down'], { cwd, env });
+    report = (await runInProcess(['down'], { cwd, env })).stdout;
   }
+  expect(report.match(/\S+ is not as healthy.*/g), report).toEqual([
+    'web1/side is not as healthy as before: its health check exits with code 1',
+  ]);
   await blackstart('init --force site.yml -i inventory');
   const found = readFileSync(join(cwd, 'blackstart.yaml'), 'utf8');
   expect(found).toMatch(/nodes: \[web1\/web\].*\n.*port: 8080/);

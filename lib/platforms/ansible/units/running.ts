@@ -8,24 +8,8 @@ const OF_SYSTEM = /^(systemd-.*|dbus(-broker)?|sshd?(@.*)?|user@.*|.*getty(@.*)?
 
 /** The long-running services of a machine, without `.service`. */
 export async function runningUnits(guest: Pick<Guest, 'exec'>): Promise<readonly string[]> {
-  const wanted = 'Id,Type,SubState,UnitFileState,TriggeredBy';
-  const { exitCode, output } = await guest.exec([
-    'systemctl',
-    'show',
-    '--state=active,activating,reloading',
-    `--property=${wanted}`,
-    '*.service',
-  ]);
-  if (exitCode !== 0) {
-    throw new HarnessError('SYSTEMD', `expected the units of a machine, found: ${output.trim()}`, {
-      hint: 'The image needs systemctl.',
-    });
-  }
-  return output
-    .split('\n\n')
-    .flatMap((block) => {
-      const value = (key: string): string =>
-        new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? '';
+  return (await activeUnits(guest, ['service']))
+    .flatMap((value) => {
       const name = value('Id').replace(/\.service$/, '');
       const endsByItself =
         value('Type') === 'oneshot' ||
@@ -42,6 +26,49 @@ export async function runningUnits(guest: Pick<Guest, 'exec'>): Promise<readonly
         : [];
     })
     .toSorted();
+}
+
+/** A unit is stopped together with the units in these properties. */
+const TIES: readonly string[] = ['Triggers', 'Requires', 'BindsTo', 'PartOf'];
+
+/**
+ * The active units that a boot must bring back, and that are no long-running services: one-off services that
+ * stay active, such as a firewall, and sockets, timers, paths and mounts.
+ */
+export async function unitsWithoutProcess(
+  guest: Pick<Guest, 'exec'>,
+): Promise<readonly { readonly id: string; readonly tiedTo: readonly string[] }[]> {
+  return (
+    (await activeUnits(guest, ['service', 'socket', 'timer', 'path', 'mount']))
+      .filter((value) => !value('Id').endsWith('.service') || value('SubState') === 'exited')
+      // Other units, or a cluster manager, start the rest if it is needed.
+      .filter((value) => /^(enabled|disabled|generated)$/.test(value('UnitFileState')))
+      .filter((value) => !value('DropInPaths').includes('pacemaker.conf'))
+      .map((value) => ({ id: value('Id'), tiedTo: TIES.flatMap((key) => value(key).split(' ')) }))
+      .filter(({ id }) => !OF_SYSTEM.test(id.replace(/\.\w+$/, '')))
+  );
+}
+
+/** Each unit is a function from the name of a property to its value. */
+async function activeUnits(
+  guest: Pick<Guest, 'exec'>,
+  types: readonly string[],
+): Promise<readonly ((property: string) => string)[]> {
+  const { exitCode, output } = await guest.exec([
+    'systemctl',
+    'show',
+    '--state=active,activating,reloading',
+    `--property=Id,Type,SubState,UnitFileState,TriggeredBy,DropInPaths,${TIES.join(',')}`,
+    ...types.map((type) => `*.${type}`),
+  ]);
+  if (exitCode !== 0) {
+    throw new HarnessError('SYSTEMD', `expected the units of a machine, found: ${output.trim()}`, {
+      hint: 'The image needs systemctl.',
+    });
+  }
+  return output
+    .split('\n\n')
+    .map((block) => (key) => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? '');
 }
 
 export interface WantedUnits {

@@ -161,7 +161,7 @@ function phaseOf(unit: UnitProperties): Phase {
   }
 }
 
-function whyNotStarted(unit: UnitProperties): string {
+export function whyNotStarted(unit: UnitProperties): string {
   if (unit.LoadState === 'not-found') return 'its unit file is gone';
   if (unit.LoadState === 'masked') return 'its unit is masked';
   if (unit.LoadState !== 'loaded') return 'its unit file is invalid';

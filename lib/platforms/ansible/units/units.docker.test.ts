@@ -86,6 +86,10 @@ test('units that systemd does not bring back fail the run, each with its cause',
   });
   expect(output).toContain('fail: nodes-down');
   expect(output).toContain('| Address already in use');
+  expect(output.match(/n1\/\S+ is not as healthy.*/g)?.toSorted()).toEqual([
+    'n1/backup.timer is not as healthy as before: it is inactive, because its unit is not enabled',
+    'n1/firewall is not as healthy as before: its unit has failed (exit-code)',
+  ]);
   expect(status).toBe(1);
 });
 

@@ -81,6 +81,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     system,
     address: () => address,
     port: () => port,
+    mask: options.mask,
   });
   let hasPower = true;
   let startsWithPower = false;
@@ -188,6 +189,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       // Docker takes a kill through its API for a manual stop, and would not apply the policy.
       if (whyNotRestarted(before, SIGKILLED) === undefined) await start();
     },
+    checkHealth: async (notBefore) => (isFinished ? undefined : plain.checkHealth?.(notBefore)),
     exec: (command) => plain.exec(withOurTools(command)),
     limits: {
       ...plain.limits,

@@ -8,10 +8,11 @@ import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { serviceStateOf } from '../api/container-state.ts';
 import { demultiplex } from '../api/demultiplex.ts';
 import { exec } from '../api/exec.ts';
-import { statusOf, unlessAlready } from '../api/refusals.ts';
+import { statusOf, unlessAlready, unlessGone } from '../api/refusals.ts';
 import { runUserCommand } from '../api/user-command.ts';
 import { reach } from '../network/tcp.ts';
 import { containerControl } from './container-control.ts';
+import { checkContainerHealth } from './container-health.ts';
 import { cpuShare } from './heartbeat.ts';
 import { hasProcess, memoryLimit, watchFreezer, watchProcess } from './kernel-view.ts';
 import { limitUserContainer } from './user-limits.ts';
@@ -31,6 +32,8 @@ export interface UserServiceOptions {
   readonly port: () => number | undefined;
   /** Called with the result of every `docker inspect` of its container. */
   readonly seen?: (info: Docker.ContainerInspectInfo) => void;
+  /** Hides secrets in the output of its health check. */
+  readonly mask?: (text: string) => string;
   /** Called after it has been started. */
   readonly started?: () => Promise<void>;
 }
@@ -116,6 +119,13 @@ export function userService(options: UserServiceOptions): ServiceWith<'limits'> 
           ...(health === undefined ? {} : { health: health.Status }),
         },
       };
+    },
+    checkHealth: async (notBefore) => {
+      // The owner of an attached project may remove a container.
+      const info = await container.inspect().catch(unlessGone);
+      const run = (argv: readonly string[], withinMs: number) =>
+        runUserCommand(docker, container, { argv }, { withinMs });
+      return info && checkContainerHealth(info, { notBefore, run, mask: options.mask });
     },
     lastLines: async () => {
       const reported = await container

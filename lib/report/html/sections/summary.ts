@@ -2,6 +2,7 @@ import { finalRestartProblems, repairsOf } from '../../../core/history/harness-l
 import { formatMs } from '../../../core/text/duration.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import type { Report } from '../../../core/verdict/report.ts';
+import { describeUnhealthy, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
 import { clusterNotes } from '../../facts/faults.ts';
 import { ignoredSettings } from '../../facts/ignored-settings.ts';
 import { PROOFS_TITLE, proofLines } from '../../facts/proofs.ts';
@@ -54,8 +55,9 @@ ${listed('Inconclusive:', others)}`;
 
 function downNodes({ history }: Report): Html | undefined {
   const nodes = downNodesIn(history);
-  if (nodes.length === 0) return undefined;
-  return html`<p class="because"><b>Did not come back:</b></p><ul class="doubts">${nodes.map((node) => html`<li>${describeDown(node)}<pre class="last-lines">${node.lastLines.join('\n')}</pre></li>`)}</ul>`;
+  const parts = unhealthyPartsIn(history).map((part) => html`<li>${describeUnhealthy(part)}</li>`);
+  if (nodes.length + parts.length === 0) return undefined;
+  return html`<p class="because"><b>Did not come back:</b></p><ul class="doubts">${nodes.map((node) => html`<li>${describeDown(node)}<pre class="last-lines">${node.lastLines.join('\n')}</pre></li>`)}${parts}</ul>`;
 }
 
 /** Shows the first few and folds the rest, because a control plane may have dozens. */

@@ -158,7 +158,9 @@ test.each([
       () => (clock.now() < 1_000 ? { facts: { container } } : {}),
       changes,
     );
-    await clock.run(() => untilStarted(new Map([[service, running]]), dueAt, { clock }));
+    await clock.run(() =>
+      untilStarted(new Map([[service, running]]), { dueAt, latestAt: dueAt }, { clock }),
+    );
     expect(clock.now()).toBe(waitedMs);
   },
 );

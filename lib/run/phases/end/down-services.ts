@@ -6,6 +6,7 @@ import { HarnessError } from '../../../core/errors/errors.ts';
 import type { DownService } from '../../../core/history/format/run-events.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
 import type { Fencing } from '../../../core/model/fencing.ts';
+import type { RecoveryWait } from '../health.ts';
 import type { Observer } from '../observer.ts';
 
 export interface DownCheckOptions {
@@ -32,19 +33,26 @@ export async function runningServicesOf(machines: readonly Machine[]): Promise<R
 
 const POLL_MS = 200;
 
-/** Waits while a supervisor is starting a service, at most until a clock time. No client may depend on it. */
+/**
+ * Waits while a supervisor is starting a service. No client may depend on it. A start counts as progress,
+ * unless it has failed twice. Resolves to whether a service got ready meanwhile.
+ */
 export async function untilStarted(
   expectedServices: RunningServices,
-  dueAt: number,
+  { dueAt, latestAt }: Omit<RecoveryWait, 'startedAt'>,
   { clock, signal }: { readonly clock: Clock; readonly signal?: AbortSignal | undefined },
-): Promise<void> {
-  for (const service of expectedServices.keys()) {
-    while (service.supervisor !== undefined && clock.now() < dueAt) {
-      const phase = (await service.state()).facts?.['container'];
-      if (phase !== 'starting' && phase !== 'restarting') break;
+): Promise<boolean> {
+  const getsReady = async (service: Service): Promise<boolean> => {
+    for (let polls = 0; ; polls += 1) {
+      const { facts, lastExit, running } = await service.state();
+      const phase = facts?.['container'];
+      if (phase !== 'starting' && phase !== 'restarting') return running && polls > 0;
+      if (clock.now() >= ((lastExit?.number ?? 0) < 2 ? latestAt : dueAt)) return false;
       await clock.sleep(POLL_MS, signal);
     }
-  }
+  };
+  const supervised = [...expectedServices.keys()].filter(({ supervisor }) => supervisor);
+  return (await allAfterSettled(supervised.map(getsReady))).includes(true);
 }
 
 /** The expected services that are down now, with their last log lines. */

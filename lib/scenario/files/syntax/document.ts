@@ -107,6 +107,12 @@ const schemaWith = (known: typeof topologies) =>
         .array(scheduleEntrySchema)
         .describe('The faults to inject, and the steps to perform.'),
       expect: z.array(assertionSchema).describe('The assertions that must hold.'),
+      mayStayUnhealthy: z
+        .array(z.string().min(1))
+        .optional()
+        .describe(
+          'What need not be as healthy at the end as before the first fault: a name from the verdict, such as db/redundancy or web1/exporter, or one of its two parts.',
+        ),
       timing: z
         .strictObject({
           steadyMs: positive
@@ -127,7 +133,7 @@ const schemaWith = (known: typeof topologies) =>
           recoverWithinMs: positive
             .optional()
             .describe(
-              'How long to wait for recovery after the last fault is healed. Default: 60s, or past the longest limit on a recovery time.',
+              'How long to wait for recovery after the last fault is healed. One that makes progress gets three times as long. Default: 60s, or past the longest limit on a recovery time.',
             ),
           observeEveryMs: positive
             .optional()

@@ -1,0 +1,68 @@
+import { isExcepted } from '../cluster/health-check.ts';
+import type { History } from '../history/events.ts';
+import type { Unhealthy } from '../history/format/run-events.ts';
+import { repairsOf } from '../history/harness-log.ts';
+import { downNodesIn, nameOf } from './down-nodes.ts';
+
+/** Something that was healthy before the first fault, and not at the end. */
+export interface UnhealthyPart extends Pick<Unhealthy, 'name' | 'problem'> {
+  /** Whether the scenario's `mayStayUnhealthy` names it. */
+  readonly isAllowed: boolean;
+}
+
+/** What did not get its health back, except the services that are down and what cannot be healthy without them. */
+export function unhealthyPartsIn(history: History): readonly UnhealthyPart[] {
+  const down = downNodesIn(history, ({ after }) => after === 'faults').map(nameOf);
+  return history.events
+    .of('phase')
+    .flatMap(({ unhealthy = [] }) => unhealthy)
+    .filter(({ lacks = [] }) => !lacks.some((one) => down.includes(one)))
+    .filter(({ name }) => !becameRedundantLate(name, history))
+    .map(({ name, problem }) => ({
+      name,
+      problem,
+      isAllowed: isExcepted(name, history.header.mayStayUnhealthy),
+    }));
+}
+
+/** The time of the wait for recovery. */
+export function recoveryWaitOf({ events }: History): { from: number; until: number } {
+  const startOf = (name: string): number =>
+    events.of('phase').find(({ phase }) => phase === name)?.t ?? events.endMs;
+  return { from: startOf('settle'), until: startOf('final') };
+}
+
+/**
+ * Whether a system got its redundancy back by itself during the first final read, and kept it. Not every
+ * product reports the progress of a state transfer. It was slow, which a limit on `rto.redundancy` judges.
+ */
+function becameRedundantLate(name: string, history: History): boolean {
+  const { events } = history;
+  const { from, until } = recoveryWaitOf(history);
+  const readAt = events.of('final-read').findLast(({ pass }) => pass === 'live')?.t ?? until;
+  const reports = events
+    .of('redundancy')
+    .filter(({ system, t }) => name === `${system}/redundancy` && t <= readAt)
+    // At first, it may not have noticed the last fault.
+    .filter(({ t }) => t > (from + until) / 2);
+  const first = reports.findIndex(({ full }) => full);
+  return (
+    first !== -1 &&
+    reports.slice(first).every(({ full }) => full) &&
+    repairsOf(history).length === 0
+  );
+}
+
+/** `app/app is not as healthy as before: its health check exits with code 1`. */
+export const describeUnhealthy = ({ name, problem, isAllowed }: UnhealthyPart): string =>
+  `${name} is not as healthy as before${isAllowed ? ', which the scenario allows' : ''}: ${problem}`;
+
+/** What a pass does not show. */
+export const uncheckedNotes = ({ events }: History): readonly string[] =>
+  events
+    .of('steadiness')
+    .flatMap(({ unhealthy = [] }) => unhealthy)
+    .map(
+      ({ name, problem }) =>
+        `${name} was not healthy before the first fault, so its recovery is not checked: ${problem}`,
+    );

@@ -1,0 +1,124 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import type {
+  CheckHealth,
+  HealthCheck,
+  HealthProblem,
+} from '../../../core/cluster/health-check.ts';
+import type { CommandResult } from '../../../core/cluster/service.ts';
+import {
+  checkContainerHealth,
+  type InspectedContainer,
+} from '../../docker/machines/container-health.ts';
+import type { Guest } from '../machines/guest.ts';
+import type { InspectedMachine } from './inspector.ts';
+import { propertiesOf } from './relay.ts';
+import { unitsWithoutProcess } from './running.ts';
+import type { Systemd, Unit } from './systemd.ts';
+import { type UnitProperties, whyNotStarted } from './unit-state.ts';
+
+interface MachineCheck {
+  readonly name: string;
+  readonly needs: readonly Unit[];
+  readonly check: CheckHealth;
+}
+
+/** Checks for what is active on a machine now, and is none of its services: other units, and containers. */
+export async function machineHealthChecks(
+  machine: InspectedMachine,
+  mask: (text: string) => string,
+): Promise<readonly HealthCheck[]> {
+  const { systemd } = machine;
+  const pathOf = (name: string): string => `${systemd.guest.machine.name}/${name}`;
+  const all = await allAfterSettled([unitChecks(systemd), containerChecks(machine, mask)]);
+  return all.flat().map(({ name, needs, check }) => ({
+    name: pathOf(name),
+    needs: needs.map((unit) => pathOf(unit.name)),
+    check: async (notBefore) =>
+      systemd.isUp() ? check(notBefore) : { problem: 'its machine is down' },
+  }));
+}
+
+const unitChecks = async ({ guest, units, ask }: Systemd): Promise<readonly MachineCheck[]> =>
+  (await unitsWithoutProcess(guest)).map(({ id, tiedTo }) => ({
+    name: id.replace(/\.service$/, ''),
+    needs: units.filter((unit) => tiedTo.includes(unit.id)),
+    check: async () => problemOf(await propertiesOf(ask, id)),
+  }));
+
+function problemOf(unit: UnitProperties): HealthProblem | undefined {
+  const { ActiveState: state, ConditionTimestampMonotonic: triedAt } = unit;
+  // A one-off job, such as one that creates a key, is skipped when its work is done.
+  const isDone = unit.Id.endsWith('.service') && triedAt > 0 && !unit.ConditionResult;
+  if (state === 'active' || isDone) return undefined;
+  if (unit.Job[0] !== 0) return { problem: 'its unit is still starting', isStarting: true };
+  if (state === 'failed') return { problem: `its unit has failed (${unit.Result})` };
+  const why = triedAt > 0 && unit.ConditionResult ? '' : `, because ${whyNotStarted(unit)}`;
+  return { problem: `it is ${state}${why}` };
+}
+
+interface InnerContainer extends InspectedContainer {
+  readonly Name: string;
+  readonly HostConfig: {
+    readonly AutoRemove: boolean;
+    readonly RestartPolicy?: { readonly Name: string };
+  };
+}
+
+/** A request would start a Docker daemon that waits behind its socket, and so its containers. */
+const ENGINE =
+  'if systemctl -q is-active docker; then engine=docker; else engine=$(command -v podman) || exit; fi';
+
+/** The containers of a machine share one inspection for this long. */
+const SHARED_MS = 400;
+/** The exit code of `timeout`. */
+const TIMED_OUT = 124;
+
+async function containerChecks(
+  { systemd: { guest, units }, processesOf }: InspectedMachine,
+  mask: (text: string) => string,
+): Promise<readonly MachineCheck[]> {
+  let latest = inspectAll(guest);
+  const running = [...(await latest)].filter(([, { State }]) => State.Status === 'running');
+  if (running.length === 0) return [];
+  const covered = await allAfterSettled(units.map(processesOf));
+  let validUntil = monotonicClock.now() + SHARED_MS;
+  const inspected = (): typeof latest => {
+    if (monotonicClock.now() < validUntil) return latest;
+    validUntil = Number.POSITIVE_INFINITY;
+    latest = inspectAll(guest).finally(() => {
+      validUntil = monotonicClock.now() + SHARED_MS;
+    });
+    return latest;
+  };
+  const runIn =
+    (name: string) =>
+    async (argv: readonly string[], withinMs: number): Promise<CommandResult> => {
+      const script = `${ENGINE}; timeout ${withinMs / 1_000} $engine exec "$0" "$@"`;
+      const { exitCode, output } = await guest.exec(['sh', '-c', script, name, ...argv]);
+      return { exitCode: exitCode === TIMED_OUT ? undefined : exitCode, output };
+    };
+  return running.map(([name, before]) => ({
+    name,
+    needs: units.filter((_, index) => covered[index]?.containers.some((one) => one.name === name)),
+    check: async (notBefore) => {
+      const now = (await inspected()).get(name);
+      // One that removes itself is a job, or belongs to a unit that may give it another name.
+      if (now === undefined)
+        return before.HostConfig.AutoRemove ? undefined : { problem: 'its container is gone' };
+      const { Status: status } = now.State;
+      if (status === 'running')
+        return checkContainerHealth(now, { notBefore, mask, run: runIn(name) });
+      const policy = now.HostConfig.RestartPolicy?.Name || 'no';
+      return { problem: `its container is ${status}, and its restart policy is "${policy}"` };
+    },
+  }));
+}
+
+/** Empty if the machine has no container engine that answers. */
+async function inspectAll(guest: Guest): Promise<ReadonlyMap<string, InnerContainer>> {
+  const script = `exec 2> /dev/null; ${ENGINE}; timeout 30 sh -c "$engine ps -aq | xargs -r $engine inspect"`;
+  const { output } = await guest.exec(['sh', '-c', script]);
+  const all: readonly InnerContainer[] = JSON.parse(output.trim() || '[]');
+  return new Map(all.map((one) => [one.Name.replace(/^\//, ''), one]));
+}

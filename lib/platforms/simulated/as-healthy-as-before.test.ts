@@ -1,0 +1,203 @@
+import { describe, expect, test } from 'vitest';
+import type { HealthProblem } from '../../core/cluster/health-check.ts';
+import { at } from '../../core/model/schedule.ts';
+import type { Observation } from '../../core/model/system.ts';
+import { named } from '../../core/model/target.ts';
+import { recoveryWaitOf, uncheckedNotes } from '../../core/verdict/unhealthy.ts';
+import { rto, twoPrimaries } from '../../judge/measures/assertions.ts';
+import { kill } from '../../scenario/faults/process/kill.ts';
+import { stopService } from '../../scenario/faults/steps/stop-service.ts';
+import { type MemoryRunOptions, runInMemory } from './run-in-memory.ts';
+
+/** A replica is down from about 4 s to 5 s. The cluster then has 12 s to recover, or 36 s with progress. */
+async function run(options: MemoryRunOptions) {
+  const { verdict, history } = await runInMemory({
+    deployment: {},
+    schedule: [at(1_000, kill({ downFor: 1_000 }), named('toy-3'))],
+    expect: [twoPrimaries.never],
+    timing: { recoverWithinMs: 12_000, observeEveryMs: 500 },
+    ...options,
+  });
+  const { from, until } = recoveryWaitOf(history);
+  return { ...verdict, history, waitedSeconds: Math.round((until - from) / 1_000) };
+}
+
+const FAULT_AT = 4_000;
+const NEVER = Number.POSITIVE_INFINITY;
+
+const withChecks =
+  (
+    ...checks: readonly ((now: number) => HealthProblem | undefined)[]
+  ): NonNullable<MemoryRunOptions['system']> =>
+  (toy, clock) => ({
+    ...toy,
+    healthChecks: async () =>
+      checks.map((check, index) => ({
+        name: `web${index + 1}/app`,
+        needs: ['toy-3/toyd'],
+        check: async () => check(clock.now()),
+      })),
+  });
+
+const failsUntil =
+  (until: number, more = {}) =>
+  (now: number) =>
+    now > FAULT_AT && now < until ? { problem: 'it answers 503', ...more } : undefined;
+
+describe('a health check that passed before the fault', () => {
+  const dead = withChecks(failsUntil(NEVER));
+
+  test('fails the run if it does not pass again', async () => {
+    expect(await run({ system: dead })).toMatchObject({
+      kind: 'fail',
+      because: 'not as healthy as before the faults: web1/app: it answers 503',
+      waitedSeconds: 12,
+    });
+  });
+
+  test('costs no time if it passes at once', async () => {
+    const { waitedSeconds } = await run({});
+    expect(await run({ system: withChecks(() => undefined) })).toMatchObject({
+      kind: 'pass',
+      waitedSeconds,
+    });
+  });
+
+  test.each([
+    ['pass', 'within the limit', [failsUntil(16_500)]],
+    ['fail', 'after the limit', [failsUntil(19_000)]],
+    ['pass', 'after the limit, and soon after another', [failsUntil(16_500), failsUntil(19_000)]],
+    ['pass', 'within its own start period', [failsUntil(38_000, { isStarting: true })]],
+    ['fail', 'after three times the limit', [failsUntil(43_000, { isStarting: true })]],
+  ])('gives %s if it passes again %s', async (kind, _, checks) => {
+    expect((await run({ system: withChecks(...checks) })).kind).toBe(kind);
+  });
+
+  test.each(['web1/app', 'web1', 'app'])(
+    'is not waited for if the scenario allows %s',
+    async (name) => {
+      const { kind, waitedSeconds } = await run({ system: dead, mayStayUnhealthy: [name] });
+      expect(kind).toBe('pass');
+      expect(waitedSeconds).toBeLessThan(6);
+    },
+  );
+
+  test('is not allowed by another name', async () => {
+    expect((await run({ system: dead, mayStayUnhealthy: ['web', 'web2/app'] })).kind).toBe('fail');
+  });
+
+  test('does not count if a runbook leaves its service stopped', async () => {
+    const schedule = [at(1_000, stopService(), named('toy-3'))];
+    expect((await run({ system: dead, schedule })).kind).toBe('pass');
+  });
+
+  test.each([{ mayStayUnhealthy: ['toy-3'] }, { expect: [{ measure: 'nodes-down', atMost: 1 }] }])(
+    'does not count if its service is down, and %j allows that',
+    async (allowed) => {
+      const down = { system: dead, deployment: { restart: 'no', livesMs: [1_000] } } as const;
+      expect((await run(down)).because).toMatch(/^nodes-down is 1/);
+      expect((await run({ ...down, ...allowed })).kind).toBe('pass');
+    },
+  );
+
+  test('adds no assertion to a run that has failed anyway', async () => {
+    const { judgements } = await run({ system: dead, expect: [rto.redundancy.atMost(1)] });
+    expect(judgements.map(({ measure }) => measure.name)).toEqual(['rto.redundancy']);
+  });
+});
+
+test('a check that failed before the fault too is named as not checked', async () => {
+  const { kind, history } = await run({ system: withChecks(() => ({ problem: 'no licence' })) });
+  expect(kind).toBe('pass');
+  expect(uncheckedNotes(history)).toEqual([
+    'web1/app was not healthy before the first fault, so its recovery is not checked: no licence',
+  ]);
+});
+
+describe('a replica that answers, and does not replicate', () => {
+  const behind =
+    (
+      isBehind: (now: number) => boolean,
+      reports: (now: number) => Partial<Observation> = () => ({}),
+      readMs = 0,
+    ): NonNullable<MemoryRunOptions['system']> =>
+    (toy, clock) => ({
+      ...toy,
+      watch: (...args) => {
+        const watcher = toy.watch(...args);
+        const observe = async () => ({ ...(await watcher.observe()), ...reports(clock.now()) });
+        return { ...watcher, observe };
+      },
+      redundancy: (seen) =>
+        clock.now() > FAULT_AT && isBehind(clock.now())
+          ? { full: false, detail: 'toy-3 does not stream' }
+          : toy.redundancy(seen),
+      dataModels: Object.fromEntries(
+        Object.entries(toy.dataModels).map(([name, model]) => [
+          name,
+          {
+            ...model,
+            readAll: (machine) => clock.sleep(readMs).then(() => model.readAll?.(machine) ?? []),
+          },
+        ]),
+      ),
+    });
+
+  test('fails the run', async () => {
+    const { kind, because } = await run({ system: behind(() => true) });
+    expect(kind).toBe('fail');
+    expect(because).toMatch(/toy\/redundancy: .*toy-3 does not stream$/);
+  });
+
+  test.each([
+    ['pass', 'is back just in time', 16_000, () => ({})],
+    ['pass', 'catches up beyond the limit', 30_000, (now: number) => ({ catchingUp: now })],
+    ['fail', 'stays at one position', 30_000, () => ({ catchingUp: 7 })],
+    [
+      'fail',
+      'starts over again and again',
+      30_000,
+      (now: number) => ({ catchingUp: Math.round(now / 1_000) % 3 }),
+    ],
+    ['fail', 'never catches up', NEVER, (now: number) => ({ catchingUp: now })],
+    ['pass', 'connects again when its settings say', 30_000, () => ({ retriesWithinMs: 25_000 })],
+    ['fail', 'does not connect by then', 30_000, () => ({ retriesWithinMs: 10_000 })],
+  ])('gives %s if it %s', async (kind, _, backAt, reports) => {
+    expect((await run({ system: behind((now) => now < backAt, reports) })).kind).toBe(kind);
+  });
+
+  test('was only slow if it is back during the final read', async () => {
+    expect((await run({ system: behind((now) => now < 19_000, undefined, 2_000) })).kind).toBe(
+      'pass',
+    );
+  });
+
+  test.each([0, 500, 1_000, 1_500])(
+    'fails the run if it keeps losing its source (offset %i ms)',
+    async (offset) => {
+      const system = behind((now) => (now + offset) % 2_000 < 1_000, undefined, 2_000);
+      expect((await run({ system })).kind).toBe('fail');
+    },
+  );
+});
+
+test('clients that are not served at the end fail a run without a limit on downtime', async () => {
+  const { because } = await run({
+    system: (toy, clock) => ({
+      ...toy,
+      dataModels: {
+        set: {
+          prepare: async () => undefined,
+          open: () => ({
+            invoke: async () =>
+              clock.now() < FAULT_AT
+                ? { type: 'ok', machine: 'toy-1', value: [] }
+                : { type: 'fail', error: { code: 'READONLY', message: 'read-only' } },
+            [Symbol.asyncDispose]: async () => undefined,
+          }),
+        },
+      },
+    }),
+  });
+  expect(because).toMatch(/^not as healthy as before the faults: toy\/clients: .*read-only/);
+});

@@ -1,0 +1,47 @@
+import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import type { HealthCheck } from '../../core/cluster/health-check.ts';
+import type { Unhealthy } from '../../core/history/format/run-events.ts';
+import type { RunContext } from './context.ts';
+import type { FormedCluster } from './form.ts';
+
+/** The health of a cluster before its first fault, beyond what its clients and observers see. */
+export interface Baseline {
+  /** These must pass again at the end. */
+  readonly passing: readonly HealthCheck[];
+  readonly failing: readonly Unhealthy[];
+}
+
+/** Runs the checks of all services, machines and systems once. */
+export async function takeBaseline(
+  { scenario: { workloads } }: RunContext,
+  { cluster, systems, expectedServices, probes }: FormedCluster,
+): Promise<Baseline> {
+  const ofServices = [...expectedServices.keys()].flatMap(({ machine, name, checkHealth }) => {
+    const path = `${machine}/${name}`;
+    return checkHealth ? { name: path, needs: [path], check: checkHealth } : [];
+  });
+  const ofOthers = await allAfterSettled([
+    ...cluster.machines.map(async (machine) => machine.healthChecks?.() ?? []),
+    ...systems.map(async ({ system, machines }) => {
+      const own = workloads.filter((one) => one.system === system.name);
+      return (
+        system.healthChecks?.(
+          machines,
+          own.map((one) => one.operation(0)),
+        ) ?? []
+      );
+    }),
+  ]);
+  const results = await allAfterSettled(
+    [...ofServices, ...ofOthers.flat(), ...probes].map(async (one) => ({
+      one,
+      found: await one.check(0),
+    })),
+  );
+  return {
+    passing: results.flatMap(({ one, found }) => (found ? [] : one)),
+    failing: results.flatMap(({ one: { name }, found }) =>
+      found ? { name, problem: found.problem } : [],
+    ),
+  };
+}

@@ -1,0 +1,113 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { beginWait } from '../../../core/async/waits.ts';
+import { ATTACHED_SYSTEM as OTHERS } from '../../../core/cluster/attached-project.ts';
+import {
+  type HealthCheck,
+  type HealthProblem,
+  isExcepted,
+} from '../../../core/cluster/health-check.ts';
+import type { Service } from '../../../core/cluster/service.ts';
+import type { RunContext } from '../context.ts';
+import type { FormedCluster } from '../form.ts';
+import {
+  describeRedundancy,
+  describeWorkload,
+  healthyForMs,
+  PATIENCE,
+  type RecoveryWait,
+} from '../health.ts';
+import type { RunningLoad } from '../steady.ts';
+
+export interface FailedCheck extends Pick<HealthCheck, 'name' | 'needs'> {
+  readonly problem: string;
+}
+
+export interface CheckResults {
+  readonly failed: readonly FailedCheck[];
+  /** Whether a check passed that had failed at first. */
+  readonly hasImproved: boolean;
+}
+
+const LEAST_PAUSE_MS = 500;
+
+/**
+ * Repeats each check until it has passed once. The pauses grow, because a health check that fails may
+ * restart its service.
+ */
+export async function awaitChecks(
+  checks: readonly HealthCheck[],
+  { startedAt, dueAt, latestAt }: RecoveryWait,
+  { clock, signal, timing, scenario }: RunContext,
+): Promise<CheckResults> {
+  const from = clock.now();
+  const notBefore = clock.wallTime() - Math.min(from - startedAt, healthyForMs(timing));
+  using wait = beginWait(clock, 'all is as healthy as before', latestAt - from);
+  let failed = await failingAmong(checks, notBefore);
+  const failedAtFirst = failed.length;
+  let endAt = dueAt;
+  for (;;) {
+    const awaited = failed.filter(({ name }) => !isExcepted(name, scenario.mayStayUnhealthy));
+    const limit = awaited.some(({ isStarting }) => isStarting)
+      ? latestAt
+      : Math.min(endAt, latestAt);
+    const now = clock.now();
+    if (awaited.length === 0 || now >= limit)
+      return { failed, hasImproved: failed.length < failedAtFirst };
+    wait.state = awaited.map(({ name, problem }) => `${name}: ${problem}`).join('; ');
+    await clock.sleep(Math.min(Math.max(LEAST_PAUSE_MS, (now - from) / 4), limit - now), signal);
+    const still = await failingAmong(failed, notBefore);
+    if (still.length < failed.length)
+      endAt = Math.max(endAt, clock.now() + timing.recoverWithinMs / PATIENCE);
+    failed = still;
+  }
+}
+
+async function failingAmong(
+  checks: readonly HealthCheck[],
+  notBefore: number,
+): Promise<readonly (HealthCheck & HealthProblem)[]> {
+  const all = await allAfterSettled(
+    checks.map(async ({ name, needs, check }) => {
+      const found = await check(notBefore);
+      return found ? [{ name, needs, check, ...found }] : [];
+    }),
+  );
+  return all.flat();
+}
+
+/** The workloads that are not served now, and the systems that lack their redundancy. */
+export function failedUnderLoad(
+  { timing, scenario: { workloads } }: RunContext,
+  { cluster }: FormedCluster,
+  { generators, observers }: RunningLoad,
+): readonly FailedCheck[] {
+  const forMs = healthyForMs(timing);
+  const clients = workloads.flatMap(({ name, system }) =>
+    generators
+      .filter((one) => one.workload === name && one.goodForMs() < forMs)
+      .map((one) => ({ name: `${system}/clients`, needs: [], problem: describeWorkload(one) })),
+  );
+  const services = cluster.machines.flatMap((machine) => machine.services);
+  const redundancy = observers
+    // Of the services outside all systems, only the processes are observed.
+    .filter((one) => one.system !== OTHERS && one.fullForMs() < forMs)
+    .map((one) => ({
+      name: `${one.system}/redundancy`,
+      needs: services.filter(({ system }) => system === one.system).map(pathOf),
+      problem: describeRedundancy(one),
+    }));
+  return [...clients, ...redundancy];
+}
+
+/** Leaves out the checks that need a service which a runbook has left stopped, or whose machine is kept fenced. */
+export function unlessStoppedOnPurpose<Check extends Pick<HealthCheck, 'needs'>>(
+  checks: readonly Check[],
+  { firstServices, expectedServices, fencing }: FormedCluster,
+): readonly Check[] {
+  const stopped = firstServices
+    .filter((one) => !expectedServices.has(one) || fencing?.keepsOff(one.machine) === true)
+    .map(pathOf);
+  return checks.filter(({ needs }) => !needs.some((one) => stopped.includes(one)));
+}
+
+const pathOf = ({ machine, name }: Service): string => `${machine}/${name}`;
