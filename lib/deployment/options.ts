@@ -49,7 +49,7 @@ export const commonOptions = ({ page }: Wording) =>
     operatorStarts: names
       .exactOptional()
       .describe(
-        'Services without a restart policy that are started after a boot, as an operator would. Default: they stay down.',
+        'Services without a restart policy that are started after a boot or a crash, as an operator would. Default: they stay down.',
       ),
     startWithin: duration
       .exactOptional()

@@ -88,7 +88,10 @@ function topologyOn(
       stop: async () => undefined,
       parts: { nodes: members.nodes.map(pathOf), proxies: members.entries.map(pathOf) },
       form: formOf({ members, protocol, system }, plan.startWithinMs),
-      notes: () => [...(index === 0 ? plan.notes : []), ...(system.notes?.() ?? [])],
+      notes: () => [
+        ...(index === 0 ? [...operatorNotes(plan.operatorStarts), ...plan.notes] : []),
+        ...(system.notes?.() ?? []),
+      ],
     };
   });
   return {
@@ -106,6 +109,13 @@ function topologyOn(
     systems: [...systems, ...(hasOthers ? [others] : [])],
   };
 }
+
+const operatorNotes = (services: readonly string[] = []): readonly string[] =>
+  services.length === 0
+    ? []
+    : [
+        `after a boot or a crash, Blackstart starts these services as an operator would (\`operatorStarts\`); the times do not include the wait for that operator: ${services.join(', ')}`,
+      ];
 
 const describe = (options: PlannedProject['systems'][number]['options']): string =>
   [

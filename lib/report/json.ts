@@ -1,3 +1,4 @@
+import { unplannedRestartsIn } from './facts/restarts.ts';
 import type { History } from '../core/history/events.ts';
 import { type Current, runNames } from '../core/stored-names.ts';
 import { downNodesIn } from '../core/verdict/down-nodes.ts';
@@ -18,6 +19,7 @@ type Values = Current<Results>;
 export function jsonReport(report: Report): Results {
   const { history, measurements, verdict } = report;
   const { header, events } = history;
+  const restarts = [...unplannedRestartsIn(history)];
   const settings = reportedSettings(history);
   const down = downNodesIn(history).map(({ evidence: _, ...node }) => node);
   const unhealthy = [...unhealthyPartsIn(history)];
@@ -79,6 +81,7 @@ export function jsonReport(report: Report): Results {
     faults: faultsOf(history).map(faultValue),
     ...(outages.length === 0 ? {} : { outages }),
     ...(settings.length === 0 ? {} : { settings: [...settings] }),
+    ...(restarts.length === 0 ? {} : { restarts }),
     replay: header.replay,
     versions: header.versions,
   });

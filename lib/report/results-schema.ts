@@ -1,5 +1,10 @@
 import { z } from 'zod';
-import { downSchema, effectiveSchema, unhealthySchema } from '../core/history/format/run-events.ts';
+import {
+  downSchema,
+  effectiveSchema,
+  restartSchema,
+  unhealthySchema,
+} from '../core/history/format/run-events.ts';
 import { OUTAGE_PHASES, predictedSchema } from '../core/history/outage-records.ts';
 import { stepResultSchema } from '../core/history/step-result.ts';
 
@@ -263,6 +268,12 @@ export const resultsSchema = z
       .array(effectiveSchema)
       .optional()
       .describe('The settings that each system reported after it had formed; absent if none did.'),
+    restarts: z
+      .array(restartSchema)
+      .optional()
+      .describe(
+        'Restarts of services that no fault or step has ordered; absent if there were none.',
+      ),
     replay: z.string().describe('The command that repeats the run.'),
     versions: z
       .record(z.string(), z.string())

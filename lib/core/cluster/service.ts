@@ -1,3 +1,4 @@
+import type { Worker } from './workers.ts';
 import type { Fact } from '../history/format/values.ts';
 import type { Instant } from '../history/instant.ts';
 import type { CheckHealth } from './health-check.ts';
@@ -20,6 +21,8 @@ export interface ServiceState {
   readonly finished?: true;
   /** Why it is not started when its machine has power again. Absent if it is. */
   readonly notRestarted?: string;
+  /** Why its supervisor does not restart it after its exit. Absent while it runs, or if a restart is due. */
+  readonly leftDown?: string | undefined;
   /** Set if it has exited by itself since it was started after a fault. */
   readonly lastExit?: OwnExit | undefined;
   /**
@@ -121,6 +124,23 @@ export interface Supervisor {
   heal(): Promise<void>;
   /** The processes of the service that have this name. They may be in several cgroups. */
   pidsOf(program: string): Promise<readonly number[]>;
+  /** The processes that do its work. */
+  workers(): Promise<readonly Worker[]>;
+  /** Sends SIGKILL to some of them, and does not keep the service down. */
+  kill(pids: readonly number[]): Promise<void>;
+}
+
+/** What starts a service of a user's deployment again after it has died. */
+export interface RestartPolicy {
+  /** Whether `operatorStarts` names it. Only then may Blackstart start it if its supervisor does not. */
+  readonly hasOperator: boolean;
+  /**
+   * For a container: starts it after `kill` if Docker would after a crash. Docker takes a kill through its API
+   * for a manual stop, and no signal from inside can kill process 1.
+   */
+  apply?(): Promise<void>;
+  /** Its next exit is no end of a job, whatever the code. */
+  beforeCrash?(): void;
 }
 
 export interface StopOptions {
@@ -143,6 +163,8 @@ export interface Service extends Partial<ServiceParts> {
   readonly takesAddress?: true;
   /** Absent if it is a container. */
   readonly supervisor?: Supervisor;
+  /** Absent in a built-in cluster, where Blackstart is the supervisor. */
+  readonly restartPolicy?: RestartPolicy;
   /** Starts it. On a machine without power, a container starts when the power is back. */
   start(): Promise<void>;
   /** Starts it in a new container. The next `start` is a usual one. */
@@ -153,11 +175,6 @@ export interface Service extends Partial<ServiceParts> {
   stop(options: StopOptions): Promise<void>;
   /** SIGKILL: the process dies at once, the kernel closes its sockets, the page cache survives. */
   kill(): Promise<void>;
-  /**
-   * Kills process 1 of its container, which no signal from inside can do, and leaves it to its restart
-   * policy. Absent if process 1 is an init program, which exits with the service.
-   */
-  crash?(): Promise<void>;
   state(): Promise<ServiceState>;
   /** Runs the health check that the user has given it. It passes if there is none. */
   readonly checkHealth?: CheckHealth;

@@ -1,3 +1,4 @@
+import type { Restart } from '../history/format/run-events.ts';
 import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
 import type { Capability } from '../cluster/capability.ts';
@@ -16,6 +17,12 @@ export interface LogLine {
   readonly line: string;
 }
 
+/** A service has just been started, after an exit. */
+export interface SeenRestart extends Omit<Restart, 'exitedMs' | 'startedMs'> {
+  /** A clock time. */
+  readonly exitedAt: number;
+}
+
 export interface ProvisionOptions {
   readonly run: string;
   readonly progress: Progress;
@@ -24,6 +31,8 @@ export interface ProvisionOptions {
   readonly needs: ReadonlySet<Capability>;
   /** Called for every line that any service writes. */
   readonly onLog: (line: LogLine) => void;
+  /** Called for every restart in a user's deployment, whatever has caused it. */
+  readonly onRestart?: ((restart: SeenRestart) => void) | undefined;
 }
 
 /** Machines that exist: powered, addressed, their services not yet started. */

@@ -103,7 +103,7 @@ function cameBackLate(node: DownNode, events: History['events']): boolean {
 /** `galera-1/mariadb is down since 12.3 s into the run; at the end, it had exited with code 1`. Its state may have changed in between. */
 export function describeDown(node: DownNode): string {
   const when = node.after === 'restart' ? 'after the final restart' : 'at the end';
-  return `${nameOf(node)} is ${describeState(node)} since ${formatMs(node.sinceMs)} into the run; ${when}, ${howDown(node)}`;
+  return `${nameOf(node)} is ${describeState(node)} since ${formatMs(node.sinceMs)} into the run; ${when}, ${howDown(node)}${whyLeftDown(node)}`;
 }
 
 /** `down: galera-1/mariadb since 12.3 s, galera-2/mariadb since 27.1 s`. */
@@ -111,9 +111,12 @@ export const summarizeDown = (nodes: readonly DownNode[]): string =>
   [...Map.groupBy(nodes, describeState)]
     .map(
       ([state, own]) =>
-        `${state}: ${shortList(own.map((node) => `${nameOf(node)} since ${formatMs(node.sinceMs)}`))}`,
+        `${state}: ${shortList(own.map((node) => `${nameOf(node)} since ${formatMs(node.sinceMs)}${whyLeftDown(node)}`))}`,
     )
     .join('; ');
+
+const whyLeftDown = ({ leftDown }: DownService): string =>
+  leftDown === undefined ? '' : ` (not restarted, because ${leftDown})`;
 
 const describeState = ({ state }: DownService): string =>
   state === 'no-primary' ? 'out of service' : 'down';

@@ -1,3 +1,5 @@
+import { journalUntilRestored } from './journal.ts';
+import { findRestarts, watchContainers } from '../docker/api/container-events.ts';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { AttachedPlan } from '../../core/cluster/attached-project.ts';
 import { type AttachedProject, servicesWithMachines } from '../../core/cluster/attached-project.ts';
@@ -56,7 +58,6 @@ function attachedPlatform(options: AttachedPlatformOptions): Platform {
       const attached = unfinished.move();
       return {
         ...built,
-        journal: options.journal ?? noJournal,
         borrowed: true,
         [Symbol.asyncDispose]: () => attached.disposeAsync(),
       } satisfies Cluster;
@@ -65,10 +66,16 @@ function attachedPlatform(options: AttachedPlatformOptions): Platform {
 }
 
 async function attach(
-  { docker, project, images, degrader = 'wire' }: AttachedPlatformOptions,
-  { run, needs, onLog, progress, signal }: ProvisionOptions,
+  {
+    docker,
+    project,
+    images,
+    degrader = 'wire',
+    journal: file = noJournal,
+  }: AttachedPlatformOptions,
+  { run, needs, onLog, onRestart, progress, signal }: ProvisionOptions,
   cleanUp: AsyncDisposableStack,
-): Promise<Pick<Cluster, 'machines' | 'clients'>> {
+): Promise<Pick<Cluster, 'machines' | 'clients' | 'journal'>> {
   const book = new AddressBook();
   const marks = {
     ...runLabels({ run, owner: thisProcess(), keep: 'no' }),
@@ -94,14 +101,32 @@ async function attach(
       },
     }),
   );
+  const journal = journalUntilRestored(
+    file,
+    machines.flatMap(({ services }) => services),
+  );
   cleanUp.defer(async () => {
     await allAfterSettled(machines.map((machine) => machine.letGo()));
+    await journal.onRestored();
   });
+  const all = servicesWithMachines(project);
+  const noteRestart = findRestarts((name, exit) => {
+    const own = all.find(({ service }) => service.containerName === name);
+    if (own !== undefined)
+      onRestart?.({ machine: own.machine.name, service: own.service.name, ...exit });
+  });
+  cleanUp.use(
+    await watchContainers(
+      docker,
+      { container: all.map(({ service }) => service.container) },
+      noteRestart,
+    ),
+  );
   signal?.throwIfAborted();
   await allAfterSettled(machines.map((machine) => machine.join()));
   // If two processes attached at the same time, at least one now sees the other's helpers.
   await assertFree(docker, project.project, run);
-  return { machines, clients };
+  return { machines, clients, journal };
 }
 
 const DOCKER_GONE_HINT =

@@ -3,7 +3,7 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { allParts } from '../../core/cluster/parts.ts';
 import type { OwnExit } from '../../core/cluster/service.ts';
 import { untilAccepts } from '../../core/model/forming.ts';
-import type { Platform } from '../../core/model/platform.ts';
+import type { Platform, ProvisionOptions } from '../../core/model/platform.ts';
 import type { Topology } from '../../core/model/topology.ts';
 
 /** How the toy cluster behaves as a user's deployment. */
@@ -12,6 +12,7 @@ export interface ToyDeployment {
   readonly restart?: 'always' | 'no';
   /** After Blackstart has started a service again, its processes exit after these times in turn. */
   readonly livesMs?: readonly number[];
+  readonly hasOperator?: true;
   /** The user has asked to keep the cluster after the run. */
   readonly isKept?: true;
 }
@@ -36,15 +37,18 @@ export const deployedPlatform = (platform: Platform, deployment: ToyDeployment):
   provision: async (topology, options) => {
     const cluster = await platform.provision(topology, options);
     for (const machine of cluster.machines) await serviceOf(machine, 'toy').start();
-    const machines = cluster.machines.map((one) => supervised(one, deployment, platform.clock));
+    const machines = cluster.machines.map((one) =>
+      supervised(one, deployment, platform.clock, options),
+    );
     return { ...cluster, machines, ...(deployment.isKept && { isKept: true }) };
   },
 });
 
 function supervised(
   machine: Machine,
-  { restart = 'always', livesMs = [] }: ToyDeployment,
+  { restart = 'always', livesMs = [], hasOperator }: ToyDeployment,
   clock: Clock,
+  { onRestart }: ProvisionOptions,
 ): Machine {
   const { power } = machine;
   const service = serviceOf(machine, 'toy');
@@ -59,6 +63,12 @@ function supervised(
       lastExit = { number: index + 1, code: 137, at: clock.now(), afterMs };
       if (restart === 'no') return;
       await service.start();
+      onRestart?.({
+        machine: machine.name,
+        service: service.name,
+        exitedAt: lastExit.at,
+        exitCode: 137,
+      });
     }
   };
   const start = async (): Promise<void> => {
@@ -76,11 +86,20 @@ function supervised(
   const state: typeof service.state = async () => ({
     ...(await service.state()),
     lastExit,
+    ...(restart === 'no' && { leftDown: 'it has no restart policy' }),
     ...(notRestarted && { notRestarted }),
   });
+  // A command may kill its program.
+  const exec: typeof service.exec = async (command) => {
+    const result = await service.exec(command);
+    if (restart === 'always') await start();
+    return result;
+  };
   return {
     ...machine,
-    services: [{ ...service, start, state }],
+    services: [
+      { ...service, start, state, exec, restartPolicy: { hasOperator: hasOperator === true } },
+    ],
     ...(power && { power: { ...power, restore } }),
   };
 }

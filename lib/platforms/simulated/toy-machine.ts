@@ -185,6 +185,7 @@ function toyService(
     // The scripts of `crash` pass their name. Every other command is a query for the time.
     exec: async ([, , , script, program]) => {
       if (script === 'kill' && faults === 'done') cluster.kill(node);
+      if (script === 'survey') return { exitCode: 0, output: `process ${node.pid} (toyd) S 0` };
       if (script === 'find')
         return { exitCode: 0, output: program === 'toyd' ? `${node.pid}\n` : '' };
       const time = { exitCode: 0, output: `${Math.round(wallTime() * 1e6)}\n` };

@@ -1,3 +1,4 @@
+import { restartNotes } from './restarts.ts';
 import type { History } from '../../core/history/events.ts';
 import { extentOf, type FaultExtent } from '../../core/history/fault-extent.ts';
 import type { Proof } from '../../core/history/format/fault-events.ts';
@@ -63,6 +64,7 @@ export const clusterNotes = (history: History): readonly string[] => [
     (machine) =>
       `the data of ${machine} could not be read, so lost writes can be counted only on other nodes`,
   ),
+  ...restartNotes(history),
 ];
 
 /** The notes on a run's cluster and on its faults, each once. */

@@ -5,7 +5,7 @@ import type { EffectiveSettings } from '../../core/history/format/run-events.ts'
 import type { EventOf, Phase, Recorder } from '../../core/history/history.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { AnyFault } from '../../core/model/fault.ts';
-import type { Platform } from '../../core/model/platform.ts';
+import type { Platform, ProvisionOptions } from '../../core/model/platform.ts';
 import type { Scenario, Timing } from '../../core/model/scenario.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import type { SystemTimer } from '../../core/product/periodic-timer.ts';
@@ -56,6 +56,7 @@ export interface RunContext extends RunPhasesOptions {
   readonly clock: Clock;
   readonly timeline: Timeline;
   readonly driver: ChaosDriver;
+  readonly onRestart?: ProvisionOptions['onRestart'];
 }
 
 export type PhaseDetails = Pick<

@@ -27,7 +27,7 @@ export async function provision(
 ): Promise<ProvisionedCluster> {
   const { scenario, platform, run, clock, timeline, recorder, progress, signal } = context;
   const { topology, workloads } = scenario;
-  const { paths = [], needs = capabilitiesFor(scenario, context.faults) } = context;
+  const { onRestart, paths = [], needs = capabilitiesFor(scenario, context.faults) } = context;
   let recordsLogs = true;
   const onLog = (log: LogLine): void => {
     if (!recordsLogs) return;
@@ -35,7 +35,7 @@ export async function provision(
     recorder.record({ t: timeline.now(), type: 'log', ...log, ...(signs.length > 0 && { signs }) });
   };
   const created = cleanUp.use(
-    await platform.provision(topology, { run, progress, signal, onLog, needs }),
+    await platform.provision(topology, { run, progress, signal, onLog, onRestart, needs }),
   );
   const fencing = cleanUp.use(
     topology.systems

@@ -1,3 +1,6 @@
+import type { EventOf } from '../../core/history/history.ts';
+import type { SeenRestart } from '../../core/model/platform.ts';
+import type { Restart } from '../../core/history/format/run-events.ts';
 import { startTimeline, type Timeline } from '../../core/history/timeline.ts';
 import { type Scenario, timingOf } from '../../core/model/scenario.ts';
 import { describeError } from '../../core/text/describe-error.ts';
@@ -19,13 +22,27 @@ export async function runPhases(scenario: Scenario, options: RunPhasesOptions): 
   const { clock } = platform;
   const timeline = startTimeline(clock);
   platform.vitals();
+  const seen: { restarts?: Restart[] } = {};
+  const onRestart = ({ exitedAt, ...restart }: SeenRestart): void => {
+    seen.restarts ??= [];
+    seen.restarts.push({ ...restart, exitedMs: timeline.at(exitedAt), startedMs: timeline.now() });
+  };
   try {
     const driver = options.driver ?? scheduleDriver(scenario, faults);
     const timing = timingOf(scenario);
-    const results = await phases({ ...options, scenario, timing, clock, timeline, driver });
-    recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...results });
+    const results = await phases({
+      ...options,
+      scenario,
+      timing,
+      clock,
+      timeline,
+      driver,
+      onRestart,
+    });
+    recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...results, ...seen });
   } catch (thrown) {
-    await recordFailure(thrown, timeline, options);
+    const failure = await diagnose(thrown, timeline, options);
+    recorder.record({ t: timeline.now(), type: 'end', ...failure, ...seen });
     throw thrown;
   }
 }
@@ -41,11 +58,11 @@ async function phases(context: RunContext): Promise<FinalResults> {
   return await final(context, formed, load, recovery);
 }
 
-async function recordFailure(
+async function diagnose(
   thrown: unknown,
   timeline: Timeline,
   { platform, recorder, signal, folder }: RunPhasesOptions,
-): Promise<void> {
+): Promise<Pick<EventOf<'end'>, 'outcome' | 'error'>> {
   const outcome = signal?.aborted === true ? 'interrupted' : 'error';
   const platformFailure = outcome === 'error' ? await platform.diagnose() : undefined;
   const error = describeError(platformFailure ?? thrown, folder);
@@ -55,5 +72,5 @@ async function recordFailure(
     const vitals = platform.vitals();
     recorder.record({ t: timeline.now(), type: 'harness', latenessMaxMs: 0, ...vitals });
   }
-  recorder.record({ t: timeline.now(), type: 'end', outcome, error });
+  return { outcome, error };
 }

@@ -71,7 +71,7 @@ export async function statesOf(
  */
 export async function proofOfStart(service: Service, before: ServiceState): Promise<Proof> {
   const { running, pid, exitCode, startedAt, notRestarted, facts } = await service.state();
-  if (service.supervisor !== undefined && facts?.['container'] === 'restarting') {
+  if (facts?.['container'] === 'restarting') {
     return {
       statement: `${nameOf(service)} is left to its restart policy`,
       observedFrom: managerOf(service),
@@ -117,8 +117,8 @@ export const proofsOfStart = (
 export async function unlessExited(service: Service, prove: () => Promise<Proof>): Promise<Proof> {
   const [outcome] = await Promise.allSettled([prove()]);
   if (outcome.status === 'fulfilled' && outcome.value.holds) return outcome.value;
-  const { running, exitCode, outOfMemory } = await service.state();
-  if (running) {
+  const { running, exitCode, outOfMemory, facts } = await service.state();
+  if (running && facts?.['container'] !== 'restarting') {
     if (outcome.status === 'rejected') throw outcome.reason;
     return outcome.value;
   }
@@ -126,8 +126,8 @@ export async function unlessExited(service: Service, prove: () => Promise<Proof>
     statement: `the fault affects no process of ${nameOf(service)}`,
     observedFrom: managerOf(service),
     observed: `it ${await describeExit(service, exitCode)}${outOfMemory ? ', out of memory' : ''}`,
-    // A limit that was not lifted may have ended it.
-    holds: !outOfMemory,
+    // If Blackstart has started it, a limit that was not lifted may have ended it again.
+    holds: !outOfMemory || isUnattended(service),
   };
 }
 
@@ -144,10 +144,18 @@ export const proofsOfHavingRun = (before: ReadonlyMap<Service, ServiceState>): r
     ...(!running && { alreadyDown: true }),
   }));
 
-/** Starts every service that is not running. This heals any fault that ended services. */
+/** Starts every service that is not running. This heals a fault that keeps services down. */
 export async function startStoppedServices(services: readonly Service[]): Promise<void> {
   for (const service of services) {
     if (service.supervisor !== undefined) await service.supervisor.heal();
     else if (!(await service.state()).running) await service.start();
   }
 }
+
+/** Whether only the user's supervisor may restart a service that has died. */
+export const isUnattended = ({ restartPolicy }: Service): boolean =>
+  restartPolicy?.hasOperator === false;
+
+/** Starts the services that have died of a fault, unless that would be taken for a recovery of the user's deployment. */
+export const startAttendedServices = (services: readonly Service[]): Promise<void> =>
+  startStoppedServices(services.filter((one) => !isUnattended(one)));

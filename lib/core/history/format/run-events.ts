@@ -48,6 +48,7 @@ export const downSchema = z.object({
     .string()
     .optional()
     .describe('Why it was not started after its machine had lost power.'),
+  leftDown: z.string().optional().describe('Why its supervisor did not restart it after its exit.'),
   crashLoop: z
     .literal(true)
     .optional()
@@ -157,6 +158,16 @@ const nodesOff = z.object({
   succeeded: z.int(),
 });
 
+/** A start of a service after its exit. */
+export const restartSchema = z.object({
+  machine,
+  service: z.string().describe('Name of the service, or of a container inside the machine.'),
+  inner: z.literal(true).optional().describe('Set for a container inside the machine.'),
+  exitCode: z.int().optional().describe('The exit code, if it is known.'),
+  exitedMs: z.number().describe('When it exited, in ms since the run began.'),
+  startedMs: z.number().describe('When it was started again.'),
+});
+
 export const end = z.object({
   t: time,
   type: z.literal('end'),
@@ -176,6 +187,10 @@ export const end = z.object({
     .array(downSchema)
     .optional()
     .describe('Services that did not come back from the final restart of all services.'),
+  restarts: z
+    .array(restartSchema)
+    .optional()
+    .describe("For a user's deployment: every restart of a service, including those by faults."),
   nodesOff: z
     .array(nodesOff)
     .optional()
@@ -188,4 +203,5 @@ export type CpuUse = z.infer<typeof cpus>;
 export type EffectiveSettings = z.infer<typeof effectiveSchema>;
 export type DownService = z.infer<typeof downSchema>;
 export type Unhealthy = z.infer<typeof unhealthySchema>;
+export type Restart = z.infer<typeof restartSchema>;
 export type NodesOff = z.infer<typeof nodesOff>;

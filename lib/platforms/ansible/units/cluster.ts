@@ -87,6 +87,7 @@ function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptio
       system,
       port: port || undefined,
       mask: plan.mask,
+      hasOperator: plan.operatorStarts?.includes(`${machine.name}/${unit.name}`) === true,
       processes: () => processesOf(unit),
     });
   });
@@ -101,8 +102,7 @@ function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptio
         await power.restore(how);
         if (wasOn || how?.services === 'stopped') return;
         for (const service of services)
-          if (plan.operatorStarts?.includes(`${machine.name}/${service.name}`))
-            await service.start();
+          if (service.restartPolicy?.hasOperator) await service.start();
       },
     },
     clock: clock && {

@@ -33,7 +33,7 @@ const FOLLOW = `until [ -e /run/systemd/journal/flushed ] || [ $((tries += 1)) -
 exec journalctl --boot --follow --no-tail --all --output=json --output-fields=${FIELDS}`;
 
 /** At a shutdown, systemd would wait for minutes for the exit of a process that is not its own child. */
-const AS_ORPHAN = `${ENTER} sh -c "($0) &" | cat`;
+export const AS_ORPHAN = `${ENTER} sh -c "($0) &" | cat`;
 
 /** Reports the journal of the current boot from its start, until the machine ends. */
 export async function followJournal(

@@ -1,6 +1,7 @@
+import { type Worker, workerOf } from '../../../core/cluster/workers.ts';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
-import type { Process } from './relay.ts';
+import type { Ask, Process } from './relay.ts';
 import type { Systemd, Unit } from './systemd.ts';
 
 /** The processes that do the work of a unit. */
@@ -101,6 +102,37 @@ export function wrappedBy(
     return named.length > 0 ? named : all;
   });
   return [...new Set(wrapped)];
+}
+
+/** The workers of a unit whose clients connect to this port of the machine. */
+export async function describeWorkers(
+  { workers, containers }: UnitProcesses,
+  port: number | undefined,
+  ask: Ask,
+): Promise<readonly Worker[]> {
+  const describe = async (one: Process): Promise<readonly Worker[]> => {
+    const read = (file: string) => ask('read', `/proc/${one.pid}/${file}`);
+    const container = containerOf(one);
+    const files = (await ask('files', [one.pid])).join();
+    const sockets = files.includes('socket:')
+      ? (await read('net/tcp')) + (await read('net/tcp6'))
+      : '';
+    const own = innerPort(containers.find(({ id }) => id === container)?.ports ?? '', port);
+    const worker = workerOf({ stat: await read('stat'), files, sockets }, own);
+    return worker === undefined ? [] : [{ ...worker, container }];
+  };
+  return (await allAfterSettled(workers.map(describe))).flat();
+}
+
+/** The port in a container to which a port of its machine leads. With host networking, Docker lists none. */
+export function innerPort(
+  ports: InnerContainer['ports'],
+  port: number | undefined,
+): number | undefined {
+  if (ports === '' || port === undefined) return port;
+  for (const [, first, last = first, inner] of ports.matchAll(/:(\d+)(?:-(\d+))?->(\d+)/g))
+    if (Number(first) <= port && port <= Number(last)) return Number(inner) + port - Number(first);
+  return undefined;
 }
 
 const containerOf = ({ cgroups }: Process): string | undefined =>

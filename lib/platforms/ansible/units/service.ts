@@ -4,15 +4,17 @@ import { reach } from '../../docker/network/tcp.ts';
 import { ENTER } from '../machines/guest.ts';
 import { inCgroups, unitFreezer, unitLimits } from './cgroups.ts';
 import { type ControlOptions, unitControl } from './control.ts';
-import { pidsOf } from './processes.ts';
+import { describeWorkers, pidsOf } from './processes.ts';
 import { comesTrue } from './systemd.ts';
 
 export interface UnitServiceOptions
   extends Omit<ControlOptions, 'thaw'>,
     Pick<Service, 'system' | 'port'> {
+  readonly hasOperator: boolean;
   readonly mask: (text: string) => string;
 }
 
+const SIGKILLED = 137;
 const REACH_WITHIN_MS = 1_000;
 const LOGGED_WITHIN_MS = 5_000;
 
@@ -42,11 +44,13 @@ export function unitService(options: UnitServiceOptions): Service {
     if (survivor !== undefined) return { ...state, running: true, pid: survivor.pid };
     const {
       SubState: step,
+      Result: result,
       UnitFileState: file,
       ConditionTimestampMonotonic: triedAt,
     } = tracker.properties();
     const isIdle =
-      step === 'dead' &&
+      (step === 'dead' ||
+        (step === 'failed' && result === 'signal' && state.exitCode === SIGKILLED)) &&
       (state.notRestarted === undefined || (file !== 'enabled' && triedAt === 0));
     if (!isIdle || (await control.sockets()).length === 0) return state;
     return {
@@ -67,10 +71,13 @@ export function unitService(options: UnitServiceOptions): Service {
     startWith: control.start,
     stop: control.stop,
     kill: control.kill,
+    restartPolicy: { hasOperator: options.hasOperator },
     supervisor: {
       name: 'systemd',
       beforeFault: control.beforeFault,
       heal: control.heal,
+      workers: async () => describeWorkers(await processes(), port, ask),
+      kill: async (pids) => void (await ask('kill', pids)),
       pidsOf: async (program) =>
         pidsOf((await processes()).all.filter((one) => one.name === program)),
     },

@@ -1,3 +1,4 @@
+import { followContainers } from './container-restarts.ts';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
@@ -30,14 +31,16 @@ export interface Systemd extends Disposable {
   perBoot<T>(make: () => T): () => T;
 }
 
-export interface SystemdOptions extends Pick<Building, 'docker' | 'onLog'>, WantedUnits {
+export interface SystemdOptions
+  extends Pick<Building, 'docker' | 'onLog' | 'onRestart'>,
+    WantedUnits {
   readonly guest: Guest;
   readonly mask: (text: string) => string;
 }
 
 /** Follows the states and the logs of a machine's units. systemd pushes both, so a poll costs nothing. */
 export async function connectSystemd(options: SystemdOptions): Promise<Systemd> {
-  const { docker, guest, mask, onLog } = options;
+  const { docker, guest, mask, onLog, onRestart } = options;
   let units: readonly Unit[] = [];
   let power: 'on' | 'shutdown' | 'off' = 'on';
   let streams = new DisposableStack();
@@ -75,13 +78,17 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
   const follow = async (): Promise<void> => {
     await allAfterSettled(units.map(({ path }) => relay.ask('watch', path)));
     streams.use(await followJournal(docker, guest, mask, onEntry));
+    if (units.some(({ id }) => id === 'docker.service'))
+      streams.use(await followContainers(options));
   };
   let relay = await connect();
   units = await allAfterSettled(
     (await chooseUnits(guest, relay.ask, options)).map(async ({ properties, ...unit }) => ({
       ...unit,
       usualSockets: await activeAmong(relay.ask, properties.TriggeredBy.filter(isSocket)),
-      tracker: trackUnit(properties, monotonicClock),
+      tracker: trackUnit(properties, monotonicClock, (exit) =>
+        onRestart?.({ machine: guest.machine.name, service: unit.name, ...exit }),
+      ),
       log: unitLog(),
     })),
   );

@@ -1,3 +1,4 @@
+import type { SeenRestart } from '../../../core/model/platform.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import type { OwnExit, ServiceState } from '../../../core/cluster/service.ts';
 
@@ -20,6 +21,8 @@ export interface UnitProperties {
   readonly MainPID: number;
   readonly ControlPID: number;
   readonly Result: string;
+  readonly Restart: string;
+  readonly StartLimitBurst: number;
   readonly NRestarts: number;
   readonly ExecMainCode: number;
   readonly ExecMainStatus: number;
@@ -58,7 +61,11 @@ const LOST = 255;
 export const exitCodeOf = (code: number, status: number): number =>
   code === 1 ? status : 128 + status;
 
-export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
+export function trackUnit(
+  first: UnitProperties,
+  clock: Clock,
+  onRestart?: (exit: Pick<SeenRestart, 'exitedAt' | 'exitCode'>) => void,
+): UnitTracker {
   let unit = first;
   let hasPower = true;
   /** The last one of this boot. systemd forgets a stopped unit that is not enabled. */
@@ -71,6 +78,9 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
   let lastExit: OwnExit | undefined;
   let isExitCounted = false;
   let wasActive = false;
+  /** Unlike `endedAt`, it is kept while the next start is queued. */
+  let exitedAt: number | undefined;
+  let hasRun = false;
   const phase = (): Phase => {
     const now = hasPower ? phaseOf(unit) : 'exited';
     return orderedExit !== undefined && now !== 'running' && unit.MainPID === 0 ? 'exited' : now;
@@ -107,6 +117,7 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
     },
     onPowerOff: () => {
       endedAt ??= clock.now();
+      exitedAt ??= endedAt;
       mainExit ??= LOST;
       [hasPower, invocation] = [false, ''];
     },
@@ -115,12 +126,15 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
       hasPower = true;
       unit = { ...unit, ...changed };
       if (/[^0]/.test(unit.InvocationID) && unit.InvocationID !== invocation) {
+        if (hasRun) onRestart?.({ exitedAt: exitedAt ?? clock.now(), exitCode: mainExit });
+        [hasRun, exitedAt] = [true, undefined];
         [invocation, startedAt] = [unit.InvocationID, clock.wallTime()];
         [mainExit, orderedExit, isExitCounted, wasActive] = [undefined, undefined, false, false];
       }
       wasActive ||= unit.ActiveState === 'active';
       if (unit.ExecMainCode !== 0) mainExit = exitCodeOf(unit.ExecMainCode, unit.ExecMainStatus);
       endedAt = isRunning() ? undefined : (endedAt ?? clock.now());
+      exitedAt ??= endedAt;
       countExit();
     },
     state: (controlExit) => {
@@ -135,11 +149,26 @@ export function trackUnit(first: UnitProperties, clock: Clock): UnitTracker {
         startedAt,
         ...(endedAt !== undefined && { endedAt: clock.wallTime() - (clock.now() - endedAt) }),
         ...(hasPower && !running && invocation === '' && { notRestarted: whyNotStarted(unit) }),
+        ...(hasPower &&
+          phase() === 'exited' &&
+          orderedExit === undefined && { leftDown: whyLeftDown(unit) }),
         lastExit: lastExit && { ...lastExit, code: lastExit.code ?? controlExit },
         facts: { container: phase(), restarts: unit.NRestarts },
       };
     },
   };
+}
+
+/** See Restart= in systemd.service(5). After a failure, `Result` may not show that the start limit was hit. */
+function whyLeftDown({ Restart, Result, NRestarts, StartLimitBurst }: UnitProperties): string {
+  if (
+    Result === 'start-limit-hit' ||
+    (Result !== 'success' && StartLimitBurst > 0 && NRestarts >= StartLimitBurst)
+  )
+    return `its unit has reached StartLimitBurst=${StartLimitBurst}`;
+  return Restart === 'no'
+    ? 'its unit has Restart=no'
+    : `systemd did not apply Restart=${Restart} to the result "${Result}"`;
 }
 
 type Phase = 'starting' | 'running' | 'restarting' | 'exited';

@@ -1,3 +1,4 @@
+import { labels } from '../../docker/api/labels.ts';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
@@ -17,7 +18,7 @@ import { declaredPorts, serviceIn, unescaped } from '../project/project.ts';
 import { projectForRun } from '../project/rewrite.ts';
 import { copiedFilesOf } from '../project/storage.ts';
 import { type ContainerLog, containerLog } from './container-log.ts';
-import { watchContainers } from './events.ts';
+import { findRestarts, watchContainers } from '../../docker/api/container-events.ts';
 import { buildHardware, type Hardware, type HardwareOptions } from './hardware.ts';
 import { projectMachine } from './machine.ts';
 import { untilDependenciesRun } from './operator.ts';
@@ -28,7 +29,7 @@ import { composeUp } from './up.ts';
 
 export interface ProjectClusterOptions
   extends HardwareOptions,
-    Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog'> {
+    Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog' | 'onRestart'> {
   readonly topology: Topology;
   readonly isHostBusy?: (() => boolean) | undefined;
   /** Called with the id of each container, and its name as `machine/service`. */
@@ -53,19 +54,12 @@ export async function startProject(
   options: ProjectClusterOptions,
   cleanUp: AsyncDisposableStack,
 ): Promise<Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'notes'>> {
-  const { docker, run, plan, topology, progress, signal, isHostBusy } = options;
+  const { run, plan, topology, progress, signal, isHostBusy } = options;
   const hardware = await buildHardware(options, cleanUp);
   signal?.throwIfAborted();
   const members = plan.containers.map((planned) => memberOf(planned, hardware, options));
   const services = new Map<Member, ProjectService>();
-  cleanUp.use(
-    await watchContainers(docker, run, (name, event) => {
-      const member = members.find(({ planned }) => hardware.placeOf(planned).name === name);
-      member?.log.onEvent(event);
-      if (member !== undefined && event.action === 'die')
-        services.get(member)?.exited(event.exitCode);
-    }),
-  );
+  cleanUp.use(await watchMembers(members, services, hardware, options));
   progress('starting the project with Compose');
   const project = projectForRun(plan, hardware.placeOf);
   let areLayersOnDisk = true;
@@ -135,6 +129,27 @@ export async function startProject(
     });
   });
   return { machines, inspector, notes, clients: hardware.networks.clients };
+}
+
+function watchMembers(
+  members: readonly Member[],
+  services: ReadonlyMap<Member, ProjectService>,
+  { placeOf }: Hardware,
+  { docker, run, onRestart }: ProjectClusterOptions,
+): Promise<Disposable> {
+  const byName = new Map(members.map((one) => [placeOf(one.planned).name, one]));
+  const noteRestart = findRestarts((name, exit) => {
+    const member = byName.get(name);
+    if (member !== undefined)
+      onRestart?.({ machine: member.machine, service: member.name, ...exit });
+  });
+  return watchContainers(docker, { label: [`${labels.run}=${run}`] }, (name, event) => {
+    const member = byName.get(name);
+    if (member === undefined) return;
+    member.log.onEvent(event);
+    noteRestart(name, event);
+    if (event.action === 'die') services.get(member)?.exited(event.exitCode);
+  });
 }
 
 function memberOf(

@@ -1,3 +1,4 @@
+import { containerPolicy, whyNotRestarted } from '../../docker/machines/restart-policy.ts';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { serialQueue } from '../../../core/async/serial-queue.ts';
@@ -29,7 +30,7 @@ export interface ProjectServiceOptions extends Template {
   readonly disk: Pick<PoweredDisk, 'takeLayers'>;
   /** Whether an exit with code 0 ends a one-off job. Otherwise the service is down then. */
   readonly mayFinish: boolean;
-  /** Set if an operator starts it after a boot. Resolves when it is its turn. */
+  /** Set if an operator starts it. Resolves when it is its turn after a boot. */
   readonly operatorsTurn?: (() => Promise<void>) | undefined;
   readonly mask: (text: string) => string;
   /** Called with the id of each new container. */
@@ -59,11 +60,10 @@ export interface ProjectService extends Service {
 
 /** The exit code that Docker records for a container that was running when its host lost power. */
 const LOST = 255;
-const SIGKILLED = 137;
 
 export function projectService(options: ProjectServiceOptions): ProjectService {
   const { docker, info, name, system, machine, address, port, log } = options;
-  const mayFinish = options.mayFinish && whyNotRestarted(info, 0) !== undefined;
+  let mayFinish = options.mayFinish && whyNotRestarted(info, 0) !== undefined;
   const containerName = info.Name.slice(1);
   const container = docker.getContainer(containerName);
   const found = {
@@ -115,6 +115,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
   };
   // Until it has its name, the new container cannot be asked for its state.
   const inTurn = serialQueue();
+  const policy = containerPolicy(() => inTurn(() => container.inspect()));
   const start = async (changes?: StartChanges): Promise<void> => {
     if (!hasPower) {
       startsWithPower = true;
@@ -123,6 +124,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     notRestarted = undefined;
     if ((isOutdated || changes) && !(await state()).running) await inTurn(() => recreate(changes));
     await plain.start();
+    policy.onStart();
     [startedAt, lastExit] = [monotonicClock.now(), undefined];
     isEndedByUs = false;
   };
@@ -134,6 +136,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     return {
       ...serviceStateOf(current),
       facts: { container: status, restarts: current.RestartCount },
+      leftDown: policy.leftDown(current),
       ...(isWaiting && { running: false, exitCode }),
       ...(current.RestartCount > 0 && { lastExit }),
       ...(isFinished && { finished: true }),
@@ -183,11 +186,12 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       isEndedByUs = true;
       return plain.kill();
     },
-    crash: async () => {
-      const before = await container.inspect();
-      await plain.kill();
-      // Docker takes a kill through its API for a manual stop, and would not apply the policy.
-      if (whyNotRestarted(before, SIGKILLED) === undefined) await start();
+    restartPolicy: {
+      hasOperator: options.operatorsTurn !== undefined,
+      apply: () => policy.apply(start),
+      beforeCrash: () => {
+        [mayFinish, startedAt, lastExit] = [false, monotonicClock.now(), undefined];
+      },
     },
     checkHealth: async (notBefore) => (isFinished ? undefined : plain.checkHealth?.(notBefore)),
     exec: (command) => plain.exec(withOurTools(command)),
@@ -263,22 +267,4 @@ async function startIdle(
   });
   await idle.start();
   return idle;
-}
-
-/**
- * Why Docker would not start a container after a boot, although it ran before; undefined if it would.
- * See `restore` in Docker's daemon/daemon.go, and `ShouldRestart` in restartmanager.
- */
-export function whyNotRestarted(
-  {
-    HostConfig: { RestartPolicy: policy },
-    RestartCount: restarts,
-  }: Pick<Docker.ContainerInspectInfo, 'HostConfig' | 'RestartCount'>,
-  exitCode: number,
-): string | undefined {
-  const { Name: name = '', MaximumRetryCount: most = 0 } = policy ?? {};
-  if (name === 'always' || name === 'unless-stopped') return undefined;
-  if (name !== 'on-failure') return 'its restart policy is "no"';
-  if (exitCode === 0) return 'its restart policy is on-failure, and it exited with code 0';
-  return most === 0 || restarts < most ? undefined : `it has used its ${most} restarts`;
 }

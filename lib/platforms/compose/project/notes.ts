@@ -11,7 +11,7 @@ import { unlistedFiles } from './unlisted-files.ts';
 
 /** How a run differs from `docker compose up`, where that can change a result. One sentence each. */
 export function notesOn(
-  plan: Pick<ComposePlan, 'source' | 'project' | 'containers' | 'operatorStarts'>,
+  plan: Pick<ComposePlan, 'source' | 'project' | 'containers'>,
 ): readonly string[] {
   const { project } = plan;
   const { stores } = planStorage(plan, () => []);
@@ -37,10 +37,6 @@ export function notesOn(
     IGNORED.filter((key) => key in service).map((key) => `${key} of ${name}`),
   );
   return [
-    ...listing(
-      'after a boot, Blackstart starts these services as an operator would (`operatorStarts`); the times do not include the wait for that operator',
-      plan.operatorStarts ?? [],
-    ),
     ...[...Map.groupBy(reduced, ({ words }) => words)].flatMap(([words, some]) =>
       listing(
         words,

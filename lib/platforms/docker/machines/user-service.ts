@@ -1,3 +1,4 @@
+import { containerPolicy } from './restart-policy.ts';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
@@ -57,6 +58,13 @@ export function userService(options: UserServiceOptions): ServiceWith<'limits'> 
     container: found.container,
     pid: (await inspect()).State.Pid,
   });
+  const policy = containerPolicy(inspect);
+  const start = async (): Promise<void> => {
+    await container.start().catch(unlessAlready).catch(unlessRemoved(found.containerName));
+    policy.onStart();
+    await inspect();
+    await options.started?.();
+  };
   return {
     name: found.name,
     system: options.system,
@@ -65,11 +73,8 @@ export function userService(options: UserServiceOptions): ServiceWith<'limits'> 
       return options.port();
     },
     ...(ownsNetwork ? { takesAddress: true as const } : {}),
-    start: async () => {
-      await container.start().catch(unlessAlready).catch(unlessRemoved(found.containerName));
-      await inspect();
-      await options.started?.();
-    },
+    start,
+    restartPolicy: { hasOperator: false, apply: () => policy.apply(start) },
     // Uses the container's own stop timeout, like `docker compose stop`. The exit code shows a
     // kill.
     stop: async () => {
@@ -114,6 +119,7 @@ export function userService(options: UserServiceOptions): ServiceWith<'limits'> 
       const { Status: status, Health: health } = info.State;
       return {
         ...serviceStateOf(info),
+        leftDown: policy.leftDown(info),
         facts: {
           container: status,
           ...(health === undefined ? {} : { health: health.Status }),

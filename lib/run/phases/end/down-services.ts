@@ -114,8 +114,17 @@ async function troubleOf(
   before: ServiceState,
   { clock }: DownCheckOptions,
 ): Promise<Trouble | undefined> {
-  const { running, exitCode, startedAt, endedAt, finished, notRestarted, lastExit, facts } =
-    await service.state();
+  const {
+    running,
+    exitCode,
+    startedAt,
+    endedAt,
+    finished,
+    notRestarted,
+    leftDown,
+    lastExit,
+    facts,
+  } = await service.state();
   if (finished === true) return undefined;
   const onClock = (wallTime = clock.wallTime()) => clock.now() - (clock.wallTime() - wallTime);
   if (!running)
@@ -123,7 +132,7 @@ async function troubleOf(
       state: 'exited',
       exitCode,
       since: onClock(endedAt),
-      ...(notRestarted && { notRestarted }),
+      ...(notRestarted ? { notRestarted } : leftDown && { leftDown }),
     };
   if (facts?.['container'] !== 'starting') {
     if (startedAt === before.startedAt || service.port === undefined) return undefined;

@@ -7,7 +7,7 @@ import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { startStoppedServices } from '../proofs.ts';
+import { startAttendedServices } from '../proofs.ts';
 import { proofOfTrial, proofOfWriting, remount } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
@@ -70,6 +70,6 @@ export const diskErrorFault = fault({
       const { outcome } = await machine.disk.tryWrite();
       if (outcome !== 'ok') await remount(machine);
     }
-    await startStoppedServices(services);
+    await startAttendedServices(services);
   },
 });

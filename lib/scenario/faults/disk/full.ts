@@ -3,7 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { startStoppedServices } from '../proofs.ts';
+import { startAttendedServices } from '../proofs.ts';
 import { changeDisks } from './proofs.ts';
 
 /** Fills the disk of every machine of the target for `lasts` ms. */
@@ -33,6 +33,6 @@ export const diskFullFault = fault({
     }),
   heal: async ({ machines, services }) => {
     await allAfterSettled(machines.map(({ disk }) => disk.drain()));
-    await startStoppedServices(services);
+    await startAttendedServices(services);
   },
 });

@@ -3,7 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { startStoppedServices } from '../proofs.ts';
+import { startAttendedServices } from '../proofs.ts';
 import { changeDisks, remount } from './proofs.ts';
 
 /**
@@ -36,6 +36,6 @@ export const diskReadOnlyFault = fault({
   heal: async ({ machines, services }) => {
     await allAfterSettled(machines.map(remount));
     // A boot also starts the services that exited because of the errors.
-    await startStoppedServices(services);
+    await startAttendedServices(services);
   },
 });

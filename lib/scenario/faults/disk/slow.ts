@@ -9,7 +9,7 @@ import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { plural } from '../../../core/text/plural.ts';
-import { seenInTime, startStoppedServices } from '../proofs.ts';
+import { seenInTime, startAttendedServices } from '../proofs.ts';
 
 const settingsSchema = z
   .strictObject({
@@ -96,7 +96,7 @@ export const diskSlowFault = fault({
   },
   heal: async ({ machines, services }) => {
     await allAfterSettled(machines.map(({ disk }) => disk.turn(workingDisk)));
-    await startStoppedServices(services);
+    await startAttendedServices(services);
   },
 });
 

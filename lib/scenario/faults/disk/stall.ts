@@ -4,7 +4,7 @@ import { NO_ANSWER, workingDisk } from '../../../core/cluster/disk.ts';
 import { type FaultSpec, fault, UNTIL_HEALED_MS } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
-import { startStoppedServices } from '../proofs.ts';
+import { startAttendedServices } from '../proofs.ts';
 import { changeDisks } from './proofs.ts';
 
 /** Makes the disk of every machine of the target stop responding for `lasts` ms. */
@@ -37,6 +37,6 @@ export const diskStallFault = fault({
     }),
   heal: async ({ machines, services }) => {
     await allAfterSettled(machines.map(({ disk }) => disk.turn(workingDisk)));
-    await startStoppedServices(services);
+    await startAttendedServices(services);
   },
 });

@@ -1,9 +1,9 @@
+import { killProgram, type Program, programIn } from './programs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
 import type { Service, ServiceState } from '../../../core/cluster/service.ts';
 import { awaitStartup } from '../../../core/cluster/service-startup.ts';
-import { HarnessError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
@@ -13,7 +13,8 @@ import {
   managerOf,
   nameOf,
   proofOfStart,
-  startStoppedServices,
+  isUnattended,
+  startAttendedServices,
   statesOf,
 } from '../proofs.ts';
 
@@ -21,7 +22,10 @@ const settings = z.strictObject({
   program: z
     .string()
     .min(1)
-    .describe('The name of the program, as `ps -e` shows it: nginx, corosync.'),
+    .exactOptional()
+    .describe(
+      "The name of the program, as `ps -e` shows it: nginx, corosync. Default: the one that listens on the service's port, or else the largest.",
+    ),
 });
 
 /** Sends SIGKILL to one program in the target's services. Its supervisor there must restart it. */
@@ -31,28 +35,17 @@ export const crash = recipe({
     lasts: duration
       .exactOptional()
       .describe(
-        'How long the service is left to recover by itself. If it has exited with the program, it is then started. Default: 3 s.',
+        'How long the service is left to recover by itself. In a built-in cluster, or with `operatorStarts`, it is then started if it is down. Default: 3 s.',
       ),
   }),
   make: ({ program, lasts = 3_000 }): FaultSpec => ({
     kind: 'crash',
-    settings: { program },
+    settings: program === undefined ? {} : { program },
     lastsMs: lasts,
   }),
 });
 
 const GONE_WITHIN_MS = 15_000;
-
-/** The kernel truncates process names to this length. */
-const NAME_LENGTH = 15;
-
-/**
- * Lists the live processes of that name in this cgroup. A container may also see those of others.
- */
-const FIND = `own=$(cat /proc/self/cgroup); cd /proc; for pid in [0-9]*; do
-  read -r stat < $pid/stat || continue
-  case $stat in "$pid ($1) "[!Z]*) [ $pid != $$ ] && [ "$(cat $pid/cgroup)" = "$own" ] && echo $pid;; esac
-done 2> /dev/null; true`;
 
 /**
  * Kills one process of a service. The fault's time is between the start and the end of the kill
@@ -67,21 +60,14 @@ export const crashFault = fault({
   inject: async ({ clock, machines, services }, { program }) => {
     const before = await statesOf(services);
     const found = await allAfterSettled(
-      services.map(async (service) => ({
-        service,
-        pids: await pidsIn(service, program),
-        startedAt: before.get(service)?.startedAt,
-      })),
+      services.map(async (service): Promise<readonly Victim[]> => {
+        const own = await programIn(service, program);
+        return own ? [{ ...own, service, startedAt: before.get(service)?.startedAt }] : [];
+      }),
     );
-    const victims = found.filter(({ pids }) => pids.length > 0);
+    const victims = found.flat();
     const orderedAt = clock.now();
-    await allAfterSettled(
-      victims.map(({ service, pids }) =>
-        pids.includes('1') && service.crash !== undefined
-          ? service.crash()
-          : service.exec(['sh', '-c', 'kill -9 "$@"', 'kill', ...pids]),
-      ),
-    );
+    await allAfterSettled(victims.map((one) => killProgram(one.service, one)));
     const uncertaintyMs = (clock.now() - orderedAt) / 2;
     return {
       at: orderedAt + uncertaintyMs,
@@ -97,20 +83,29 @@ export const crashFault = fault({
         ),
     };
   },
-  heal: ({ services }) => startStoppedServices(services),
+  heal: ({ services }) => startAttendedServices(services),
 });
 
 /**
- * Verifies that the service survived or was started again. Restarting the program inside it is the
- * product's job.
+ * Verifies that the service survived, or was started if that is Blackstart's job. Any other restart is
+ * the product's result.
  */
 async function proofOfRunning(
   service: Service,
   before: ServiceState,
   clock: Clock,
 ): Promise<Proof> {
-  const { running, pid } = await service.state();
-  if (!running || pid !== before.pid) return proofOfStart(service, before);
+  const { running, pid, leftDown = 'it is not running' } = await service.state();
+  const hasSurvived = running && pid === before.pid;
+  if (!hasSurvived && isUnattended(service)) {
+    return {
+      statement: `${nameOf(service)} is left to its restart policy`,
+      observedFrom: managerOf(service),
+      observed: running ? `pid ${pid}` : leftDown,
+      holds: true,
+    };
+  }
+  if (!hasSurvived) return proofOfStart(service, before);
   await awaitStartup(service, { clock });
   return {
     statement: `${nameOf(service)} runs`,
@@ -120,48 +115,27 @@ async function proofOfRunning(
   };
 }
 
-async function pidsIn(service: Service, program: string): Promise<readonly string[]> {
-  if (!(await service.state()).running) return [];
-  if (service.supervisor !== undefined)
-    return (await service.supervisor.pidsOf(program.slice(0, NAME_LENGTH))).map(String);
-  const { exitCode, output } = await service.exec([
-    'sh',
-    '-c',
-    FIND,
-    'find',
-    program.slice(0, NAME_LENGTH),
-  ]);
-  if (exitCode === 0) return output.match(/^\d+$/gm) ?? [];
-  throw new HarnessError(
-    'CRASH',
-    `the processes of ${nameOf(service)} can't be listed: ${output.trim()}`,
-    {
-      hint: 'Its image needs sh and cat. The fault `kill` needs neither.',
-    },
-  );
-}
-
-interface Victim {
+interface Victim extends Program {
   readonly service: Service;
-  readonly pids: readonly string[];
   /** When its container was started. After a restart, other processes have the same pids. */
   readonly startedAt: number | undefined;
 }
 
 /** Polls, because a service that exits with its program cannot be queried for a short time. */
 function proofOfCrash(
-  program: string,
+  program: string | undefined,
   victims: readonly Victim[],
   { machine, clock }: { readonly machine: string; readonly clock: Clock },
 ): Promise<Proof> {
   const there = victims.filter(({ service }) => service.machine === machine);
-  const leftOf = async ({ service, pids, startedAt }: Victim): Promise<readonly string[]> => {
+  const leftOf = async ({ service, name, pids, startedAt }: Victim): Promise<readonly number[]> => {
     if ((await service.state()).startedAt !== startedAt) return [];
-    const now = await pidsIn(service, program).catch(() => pids);
-    return pids.filter((pid) => now.includes(pid));
+    const now = await programIn(service, name).catch(() => ({ pids }));
+    return pids.filter((pid) => now?.pids.includes(pid));
   };
+  const names = [...new Set(there.map(({ name }) => name))].join(', ');
   return awaitProof({
-    statement: `${program} ran on ${machine}, and those processes are gone`,
+    statement: `${names || (program ?? 'a program')} ran on ${machine}, and those processes are gone`,
     observedFrom: 'its process table',
     clock,
     withinMs: GONE_WITHIN_MS,

@@ -1,7 +1,9 @@
+import type { Clock } from '../../../core/async/clock.ts';
+import { killProgram, type Program, programIn } from '../process/programs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ServiceWith } from '../../../core/cluster/parts.ts';
-import { MEMORY_IN_USE } from '../../../core/cluster/service.ts';
+import { MEMORY_IN_USE, type Service } from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
@@ -9,7 +11,7 @@ import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { proofOfEnd } from '../process/exits.ts';
-import { managerOf, nameOf, startStoppedServices, unlessExited } from '../proofs.ts';
+import { awaitProof, managerOf, nameOf, startAttendedServices, unlessExited } from '../proofs.ts';
 
 const settingsSchema = z.strictObject({
   memoryMiB: z.number().min(8).describe('The memory limit of each service.'),
@@ -27,8 +29,7 @@ export const memorySqueeze = recipe({
 });
 
 /**
- * The kernel kills a service that needs more. That is part of the fault, and healing starts it
- * again.
+ * The kernel kills a service that needs more. That is part of the fault.
  */
 export const memorySqueezeFault = fault({
   kind: 'memory-squeeze',
@@ -44,15 +45,14 @@ export const memorySqueezeFault = fault({
       ...between(from, clock.now()),
       prove: () =>
         allAfterSettled(
-          services.map((service, index) =>
-            ways[index] === 'killed'
-              ? proofOfEnd(
-                  service,
-                  `used more than ${memoryMiB} MiB, and was killed for it`,
-                  (code) => code === SIGKILLED,
-                )
-              : proofOfLimit(service, memoryMiB, before[index]),
-          ),
+          services.map((service, index) => {
+            const way = ways[index] ?? 'limited';
+            if (way === 'limited') return proofOfLimit(service, memoryMiB, before[index]);
+            const how = `used more than ${memoryMiB} MiB, and was killed for it`;
+            return way === 'killed'
+              ? proofOfEnd(service, how, (code) => code === SIGKILLED)
+              : proofOfKill(service, way, how, clock);
+          }),
         ),
       proveHealed: () =>
         allAfterSettled(
@@ -72,29 +72,55 @@ export const memorySqueezeFault = fault({
   },
   heal: async ({ services }) => {
     await allAfterSettled(services.map((service) => service.limits.set({})));
-    await startStoppedServices(services);
+    for (const { restartPolicy } of services) await restartPolicy?.apply?.();
+    await startAttendedServices(services);
   },
 });
 
 const SIGKILLED = 137;
 
+/** A program is that of a unit. It was killed, and systemd may restart it at once. */
+type Outcome = 'limited' | 'killed' | Program;
+
 /**
  * If a service does not fit even without its caches, cgroup v2 kills it. cgroup v1 refuses the
  * limit, so we kill it.
  */
-async function squeeze(
-  service: ServiceWith<'limits'>,
-  memoryMiB: number,
-): Promise<'limited' | 'killed'> {
+async function squeeze(service: ServiceWith<'limits'>, memoryMiB: number): Promise<Outcome> {
   try {
     await service.limits.set({ memoryMiB });
     return 'limited';
   } catch (error) {
     if (!(error instanceof HarnessError && error.code === MEMORY_IN_USE)) throw error;
-    await service.kill();
-    return 'killed';
+    if (service.supervisor === undefined) {
+      await service.kill();
+      return 'killed';
+    }
+    const server = await programIn(service, undefined);
+    if (server === undefined) throw error;
+    await killProgram(service, server);
+    return server;
   }
 }
+
+const GONE_WITHIN_MS = 15_000;
+
+const proofOfKill = (
+  service: Service,
+  { name, pids }: Program,
+  how: string,
+  clock: Clock,
+): Promise<Proof> =>
+  awaitProof({
+    statement: `${nameOf(service)} ${how}`,
+    observedFrom: 'its process table',
+    clock,
+    withinMs: GONE_WITHIN_MS,
+    poll: async () =>
+      (await programIn(service, name))?.pids.some((pid) => pids.includes(pid))
+        ? { state: `${name} still runs` }
+        : { done: { observed: `gone: ${pids.join(', ')}`, holds: true } },
+  });
 
 async function proofOfLimit(
   service: ServiceWith<'limits'>,

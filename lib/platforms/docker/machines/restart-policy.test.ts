@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { whyNotRestarted } from './service.ts';
+import { whyNotRestarted } from './restart-policy.ts';
 
 test.for([
   ['always', 0, 0, true],
