@@ -103,18 +103,25 @@ volumes: { store: }`,
     expect(texts.filter((text) => text.includes(PASSWORD))).toEqual([]);
   });
 
-  test('leaves a service without a restart policy down, and its data is still counted', async () => {
-    const { systems, workloads } = names(['store']);
+  test('leaves a service without a restart policy down, as a crash does, and its data is still counted', async () => {
+    const { systems, workloads } = names(['store', 'crashed']);
     const result = await run({
-      'compose.yaml': `services: { store: ${redis('always', 'restart: "no"')} }`,
+      'compose.yaml': `services: { store: ${redis('always', 'restart: "no"')}, crashed: ${redis('always', 'restart: "no"')} }`,
       'blackstart.yaml': scenario(
         systems,
         workloads,
-        `${BLACKOUT}\ntiming: { recoverWithinMs: 5s }`,
+        `schedule:
+  - { at: 2s, fault: { power-cycle: { offFor: 1s, driveCache: lost } }, target: { named: [store] } }
+  - { at: 2s, fault: crash, target: { named: [crashed] } }
+expect: [nothing-lost]
+timing: { recoverWithinMs: 5s }`,
       ),
     });
     expect(result.output).toMatch(/store\/store is down since .*its restart policy is "no"/);
-    expect(await lostByWorkload(result)).toEqual({ store: false });
+    expect(result.output).toMatch(
+      /fail: .*crashed since \S+ s \(not restarted, because its restart policy is "no"/,
+    );
+    expect(await lostByWorkload(result)).toEqual({ store: false, crashed: false });
     expect(result.status).toBe(1);
   });
 
@@ -132,6 +139,7 @@ exit 9`,
     });
     expect(result.output).toMatch(/looping\/looping is down since .*it kept exiting with code 9/);
     expect(result.output).not.toContain('once/once is down');
+    expect(result.output).toMatch(/once\/once was restarted once .* with code 9/);
     expect(result.status).toBe(1);
   });
 

@@ -9,6 +9,7 @@ import { UsageError } from '../core/errors/errors.ts';
 import type { System } from '../core/model/system.ts';
 import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { type Builder, recipe } from '../core/schema/recipe.ts';
+import { shortList } from '../core/text/short-list.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
 import { formOf, loginsAtProxies } from './form.ts';
 import { protocolOf } from './members.ts';
@@ -114,7 +115,7 @@ const operatorNotes = (services: readonly string[] = []): readonly string[] =>
   services.length === 0
     ? []
     : [
-        `after a boot or a crash, Blackstart starts these services as an operator would (\`operatorStarts\`); the times do not include the wait for that operator: ${services.join(', ')}`,
+        `after a boot or a crash, Blackstart starts these services as an operator would (\`operatorStarts\`); the times do not include the wait for that operator: ${shortList(services)}`,
       ];
 
 const describe = (options: PlannedProject['systems'][number]['options']): string =>

@@ -23,6 +23,8 @@ export interface Guess {
   readonly lines: readonly Line[];
   /** Whether one node carries all writes, such as the leader of a queue, and Blackstart can see which. */
   readonly hasLeader?: boolean;
+  /** Whether it has several primaries, each for a part of the data. */
+  readonly hasShards?: boolean;
 }
 
 /** The services that seem to be one system, in their project. */

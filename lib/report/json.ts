@@ -1,4 +1,3 @@
-import { unplannedRestartsIn } from './facts/restarts.ts';
 import type { History } from '../core/history/events.ts';
 import { type Current, runNames } from '../core/stored-names.ts';
 import { downNodesIn } from '../core/verdict/down-nodes.ts';
@@ -10,6 +9,7 @@ import type { SplitOutage } from '../judge/measures/recovery/outage-phases.ts';
 import { type FaultFacts, faultsOf } from './facts/faults.ts';
 import { reportedSettings } from './facts/ignored-settings.ts';
 import { overrun, phaseProof, reportedOutages } from './facts/phases.ts';
+import { unplannedRestartsIn } from './facts/restarts.ts';
 import { RESULTS_VERSION, type Results } from './results-schema.ts';
 import { summaryOf } from './text/summary.ts';
 

@@ -1,8 +1,8 @@
-import type { Worker } from './workers.ts';
 import type { Fact } from '../history/format/values.ts';
 import type { Instant } from '../history/instant.ts';
 import type { CheckHealth } from './health-check.ts';
 import type { ServiceUpgrade } from './upgrade.ts';
+import type { Worker } from './workers.ts';
 
 /** The current state of a service according to its platform, not according to the product. */
 export interface ServiceState {

@@ -89,7 +89,7 @@ export const untilAccepts = (
     { ...options, services: [service] },
   );
 
-/** Polls all machines until their reported states add up to full redundancy. */
+/** Polls all machines until their reported states add up to full redundancy, or to all that their layout allows. */
 export async function untilRedundant(
   what: string,
   machines: readonly Machine[],
@@ -108,8 +108,8 @@ export async function untilRedundant(
       ),
     );
   const poll = async (): Promise<PollResult<true>> => {
-    const { full, detail } = redundancy(await observeAll());
-    return full ? { done: true } : { state: detail };
+    const { full, isFormed, detail } = redundancy(await observeAll());
+    return full || isFormed ? { done: true } : { state: detail };
   };
   await whileRunning(what, poll, options);
 }

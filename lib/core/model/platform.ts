@@ -1,4 +1,3 @@
-import type { Restart } from '../history/format/run-events.ts';
 import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
 import type { Capability } from '../cluster/capability.ts';
@@ -7,7 +6,7 @@ import type { NetworkObserver } from '../cluster/network.ts';
 import type { RunPlaybook } from '../cluster/playbook.ts';
 import type { Inspector } from '../deployment/inspector.ts';
 import type { HarnessError } from '../errors/errors.ts';
-import type { CpuUse } from '../history/format/run-events.ts';
+import type { CpuUse, Restart } from '../history/format/run-events.ts';
 import type { Journal } from './journal.ts';
 import type { Topology } from './topology.ts';
 

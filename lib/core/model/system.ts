@@ -56,6 +56,8 @@ export interface Redundancy {
    * first. Never recorded.
    */
   readonly known?: false;
+  /** Set if all nodes are in place, and it is their layout that lacks redundancy. Never recorded. */
+  readonly isFormed?: true;
 }
 
 /** One operation of a workload's data model, with its argument. */

@@ -73,7 +73,7 @@ function unsteadiness(history: History): InconclusiveReason[] {
  * first.
  */
 function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveReason {
-  const { index, detail, stoppedBy } = check;
+  const { index, step, detail, stoppedBy } = check;
   if (index !== undefined && stoppedBy !== undefined) {
     const name = entryName(history.header.schedule[index]?.fault ?? '', index);
     return {
@@ -84,10 +84,13 @@ function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveR
   const because =
     index === undefined
       ? `the cluster was not steady before the fault: ${detail}`
-      : `fault ${index + 1} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
+      : `${entryName('', index, step)} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
   const wait = { from: waitedFrom(history, check), until: check.t };
   const busy = busyHostIn(history, wait);
-  const withheld = index === undefined ? {} : { notInjected: { faultIndex: index } };
+  const withheld =
+    index === undefined
+      ? {}
+      : { notInjected: { faultIndex: index, ...(step !== undefined && { step }) } };
   if (busy === undefined) return { ...runReason(because), ...withheld };
   if (allWorkedIn(history, wait)) return hostReason(busy, because);
   return { ...hostReason(busy, because), about: 'run', ...withheld };
@@ -143,7 +146,7 @@ function unprovenFaults(history: History): InconclusiveReason[] {
   const noneInjected = withheld.some(({ index }) => index === undefined) && injections.length === 0;
   if (noneInjected && injected.length === 0) return [];
   return header.schedule.flatMap(({ fault, target }, index) => {
-    if (withheld.some((wait) => wait.index === index)) return [];
+    if (withheld.some((wait) => wait.index === index && wait.step === undefined)) return [];
     const named = `${entryName(fault, index)} (${fault} on ${target})`;
     const steps = [injected, healed, injections].flatMap((all) =>
       all.filter((event) => event.index === index).map(({ step }) => step),

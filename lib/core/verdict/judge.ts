@@ -8,6 +8,7 @@ import { busyHostIn } from './host-overload.ts';
 import { type InconclusiveReason, inconclusiveReasonsWithCause } from './inconclusive.ts';
 import { compareWithLimit, judgeAssertion } from './judge-assertion.ts';
 import { amountOf, type Measure } from './measure.ts';
+import { untriedOwnersIn } from './untried-owners.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 
 export interface JudgeOptions {
@@ -121,8 +122,8 @@ function overallVerdict(
   const [first] = notApplicable;
   if (judgements.length > 0) {
     const uncounted = first === undefined ? '' : `; ${notApplicable.length} not applicable`;
-    const [idle] = idleTargetsIn(history);
-    const gap = idle === undefined ? '' : `, but ${idle}`;
+    const [open] = [...idleTargetsIn(history), ...untriedOwnersIn(history)];
+    const gap = open === undefined ? '' : `, but ${open}`;
     const held =
       judgements.length === 1
         ? 'the only assertion holds'

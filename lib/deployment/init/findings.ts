@@ -13,6 +13,10 @@ export interface FoundCluster extends Guess {
   /** The services through which clients reach the nodes. */
   readonly proxies: readonly string[];
   readonly load?: FoundLoad['load'];
+  /** The virtual IPs that lead to it besides that in `through`, each with its port. */
+  readonly otherEntries?: readonly string[];
+  /** Why its layout lacks full redundancy. */
+  readonly weakness?: string | undefined;
   /** Why it did not work when it was tried. */
   readonly problem?: string | undefined;
 }

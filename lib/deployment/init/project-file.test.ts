@@ -73,7 +73,7 @@ test('clients go through the HAProxy frontend for writes', () => {
   };
   const { systems, scenarios } = init({ a: { image: 'mariadb' }, lb: proxy }, folder);
   expect(systems['db']).toMatchObject({ through: 'lb:13306' });
-  expect(scenarios[2]).toMatchObject({
+  expect(scenarios[3]).toMatchObject({
     name: 'db-proxy',
     schedule: [{ target: { named: ['lb'] } }],
   });
@@ -130,7 +130,7 @@ test('a single server gets short faults, and every limit is marked as a proposal
     ],
   });
   expect(text.match(/(atMost|nothing-lost).*/g)).toEqual(
-    Array(3).fill(expect.stringContaining('a proposal')),
+    Array(5).fill(expect.stringContaining('a proposal')),
   );
   expect(text).toMatch(/# password: \$PASSWORD +# TODO/);
 });
@@ -180,10 +180,46 @@ test('the faults hit the node that serves until clients are served again, and ea
     { name: 'blackout' },
     { name: 'kv-failover', schedule: [serving, serving, serving] },
     {
+      name: 'kv-crash',
+      schedule: ['a', 'b', '123', 'true'].map((name) => ({
+        fault: 'crash',
+        target: { named: [name] },
+      })),
+    },
+    {
       name: 'kv-sentinel',
       schedule: [{ target: { named: ['123'] } }, { target: { named: ['true'] } }],
     },
   ]);
+});
+
+test.for([
+  ['redis', ['redis-server', '--cluster-enabled', 'yes'], 'primaries', 3],
+  ['memcached', [], 'all', 1],
+] as const)('the faults hit each shard of %s in turn', ([image, command, machines, faults]) => {
+  const { scenarios } = init({ node: { image, command: [...command], deploy: { replicas: 6 } } });
+  expect(scenarios[1].schedule.slice(0, faults)).toMatchObject(
+    Array(faults).fill({ until: 'served', target: { machines, order: 'rolling' } }),
+  );
+});
+
+test('each further virtual IP gets a scenario whose clients connect to it', () => {
+  const proposal = proposalFor(literalRead(literalProject({ a: { image: 'redis' } }), '/srv/shop'));
+  const found = findInFiles(proposal.project);
+  const clusters = found.clusters.map((one) => ({
+    ...one,
+    lines: [{ key: 'through', value: '10.0.0.8:1' }],
+    otherEntries: ['10.0.0.9:1'],
+  }));
+  const { text } = projectFileFor(
+    { ...proposal, platform: composeDeployment },
+    { ...found, clusters },
+  );
+  expect(parse(text).scenarios[2]).toMatchObject({
+    name: 'kv-vip-2',
+    topology: { compose: { systems: { kv: { through: '10.0.0.9:1' } } } },
+    schedule: [{ target: { role: 'serving', of: 'project' } }],
+  });
 });
 
 test('each single database of an application is a system, and its tools are not', () => {

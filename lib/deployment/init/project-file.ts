@@ -42,15 +42,19 @@ export function projectFileFor(
   const operatorStarts: Line = {
     key: 'operatorStarts',
     value: manual,
-    comment: 'they have no restart policy; without this line they stay down after a power cut',
+    comment:
+      'they have no restart policy; without this line they stay down after a power cut or a crash',
   };
-  const topology = [
+  const settings = [
     ...sourceLines,
     ...[...findings.lines, ...(manual.length > 0 ? [operatorStarts] : [])].map(formatLine),
     ...machineLines,
     ...describeApart(clusters).map((line) => `# ${line}`),
-    'systems:',
-    ...indented(clusters.flatMap(systemLines)),
+  ];
+  const topologyOf = (all: readonly FoundCluster[]): readonly string[] => [
+    'topology:',
+    `  ${platform.name}:`,
+    ...indented(indented([...settings, 'systems:', ...indented(all.flatMap(systemLines))])),
   ];
   const lines = [
     `# Chaos tests for this ${title}. \`blackstart init --help\` names the page that explains the settings.`,
@@ -59,12 +63,10 @@ export function projectFileFor(
     ...(findings.isFromFiles
       ? ['# The systems were guessed from the files of the project, and have not been tried.']
       : []),
-    'topology:',
-    `  ${platform.name}:`,
-    ...indented(indented(topology)),
+    ...topologyOf(clusters),
     '',
     'scenarios:',
-    ...indented(scenarioLines(clusters, targetsOf)),
+    ...indented(scenarioLines(clusters, { targetsOf, topologyOf })),
   ];
   const warning = [
     `warning: these services have no restart policy, so they would stay down after a power cut: ${manual.join(', ')}`,
@@ -75,6 +77,9 @@ export function projectFileFor(
     found: [
       ...clusters.map((one) => describeCluster(one, findings)),
       ...describeApart(clusters),
+      ...clusters.flatMap(({ name, weakness }) =>
+        weakness ? `warning: no run passes while ${name} lacks full redundancy: ${weakness}` : [],
+      ),
       ...describeLeftOut(others, findings, platform.init.servicesKey),
       ...(manual.length > 0 ? warning : []),
     ],

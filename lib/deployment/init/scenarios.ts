@@ -5,16 +5,28 @@ import { type FoundCluster, monitorsOf, throughHost } from './findings.ts';
 /** A target for each container of these services, as YAML. */
 type TargetsOf = (services: readonly string[]) => readonly string[];
 
+interface ProjectLines {
+  readonly targetsOf: TargetsOf;
+  /** The topology with these systems, as lines of YAML. */
+  readonly topologyOf: (clusters: readonly FoundCluster[]) => readonly string[];
+}
+
 /** The scenarios that `init` writes, as lines of YAML. The power cut of all machines is first, because it tests all stored data. */
 export const scenarioLines = (
   clusters: readonly FoundCluster[],
-  targetsOf: TargetsOf,
+  { targetsOf, topologyOf }: ProjectLines,
 ): readonly string[] => [
   ...blackoutLines(clusters),
-  ...clusters.flatMap((one) => {
+  ...clusters.flatMap((one, index) => {
     const [first = '', other] = targetsOf(one.nodes);
+    const crashed = clusters.slice(0, index).flatMap(({ proxies }) => proxies);
+    const services = [...one.nodes, ...one.proxies, ...monitorsOf(one)].filter(
+      (name) => !crashed.includes(name),
+    );
     return [
       ...(other === undefined ? restartLines(one, first) : failoverLines(one)),
+      ...virtualIpLines(one, (changed) => topologyOf(clusters.with(index, changed))),
+      ...crashLines(one, targetsOf(services)),
       ...proxyLines(one, targetsOf),
       ...monitorLines(one, targetsOf),
     ];
@@ -41,28 +53,62 @@ const restartLines = (cluster: FoundCluster, target: string): readonly string[] 
     limitSeconds: 60,
   });
 
+const CUT_VIRTUAL_IP =
+  '{ power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project }';
+
 /** Each fault outlasts the limit unless clients are served, so a cluster that only waits for its node fails. */
 function failoverLines(cluster: FoundCluster): readonly string[] {
-  const { name, hasLeader } = cluster;
+  const { name, hasLeader, hasShards } = cluster;
   const hasVirtualIp = isIPv4(throughHost(cluster) ?? '');
-  const serving = `{ role: serving, of: ${name} }`;
+  const owners = ownersOf(cluster);
+  // The clients of a cache avoid a server that has failed, so later faults must follow their load.
+  const serving = hasShards ? owners : `{ role: serving, of: ${name} }`;
   // A leader carries all writes, whichever nodes the clients are connected to.
   const busiest = hasLeader ? `{ role: primary, of: ${name} }` : serving;
   return scenario(cluster, {
     name: `${name}-failover`,
-    title: `The node that serves ${name} is killed, is partitioned, and loses power${hasVirtualIp ? '; then the owner of the virtual IP loses power' : ''}`,
+    title: `${owners ? 'Each node that serves a part of' : 'The node that serves'} ${name} is killed, ${owners && !hasShards ? 'and one ' : ''}is partitioned, and loses power${hasVirtualIp ? '; then the owner of the virtual IP loses power' : ''}`,
     faults: [
-      `{ kill: { downFor: 60s } }, until: served, target: ${serving}`,
+      `{ kill: { downFor: 60s } }, until: served, target: ${owners ?? serving}`,
       `{ partition: { lasts: 60s } }, until: served, target: ${busiest}`,
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
-      ...(hasVirtualIp
-        ? [
-            '{ power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project }',
-          ]
-        : []),
+      ...(hasVirtualIp ? [CUT_VIRTUAL_IP] : []),
     ],
   });
 }
+
+/** A target for each node that is the only one to serve some keys. Undefined if there are no such parts. */
+function ownersOf({ name, hasShards, protocol }: FoundCluster): string | undefined {
+  const isEachAShard = 'servers' in protocol && protocol.servers === 'sharded';
+  if (!hasShards && !isEachAShard) return undefined;
+  return `{ machines: ${hasShards ? 'primaries' : 'all'}, of: ${name}, order: rolling }`;
+}
+
+/** `through` takes one address, so each further one needs a topology of its own. */
+const virtualIpLines = (
+  cluster: FoundCluster,
+  topologyWith: (changed: FoundCluster) => readonly string[],
+): readonly string[] =>
+  (cluster.otherEntries ?? []).flatMap((value, index) =>
+    scenario(cluster, {
+      name: `${cluster.name}-vip-${index + 2}`,
+      title: `Clients reach ${cluster.name} at ${value}, and the owner of that virtual IP loses power`,
+      topology: topologyWith({
+        ...cluster,
+        lines: cluster.lines.map((line) => (line.key === 'through' ? { ...line, value } : line)),
+      }),
+      faults: [CUT_VIRTUAL_IP],
+    }),
+  );
+
+/** Each service has a restart policy of its own. */
+const crashLines = (cluster: FoundCluster, targets: readonly string[]): readonly string[] =>
+  scenario(cluster, {
+    name: `${cluster.name}-crash`,
+    title: `Each server of ${cluster.name} crashes alone, and is left to its supervisor`,
+    faults: targets.map((target) => `crash, target: ${target}`),
+    limitSeconds: 60,
+  });
 
 function proxyLines(cluster: FoundCluster, targetsOf: TargetsOf): readonly string[] {
   const targets = targetsOf(cluster.proxies);
@@ -96,17 +142,19 @@ interface Faults {
   /** Each is the rest of a schedule entry, from the value of `fault`. */
   readonly faults: readonly string[];
   readonly limitSeconds?: number;
+  readonly topology?: readonly string[];
 }
 
 /** Empty without faults. */
 function scenario(
   cluster: FoundCluster,
-  { name, title, faults, limitSeconds = 20 }: Faults,
+  { name, title, faults, limitSeconds = 20, topology = [] }: Faults,
 ): readonly string[] {
   if (faults.length === 0) return [];
   return [
     `- name: ${name}`,
     `  title: ${title}`,
+    ...topology.map((line) => `  ${line}`),
     '  workloads:',
     workloadLine(cluster),
     '  schedule:',

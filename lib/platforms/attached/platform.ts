@@ -1,10 +1,9 @@
-import { journalUntilRestored } from './journal.ts';
-import { findRestarts, watchContainers } from '../docker/api/container-events.ts';
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { AttachedPlan } from '../../core/cluster/attached-project.ts';
 import { type AttachedProject, servicesWithMachines } from '../../core/cluster/attached-project.ts';
 import { noJournal } from '../../core/model/journal.ts';
 import type { Cluster, Platform, ProvisionOptions } from '../../core/model/platform.ts';
+import { findRestarts, watchContainers } from '../docker/api/container-events.ts';
 import { machineContainerName } from '../docker/api/container-names.ts';
 import { labels, runLabels } from '../docker/api/labels.ts';
 import { thisProcess } from '../docker/api/owner.ts';
@@ -16,6 +15,7 @@ import { useRealTimePriority } from '../docker/host/real-time.ts';
 import { AddressBook } from './address-book.ts';
 import { assertFree } from './find-project.ts';
 import { hostAddresses, hostObservers } from './host-addresses.ts';
+import { journalUntilRestored } from './journal.ts';
 import { attachedMachine, type BorrowedMachine } from './machine.ts';
 
 export { heal } from './heal.ts';

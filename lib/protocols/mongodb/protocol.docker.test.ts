@@ -68,7 +68,7 @@ test('a replica set with an arbiter and TLS rolls writes back, unless w is major
 }, 900_000);
 
 test('a shard behind mongos rolls writes back with w: 1, and not by default', async () => {
-  const read = ['a1', 'a2', 'a3', 'b1'];
+  const read = ['a1', 'a2', 'a3', 'b1', 'b2'];
   const run = await initialised('sharded.yaml', {
     nodes: [...read, 'config'],
     through: 'mongos:27017',

@@ -72,6 +72,7 @@ function guess({ nodes, all, through }: SystemFiles): Guess {
   const { port, lines } = portInFiles(withPorts, PORT);
   const router = all.find(({ command }) => MONGOS.test(command));
   return {
+    hasShards: router !== undefined,
     lines: [
       ...lines,
       ...(router

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
 import { unreachable } from '../polling.ts';
-import { mongodbRedundancy } from './redundancy.ts';
+import { shardedRedundancy } from './redundancy.ts';
 
 const node = (state: string, more: Observation['state'] = {}): Observation => ({
   reachable: true,
@@ -12,11 +12,12 @@ const node = (state: string, more: Observation['state'] = {}): Observation => ({
 const primary = node('PRIMARY');
 const config = (shards: string) => node('PRIMARY', { set: 'z', configServer: true, shards });
 const of = (all: readonly Observation[]) =>
-  mongodbRedundancy(new Map(all.map((one, index) => ['abc'.charAt(index), one])));
+  shardedRedundancy(new Map(all.map((one, index) => ['abcde'.charAt(index), one])));
 
 test.each([
   ['a single server', [node('STANDALONE')]],
   ['a replica set with an arbiter', [primary, node('SECONDARY'), node('ARBITER', { term: 0 })]],
+  ['a replicated shard with one config server', [primary, node('SECONDARY'), config('x')]],
   ['two shards', [primary, node('PRIMARY', { set: 'y' }), config('x,y')]],
 ])('the redundancy of %s is full', (_, all) => {
   expect(of(all).full).toBe(true);
@@ -34,7 +35,17 @@ test.each([
   ['a reaches 2', [node('PRIMARY', { size: 3 }), node('SECONDARY'), node('ARBITER')]],
   ['b is catching up', [primary, node('SECONDARY', { term: 1 })]],
   ['x and y are separate replica sets', [primary, node('PRIMARY', { set: 'y' })]],
+  [
+    'the shard y has no replica',
+    [
+      primary,
+      node('SECONDARY'),
+      node('PRIMARY', { set: 'y' }),
+      node('ARBITER', { set: 'y' }),
+      config('x,y'),
+    ],
+  ],
   ['y was not added as a shard', [primary, node('PRIMARY', { set: 'y' }), config('x')]],
 ])('redundancy is not full if %s', (detail, all) => {
-  expect(of(all)).toEqual({ full: false, detail: expect.stringContaining(detail) });
+  expect(of(all)).toMatchObject({ full: false, detail: expect.stringContaining(detail) });
 });

@@ -1,4 +1,5 @@
 import type { Observation, Redundancy } from '../../core/model/system.ts';
+import { withEvenShards } from '../shards.ts';
 
 type Node = Observation & { readonly name: string };
 
@@ -35,6 +36,20 @@ export function mongodbRedundancy(observations: ReadonlyMap<string, Observation>
     full: problems.length === 0,
     detail: [`primary: ${primaries.join(' and ') || 'none'}`, ...problems].join('; '),
   };
+}
+
+/** In a user's cluster, all shards or none must also have a secondary. An arbiter has no data. */
+export function shardedRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
+  const states = [...observations.values()].map(({ state }) => state);
+  const withData = states.filter(
+    ({ configServer, shards, set }) =>
+      !configServer || String(shards).split(',').includes(String(set)),
+  );
+  const all = [...Map.groupBy(withData, ({ set }) => String(set))].map(([name, own]) => ({
+    name,
+    replicas: own.filter(({ state }) => state === 'SECONDARY').length,
+  }));
+  return withEvenShards(mongodbRedundancy(observations), all);
 }
 
 const isPrimary = ({ state }: Node): boolean => state['state'] === 'PRIMARY';

@@ -6,7 +6,7 @@ import { connectMongo, type Mongo } from './connection.ts';
 import { mongodbDataModels } from './data-models.ts';
 import { AUTHENTICATION_FAILED, classify, hasCode, UNAUTHORIZED } from './errors.ts';
 import type { MongodbOptions } from './options.ts';
-import { mongodbRedundancy } from './redundancy.ts';
+import { shardedRedundancy } from './redundancy.ts';
 import { type Hello, helloOf, inShard, observeAlone, observeWithPeers } from './status.ts';
 
 /** A single server, a replica set, or the replica sets of a sharded cluster. */
@@ -33,7 +33,7 @@ export function mongodbSystem(members: Members, options: MongodbOptions): Protoc
     logIn: connector.logIn,
     watch: connector.watch(observe),
     redundancy: (observations) => ({
-      ...mongodbRedundancy(observations),
+      ...shardedRedundancy(observations),
       ...(arePeersHidden && { known: false }),
     }),
     notes: () =>

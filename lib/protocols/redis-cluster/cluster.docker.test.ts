@@ -36,6 +36,7 @@ test('init finds the cluster with its proxy, its password and TLS', SLOW, async 
   const { topology, text } = await initIn(cwd, '--force');
   expect(topology.systems).toEqual(controls.topology.compose.systems);
   expect(text).not.toContain('TODO');
+  expect(text).toContain('{ machines: primaries, of: shards, order: rolling }');
 });
 
 test(

@@ -22,7 +22,7 @@ export const redisCluster = {
   // A node answers like any Redis server. That protocol identifies it after the login.
   signature: { ...redis.signature, answers: () => false },
   hints: {
-    guess: redis.hints.guess,
+    guess: (files) => ({ ...redis.hints.guess(files), hasShards: true }),
     requiredText: /^[ \t]*cluster-enabled yes|--cluster-enabled\W+yes|\b(REDIS|VALKEY)_NODES\b/m,
   },
   discovery: { hello: redis.discovery.hello, sendLarge: redis.discovery.sendLarge },

@@ -37,6 +37,24 @@ test.for([
   expect(beside(b)).toEqual({ full: false, detail });
 });
 
+test('a shard needs a replica if another shard has one', () => {
+  const withFollowers = (a: number, b: number) =>
+    clusterRedundancy(
+      new Map(
+        Object.entries({
+          a: node('primary', { followers: a }),
+          b: node('primary', { followers: b, slots: '7-9' }),
+        }),
+      ),
+    );
+  expect(withFollowers(2, 0)).toEqual({
+    full: false,
+    isFormed: true,
+    detail: 'the shard of b (slots 7-9) has no replica, although other shards have one',
+  });
+  expect([withFollowers(0, 0).full, withFollowers(2, 1).full]).toEqual([true, true]);
+});
+
 test('a slot that is being moved still belongs to its owner', async () => {
   const lines = [
     'a 10.0.0.1:6379@16379,one myself,master,nofailover - 0 0 1 connected 0-6 [7-<-b]',

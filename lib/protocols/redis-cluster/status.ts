@@ -4,6 +4,7 @@ import { type Connection, text } from '../redis/connection.ts';
 import { parseInfo } from '../redis/info.ts';
 import { observeServer } from '../redis/system.ts';
 import type { Server } from '../servers.ts';
+import { withEvenShards } from '../shards.ts';
 import { fetchLayout, SLOTS } from './layout.ts';
 
 /**
@@ -20,7 +21,7 @@ export async function observeNode(
     fetchLayout(connection),
     connection.call('CLUSTER', 'INFO').then(text).then(parseInfo),
   ]);
-  const { ranges = [] } = layout.find(({ isMyself }) => isMyself) ?? {};
+  const { id, ranges = [] } = layout.find(({ isMyself }) => isMyself) ?? {};
   const cluster = info['cluster_state'] ?? '';
   const serves = cluster === 'ok' && ranges.length > 0;
   const role = own.role === 'primary' && !serves ? 'none' : own.role;
@@ -35,13 +36,14 @@ export async function observeNode(
       cluster,
       slots: ranges.join(' '),
       servedSlots: Number(info['cluster_slots_ok']),
+      followers: up.filter(({ follows }) => follows === id).length,
       sees: up.length,
       layout: hash('sha256', view).slice(0, 8),
     },
   };
 }
 
-/** Full if the nodes are one whole cluster that serves every slot, and every replica is linked. */
+/** Full if the nodes are one whole cluster that serves every slot, every replica is linked, and all shards or none have one. */
 export function clusterRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const all = [...observations.values()];
   const primaries = all.filter(({ role }) => role === 'primary');
@@ -67,7 +69,16 @@ export function clusterRedundancy(observations: ReadonlyMap<string, Observation>
     }),
   ];
   const full = problem === undefined;
+  const shards = [...observations]
+    .filter(([, { role }]) => role === 'primary')
+    .map(([name, { state }]) => ({
+      name: `of ${name} (slots ${state['slots']})`,
+      replicas: Number(state['followers']),
+    }));
   return all.some(({ role }) => role === 'unknown')
     ? { full, detail: problem ?? 'all are up', known: false }
-    : { full, detail: problem ?? `primaries: ${primaries.length}; replicas: ${replicas.length}` };
+    : withEvenShards(
+        { full, detail: problem ?? `primaries: ${primaries.length}; replicas: ${replicas.length}` },
+        shards,
+      );
 }

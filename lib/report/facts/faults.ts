@@ -1,4 +1,3 @@
-import { restartNotes } from './restarts.ts';
 import type { History } from '../../core/history/events.ts';
 import { extentOf, type FaultExtent } from '../../core/history/fault-extent.ts';
 import type { Proof } from '../../core/history/format/fault-events.ts';
@@ -10,6 +9,7 @@ import { formatMs } from '../../core/text/duration.ts';
 import { unreadableMachinesIn } from '../../core/verdict/down-nodes.ts';
 import { uncheckedNotes } from '../../core/verdict/unhealthy.ts';
 import { faultPhrases } from '../text/wording.ts';
+import { restartNotes } from './restarts.ts';
 
 /** A scheduled fault, with everything that the history records about it. */
 export interface FaultFacts {

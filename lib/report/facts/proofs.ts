@@ -3,6 +3,7 @@ import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { nounFor } from '../../core/text/plural.ts';
 import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
 import type { Report } from '../../core/verdict/report.ts';
+import { untriedOwnersIn } from '../../core/verdict/untried-owners.ts';
 import { listed } from '../text/wording.ts';
 import { unprovenFaults } from './unproven-faults.ts';
 
@@ -54,7 +55,7 @@ function targets(history: History): readonly Line[] {
         shown: `${nounFor(aims.length, 'fault')} ${listed(hits)} hit a node that carried the load of ${system}`,
       };
     }),
-    ...idleTargetsIn(history).map((gap) => ({ gap })),
+    ...[...idleTargetsIn(history), ...untriedOwnersIn(history)].map((gap) => ({ gap })),
   ];
 }
 

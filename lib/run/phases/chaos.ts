@@ -3,7 +3,7 @@ import type { Recorder } from '../../core/history/history.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import type { Stage } from './driver.ts';
 import type { FormedCluster } from './form.ts';
-import { healthyForMs } from './health.ts';
+import { awaitHealthy, healthyForMs } from './health.ts';
 import { loadsOf } from './load/loads.ts';
 import { servingBefore } from './load/serving.ts';
 import type { RunningLoad } from './steady.ts';
@@ -61,6 +61,11 @@ function stageOf(
       // If no client has noticed the fault, its effect may still come.
       return goodMs >= healthyForMs(context.timing) && goodMs < context.clock.now() - at;
     },
+    awaitRecovery: () =>
+      awaitHealthy(
+        { ...context, generators, observers },
+        { forMs: healthyForMs(context.timing), withinMs: context.timing.recoverWithinMs },
+      ),
     redundancyOf: (name) => {
       const observer = observers.find(({ system }) => system === name);
       if (observer === undefined) return undefined;

@@ -1,7 +1,7 @@
-import type { EventOf } from '../../core/history/history.ts';
-import type { SeenRestart } from '../../core/model/platform.ts';
 import type { Restart } from '../../core/history/format/run-events.ts';
+import type { EventOf } from '../../core/history/history.ts';
 import { startTimeline, type Timeline } from '../../core/history/timeline.ts';
+import type { SeenRestart } from '../../core/model/platform.ts';
 import { type Scenario, timingOf } from '../../core/model/scenario.ts';
 import { describeError } from '../../core/text/describe-error.ts';
 import { scheduleDriver } from './chaos/run-schedule.ts';

@@ -48,6 +48,11 @@ export const steadiness = z.object({
     .describe(
       'The position in the schedule of the fault that waited for it. Absent for the initial steady state.',
     ),
+  step: z
+    .int()
+    .positive()
+    .optional()
+    .describe('Set if a later step of a rolling fault waited for it.'),
   steady: z.boolean(),
   stoppedBy: z
     .int()

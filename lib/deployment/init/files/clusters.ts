@@ -11,7 +11,8 @@ import { type Findings, type FoundCluster, throughHost } from '../findings.ts';
 import { throughFor } from './proxies.ts';
 import { type Recognised, recognise, serverIn } from './recognise.ts';
 
-interface GuessedCluster extends Pick<FoundCluster, 'name' | 'protocol' | 'lines' | 'hasLeader'> {
+interface GuessedCluster
+  extends Pick<FoundCluster, 'name' | 'protocol' | 'lines' | 'hasLeader' | 'hasShards'> {
   readonly nodes: readonly Recognised[];
 }
 

@@ -32,13 +32,14 @@ export async function configure(
 ): Promise<FoundCluster> {
   const { protocol, nodes } = group;
   const entry = await entryOf(group, options);
+  const front = entry ?? nodes.find(({ virtualIp }) => virtualIp !== undefined);
   const named = {
     name,
     protocol,
     nodes: namesOf(nodes, options),
     proxies: proxiesOf(entry, group, options),
+    otherEntries: otherVirtualIps(front, entry === undefined ? nodes : group.entries),
   };
-  const front = entry ?? nodes.find(({ virtualIp }) => virtualIp !== undefined);
   const { hasTls, identity } = firstOf(nodes);
   const fronts = front === undefined ? nodes : [{ ...front, host: front.virtualIp ?? front.host }];
   const areTrusted = async (tls: TlsOptions): Promise<boolean> =>
@@ -63,8 +64,8 @@ export async function configure(
   const failed: FoundCluster[] = [];
   for await (const own of choicesFor(group, fronts, options)) {
     const cluster = { ...named, lines: [...placed, ...own] };
-    const { problem, hasFormed, hasRoles } = await trySystem(cluster, options);
-    const found = { ...cluster, problem, hasLeader: primary === 'leader' && hasRoles };
+    const { problem, hasFormed, hasRoles, ...layout } = await trySystem(cluster, options);
+    const found = { ...cluster, ...layout, problem, hasLeader: primary === 'leader' && hasRoles };
     if (problem === undefined) return found;
     failed.push(found);
     if (!hasFormed || failed.length === MOST_ATTEMPTS) break;
@@ -80,6 +81,18 @@ export async function configure(
       problem: await whyNoLogin(nodes, options),
     }
   );
+}
+
+/** Each virtual IP fails over by itself, as in an active-active pair of load balancers. */
+function otherVirtualIps(
+  front: Listener | undefined,
+  peers: readonly Listener[],
+): readonly string[] {
+  if (front?.virtualIp === undefined) return [];
+  const all = peers.flatMap(({ port, virtualIps }) => (port === front.port ? virtualIps : []));
+  return [...new Set(all)]
+    .filter((one) => one !== front.virtualIp)
+    .map((one) => `${one}:${front.port}`);
 }
 
 function loadSearchFor(

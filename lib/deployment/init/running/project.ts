@@ -26,6 +26,8 @@ export interface Listener extends Server, Handshake {
   readonly addresses: readonly string[];
   /** One of them that a service has added, such as keepalived. It is also `address` if there is no other. */
   readonly virtualIp: string | undefined;
+  /** All such addresses. */
+  readonly virtualIps: readonly string[];
 }
 
 /** Where the harness reaches a server. */

@@ -130,12 +130,15 @@ function portsOf(
     .toSorted(([one], [other]) => one - other)
     .flatMap(([port, own]) => {
       const addresses = own.map(({ address }) => address);
-      const virtualIp = addresses.find(
+      const virtualIps = addresses.filter(
         (one) => !given.includes(one) && subnets.some((subnet) => isHostIn(subnet, one)),
       );
+      const [virtualIp] = virtualIps;
       return serversOf(plan, [id], () => port).flatMap((server) => {
         const address = addresses.includes(server.address) ? server.address : virtualIp;
-        return address === undefined ? [] : { ...server, service, address, addresses, virtualIp };
+        return address === undefined
+          ? []
+          : { ...server, service, address, addresses, virtualIp, virtualIps };
       });
     });
 }

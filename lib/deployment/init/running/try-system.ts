@@ -11,7 +11,7 @@ import type { FoundCluster } from '../findings.ts';
 import type { RunningProject } from './project.ts';
 
 /** How far a system got. */
-export interface Attempt {
+export interface Attempt extends Pick<FoundCluster, 'hasShards' | 'weakness'> {
   readonly hasFormed: boolean;
   /** Whether the login may see the roles of the nodes. */
   readonly hasRoles: boolean;
@@ -47,7 +47,19 @@ export async function trySystem(
       servers.some(({ machine }) => machine === one.name),
     );
     const system = protocol.system(members, options);
-    await formOf({ members, protocol, system }, FORMS_WITHIN_MS)(machines, project);
+    const redundancy: typeof system.redundancy = (observations) => {
+      const found = system.redundancy(observations);
+      Object.assign(reached, {
+        hasShards:
+          [...observations.values()].filter(({ holds = [] }) => holds.length > 0).length > 1,
+        weakness: found.isFormed && found.detail,
+      });
+      return found;
+    };
+    await formOf({ members, protocol, system: { ...system, redundancy } }, FORMS_WITHIN_MS)(
+      machines,
+      project,
+    );
     Object.assign(reached, { hasFormed: true, hasRoles: (system.notes?.() ?? []).length === 0 });
     const recipe = workloads.find(({ word }) => word === protocol.workload);
     if (recipe === undefined) throw new RangeError(`there is no workload ${protocol.workload}`);

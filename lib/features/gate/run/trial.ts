@@ -4,6 +4,7 @@ import { aimsIn } from '../../../core/verdict/fault-reach.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { describeUnhealthy, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
+import { untriedOwnersIn } from '../../../core/verdict/untried-owners.ts';
 import { reportedSettings } from '../../../report/facts/ignored-settings.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
@@ -33,6 +34,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     heldUp,
     onSlowHost,
     bypassed,
+    untried: untriedOwnersIn(history)[0],
     ...playbookEffectsIn(report),
     notInEffect: reportedSettings(history).flatMap(({ others }) => others),
     verdict: verdict.kind,

@@ -147,6 +147,13 @@ describe('a scenario that cannot show a regression', () => {
   const bypassing = { bypassed: 'it was served' };
   const idle = { sample: { isTargetIdle: true } } as const;
 
+  test('in every shard may pass, and the verdict says so', () => {
+    expect(gateOf(GOOD, times(4, { untried: 'only a part was tried' }))).toMatchObject({
+      kind: 'pass',
+      because: expect.stringContaining('only a part was tried'),
+    });
+  });
+
   test('hides no failure and no error', () => {
     expect(gateOf(GOOD, times(4, { ...bypassing, ...recoversIn(10_000) })).kind).toBe('fail');
     expect(gateOf([bypassing], [{ verdict: 'error' }]).kind).toBe('error');

@@ -89,6 +89,18 @@ export function idleFaults(groups: readonly Group[]): string | undefined {
   return `These faults hit no node that carried load, and show no failover: ${idle.map(nameOf).join('; ')}`;
 }
 
+/** For a pass: one sentence for each scenario in which no run of the candidate has tried every shard or address. */
+export const partlyTried = (groups: readonly Group[]): readonly string[] =>
+  groups.flatMap((group) => {
+    const gaps =
+      group.fault === undefined
+        ? ofArm(group.outcomes, 'candidate').map(({ untried }) => untried)
+        : [];
+    return gaps.length === 0 || gaps.includes(undefined)
+      ? []
+      : `In the last run of ${group.scenario}, ${gaps.at(-1)}`;
+  });
+
 /**
  * Handles a baseline that fails to recover in every run of a scenario. More runs would give no time
  * to compare with, so an `unknown` verdict reports this first, and the scenario is not run again.

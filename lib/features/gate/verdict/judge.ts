@@ -1,5 +1,10 @@
 import type { GatePlan } from '../plan/plan.ts';
-import { idleFaults, withBlindScenarios, withUnrecoveredBaseline } from './blind-scenarios.ts';
+import {
+  idleFaults,
+  partlyTried,
+  withBlindScenarios,
+  withUnrecoveredBaseline,
+} from './blind-scenarios.ts';
 import { comparableRuns } from './comparable.ts';
 import { blocksPass, type Comparison, compare } from './comparison.ts';
 import { conclude, type Found } from './conclude.ts';
@@ -61,6 +66,7 @@ function judgeSamples({ plan, trials, live }: Required<GateRuns>): GateJudgement
     whatStayedDown(judgement, trials) ?? [],
     candidateLoss(judgement) ?? [],
     idle ?? [],
+    judgement.kind === 'pass' ? partlyTried(groups) : [],
     losses ?? [],
   ].flat();
   return { ...judgement, because: sentences.join('. ') };

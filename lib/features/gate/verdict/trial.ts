@@ -30,6 +30,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly unrecovered?: string | undefined;
   /** Why its load says nothing about its nodes, if it was served without them. */
   readonly bypassed?: string | undefined;
+  /** The shards or addresses whose owners no fault has hit, although it hit others. */
+  readonly untried?: string | undefined;
   /** Whether this host was short of CPUs during the run. */
   readonly onSlowHost?: boolean;
   /** The settings for which a running product reported another value than its files have. */

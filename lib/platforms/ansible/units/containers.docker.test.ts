@@ -69,6 +69,8 @@ timing: { recoverWithinMs: 3s }
   try {
     await blackstart('up blackstart.yaml');
     expect(await answers()).toBe('8080 8081\n');
+    await shell('docker restart -t 0 side');
+    await expect.poll(answers, { timeout: 60_000 }).toBe('8080 8081\n');
     for (const fault of ['kill', 'stop', 'pause']) {
       await blackstart(`fault ${fault} web1/web`);
       expect(await answers(), fault).toBe('8081\n');
@@ -77,7 +79,7 @@ timing: { recoverWithinMs: 3s }
     for (const fault of [
       'cpu-starve web1/web cpus=0.05',
       'memory-squeeze web1/web memoryMiB=32',
-      'crash web1/web program=httpd',
+      'crash web1/web',
       'kill web1',
       'power-cycle web1',
     ]) {
@@ -98,6 +100,8 @@ timing: { recoverWithinMs: 3s }
   expect(report.match(/\S+ is not as healthy.*/g), report).toEqual([
     'web1/side is not as healthy as before: its health check exits with code 1',
   ]);
+  const { restarts } = JSON.parse(readFileSync(join(cwd, 'reports/latest/results.json'), 'utf8'));
+  expect(restarts[0]).toMatchObject({ service: 'side', inner: true });
   await blackstart('init --force site.yml -i inventory');
   const found = readFileSync(join(cwd, 'blackstart.yaml'), 'utf8');
   expect(found).toMatch(/nodes: \[web1\/web\].*\n.*port: 8080/);

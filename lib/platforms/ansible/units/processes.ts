@@ -1,5 +1,5 @@
-import { type Worker, workerOf } from '../../../core/cluster/workers.ts';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import { type Worker, workerOf } from '../../../core/cluster/workers.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import type { Ask, Process } from './relay.ts';
 import type { Systemd, Unit } from './systemd.ts';

@@ -1,9 +1,9 @@
-import { followContainers } from './container-restarts.ts';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import type { Guest } from '../machines/guest.ts';
+import { followContainers } from './container-restarts.ts';
 import { followJournal, JOURNAL, type JournalEntry, type UnitLog, unitLog } from './journal.ts';
 import { type Ask, propertiesOf, type Relay, startRelay } from './relay.ts';
 import { type ChosenUnit, chooseUnits, type WantedUnits } from './running.ts';

@@ -30,7 +30,9 @@ async function run(name: string) {
   const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
   expect(proofs.filter(({ holds }) => !holds)).toEqual([]);
   expect(JSON.stringify(proofs)).not.toMatch(/Docker|container/);
-  const down = Object.fromEntries(downNodesIn(history).map((one) => [one.service, one]));
+  const down = Object.fromEntries(
+    downNodesIn(history).map((one) => [`${one.machine}/${one.service}`, one]),
+  );
   return { status, output, events, down };
 }
 
@@ -44,6 +46,7 @@ test('the scenarios have every fault, and every step that acts on units', () => 
 test('faults and steps work on units, and a killed one stays down despite Restart= and its socket', async () => {
   const { status, output, events } = await run('processes');
   expect(status, output).toBe(0);
+  expect(output).not.toContain('was restarted');
   const from = events.of('injected')[1]?.provenAt ?? Number.NaN;
   const startedAt = events
     .of('log')
@@ -79,10 +82,11 @@ test('a wiped machine can get the data of another', async () => {
 test('units that systemd does not bring back fail the run, each with its cause', async () => {
   const { status, output, down } = await run('stays-down');
   expect(down).toMatchObject({
-    numbers: { state: 'exited', exitCode: 3 },
-    'idle@a': { notRestarted: 'its unit is not enabled' },
-    'idle@b': { state: 'exited', exitCode: 1 },
-    'idle@c': { state: 'silent' },
+    'n2/idle@a': { leftDown: 'its unit has Restart=no' },
+    'n1/numbers': { state: 'exited', exitCode: 3 },
+    'n1/idle@a': { notRestarted: 'its unit is not enabled' },
+    'n1/idle@b': { state: 'exited', exitCode: 1 },
+    'n1/idle@c': { state: 'silent' },
   });
   expect(output).toContain('fail: nodes-down');
   expect(output).toContain('| Address already in use');
@@ -95,7 +99,8 @@ test('units that systemd does not bring back fail the run, each with its cause',
 
 test('a crash loop fails the run, and a unit that starts slowly, on demand or by an operator does not', async () => {
   const { status, output, down } = await run('crash-loop');
-  expect(Object.keys(down)).toEqual(['idle@b']);
+  expect(Object.keys(down)).toEqual(['n1/idle@b']);
+  expect(output).toMatch(/n1\/idle@b was restarted .* with code 4/);
   expect(output).toContain('| No licence');
   expect(status).toBe(1);
 });

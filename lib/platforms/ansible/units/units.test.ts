@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { entryOf, unitLog } from './journal.ts';
-import { cgroupOf, wrappedBy } from './processes.ts';
+import { cgroupOf, innerPort, wrappedBy } from './processes.ts';
 import { runningUnits } from './running.ts';
 import { trackUnit, type UnitProperties } from './unit-state.ts';
 
@@ -49,6 +49,23 @@ test('an exit is counted once, also if a socket has already queued the next star
   });
   const attempt: Change = { InvocationID: 'b', ActiveState: 'activating' };
   expect(after(failed, attempt, { ...failed, Job: [5, '/'] }).lastExit?.number).toBe(2);
+});
+
+test.for<[Change, string | undefined]>([
+  [{ Restart: 'no' }, 'its unit has Restart=no'],
+  [{ NRestarts: 5 }, 'its unit has reached StartLimitBurst=5'],
+  [{ Restart: 'on-watchdog' }, 'systemd did not apply Restart=on-watchdog to the result "signal"'],
+  [{ SubState: 'auto-restart' }, undefined],
+])('a failed unit with %j stays down because: %s', ([change, reason]) => {
+  expect(after({ ...failed, Result: 'signal', StartLimitBurst: 5, ...change }).leftDown).toBe(
+    reason,
+  );
+});
+
+test('a published port leads to a port of one container', () => {
+  expect(
+    ['', '0.0.0.0:8080-8082->80-82/tcp', '8081/tcp'].map((one) => innerPort(one, 8081)),
+  ).toEqual([8081, 81, undefined]);
 });
 
 test('an init script whose daemon has ended is not running', () => {

@@ -1,8 +1,8 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
-import { followLogs } from '../../docker/api/service-logs.ts';
 import type { ContainerEvent } from '../../docker/api/container-events.ts';
+import { followLogs } from '../../docker/api/service-logs.ts';
 
 /** The log of a container, across its restarts. */
 export interface ContainerLog {

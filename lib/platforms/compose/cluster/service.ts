@@ -1,4 +1,3 @@
-import { containerPolicy, whyNotRestarted } from '../../docker/machines/restart-policy.ts';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { serialQueue } from '../../../core/async/serial-queue.ts';
@@ -12,6 +11,7 @@ import { runUserCommand } from '../../docker/api/user-command.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import { cpuShare } from '../../docker/machines/heartbeat.ts';
 import { giveWay } from '../../docker/machines/limits.ts';
+import { containerPolicy, whyNotRestarted } from '../../docker/machines/restart-policy.ts';
 import { limitsNow } from '../../docker/machines/user-limits.ts';
 import { userService } from '../../docker/machines/user-service.ts';
 import type { ContainerLog } from './container-log.ts';

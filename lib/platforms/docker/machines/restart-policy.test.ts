@@ -1,5 +1,6 @@
+import type Docker from 'dockerode';
 import { expect, test } from 'vitest';
-import { whyNotRestarted } from './restart-policy.ts';
+import { containerPolicy, whyNotRestarted } from './restart-policy.ts';
 
 test.for([
   ['always', 0, 0, true],
@@ -17,3 +18,16 @@ test.for([
     expect(whyNotRestarted(info, exitCode) === undefined).toBe(starts);
   },
 );
+
+test('crashes use up the restarts of on-failure, although each start resets the count of Docker', async () => {
+  const info = {
+    State: { Running: false, ExitCode: 137 },
+    HostConfig: { RestartPolicy: { Name: 'on-failure', MaximumRetryCount: 2 } },
+    RestartCount: 0,
+  } as Docker.ContainerInspectInfo;
+  const policy = containerPolicy(async () => info);
+  for (const reason of [undefined, 'it has used its 2 restarts']) {
+    await policy.apply(async () => policy.onStart());
+    expect(policy.leftDown(info)).toBe(reason);
+  }
+});

@@ -1,4 +1,3 @@
-import { containerPolicy } from './restart-policy.ts';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
@@ -16,6 +15,7 @@ import { containerControl } from './container-control.ts';
 import { checkContainerHealth } from './container-health.ts';
 import { cpuShare } from './heartbeat.ts';
 import { hasProcess, memoryLimit, watchFreezer, watchProcess } from './kernel-view.ts';
+import { containerPolicy } from './restart-policy.ts';
 import { limitUserContainer } from './user-limits.ts';
 
 export interface UserServiceOptions {

@@ -27,6 +27,7 @@ import {
 } from '../../../core/model/target.ts';
 import { reportedStateIn } from '../../../core/model/target-reference.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
+import type { Health } from '../health.ts';
 import { awaitTick, type TickWatch } from './await-tick.ts';
 import type { CheckedFault } from './check-schedule.ts';
 import { performStep } from './perform-step.ts';
@@ -50,6 +51,8 @@ export interface InjectAndHealOptions {
   readonly serving?: Serving | undefined;
   /** Whether clients have noticed a fault that began at this time, and are served reliably again. */
   readonly isServedSince?: ((at: number) => boolean) | undefined;
+  /** Waits until the cluster is healthy. Absent before the load starts. */
+  readonly awaitRecovery?: (() => Promise<Health>) | undefined;
   readonly fencing?: Fencing | undefined;
   /** The timers that faults wait for. */
   readonly timers?: readonly SystemTimer[] | undefined;

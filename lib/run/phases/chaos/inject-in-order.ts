@@ -39,6 +39,7 @@ export async function injectInOrder(
   }
   if (steps.length === 0)
     return injectAndHeal(checked, { index, step: undefined, chosen: [] }, options);
+  const isFailoverTest = order.order === 'rolling' && checked.injection.until === 'served';
   const running: Promise<void>[] = [];
   const startedAt = clock.now();
   // An operator does not go on to the next machine after a command has failed.
@@ -51,6 +52,7 @@ export async function injectInOrder(
   };
   for (const [step, chosen] of steps.entries()) {
     if (healSignal?.aborted === true || hasFailed) break;
+    if (isFailoverTest && step > 0 && !(await hasRecovered({ index, step }, options))) break;
     const injecting = injectAndHeal(checked, { index, step, chosen }, { ...options, recorder });
     if (order.order === 'rolling') await injecting;
     else if (order.order === 'staggered') {
@@ -62,4 +64,16 @@ export async function injectInOrder(
     }
   }
   await Promise.all(running);
+}
+
+/** A failover that begins before the last node has rejoined would test the loss of two. */
+async function hasRecovered(
+  place: { readonly index: number; readonly step: number },
+  { awaitRecovery, recorder, timeline, progress }: InjectAndHealOptions,
+): Promise<boolean> {
+  if (awaitRecovery === undefined) return true;
+  progress(`waiting for the cluster to recover before fault ${place.index + 1}.${place.step + 1}`);
+  const health = await awaitRecovery();
+  recorder.record({ t: timeline.now(), type: 'steadiness', ...place, ...health });
+  return health.steady;
 }

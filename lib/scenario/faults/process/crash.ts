@@ -1,4 +1,3 @@
-import { killProgram, type Program, programIn } from './programs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
@@ -10,13 +9,14 @@ import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import {
   awaitProof,
+  isUnattended,
   managerOf,
   nameOf,
   proofOfStart,
-  isUnattended,
   startAttendedServices,
   statesOf,
 } from '../proofs.ts';
+import { killProgram, type Program, programIn } from './programs.ts';
 
 const settings = z.strictObject({
   program: z

@@ -1,7 +1,6 @@
-import type { Clock } from '../../../core/async/clock.ts';
-import { killProgram, type Program, programIn } from '../process/programs.ts';
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { Clock } from '../../../core/async/clock.ts';
 import type { ServiceWith } from '../../../core/cluster/parts.ts';
 import { MEMORY_IN_USE, type Service } from '../../../core/cluster/service.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
@@ -11,6 +10,7 @@ import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { proofOfEnd } from '../process/exits.ts';
+import { killProgram, type Program, programIn } from '../process/programs.ts';
 import { awaitProof, managerOf, nameOf, startAttendedServices, unlessExited } from '../proofs.ts';
 
 const settingsSchema = z.strictObject({

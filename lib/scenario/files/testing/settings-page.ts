@@ -27,7 +27,7 @@ const FAULTS: Readonly<Record<string, string>> = {
   kill: `Sends SIGKILL to the services, and starts them again later. Peers see their connections close at once, and the page
 cache survives.`,
   crash: `Sends SIGKILL to one program inside the services, such as a single daemon. The service's own supervisor is expected to
-restart it.`,
+[restart it](measures.md#restarts).`,
   stop: 'Stops the services cleanly, as an operator does before maintenance, and starts them again later.',
   restart: 'Stops the services cleanly and starts them again at once, like `systemctl restart`.',
   pause:
@@ -63,8 +63,8 @@ configuration files.`,
   'move-disk': `Moves the data of the machine \`from\` to the target, whose own data is lost. The services of both must be stopped.`,
   'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
 clocks do not change, and neither does the time of programs that bypass glibc, such as Go programs.`,
-  'disk-full': `Fills the disk of the machines, so that writes fail with ENOSPC while reads still work. Healing frees the space and
-starts any service that has exited.`,
+  'disk-full': `Fills the disk of the machines, so that writes fail with ENOSPC while reads still work. Healing frees the space. A
+service that has exited [may stay down](measures.md#restarts).`,
   'disk-read-only':
     'Makes the file system of the machines read-only, so that writes fail with EROFS. Healing reboots the machines.',
   'disk-slow':
@@ -72,10 +72,10 @@ starts any service that has exited.`,
   'disk-stall': `Makes the disk of the machines stop responding, as during a controller reset. No request fails, and all of them
 complete when the stall ends.`,
   'disk-error': `Makes requests to the disk of the machines fail with EIO. Healing reboots a machine whose file system no longer accepts
-writes, and starts any service that has exited.`,
+writes. A service that has exited [may stay down](measures.md#restarts).`,
   'cpu-starve': 'Limits the CPU time of the services, like a noisy neighbour or CPU steal.',
   'memory-squeeze':
-    'Limits the memory of the services. A service that needs more is killed, and healing starts it again.',
+    'Limits the memory of the services. A service that needs more is killed, and [may stay down](measures.md#restarts).',
   upgrade:
     'Replaces the image of one machine after another, and keeps the data. See [upgrades](versions.md#test-an-upgrade).',
   none: 'Does nothing, and proves that the same processes run before and after. Use it for a control run.',

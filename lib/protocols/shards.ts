@@ -1,0 +1,15 @@
+import type { Redundancy } from '../core/model/system.ts';
+
+export interface Shard {
+  readonly name: string;
+  readonly replicas: number;
+}
+
+/** A shard without a replica is a gap if other shards have one. A cluster without any replica is meant to be so. */
+export function withEvenShards(redundancy: Redundancy, shards: readonly Shard[]): Redundancy {
+  const alone = shards.filter(({ replicas }) => replicas === 0);
+  if (!redundancy.full || alone.length === 0 || alone.length === shards.length) return redundancy;
+  const names = alone.map(({ name }) => `the shard ${name}`).join(' and ');
+  const detail = `${names} ${alone.length === 1 ? 'has' : 'have'} no replica, although other shards have one`;
+  return { full: false, isFormed: true, detail };
+}
