@@ -105,14 +105,16 @@ volumes: { store: }`,
 
   test('leaves a service without a restart policy down, as a crash does, and its data is still counted', async () => {
     const { systems, workloads } = names(['store', 'crashed']);
+    const big = `{ image: $BLACKSTART_BASE_IMAGE, command: [perl, -e, '$$x = 1 x 20e6; sleep'] }`;
     const result = await run({
-      'compose.yaml': `services: { store: ${redis('always', 'restart: "no"')}, crashed: ${redis('always', 'restart: "no"')} }`,
+      'compose.yaml': `services: { store: ${redis('always', 'restart: "no"')}, crashed: ${redis('always', 'restart: "no"')}, back: ${redis('always', 'restart: always')}, big: ${big} }`,
       'blackstart.yaml': scenario(
         systems,
         workloads,
         `schedule:
   - { at: 2s, fault: { power-cycle: { offFor: 1s, driveCache: lost } }, target: { named: [store] } }
-  - { at: 2s, fault: crash, target: { named: [crashed] } }
+  - { at: 2s, fault: crash, target: { named: [crashed, back] } }
+  - { at: 2s, fault: { memory-squeeze: { lasts: 2s, memoryMiB: 16 } }, target: { named: [big] } }
 expect: [nothing-lost]
 timing: { recoverWithinMs: 5s }`,
       ),
@@ -121,6 +123,11 @@ timing: { recoverWithinMs: 5s }`,
     expect(result.output).toMatch(
       /fail: .*crashed since \S+ s \(not restarted, because its restart policy is "no"/,
     );
+    expect(result.output.match(/[\w-]+(?= is down since)/g)?.toSorted()).toEqual([
+      'big',
+      'crashed',
+      'store',
+    ]);
     expect(await lostByWorkload(result)).toEqual({ store: false, crashed: false });
     expect(result.status).toBe(1);
   });

@@ -182,7 +182,7 @@ test('the faults hit the node that serves until clients are served again, and ea
     {
       name: 'kv-crash',
       schedule: ['a', 'b', '123', 'true'].map((name) => ({
-        fault: 'crash',
+        fault: { crash: { lasts: '5s' } },
         target: { named: [name] },
       })),
     },
@@ -218,7 +218,7 @@ test('each further virtual IP gets a scenario whose clients connect to it', () =
   expect(parse(text).scenarios[2]).toMatchObject({
     name: 'kv-vip-2',
     topology: { compose: { systems: { kv: { through: '10.0.0.9:1' } } } },
-    schedule: [{ target: { role: 'serving', of: 'project' } }],
+    schedule: [{ target: { role: 'serving', of: 'kv' } }],
   });
 });
 

@@ -34,6 +34,7 @@ export function projectFileFor(
         return inline({ named: [machine], ...(isShared && { service: serviceNameOf({ id }) }) });
       });
   const others = placed.filter((one) => !isAmong(one, named));
+  const hasOthers = others.length > 0 || clusters.some(({ proxies }) => proxies.length > 0);
   const manual = project.services
     .filter(
       ({ name, replicas, startsAtBoot }) => replicas > 0 && !startsAtBoot && !jobs.includes(name),
@@ -66,7 +67,7 @@ export function projectFileFor(
     ...topologyOf(clusters),
     '',
     'scenarios:',
-    ...indented(scenarioLines(clusters, { targetsOf, topologyOf })),
+    ...indented(scenarioLines(clusters, { targetsOf, hasOthers, topologyOf })),
   ];
   const warning = [
     `warning: these services have no restart policy, so they would stay down after a power cut: ${manual.join(', ')}`,

@@ -7,6 +7,8 @@ type TargetsOf = (services: readonly string[]) => readonly string[];
 
 interface ProjectLines {
   readonly targetsOf: TargetsOf;
+  /** Whether a service is in no system. Only then does the system `project` exist. */
+  readonly hasOthers: boolean;
   /** The topology with these systems, as lines of YAML. */
   readonly topologyOf: (clusters: readonly FoundCluster[]) => readonly string[];
 }
@@ -14,7 +16,7 @@ interface ProjectLines {
 /** The scenarios that `init` writes, as lines of YAML. The power cut of all machines is first, because it tests all stored data. */
 export const scenarioLines = (
   clusters: readonly FoundCluster[],
-  { targetsOf, topologyOf }: ProjectLines,
+  { targetsOf, hasOthers, topologyOf }: ProjectLines,
 ): readonly string[] => [
   ...blackoutLines(clusters),
   ...clusters.flatMap((one, index) => {
@@ -23,9 +25,10 @@ export const scenarioLines = (
     const services = [...one.nodes, ...one.proxies, ...monitorsOf(one)].filter(
       (name) => !crashed.includes(name),
     );
+    const cutVirtualIp = `{ power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: ${hasOthers ? 'project' : one.name} }`;
     return [
-      ...(other === undefined ? restartLines(one, first) : failoverLines(one)),
-      ...virtualIpLines(one, (changed) => topologyOf(clusters.with(index, changed))),
+      ...(other === undefined ? restartLines(one, first) : failoverLines(one, cutVirtualIp)),
+      ...virtualIpLines(one, cutVirtualIp, (changed) => topologyOf(clusters.with(index, changed))),
       ...crashLines(one, targetsOf(services)),
       ...proxyLines(one, targetsOf),
       ...monitorLines(one, targetsOf),
@@ -53,11 +56,8 @@ const restartLines = (cluster: FoundCluster, target: string): readonly string[] 
     limitSeconds: 60,
   });
 
-const CUT_VIRTUAL_IP =
-  '{ power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project }';
-
 /** Each fault outlasts the limit unless clients are served, so a cluster that only waits for its node fails. */
-function failoverLines(cluster: FoundCluster): readonly string[] {
+function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly string[] {
   const { name, hasLeader, hasShards } = cluster;
   const hasVirtualIp = isIPv4(throughHost(cluster) ?? '');
   const owners = ownersOf(cluster);
@@ -72,7 +72,7 @@ function failoverLines(cluster: FoundCluster): readonly string[] {
       `{ kill: { downFor: 60s } }, until: served, target: ${owners ?? serving}`,
       `{ partition: { lasts: 60s } }, until: served, target: ${busiest}`,
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
-      ...(hasVirtualIp ? [CUT_VIRTUAL_IP] : []),
+      ...(hasVirtualIp ? [cutVirtualIp] : []),
     ],
   });
 }
@@ -87,6 +87,7 @@ function ownersOf({ name, hasShards, protocol }: FoundCluster): string | undefin
 /** `through` takes one address, so each further one needs a topology of its own. */
 const virtualIpLines = (
   cluster: FoundCluster,
+  cutVirtualIp: string,
   topologyWith: (changed: FoundCluster) => readonly string[],
 ): readonly string[] =>
   (cluster.otherEntries ?? []).flatMap((value, index) =>
@@ -97,7 +98,7 @@ const virtualIpLines = (
         ...cluster,
         lines: cluster.lines.map((line) => (line.key === 'through' ? { ...line, value } : line)),
       }),
-      faults: [CUT_VIRTUAL_IP],
+      faults: [cutVirtualIp],
     }),
   );
 
@@ -106,7 +107,7 @@ const crashLines = (cluster: FoundCluster, targets: readonly string[]): readonly
   scenario(cluster, {
     name: `${cluster.name}-crash`,
     title: `Each server of ${cluster.name} crashes alone, and is left to its supervisor`,
-    faults: targets.map((target) => `crash, target: ${target}`),
+    faults: targets.map((target) => `{ crash: { lasts: 5s } }, target: ${target}`),
     limitSeconds: 60,
   });
 

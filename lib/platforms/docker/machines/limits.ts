@@ -28,6 +28,15 @@ export async function limit(
       ? { Memory: await memoryOf(docker), MemorySwap: ANY_SWAP }
       : withoutSwap(memoryMiB)),
   };
+  await applyLimits(container, wanted, { cpus, memoryMiB });
+}
+
+/** `wanted` has the limits in Docker's terms. */
+export async function applyLimits(
+  container: Docker.Container,
+  wanted: object,
+  { cpus, memoryMiB }: Limits,
+): Promise<void> {
   await updateInAnyState(container, wanted).catch((cause: unknown) => {
     throw new HarnessError(
       /unable to set memory limit|resource busy/.test(messageOf(cause)) ? MEMORY_IN_USE : 'LIMIT',
@@ -64,7 +73,7 @@ const NOTICES_EXIT_WITHIN_MS = 1_000;
  * just exiting has no cgroup any more while Docker still thinks that it runs. The error text for
  * that varies, so this waits for Docker to notice the exit and tries again.
  */
-export async function updateInAnyState(container: Docker.Container, wanted: object): Promise<void> {
+async function updateInAnyState(container: Docker.Container, wanted: object): Promise<void> {
   const { State: before } = await container.inspect();
   const refused = await container.update(wanted).then(
     () => undefined,

@@ -1,7 +1,7 @@
 import type Docker from 'dockerode';
 import type { ContainerLimits } from '../../../core/cluster/attached-project.ts';
 import type { Limits } from '../../../core/cluster/service.ts';
-import { ANY_SWAP, updateInAnyState, withoutSwap } from './limits.ts';
+import { ANY_SWAP, applyLimits, withoutSwap } from './limits.ts';
 
 const PERIOD_US = 100_000;
 const NANO = 1e9;
@@ -24,7 +24,7 @@ export async function limitUserContainer(
       ? {}
       : memoryUpdate(found, memoryMiB, all)),
   };
-  if (Object.keys(wanted).length > 0) await updateInAnyState(container, wanted);
+  if (Object.keys(wanted).length > 0) await applyLimits(container, wanted, { cpus, memoryMiB });
 }
 
 /** The current limits, as Docker stores them. */

@@ -69,6 +69,8 @@ export const crashFault = fault({
     const orderedAt = clock.now();
     await allAfterSettled(victims.map((one) => killProgram(one.service, one)));
     const uncertaintyMs = (clock.now() - orderedAt) / 2;
+    const stopped = victims.filter(({ pids }) => pids.includes(1));
+    await allAfterSettled(stopped.map(async ({ service }) => service.restartPolicy?.apply?.()));
     return {
       at: orderedAt + uncertaintyMs,
       uncertaintyMs,

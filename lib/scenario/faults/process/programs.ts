@@ -62,13 +62,10 @@ async function outputIn(service: Service, script: readonly string[]): Promise<st
   );
 }
 
-/** Sends SIGKILL to its processes, and leaves the rest to the service's supervisor. */
+/** Sends SIGKILL to its processes. If process 1 is among them, the restart policy must then be applied. */
 export async function killProgram(service: Service, { pids }: Program): Promise<void> {
-  const { restartPolicy: policy } = service;
-  policy?.beforeCrash?.();
-  if (pids.includes(1) && policy?.apply !== undefined) {
-    await service.kill();
-    await policy.apply();
-  } else if (service.supervisor !== undefined) await service.supervisor.kill(pids);
+  service.restartPolicy?.beforeCrash?.();
+  if (pids.includes(1)) await service.kill();
+  else if (service.supervisor !== undefined) await service.supervisor.kill(pids);
   else await service.exec(['sh', '-c', 'kill -9 "$@"', 'kill', ...pids.map(String)]);
 }
