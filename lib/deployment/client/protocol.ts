@@ -4,6 +4,7 @@ import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModel, Observation, Outcome, Redundancy } from '../../core/model/system.ts';
 import { shortLine } from '../../core/text/short-line.ts';
+import { timeToReadMs } from '../../protocols/long-read.ts';
 import type { Members, ProtocolSystem } from '../../protocols/members.ts';
 import { commonOptions } from '../../protocols/options.ts';
 import { allUp, CONTAINER_POLL_MS, unreachable, watchContainers } from '../../protocols/polling.ts';
@@ -63,6 +64,7 @@ function clientSystem(
         .trim(),
       300,
     );
+  let adds = 0;
   /** Repeats a request that changes nothing, because the cluster may not serve yet. */
   const untilOk = async (
     what: string,
@@ -72,7 +74,7 @@ function clientSystem(
   ): Promise<ClientAnswer> => {
     const channel = open(machine);
     const poll = async (): Promise<PollResult<ClientAnswer>> => {
-      const answer = await channel.ask(request, withinMs);
+      const answer = await channel.ask(request, timeToReadMs(adds, withinMs));
       return answer.type === 'ok' ? { done: answer } : { state: errorOf(answer) };
     };
     const hint = `See clients-${client}.log in the folder of this run, and docs/compose-client.md.`;
@@ -97,7 +99,10 @@ function clientSystem(
     open: (machines, { timeoutMs }) => {
       const channel = open(firstOf(machines));
       return {
-        invoke: async (operation) => outcomeOf(await channel.ask(operation, timeoutMs)),
+        invoke: async (operation) => {
+          if (operation.f === 'add') adds += 1;
+          return outcomeOf(await channel.ask(operation, timeoutMs));
+        },
         [Symbol.asyncDispose]: async () => channel.close(),
       };
     },

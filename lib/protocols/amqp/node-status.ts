@@ -8,6 +8,8 @@ export interface QueueStatus {
   readonly copies: readonly string[];
   /** The machines whose copy is fully synchronised. */
   readonly synchronised: readonly string[];
+  /** The log position of the member of a quorum queue that is furthest behind, if any is. */
+  readonly catchingUp?: number;
   /** The number of members of a quorum queue; 0 for other queue types. */
   readonly voters: number;
   /** Whether a mirror takes over when the leader's node fails, without a majority vote. */

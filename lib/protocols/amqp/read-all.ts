@@ -1,16 +1,22 @@
 import type { Channel, ConsumeMessage, Options } from 'amqplib';
 import { monotonicClock } from '../../core/async/clock.ts';
-import { eventually } from '../../core/async/eventually.ts';
-import { within, withTimeout } from '../../core/async/within.ts';
+import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { messageOf } from '../../core/errors/errors.ts';
+import { whileProgressing } from '../long-read.ts';
 import { type Amqp, type AmqpLogin, connectAmqp } from './connection.ts';
 import { QUEUE } from './constants.ts';
 import { numberIn } from './session.ts';
 
 const CONNECT_WITHIN_MS = 5_000;
-const READ_WITHIN_MS = 10_000;
+const POLL_EVERY_MS = 50;
 const CLOSE_WITHIN_MS = 1_000;
+
+/**
+ * The unacknowledged messages of one consumer. A quorum queue limits them to 2,000 even without a
+ * prefetch count, so a backlog needs several consumers. A small page shows progress early.
+ */
+const PAGE = 100;
 
 /**
  * Reads all messages through this node without acknowledging them. Closing the channel requeues
@@ -19,13 +25,14 @@ const CLOSE_WITHIN_MS = 1_000;
 export async function browse(machine: Host, login?: AmqpLogin): Promise<readonly number[]> {
   const found = await takeAll(machine, { noAck: false }, login);
   if (found.length === 0) return found;
-  await connected(
-    machine,
-    (amqp) => {
-      const enough = (ready: number) => ready >= found.length;
-      return waitFor(`${machine.name} has all messages back`, amqp, enough, found);
-    },
-    login,
+  const what = `${machine.name} has all ${found.length} messages back`;
+  await connected(machine, login, ({ channel, queue }) =>
+    whileProgressing(what, (report) =>
+      pollReady(channel, queue, (ready) => {
+        report(ready);
+        return ready >= found.length;
+      }),
+    ),
   );
   return found;
 }
@@ -45,7 +52,7 @@ const takeAll = (
   options: Options.Get,
   login?: AmqpLogin,
 ): Promise<readonly number[]> =>
-  connected(machine, ({ channel, queue }) => takeAllFrom(channel, options, queue), login).catch(
+  connected(machine, login, ({ channel, queue }) => takeAllFrom(channel, options, queue)).catch(
     (error: unknown) => {
       if (!NO_QUEUE.test(messageOf(error))) throw error;
       return [];
@@ -60,57 +67,63 @@ const NO_QUEUE = /NOT_FOUND - no queue /;
  * count of zero does not prove that all have arrived, and messages still in flight would count as
  * lost.
  */
-export async function takeAllFrom(
+export const takeAllFrom = (
   channel: Channel,
   options: Options.Get,
   queue: string = QUEUE,
-): Promise<readonly number[]> {
-  const first = await channel.get(queue, options);
-  const found = first === false ? [] : [numberIn(first)];
-  const held = first === false ? 0 : 1 + first.fields.messageCount;
-  const take = (message: ConsumeMessage | null): void => {
-    if (message !== null) found.push(numberIn(message));
+): Promise<readonly number[]> =>
+  whileProgressing(`all messages of the queue ${queue} have arrived`, async (report) => {
+    const first = await channel.get(queue, options);
+    const found = first === false ? [] : [numberIn(first)];
+    const held = first === false ? 0 : 1 + first.fields.messageCount;
+    await consumeAll(channel, queue, options, (message) => report(found.push(numberIn(message))));
+    let before = -1;
+    await pollReady(channel, queue, (ready) => {
+      const isStill = before === found.length;
+      before = found.length;
+      return found.length >= held && ready === 0 && isStill;
+    });
+    return found;
+  });
+
+async function consumeAll(
+  channel: Channel,
+  queue: string,
+  options: Options.Get,
+  take: (message: ConsumeMessage) => void,
+): Promise<void> {
+  let count = 0;
+  const consume = (): Promise<unknown> => channel.consume(queue, onMessage, options);
+  const onMessage = (message: ConsumeMessage | null): void => {
+    if (message === null) return;
+    take(message);
+    count += 1;
+    if (!options.noAck && count % PAGE === 0) consume().catch(() => 'the next poll fails too');
   };
-  await channel.consume(queue, take, options);
-  const enough = (ready: number, still: boolean) => found.length >= held && ready === 0 && still;
-  await waitFor(`all ${held} messages have arrived`, { channel, queue }, enough, found);
-  return found;
+  await channel.prefetch(PAGE);
+  await consume();
 }
 
-/**
- * Runs `work` on a new connection, with a timeout: a broken node may accept a request and never
- * respond.
- */
 async function connected<T>(
   machine: Host,
+  login: AmqpLogin | undefined,
   work: (amqp: Amqp) => Promise<T>,
-  login?: AmqpLogin,
 ): Promise<T> {
   const amqp = await connectAmqp(machine, CONNECT_WITHIN_MS, login);
-  const what = `${machine.name} to deliver its messages`;
   try {
-    return await withTimeout(monotonicClock, work(amqp), READ_WITHIN_MS, what);
+    return await work(amqp);
   } finally {
     await within(monotonicClock, CLOSE_WITHIN_MS, amqp.close()).catch(() => 'it is closed');
     amqp.destroy();
   }
 }
 
-/** Polls the number of ready messages, and whether any message has arrived since the last poll. */
-async function waitFor(
-  what: string,
-  { channel, queue }: { readonly channel: Channel; readonly queue: string },
-  enough: (ready: number, still: boolean) => boolean,
-  found: readonly number[],
+/** Polls the number of ready messages until it is enough, or until the channel is closed. */
+async function pollReady(
+  channel: Channel,
+  queue: string,
+  isEnough: (ready: number) => boolean,
 ): Promise<void> {
-  let before = -1;
-  const poll = async () => {
-    const { messageCount } = await channel.checkQueue(queue);
-    const still = before === found.length;
-    before = found.length;
-    return enough(messageCount, still)
-      ? { done: true }
-      : { state: `${messageCount} ready, ${found.length} read` };
-  };
-  await eventually(what, poll, { clock: monotonicClock, withinMs: READ_WITHIN_MS, everyMs: 50 });
+  while (!isEnough((await channel.checkQueue(queue)).messageCount))
+    await monotonicClock.sleep(POLL_EVERY_MS);
 }

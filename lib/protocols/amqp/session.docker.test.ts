@@ -10,11 +10,14 @@ import { rabbitmqQueue } from '../../systems/rabbitmq/clients/queue.ts';
 import { RABBITMQ } from '../../systems/rabbitmq/constants.ts';
 import { formRabbitmq } from '../../systems/rabbitmq/form.ts';
 import { rabbitmq } from '../../systems/rabbitmq/topology.ts';
+import { declareOn } from './connection.ts';
+import { QUEUE } from './constants.ts';
+import { browse, drain } from './read-all.ts';
 import { openSession } from './session.ts';
 
 const WITHIN_MS = 30_000;
 
-test('a publisher that began during an election is confirmed while the old leader is still down', async () => {
+test('a quorum queue’s backlog is read in full, and a publisher that began during an election is confirmed while the old leader is still down', async () => {
   const topology = rabbitmq({ queue: 'quorum' });
   const ready = await setUpFor([topology], { env: process.env, progress: silent });
   await using cluster = await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
@@ -27,6 +30,15 @@ test('a publisher that began during an election is confirmed while the old leade
   await formRabbitmq(machines, { clock: monotonicClock, progress: silent });
   await rabbitmqQueue({ queue: 'quorum' }).prepare(machines, {});
   const [leader = expect.unreachable(), follower = expect.unreachable()] = machines;
+  // More than a quorum queue gives to one consumer that acknowledges nothing.
+  const backlog = 2_600;
+  await declareOn(leader, (channel) => {
+    for (let id = 0; id < backlog; id += 1) channel.sendToQueue(QUEUE, Buffer.from(`${id}`));
+    return channel.waitForConfirms();
+  });
+  expect(await browse(follower)).toHaveLength(backlog);
+  expect(await drain(follower)).toHaveLength(backlog);
+
   const session = await openSession(follower, WITHIN_MS);
   onTestFinished(session.destroy);
   const send = () => session.execute({ f: 'send', value: 1 });

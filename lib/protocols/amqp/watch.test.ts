@@ -1,7 +1,8 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
 import type { ClusterStatus, QueueStatus } from './node-status.ts';
-import { isIsolatedLeader, observationOf, rabbitmqRedundancy } from './watch.ts';
+import { isIsolatedLeader, observationOf, rabbitmqRedundancy, watchNode } from './watch.ts';
 
 const names = ['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3'];
 const mirrored: QueueStatus = {
@@ -97,4 +98,47 @@ test('nodes that answer without the queue say that it does not exist', () => {
   expect(rabbitmqRedundancy(1)(new Map([['a', node]])).detail).toBe(
     '1 of 1 nodes see all, but the queue does not exist',
   );
+});
+
+/** Polls the leader of a quorum queue whose members are all online. */
+function quorumLeader(status: () => unknown): () => Promise<Observation> {
+  const [leader = ''] = names;
+  const get = async (path: string): Promise<unknown> =>
+    path === 'queues/quorum/%2f/q/status'
+      ? status()
+      : { state: 'running', leader, members: names, online: names };
+  const watcher = watchNode(leader, { get, queuePath: '%2f/q', machineOf: (node) => node }, 3);
+  return async () => {
+    await watcher.observe();
+    await setImmediate();
+    return watcher.observe();
+  };
+}
+
+test('an online member of a quorum queue is in sync only once it has the committed log', async () => {
+  let indexes: readonly (number | '')[] = [900, '', 40];
+  const poll = quorumLeader(() =>
+    indexes.map((index, at) => ({
+      'Node Name': names[at],
+      'Last Log Index': index,
+      'Commit Index': index,
+    })),
+  );
+  expect(await poll()).toMatchObject({ state: { synchronised: 'rabbitmq-1' } });
+  await setImmediate();
+  indexes = [950, 949, 500];
+  expect(await poll()).toMatchObject({
+    catchingUp: 500,
+    state: { synchronised: 'rabbitmq-1 rabbitmq-2' },
+  });
+  await setImmediate();
+  indexes = [990, 989, 988];
+  expect(await poll()).toMatchObject({ state: { synchronised: names.join(' ') } });
+});
+
+test.each([
+  ['has no positions', () => undefined],
+  ['refuses the request', () => Promise.reject(new Error('status 401'))],
+])('every online member counts if the API %s', async (_, status) => {
+  expect(await quorumLeader(status)()).toMatchObject({ state: { synchronised: names.join(' ') } });
 });

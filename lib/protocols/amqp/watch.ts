@@ -12,6 +12,7 @@ import {
   type ManagementApi,
   type QueueStatus,
 } from './node-status.ts';
+import { viewQuorumLog } from './quorum-log.ts';
 
 /** A node that does not respond within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;
@@ -29,6 +30,7 @@ const PAUSES_WITHIN_MS = 2_000;
  */
 export function watchNode(machine: string, api: ManagementApi, nodes: number): Watcher {
   const cluster = viewCluster(() => fetchClusterStatus(api), { clock: monotonicClock, nodes });
+  const withPositions = positionsOnLeader(machine, api);
   let before: QueueStatus | undefined;
   let waiting = false;
   let aloneSince: number | undefined;
@@ -56,7 +58,7 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
       before = queue;
       if (hasChanged) cluster.inconclusiveReason();
       const seen = cluster.take();
-      const found = observationOf(machine, queue, seen);
+      const found = observationOf(machine, withPositions(queue), seen);
       // A cluster status from before the queue changed does not show whether the node is isolated
       // now.
       const current = hasChanged ? undefined : seen;
@@ -69,6 +71,22 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
       return now - aloneSince < PAUSES_WITHIN_MS ? { ...found, role: 'unknown' } : found;
     },
     [Symbol.asyncDispose]: async () => undefined,
+  };
+}
+
+/** Only the leader's view counts for redundancy, so only its node is asked for the members' positions. */
+function positionsOnLeader(
+  machine: string,
+  api: ManagementApi,
+): (queue: QueueStatus | undefined) => QueueStatus | undefined {
+  let view: ReturnType<typeof viewQuorumLog> | undefined;
+  return (queue) => {
+    if (queue === undefined || queue.voters <= 1 || queue.leader !== machine) {
+      view = undefined;
+      return queue;
+    }
+    view ??= viewQuorumLog(api, monotonicClock);
+    return { ...queue, ...view(queue.copies) };
   };
 }
 
@@ -92,6 +110,7 @@ export function observationOf(
     reachable: true,
     role: roleOf(self, queue, decides),
     members: queue.copies,
+    ...(queue.catchingUp !== undefined && { catchingUp: queue.catchingUp }),
     state,
   };
 }

@@ -2,8 +2,10 @@ import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { type Host, type Machine, machineNamed } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
+import type { Json } from '../../core/history/format/values.ts';
 import type { DataModel, Outcome, WorkloadClientOptions } from '../../core/model/system.ts';
 import { requestJson } from '../../protocols/http/request.ts';
+import { timeToReadMs } from '../../protocols/long-read.ts';
 import { isServer, PORTS, RECEIVER } from './names.ts';
 
 const REQUEST_WITHIN_MS = 5_000;
@@ -27,9 +29,9 @@ export const prometheusAlerts = (peerTimeoutMs: number): DataModel =>
       );
       return first?.[2];
     },
-    readAll: (machine) => {
+    readAll: (machine, withinMs) => {
       const request = { ...receiverIn([machine]), path: '/notifications' };
-      return requestJson(request, z.array(notificationSchema), REQUEST_WITHIN_MS);
+      return requestJson(request, z.array(notificationSchema), withinMs);
     },
   });
 
@@ -57,13 +59,14 @@ export const prometheusSamples = (): DataModel =>
       }
       return undefined;
     },
-    readAll: async (server) => {
-      const all = await query(server, 'last_over_time(blackstart_sample[1y])', REQUEST_WITHIN_MS);
+    readAll: async (server, withinMs) => {
+      const all = await query(server, 'last_over_time(blackstart_sample[1y])', withinMs);
       return all.map(({ n }) => Number(n)).sort((one, other) => one - other);
     },
   });
 
-interface ExposingOptions extends Required<Pick<DataModel, 'keeps' | 'readAll'>> {
+interface ExposingOptions extends Required<Pick<DataModel, 'keeps'>> {
+  readonly readAll: (machine: Machine, withinMs: number) => Promise<readonly Json[]>;
   readonly metric: string;
   /** How long after the last operation the final read waits. */
   readonly settlesMs: number;
@@ -77,6 +80,7 @@ interface ExposingOptions extends Required<Pick<DataModel, 'keeps' | 'readAll'>>
 
 /** A data model in which operation n makes the receiver show a series with the label n for a while. */
 function exposing({ metric, settlesMs, keeps, readAll, arrival }: ExposingOptions): DataModel {
+  let series = 0;
   let lastAt = Number.NEGATIVE_INFINITY;
   const invoke = async (
     n: number,
@@ -91,6 +95,7 @@ function exposing({ metric, settlesMs, keeps, readAll, arrival }: ExposingOption
         z.null(),
         REQUEST_WITHIN_MS,
       );
+      series += 1;
       lastAt = monotonicClock.now();
       exposed = { value: { exposed: true } };
       const machine = await arrival(n, machines, options);
@@ -107,14 +112,16 @@ function exposing({ metric, settlesMs, keeps, readAll, arrival }: ExposingOption
   };
   return {
     keeps,
-    prepare: async () => undefined,
+    prepare: async () => {
+      series = 0;
+    },
     open: (machines, options) => ({
       invoke: ({ value }) => invoke(Number(value), machines, options),
       [Symbol.asyncDispose]: async () => undefined,
     }),
     readAll: async (machine) => {
       await monotonicClock.sleep(Math.max(0, lastAt + settlesMs - monotonicClock.now()));
-      return readAll(machine);
+      return readAll(machine, timeToReadMs(series, REQUEST_WITHIN_MS));
     },
   };
 }

@@ -4,6 +4,8 @@ import { eventually } from '../../core/async/eventually.ts';
 import { type Machine, machineNamed } from '../../core/cluster/machine.ts';
 import { type StartupWaitOptions, whileRunning } from '../../core/model/forming.ts';
 import type { DataModel } from '../../core/model/system.ts';
+import { FINAL_READ_LIMITS } from '../../protocols/final-read.ts';
+import { timeToReadMs } from '../../protocols/long-read.ts';
 import { requestGateway, requestOnce } from '../clients/gateway.ts';
 import {
   asUnknownOutcome,
@@ -54,18 +56,23 @@ export const swiftListing = (): DataModel => ({
 /** A write that reached too few replicas fails, but is not undone. So no error is definite. */
 function dataModel(contents: 'objects' | 'listing', carryOut: GatewayOperation): DataModel {
   let cluster: readonly Machine[] = [];
+  let operations = 0;
   let agreeWithinMs = AGREE_WITHIN_MS;
   return {
     usualLoad: { ratePerSecond: 8, clients: 16, deadlineMs: 2_000 },
     keeps: (machine) => NODES.includes(machine),
     prepare: async (machines) => {
       cluster = machines;
+      operations = 0;
     },
     open: (machines, { clock, timeoutMs }) =>
       openGatewayClient({
         clock,
         timeoutMs,
-        carryOut,
+        carryOut: (conversation, operation) => {
+          operations += 1;
+          return carryOut(conversation, operation);
+        },
         classify: asUnknownOutcome,
         gateway: machineNamed(machines, CLIENT_MACHINE),
         port: CLIENT_PORT,
@@ -76,7 +83,7 @@ function dataModel(contents: 'objects' | 'listing', carryOut: GatewayOperation):
         agreeWithinMs = 0;
         throw error;
       });
-      const how = { port: INVENTORY_PORT, withinMs: READ_WITHIN_MS };
+      const how = { port: INVENTORY_PORT, withinMs: timeToReadMs(operations, READ_WITHIN_MS) };
       return requestOnce(node, { do: contents }, z.array(z.json()), how);
     },
   };
@@ -88,10 +95,7 @@ async function untilReplicated(
   withinMs: number,
 ): Promise<void> {
   const undelivered = undeliveredTo(name);
-  const poll = async () => {
-    const state = undelivered(await inventoriesOf(machines));
-    return state === undefined ? { done: true } : { state };
-  };
-  const patience = { clock: monotonicClock, withinMs, everyMs: 1_000 };
+  const poll = async () => undelivered(await inventoriesOf(machines)) ?? { done: true };
+  const patience = { ...FINAL_READ_LIMITS, clock: monotonicClock, withinMs, everyMs: 1_000 };
   await eventually('the replicas agree', poll, patience);
 }

@@ -19,6 +19,6 @@ test('a node lags if it still lacks a version of the poll before', () => {
 test('a final read does not wait again for a copy that the node has received and quarantined', () => {
   const undelivered = undeliveredTo('b');
   const all = { x: 1, y: 1, z: 1 };
-  expect(undelivered(nodes(all, { x: 1 }))).toBe('b lacks 2 objects');
+  expect(undelivered(nodes(all, { x: 1 }))).toEqual({ state: 'b lacks 2 objects', reached: -2 });
   expect(undelivered(nodes(all, { y: 1, z: 1 }))).toBeUndefined();
 });

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Machine } from '../../core/cluster/machine.ts';
+import { sum } from '../../core/lists.ts';
 import type { Status } from '../../core/model/plain-system.ts';
 import { requestOnce } from '../clients/gateway.ts';
 import { CLIENT_MACHINE, INVENTORY_PORT, NODES } from './names.ts';
@@ -34,12 +35,12 @@ export async function inventoriesOf(machines: readonly Machine[]): Promise<Inven
  * Follows a series of polls, and returns what the node has lacked in all of them. An auditor may quarantine the same
  * copies after each replication. The node then never has them all at once, and a longer wait would not help.
  */
-export function undeliveredTo(node: string): (now: Inventories) => string | undefined {
+export function undeliveredTo(node: string): (now: Inventories) => Lag | undefined {
   const delivered: z.infer<typeof inventorySchema> = {};
   return (now) => {
     for (const [kind, own] of Object.entries(now.get(node) ?? {}))
       delivered[kind] = { ...delivered[kind], ...own };
-    return lagBetween(now, new Map([[node, delivered]]));
+    return lagOf(now, new Map([[node, delivered]]));
   };
 }
 
@@ -47,15 +48,28 @@ export function undeliveredTo(node: string): (now: Inventories) => string | unde
  * What each node still lacks of the versions that any node had earlier. Undefined if nothing. Under load,
  * the nodes never agree at one instant.
  */
-export function lagBetween(earlier: Inventories, now: Inventories): string | undefined {
+export const lagBetween = (earlier: Inventories, now: Inventories): string | undefined =>
+  lagOf(earlier, now)?.state;
+
+interface Lag {
+  readonly state: string;
+  /** The negative number of the lacking versions, so that it rises with each delivery. */
+  readonly reached: number;
+}
+
+function lagOf(earlier: Inventories, now: Inventories): Lag | undefined {
   const lags = [...now].flatMap(([node, inventory]) =>
     Object.entries(inventory).flatMap(([kind, own]) => {
       const lacking = [...earlier.values()]
         .flatMap((other) => Object.entries(other[kind] ?? {}))
         .filter(([key, timestamp]) => (own[key] ?? 0) < timestamp);
       const { size } = new Map(lacking);
-      return size === 0 ? [] : `${node} lacks ${size} ${kind}`;
+      return size === 0 ? [] : { size, words: `${node} lacks ${size} ${kind}` };
     }),
   );
-  return lags.join(', ') || undefined;
+  if (lags.length === 0) return undefined;
+  return {
+    state: lags.map(({ words }) => words).join(', '),
+    reached: -sum(lags, ({ size }) => size),
+  };
 }

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Operation, WorkloadSettings } from '../../../core/model/system.ts';
+import { timeToReadMs } from '../../../protocols/long-read.ts';
 import { requestGateway } from '../../clients/gateway.ts';
 import type { JsonConnection } from '../../clients/json-lines-connection.ts';
 import { CLIENT_MACHINE, IMAGE, osdOf, POOL } from '../constants.ts';
@@ -71,7 +72,8 @@ async function listBlocks(
 ): Promise<readonly Json[]> {
   const source = name === CLIENT_MACHINE ? {} : { from_osd: osdOf(name) };
   const list = { do: 'list_blocks', ...disk, places, ...source };
-  return (await requestOnce(gateway, list, listSchema, LIST_WITHIN_MS)).blocks;
+  return (await requestOnce(gateway, list, listSchema, timeToReadMs(places.length, LIST_WITHIN_MS)))
+    .blocks;
 }
 
 /** Runs an operation. Returns the version for a read, and undefined for a write. */

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Operation } from '../../../core/model/system.ts';
+import { timeToReadMs } from '../../../protocols/long-read.ts';
 import { requestGateway } from '../../clients/gateway.ts';
 import type { JsonConnection } from '../../clients/json-lines-connection.ts';
 import { CLIENT_MACHINE, osdOf, POOL } from '../constants.ts';
@@ -21,24 +22,34 @@ const nameSchema = z.union([z.string(), z.int()]);
  */
 export function cephObjects(): DataModel {
   let gateway: Machine | undefined;
+  let writes = 0;
   return {
     prepare: async (machines) => {
       gateway = clientMachine(machines);
-      await listObjects(gateway, gateway);
+      writes = 0;
+      await listObjects(gateway, gateway, LIST_WITHIN_MS);
     },
-    open: (machines, options) => openCephClient(machines, options, execute),
+    open: (machines, options) =>
+      openCephClient(machines, options, (conversation, operation) => {
+        if (operation.f === 'write') writes += 1;
+        return execute(conversation, operation);
+      }),
     readAll: (machine) => {
       if (gateway === undefined) throw new RangeError('readAll was called before prepare');
-      return listObjects(gateway, machine);
+      return listObjects(gateway, machine, timeToReadMs(writes, LIST_WITHIN_MS));
     },
   };
 }
 
 /** Reads the copies on the machine's own OSD. On the client machine, reads as a client would. */
-async function listObjects(gateway: Machine, { name }: Machine): Promise<readonly Json[]> {
+async function listObjects(
+  gateway: Machine,
+  { name }: Machine,
+  withinMs: number,
+): Promise<readonly Json[]> {
   const source = name === CLIENT_MACHINE ? {} : { from_osd: osdOf(name) };
   const list = { do: 'list', pool: POOL, ...source };
-  const { objects } = await requestOnce(gateway, list, listSchema, LIST_WITHIN_MS);
+  const { objects } = await requestOnce(gateway, list, listSchema, withinMs);
   return objects.map(([written, version]) => [nameSchema.parse(JSON.parse(written)), version]);
 }
 

@@ -1,10 +1,11 @@
 import type { Clock } from '../../../core/async/clock.ts';
+import { FINAL_READ_LIMITS } from '../../../protocols/final-read.ts';
 import type { Resource, ResourceKind } from '../resources/resource.ts';
 import type { User } from './user.ts';
 
 const STILL_FOR_MS = 10_000;
 const POLL_EVERY_MS = 2_000;
-const SETTLE_WITHIN_MS = 120_000;
+const SETTLE_WITHIN_MS = FINAL_READ_LIMITS.withProgressMs;
 
 /**
  * Lists all resources through a machine, once none is in progress or the same ones have been in

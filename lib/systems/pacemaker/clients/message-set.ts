@@ -5,11 +5,12 @@ import type { Host } from '../../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
 import type { DataModel } from '../../../core/model/system.ts';
 import type { Session } from '../../../protocols/failover-client.ts';
+import { whileProgressing } from '../../../protocols/long-read.ts';
 import { virtualIp } from '../names.ts';
 import { openClientAt } from './requests.ts';
 
 const QUEUE = 'elements';
-const READ_ALL_WITHIN_MS = 30_000;
+const CONNECT_WITHIN_MS = 30_000;
 
 /**
  * The data model `set` for a RabbitMQ broker that Pacemaker manages. Each value is one persistent
@@ -50,8 +51,8 @@ async function openSession(host: Host, withinMs: number): Promise<Session> {
 
 async function elementsAt(host: Host): Promise<number[]> {
   const closer = new AbortController();
-  const channel = await openChannel(host, closer, READ_ALL_WITHIN_MS);
-  return withTimeout(monotonicClock, peek(channel), READ_ALL_WITHIN_MS, 'all messages').finally(
+  const channel = await openChannel(host, closer, CONNECT_WITHIN_MS);
+  return whileProgressing('all messages have arrived', (report) => peek(channel, report)).finally(
     () => closer.abort(),
   );
 }
@@ -79,7 +80,7 @@ async function openChannel(
 }
 
 /** Gets every message, and then requeues all of them. */
-async function peek(channel: ConfirmChannel): Promise<number[]> {
+async function peek(channel: ConfirmChannel, report?: (count: number) => void): Promise<number[]> {
   const elements: number[] = [];
   for (
     let message = await channel.get(QUEUE);
@@ -87,6 +88,7 @@ async function peek(channel: ConfirmChannel): Promise<number[]> {
     message = await channel.get(QUEUE)
   ) {
     elements.push(Number(message.content));
+    report?.(elements.length);
   }
   await channel.recover();
   return elements;

@@ -1,17 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import { monotonicClock } from '../../../core/async/clock.ts';
-import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel, Outcome } from '../../../core/model/system.ts';
 import { type Amqp, connectAmqp, declareOn } from '../../../protocols/amqp/connection.ts';
 import { classify } from '../../../protocols/amqp/errors.ts';
 import { numberIn, publish } from '../../../protocols/amqp/session.ts';
+import { whileProgressing } from '../../../protocols/long-read.ts';
 import type { Durability } from '../replication.ts';
 import { openClientWith, rabbitmqQueue } from './queue.ts';
 
 const STREAM = 'blackstart-stream';
 const PREFETCH = 1_000;
-const READ_WITHIN_MS = 20_000;
+const CONNECT_WITHIN_MS = 20_000;
 
 /**
  * The `set` data model on a stream, as oslo.messaging uses one for fanouts. An add is a confirmed message. A read
@@ -33,11 +32,9 @@ export const rabbitmqStream = (durability: Durability): DataModel => ({
       : publish(amqp, machine, { id: Number(value), exchange: '', key: STREAM }),
   ),
   readAll: async (machine) => {
-    const amqp = await connectAmqp(machine, READ_WITHIN_MS);
-    const what = `${machine.name} to deliver its stream`;
-    return await withTimeout(monotonicClock, readToEnd(amqp), READ_WITHIN_MS, what).finally(
-      amqp.destroy,
-    );
+    const amqp = await connectAmqp(machine, CONNECT_WITHIN_MS);
+    const what = `${machine.name} has delivered its stream`;
+    return await whileProgressing(what, (report) => readToEnd(amqp, report)).finally(amqp.destroy);
   },
 });
 
@@ -48,7 +45,7 @@ const read = (amqp: Amqp, { name: machine }: Host): Promise<Outcome> =>
   );
 
 /** A stream does not report where it ends. So this appends a marker, and reads up to that. */
-async function readToEnd({ channel }: Amqp): Promise<number[]> {
+async function readToEnd({ channel }: Amqp, report?: (count: number) => void): Promise<number[]> {
   const messageId = randomUUID();
   const { promise: marked, resolve, reject } = Promise.withResolvers<void>();
   const closed = () => reject(new Error('the channel was closed'));
@@ -63,6 +60,7 @@ async function readToEnd({ channel }: Amqp): Promise<number[]> {
       channel.ack(message);
       if (message.properties.messageId === messageId) resolve();
       else if (message.properties.messageId === undefined) found.push(numberIn(message));
+      report?.(found.length);
     },
     { arguments: { 'x-stream-offset': 'first' } },
   );

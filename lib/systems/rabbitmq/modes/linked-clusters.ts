@@ -3,6 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { type Machine, serviceOf } from '../../../core/cluster/machine.ts';
+import { sum } from '../../../core/lists.ts';
 import type {
   DataModel,
   Observation,
@@ -13,6 +14,7 @@ import type {
 import type { Topology } from '../../../core/model/topology.ts';
 import { OUR_LOGIN } from '../../../protocols/amqp/connection.ts';
 import { rabbitmqRedundancy } from '../../../protocols/amqp/watch.ts';
+import { FINAL_READ_LIMITS } from '../../../protocols/final-read.ts';
 import { openQueueClient, rabbitmqQueue } from '../clients/queue.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, stopRabbitmq } from '../form.ts';
@@ -165,9 +167,12 @@ async function untilEmpty(upstream: Machine): Promise<void> {
     const { exitCode, output } = await serviceOf(upstream, RABBITMQ).exec(list);
     const counts = output.trim().split(/\s+/);
     const isEmpty = exitCode === 0 && counts.every((count) => count === '0');
-    return isEmpty ? { done: true } : { state: `messages upstream: ${counts.join(' ')}` };
+    return isEmpty
+      ? { done: true }
+      : { state: `messages upstream: ${counts.join(' ')}`, reached: -sum(counts, Number) };
   };
   await eventually('the link has moved every message', poll, {
+    ...FINAL_READ_LIMITS,
     clock: monotonicClock,
     withinMs: EMPTY_WITHIN_MS,
     everyMs: 500,
