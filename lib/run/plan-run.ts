@@ -29,6 +29,7 @@ import {
 } from './preflight/capabilities.ts';
 import { checkDiskFaults } from './preflight/check-disk-faults.ts';
 import { refusalOf } from './preflight/check-scenario.ts';
+import { unappliedSettings } from './preflight/unapplied-settings.ts';
 import { configured } from './prepare-run.ts';
 import { newSeed } from './run-id.ts';
 import { type VersionChoices, versionFlags } from './selection/with-versions.ts';
@@ -130,7 +131,7 @@ export async function planRun(
     })),
     finalReads: refused === undefined ? finalReadsOf(scenario) : undefined,
     refused,
-    warnings: overlayWarnings(wanted),
+    warnings: [...overlayWarnings(wanted), ...unappliedSettings(scenario.topology)],
     memoryMiB: needsOf(topology).memoryMiB,
     host: await checkCapabilities(needs),
     spans: phaseSpans(scenario, jitters),

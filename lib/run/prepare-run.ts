@@ -26,6 +26,7 @@ import { CPU_SHORTAGE_REMEDY, hasKnownNeeds, shortageOf } from './preflight/cpu-
 import { checkPlaybooks } from './preflight/playbooks.ts';
 import { productVersions } from './preflight/product-versions.ts';
 import { setUpFor } from './preflight/set-up-docker.ts';
+import { unappliedSettings } from './preflight/unapplied-settings.ts';
 import { healAttached } from './recording/heal-attached.ts';
 import { journalFolder, removeDeadJournals } from './recording/journal-file.ts';
 import {
@@ -95,7 +96,7 @@ export async function prepareRun(
 ): Promise<PreparedRun> {
   const scenario = configured(wanted, { config, profile, versions });
   for (const line of translatedIn(scenario.topology.settings)) note(line);
-  for (const warning of overlayWarnings(wanted))
+  for (const warning of [...overlayWarnings(wanted), ...unappliedSettings(scenario.topology)])
     note(warning.replace(':\n  ', ': ').replaceAll('\n  ', '; ').replace('\n', '. '));
   checkScenario(scenario);
   checkDiskFaults(scenario);

@@ -1,16 +1,5 @@
-import { createHash } from 'node:crypto';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { homedir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { collectProblems, reportProblem } from '../../core/errors/collect-problems.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { configuredAs, type Topology } from '../../core/model/topology.ts';
@@ -36,7 +25,9 @@ import { hasNonUtf8Name, readableFiles } from '../read/readable-files.ts';
 import { reportUnrecognizedFiles } from '../read/unrecognized-files.ts';
 import { assertFewFiles, assertFolderSize, notReadable, readConfig } from '../text/read.ts';
 import { type Configs, withConfig } from '../text/with-config.ts';
+import { READABLE, writeToCache } from './cache.ts';
 import { overlay, pathOf } from './overlay.ts';
+import { withOverlaysWinning } from './overlays-win.ts';
 import { inReadingOrder } from './reading-order.ts';
 import { translateBestEffort } from './translate.ts';
 
@@ -45,7 +36,7 @@ import { translateBestEffort } from './translate.ts';
  * The rest is passed on unchanged, and the product reports any errors in it.
  */
 export const withOperatorsFiles = (scenario: Scenario, configs: Configs): Scenario =>
-  collectProblems(() => withFiles(scenario, configs));
+  withOverlaysWinning(collectProblems(() => withFiles(scenario, configs)));
 
 function withFiles(scenario: Scenario, configs: Configs): Scenario {
   const notes = new Map<string, string>();
@@ -98,7 +89,7 @@ function withFiles(scenario: Scenario, configs: Configs): Scenario {
     const unread = names.filter((name) => !read.some(({ path }) => path === join(folder, name)));
     return writeToCache([
       ...[...stack.files]
-        .filter(([path, text]) => own.get(path) !== text)
+        .filter(([path, text]) => sources.has(path) || own.get(path) !== text)
         .map(([path, text]) => ({
           name: path.slice(system.length + 1),
           bytes: Buffer.from(text),
@@ -161,12 +152,6 @@ export const translatedIn = (settings: Topology['settings']): readonly string[] 
     .filter(([key]) => key.startsWith(TRANSLATED))
     .flatMap(([, lines]) => String(lines).split('\n'));
 
-interface WrittenFile {
-  readonly name: string;
-  readonly bytes: Buffer;
-  readonly mode: number;
-}
-
 type Places = ReadonlyMap<string, FileIdentity | undefined>;
 
 function placesOf(system: string, paths: readonly string[]): Places {
@@ -193,8 +178,6 @@ function readableIn(folder: string, paths: readonly string[], places: Places) {
   };
 }
 
-const READABLE = 0o644;
-
 /** The file mode to keep, so that a script stays executable. */
 const modeOf = (path: string | undefined): number =>
   path === undefined ? READABLE : statSync(path).mode;
@@ -204,45 +187,4 @@ function recognised(path: string, place: FileIdentity | undefined): readonly Lay
   if (place === undefined) return [];
   const text = readConfig(path);
   return [{ ...identifyByContent(place, text), path, text }];
-}
-
-/** The folder for translated files. It is a cache, because they can be regenerated at any time. */
-const cache = (): string =>
-  join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'blackstart', 'files');
-
-/** How many cached folders are kept: more than are in use at one time. */
-const MAX_CACHED_FOLDERS = 50;
-
-/** Writes files to a folder named after their hash, so the same files are written only once. */
-function writeToCache(files: readonly WrittenFile[]): string {
-  const hash = createHash('sha256');
-  for (const { name, bytes, mode } of files) {
-    hash.update(`${name}\n${mode}\n${bytes.length}\n`).update(bytes);
-  }
-  const folder = join(cache(), hash.digest('hex').slice(0, 16));
-  if (existsSync(folder)) return folder;
-  // Write to a temporary folder, so that no other process sees an incomplete one.
-  const draft = `${folder}.${process.pid}`;
-  for (const { name, bytes, mode } of files) {
-    mkdirSync(dirname(join(draft, name)), { recursive: true, mode: 0o700 });
-    writeFileSync(join(draft, name), bytes, { mode });
-  }
-  try {
-    renameSync(draft, folder);
-  } catch (error) {
-    rmSync(draft, { recursive: true });
-    // Another command wrote the same folder at the same time.
-    if (!existsSync(folder)) throw error;
-  }
-  evictOldest();
-  return folder;
-}
-
-function evictOldest(): void {
-  const all = readdirSync(cache()).map((name) => join(cache(), name));
-  // Another command may be deleting them too.
-  const writtenAt = (path: string) => statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0;
-  const byAge = all.toSorted((one, other) => writtenAt(other) - writtenAt(one));
-  for (const folder of byAge.slice(MAX_CACHED_FOLDERS))
-    rmSync(folder, { recursive: true, force: true });
 }

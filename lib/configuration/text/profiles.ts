@@ -3,7 +3,7 @@ import { join, sep } from 'node:path';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { configuredAs, type ServicePlan } from '../../core/model/topology.ts';
-import { fixtureFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, isFixture } from '../../core/package-folder.ts';
 
 const PROFILES = fixtureFolder('profiles');
 
@@ -54,7 +54,10 @@ function replaced(service: ServicePlan, profile: string): ServicePlan {
   const others = (config.overlays ?? []).filter(
     (folder) => !folder.startsWith(`${PROFILES}${sep}`),
   );
-  const overlays = [...others, ...profileLayers(profile, configuredAs(service))];
+  // The profile goes below the user's overlays, so that it replaces none of their files.
+  const firstOfUser = others.findIndex((folder) => !isFixture(folder));
+  const layers = profileLayers(profile, configuredAs(service));
+  const overlays = others.toSpliced(firstOfUser === -1 ? others.length : firstOfUser, 0, ...layers);
   return { ...service, config: { ...config, overlays } };
 }
 

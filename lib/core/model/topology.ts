@@ -5,6 +5,7 @@ import { allParts } from '../cluster/parts.ts';
 import type { PlatformPlan } from '../cluster/platform-plan.ts';
 import { imageOfVersion, type Versions } from '../cluster/versions.ts';
 import type { Fact } from '../history/format/values.ts';
+import type { ConfigTexts, ParsedConfig } from '../user-files/parsed-config.ts';
 import type { System } from './system.ts';
 
 /** The plan for a service's container: what to run on one machine, and with which files. */
@@ -82,8 +83,27 @@ export interface ServiceConfig {
   readonly overridden?: readonly string[];
   /** The options of the topology that take effect only through a built-in file, each with that file's name. */
   readonly optionFiles?: Readonly<Record<string, string>>;
-  /** For a product without a parser: the paths that it reads, as a pattern and in words. */
+  /** For a product whose files are not adapted: the paths that it reads, as a pattern and in words. */
   readonly reads?: { readonly paths: RegExp; readonly inWords: string };
+  /** Finds the line of each setting, in reading order. The default is the parsers of the product's `files`. */
+  readonly parse?: (texts: ConfigTexts) => ParsedConfig;
+  /** Instead of `parse`: another product whose files have the same syntax. */
+  readonly parsedLike?: string;
+  /** What no file can change, besides the settings that the service's arguments and environment name. */
+  readonly fixed?: () => readonly FixedSetting[];
+  /** The overlay that has built-in files without the lines that would override the user's. */
+  readonly editedBuiltIns?: string;
+}
+
+/** A setting that a service gets, whatever its files say. */
+export interface FixedSetting {
+  readonly name: string | RegExp;
+  /** Absent means any section. */
+  readonly section?: string;
+  /** Absent if it is not known before the run. */
+  readonly value?: string | undefined;
+  /** The option of the topology that sets it. */
+  readonly option?: string;
 }
 
 /** The name of a service's files in profiles and `--config`. */

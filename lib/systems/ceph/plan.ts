@@ -1,7 +1,7 @@
 import { listFolder } from '../../configuration/text/list-folder.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
-import type { ServicePlan } from '../../core/model/topology.ts';
+import type { FixedSetting, ServicePlan } from '../../core/model/topology.ts';
 import { withEnvironment } from '../../core/model/with-environment.ts';
 import { CEPH, GATEWAY_PORT, hasMonitor, MGR_PORT, MON_PORT, OSD_PORT } from './constants.ts';
 
@@ -49,6 +49,13 @@ interface DaemonOptions {
   readonly node: Readonly<Record<string, string>>;
 }
 
+/** The pool's sizes, and the arguments of images/ceph/ceph-node. */
+const FIXED: readonly FixedSetting[] = [
+  { name: 'osd_pool_default_size', option: 'size' },
+  { name: 'osd_pool_default_min_size', option: 'minSize' },
+  { name: /^(?:fsid|mon_host|(?:public|cluster)_addr|(?:mon|osd)_data|crush_location|log_file)$/ },
+];
+
 function daemon({ config, name, port, data, node }: DaemonOptions): ServicePlan {
   return {
     name,
@@ -61,7 +68,12 @@ function daemon({ config, name, port, data, node }: DaemonOptions): ServicePlan 
       CEPH_MONS: monitorsOf(all),
     }),
     // The pool gets the sizes of the topology.
-    config: { folder: config, target: '/etc/ceph', overridden: ['osd_pool_default_*size'] },
+    config: {
+      folder: config,
+      target: '/etc/ceph',
+      overridden: ['osd_pool_default_*size'],
+      fixed: () => FIXED,
+    },
     data: data === undefined ? [] : [data],
     arguments: () => [name],
     memoryMiB: 100,

@@ -24,7 +24,7 @@ test('a profile overrides the files of each system that it has a folder for', ()
 
 test('another profile replaces it, and changes nothing else', () => {
   const other = withProfile(scenario, 'kolla');
-  expect(overlaysOf(other, 'redis')).toEqual(['/mine', 'profiles/kolla/redis']);
+  expect(overlaysOf(other, 'redis')).toEqual(['profiles/kolla/redis', '/mine']);
   expect(overlaysOf(other, 'mariadb')).toEqual(['profiles/kolla/galera']);
   expect(overlaysOf(other, 'haproxy')).toEqual(['control-plane', 'profiles/kolla/edge']);
   expect(other.topology.settings['profile']).toBe('kolla');

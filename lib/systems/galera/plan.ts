@@ -1,6 +1,7 @@
 import { listFolder } from '../../configuration/text/list-folder.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
+import { readServerLines } from './config/parse.ts';
 import { GALERA, SQL_PORT } from './constants.ts';
 
 export interface MariadbPlanOptions {
@@ -31,7 +32,7 @@ export function mariadbPlan({
     image: 'galera',
     port: SQL_PORT,
     environment: () => ({ GALERA_NODE: `${number}`, GALERA_NODES: `${nodes}` }),
-    config: { folder: config, overlays, target: '/etc/mysql/conf.d' },
+    config: { folder: config, overlays, target: '/etc/mysql/conf.d', parse: readServerLines },
     data: ['/var/lib/mysql'],
     arguments: (self, all) => [
       // Listen only on this address: a proxy on the same machine may use the same port on a virtual

@@ -81,6 +81,7 @@ function serverPlan(deployment: Deployment, number: number): ServicePlan {
       overlays,
       target: '/etc/mysql/conf.d',
       reads: { paths: /^[^/]+\.cnf$/, inWords: '*.cnf' },
+      parsedLike: 'galera',
     },
     data: ['/var/lib/mysql'],
     arguments: ({ name }) => [

@@ -1,4 +1,5 @@
 import { listFolder } from '../../configuration/text/list-folder.ts';
+import { osloParser } from '../../configuration/text/oslo.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { CALLERS, LINES_PORT, MESSAGING } from './names.ts';
@@ -43,7 +44,7 @@ function planOf(
     system: MESSAGING,
     image: MESSAGING,
     port: LINES_PORT,
-    config: { folder: config, overlays, target: '/etc/messaging' },
+    config: { folder: config, overlays, target: '/etc/messaging', parse: osloParser(['*.conf']) },
     arguments: () => [`rpc-${name}.py`],
     memoryMiB: 80,
     ...(synRetries === undefined

@@ -11,6 +11,7 @@ import { PORT } from '../../protocols/mongodb/connection.ts';
 import { endpointOf } from './connect.ts';
 import { formMongodb, stopMongodb } from './form.ts';
 import { ARBITER, CONFIG_SERVER, MONGODB, ROUTER, replicaSetOf, SECOND_SHARD } from './names.ts';
+import { readMongodConf } from './parse.ts';
 import { mongodbSet } from './set.ts';
 import { redundancyWithRouter, watchMongodb } from './watch.ts';
 
@@ -110,6 +111,15 @@ function memberPlan(name: string, options: MongodbOptions): MachinePlan {
       overlays,
       target: '/etc/mongodb',
       reads: { paths: /^mongod\.conf$/, inWords: 'mongod.conf' },
+      parse: readMongodConf,
+      fixed: () => [
+        { name: 'storage.dbPath', value: DATA },
+        { name: 'net.bindIp', value: '0.0.0.0' },
+        { name: 'net.port', value: `${PORT}` },
+        { name: /^systemLog\.(?:path|destination)$/ },
+        { name: 'replication.replSetName', value: replicaSetOf(name) },
+        ...(sharded === true ? [{ name: 'sharding.clusterRole', option: 'sharded' }] : []),
+      ],
     },
     arguments: () => [
       'mongod',

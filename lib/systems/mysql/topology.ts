@@ -87,6 +87,8 @@ function memberPlan(options: MysqlOptions, number: number): ServicePlan {
       overlays,
       target: '/etc/mysql/conf.d',
       reads: { paths: /^[^/]+\.cnf$/, inWords: '*.cnf' },
+      parsedLike: 'galera',
+      fixed: () => [{ name: 'datadir', value: '/var/lib/mysql' }],
     },
     data: ['/var/lib/mysql'],
     environment: () => ({}),

@@ -1,11 +1,14 @@
+import { join } from 'node:path';
 import { z } from 'zod';
+import { osloParser } from '../../configuration/text/oslo.ts';
+import { configTexts } from '../../configuration/text/read.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { printVersions, pythonVersion, type Versions } from '../../core/cluster/versions.ts';
 import { plainSystem } from '../../core/model/plain-system.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { settingsOf } from '../../core/model/topology-settings.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
-import { fixtureFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { guestConnections, guestLeases } from './clients.ts';
 import { CONTROLLER, GUEST, GUEST_MAC, NETWORK_NODES, NEUTRON, OUTSIDE, PORTS } from './names.ts';
@@ -43,6 +46,9 @@ const AGENTS = {
   'l3-agent': PORTS.l3,
 };
 
+/** Every daemon reads run.conf last. */
+const FILES_OF_IMAGE = join(packageFolder, 'images/standalone-openstack/etc/neutron');
+
 function networkNodes(options: z.output<typeof optionsSchema>): Topology {
   const config = {
     folder: options.config ?? fixtureFolder(NEUTRON),
@@ -52,6 +58,8 @@ function networkNodes(options: z.output<typeof optionsSchema>): Topology {
       paths: /^(?:neutron\.conf|(?:l3|dhcp|linuxbridge)_agent\.ini)$/,
       inWords: 'neutron.conf, l3_agent.ini, dhcp_agent.ini and linuxbridge_agent.ini',
     },
+    parse: osloParser(['neutron.conf', '*_agent.ini']),
+    fixed: () => osloParser(['run.conf'])(configTexts(FILES_OF_IMAGE)).settings,
   };
   const wired = (name: string, port: number): ServicePlan => ({
     ...plan(name, port),

@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { filesOfDaemon } from './config-files.ts';
 import {
   COMPUTES,
   type Daemon,
@@ -37,17 +38,6 @@ export interface OpenstackParts {
   readonly proxies: { readonly names: readonly string[]; readonly folders: readonly string[] };
 }
 
-const PROJECT = '(placement|nova|glance|neutron|cinder|masakari)';
-
-/** The configuration files that images/openstack/openstack-service reads. */
-const reads = {
-  paths: new RegExp(
-    String.raw`^(?:uwsgi\.ini|(?:common|${PROJECT}(?:/\1)?(?:-api)?)\.conf(?:\.d/[^/.][^/]*\.conf)?)$`,
-  ),
-  inWords:
-    'common.conf.d/*.conf for all services, and nova.conf or nova.conf.d/*.conf, also in a folder nova; the same for placement, glance, neutron, cinder and masakari',
-};
-
 /** Placement, Nova, Glance, Neutron's API and Cinder, with two compute hosts, on a control plane. */
 export function openstack({
   controllers,
@@ -67,7 +57,13 @@ export function openstack({
       ...environmentOf(daemon, self, ground),
       OPENSTACK_INSTANCE_HA: instanceHa,
     }),
-    config: { folder, overlays, target: '/etc/openstack', of: OPENSTACK, reads },
+    config: {
+      folder,
+      overlays,
+      target: '/etc/openstack',
+      of: OPENSTACK,
+      ...filesOfDaemon(daemon.name),
+    },
     data: daemon.data ?? [],
     arguments: () => [daemon.name],
     memoryMiB: 180,

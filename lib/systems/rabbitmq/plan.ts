@@ -52,7 +52,19 @@ export function rabbitmqPlan({
         RABBITMQ_ENABLED_PLUGINS: ['rabbitmq_management', ...plugins].join(),
       }),
     }),
-    config: { folder: config, overlays, target: '/etc/rabbitmq/conf.d' },
+    config: {
+      folder: config,
+      overlays,
+      target: '/etc/rabbitmq/conf.d',
+      optionFiles: { partitionHandling: 'zz-partitions.conf' },
+      // images/rabbitmq/rabbitmq-node creates the account, and writes the peers.
+      fixed: () => [
+        { name: /^default_(?:user|pass)$/ },
+        ...(peers
+          ? [{ name: /^cluster_formation\.(?:peer_discovery_backend|node_type|classic_config)/ }]
+          : []),
+      ],
+    },
     data: ['/var/lib/rabbitmq/mnesia'],
     arguments: () => [],
     memoryMiB: 300,

@@ -3,6 +3,7 @@ import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { REDIS_PORT, SENTINEL_PORT } from '../../protocols/redis/ports.ts';
+import { readSentinelFiles, readServerFiles } from './config/parse.ts';
 import { MASTER, REDIS, SENTINEL, SERVER } from './constants.ts';
 
 /**
@@ -29,6 +30,12 @@ export interface RedisPlanOptions {
   readonly preloadMiB?: number;
 }
 
+/** The arguments of both programs in images/redis. */
+const IN_FOREGROUND = [
+  { name: 'daemonize', value: 'no' },
+  { name: 'logfile', value: '' },
+];
+
 /** The Redis server service. The first machine's server is the initial primary. */
 export function serverPlan(options: RedisPlanOptions): ServicePlan {
   const { config, overlays, sentinels, rejoin, preloadMiB = 0 } = options;
@@ -48,7 +55,17 @@ export function serverPlan(options: RedisPlanOptions): ServicePlan {
           : all.slice(0, sentinels).filter(unless(self)).map(at).join(' '),
       SENTINEL_MASTER: MASTER,
     }),
-    config: { folder: config, overlays, target: '/etc/redis' },
+    config: {
+      folder: config,
+      overlays,
+      target: '/etc/redis',
+      parse: readServerFiles,
+      fixed: () => [
+        ...IN_FOREGROUND,
+        { name: 'dir', value: '/var/lib/redis' },
+        { name: 'protected-mode', value: 'no' },
+      ],
+    },
     data: ['/var/lib/redis'],
     // Just after a full sync, Redis ignores SIGTERM with "Writing initial AOF, can't exit".
     forgetsSigterm: true,
@@ -85,6 +102,14 @@ export function sentinelPlan(options: RedisPlanOptions): ServicePlan {
       folder: config,
       overlays,
       target: '/etc/redis',
+      parse: readSentinelFiles,
+      optionFiles: { hostnames: 'sentinel-hostnames.conf' },
+      fixed: () => [
+        ...IN_FOREGROUND,
+        { name: 'dir', value: '/var/lib/sentinel' },
+        { name: 'sentinel announce-ip' },
+        ...(quorum === undefined ? [] : [{ name: /^sentinel monitor/, option: 'quorum' }]),
+      ],
       ...(quorum !== undefined && { overridden: ['sentinel monitor*'] }),
     },
     data: ['/var/lib/sentinel'],

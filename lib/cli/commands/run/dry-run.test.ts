@@ -11,6 +11,7 @@ import { runInProcess } from '../../testing/run-in-process.ts';
 const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
 
 const files = {
+  'ids/site.cnf': '[mysqld]\nserver-id = 77\n',
   'two/nutcracker.yml':
     'pool:\n  listen: 0.0.0.0:22121\n  auto_eject_hosts: true\n  servers:\n    - cache-1:11211:1\n    - cache-3:11211:1\n',
   'copy/keepalived.conf': readFileSync(fixtureFolder('edge/keepalived.conf'), 'utf8'),
@@ -153,6 +154,16 @@ describe('the user’s files', () => {
       /warning: .*keepalived.conf line 4: interface ens192.*--config edge=\S*site/s,
     );
     expect(plan).not.toContain('hunter22');
+  });
+
+  test('a setting that cannot win is named', async () => {
+    const plan = await planOf({
+      topology: { mariadb: { overlays: ['ids'] } },
+      workloads: [{ set: { on: 'mariadb' } }],
+    });
+    expect(plan).toMatch(
+      /warning: .* do not apply:\s+site.cnf line 2: server_id is set by Blackstart/,
+    );
   });
 
   test('a file that fits, or that is adapted, gets no warning', async () => {

@@ -1,4 +1,12 @@
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -542,5 +550,29 @@ describe('the bundled files are accepted', () => {
   ])('profile %s on top of %s', (candidate, baseline) => {
     const plane = controlPlane({ profile: baseline });
     expect(armsIn(plane, fixtureFolder(`profiles/${candidate}`), baseline)).toHaveLength(1);
+  });
+});
+
+describe('the user’s files win over the scenario’s drop-ins', () => {
+  const durable = redisSentinel({ overlays: [fixtureFolder('variants/redis-fsync-always')] });
+  const fsync = (before: string, after: string) => [
+    { where: expect.stringContaining('appendfsync'), before, after },
+  ];
+
+  test('in both arms, whatever their names', () => {
+    const [arms] = between(
+      durable,
+      { 'redis/redis-a.conf': 'appendfsync everysec\n' },
+      { 'redis/redis-a.conf': 'appendfsync no\n' },
+    );
+    expect(arms?.settings).toEqual(fsync('everysec', 'no'));
+  });
+
+  test('a main file wins with the settings that it changes, and with no others', () => {
+    const main = readFileSync(fixtureFolder('redis/redis.conf'), 'utf8');
+    const settingsWith = (line: string) =>
+      change(durable, 'redis/redis.conf', `${main}${line}\n`)[0]?.settings;
+    expect(settingsWith('appendfsync no')).toEqual(fsync('always', 'no'));
+    expect(settingsWith('hz 20')).toMatchObject([{ after: '20' }]);
   });
 });

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { missingFiles, withoutFiles } from '../../../configuration/apply/missing-files.ts';
 import { overlay, pathOf, type Stack } from '../../../configuration/apply/overlay.ts';
+import { withOverlaysWinning } from '../../../configuration/apply/overlays-win.ts';
 import { inReadingOrder } from '../../../configuration/apply/reading-order.ts';
 import { type Translated, translated } from '../../../configuration/apply/translate.ts';
 import {
@@ -22,8 +23,9 @@ import type { Baseline } from './baseline.ts';
 import { differencesOf } from './differences.ts';
 import { hasDifferentOrder } from './line-order.ts';
 import { changesBetween } from './patches.ts';
-import { withoutVariants } from './user-files.ts';
+import { changedInMains, withoutVariants } from './user-files.ts';
 import { resultWithoutScenarios } from './verdict-without-runs.ts';
+import { isMainFile, withUsersWinning } from './winning-files.ts';
 
 /**
  * The scenarios that the candidate changes, and all differences, including those that affect no
@@ -63,7 +65,7 @@ export function armsOfScenarios(
   const layer = baseline.kind === 'folder' ? baseline.layer : undefined;
   return allOrProblems(
     scenarios.map((scenario) => (): Arms => {
-      const own = ownFiles(withBaselineProfile(scenario, baseline));
+      const own = ownFiles(withOverlaysWinning(withBaselineProfile(scenario, baseline)));
       const {
         files,
         completeConfigs: _,
@@ -110,8 +112,14 @@ function stackFiles(
     below: withoutFiles(gone, before, own),
     order: inReadingOrder(given, stay),
   });
+  // `stackWithVisibleChanges` handles the complete configurations.
+  const mains = given.filter((file) => isMainFile(file) && !wanted.completeConfigs.includes(file));
+  const changed = changedInMains(mains, before.files, after.files);
   return {
-    files: { baseline: before.files, candidate: after.files },
+    files: {
+      baseline: withUsersWinning(before, theirs, changed),
+      candidate: withUsersWinning(after, [...stay, ...given], changed),
+    },
     kept: stay.map(pathOf).filter((path) => after.files.get(after.places.get(path) ?? '') !== ''),
     gone: gone.map(pathOf),
     translations: wanted.translations,

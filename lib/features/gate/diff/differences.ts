@@ -15,6 +15,7 @@ import {
   writtenInFolders,
   writtenOnScenario,
 } from './user-files.ts';
+import { isMainFile } from './winning-files.ts';
 
 /**
  * Every difference between the candidate and the baseline, and how it is judged with these scenarios.
@@ -65,7 +66,7 @@ function overriddenDifferences(
   candidate: Layer,
   { own, pair, arms }: OnScenario,
 ): readonly Difference[] {
-  const mains = candidate.files.filter(({ kind, name, text }) => kind.isWhole?.(name, text));
+  const mains = candidate.files.filter(isMainFile);
   const plain = writtenOnScenario(candidate, withoutVariants(own, mains));
   const overridden = settingDifferences({ before: pair.after, after: plain.after }, []);
   const hidden = settingDifferences(plain, arms).filter((one) =>

@@ -44,23 +44,19 @@ function linesOf({ override, before, after, accept }: Change): readonly string[]
 
 const override = 'appendfsync always\nhz 50';
 
-test('without a baseline, a change that the scenario overrides is not judged', () => {
+test('without a baseline, a change wins over the scenario’s file, and is compared with its value', () => {
   expect(linesOf({ override, after: 'hz 20' })).toEqual([
-    expect.stringMatching(/^not judged: redis.conf line \d+: hz: .* -> 20/),
+    expect.stringMatching(/^exercised: redis.conf line \d+: hz: 50 -> 20/),
   ]);
 });
 
-test('an overridden change that predicts no loss can be accepted', () => {
-  const change = { override, accept: ['*'], after: 'hz 20\nappendfsync always' };
-  expect(linesOf({ ...change, before: 'appendfsync no' })).toEqual([
-    expect.stringMatching(/^accepted: .*appendfsync/),
-    expect.stringMatching(/^accepted: .*hz/),
-  ]);
+test('the removal of a line that the scenario sets too is not judged, and can be accepted', () => {
+  const change = { override, before: 'hz 20', after: '' };
+  expect(linesOf(change)).toEqual([expect.stringMatching(/^not judged: .*hz/)]);
+  expect(linesOf({ ...change, accept: ['*'] })).toEqual([expect.stringMatching(/^accepted: .*hz/)]);
 });
 
 test.each<[string, Omit<Change, 'accept'>]>([
-  ['overrides', { override, before: 'appendfsync always', after: 'appendfsync no' }],
-  ['overrides, without a baseline', { override, after: 'appendfsync no' }],
   [
     'hides by overriding the setting that it depends on',
     {

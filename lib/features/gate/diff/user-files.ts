@@ -2,11 +2,13 @@ import { relative } from 'node:path';
 import { missingFiles } from '../../../configuration/apply/missing-files.ts';
 import { overlay } from '../../../configuration/apply/overlay.ts';
 import { inReadingOrder } from '../../../configuration/apply/reading-order.ts';
+import { changedSettings, settingsIn } from '../../../configuration/changes/settings.ts';
 import type { Files } from '../../../configuration/files.ts';
 import { originOf } from '../../../configuration/line-location.ts';
 import type { Layer, LayerFile } from '../../../configuration/read/layer.ts';
 import { copyOnSameMachine } from '../../../configuration/warnings/per-machine.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
+import { isMainFile, withUsersWinning } from './winning-files.ts';
 
 /** One configuration as the user wrote it, before any translation for the machines of a run. */
 export interface Written {
@@ -72,6 +74,17 @@ export const withoutVariants = (own: Files, completeConfigs: readonly LayerFile[
     }),
   );
 
+/** The keys of the settings that these main files change, whatever the drop-ins say. */
+export function changedInMains(
+  mains: readonly LayerFile[],
+  before: Files,
+  after: Files,
+): readonly string[] {
+  if (mains.length === 0) return [];
+  const settingsOf = (files: Files) => settingsIn(withoutVariants(files, mains));
+  return changedSettings(settingsOf(before), settingsOf(after)).map(({ where }) => where);
+}
+
 /** The paths in a folder of the file with this system and name: one for each machine. */
 export const copiesOf = (
   { folder, files }: Layer,
@@ -95,7 +108,14 @@ function stack(
     { files: below, places: new Map() },
   );
   return {
-    files,
+    files:
+      below.size === 0
+        ? files
+        : withUsersWinning(
+            { files, places },
+            order,
+            changedInMains(order.filter(isMainFile), below, files),
+          ),
     originOf: (path, line) => {
       const file = order.find(({ system, name }) => places.get(`${system}/${name}`) === path);
       return file && originOf(folderOf(file), file, line);

@@ -66,6 +66,12 @@ export const isForServer = (group: string): boolean => SERVER_GROUPS.has(group.t
 export const serverOptions = ({ settings }: ParsedConfig): readonly ParsedSetting[] =>
   settings.filter(({ section }) => isForServer(section));
 
+/** The server's options, one for each line and without its group. */
+export function readServerLines(texts: ConfigTexts): ParsedConfig {
+  const reading = readOptionFiles(texts);
+  return { ...reading, settings: serverOptions(reading).map((one) => ({ ...one, section: '' })) };
+}
+
 /** Options for which every occurrence adds a value. */
 const CUMULATIVE =
   /^(plugin_load_add|ignore_db_dirs|(binlog|replicate)_(\w+_)?(do|ignore|rewrite)_\w+)$/;

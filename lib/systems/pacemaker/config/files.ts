@@ -74,6 +74,7 @@ const cib: FileKind = {
   alone: CIB_FILE,
   byText: (_, text) => nameOfWhole(text),
   signature: /<crm_config|^(primitive|property|rsc_defaults) /m,
+  isWhole: (name) => /^cib\.(?:xml|crm)$/.test(name),
   isInterdependent: true,
   isPrinted: true,
   caveats: (settings) => [...missingResources(settings), ...cibCaveats(settings)],
