@@ -193,6 +193,32 @@ timing: { recoverWithinMs: 5s }`,
   expect(await lostByWorkload(result), result.output).toEqual({ db: lost });
 });
 
+test('replicas that wait for their timeout are not redundant, and have lost nothing', async () => {
+  const replica = (id: number) =>
+    `{ ${built('mariadb')}, env_file: db.env, command: --server-id=${id} --slave-net-timeout=25, volumes: [./${id}.sql:/docker-entrypoint-initdb.d/source.sql] }`;
+  const source = "MASTER_HOST = 'one', MASTER_USER = 'copier', MASTER_CONNECT_RETRY = 1";
+  const result = await run({
+    'db.env': 'MARIADB_ALLOW_EMPTY_ROOT_PASSWORD=1\nMARIADB_INITDB_SKIP_TZINFO=1\n',
+    '2.sql': `CHANGE MASTER 'east' TO ${source}, MASTER_USE_GTID = slave_pos;`,
+    '3.sql': `CHANGE MASTER TO ${source}, MASTER_USE_GTID = no, MASTER_DELAY = 3600;`,
+    'compose.yaml': `
+services:
+  one: { ${built('mariadb')}, env_file: db.env, restart: always, command: --server-id=1 --log-bin --sync-binlog=1, environment: { MARIADB_REPLICATION_USER: copier } }
+  two: ${replica(2)}
+  late: ${replica(3)}`,
+    'blackstart.yaml': scenario(
+      'db: { protocol: mysql, nodes: [one, two, late] }',
+      'set: { on: db, name: db, ratePerSecond: 20 }',
+      'schedule: [{ at: 1s, fault: { power-cycle: { offFor: 1s } }, target: { named: [one] } }]\nexpect: [nothing-lost]',
+    ),
+  });
+  expect(await lostByWorkload(result), result.output).toEqual({ db: false });
+  expect(result.output).toContain('the data of late was not read, because it is delayed');
+  const { events } = (await result.report()).history;
+  const degraded = events.of('redundancy').filter(({ full }) => !full);
+  expect(Number(degraded.at(-1)?.t) - Number(degraded[0]?.t)).toBeGreaterThan(20_000);
+});
+
 test('workloads use TLS and a restricted user, and the report names the missing grants', async () => {
   const certs = `${EXAMPLES}/rabbitmq/certs`;
   const tls = `tls: { ca: ${certs}/ca.pem, serverName: rabbit1 }`;

@@ -1,9 +1,14 @@
 import { type Clock, monotonicClock } from '../core/async/clock.ts';
 import { eventually, type PollResult } from '../core/async/eventually.ts';
+import { messageOf } from '../core/errors/errors.ts';
+import { ReadSkipped } from '../core/model/system.ts';
+import { formatMs } from '../core/text/duration.ts';
 import type { Server } from './servers.ts';
 
 /** The final read of one node ends after `withinMs` without progress, and at the latest after `withProgressMs`. */
 export const FINAL_READ_LIMITS = { withinMs: 15_000, withProgressMs: 600_000 };
+
+export type ReadResult<T> = PollResult<T | ReadSkipped>;
 
 /**
  * Polls until a node has caught up and returns its data. It goes on while the polls report a higher `reached`, such as
@@ -12,16 +17,41 @@ export const FINAL_READ_LIMITS = { withinMs: 15_000, withProgressMs: 600_000 };
  *
  * @param poll gets `isLate` after half of `withinMs`. It may then accept the data of a node that will get no more.
  */
-export function onceCaughtUp<T>(
+export async function onceCaughtUp<T>(
   { machine }: Pick<Server, 'machine'>,
-  poll: (time: { readonly isLate: boolean }) => Promise<PollResult<T>>,
+  poll: (time: { readonly isLate: boolean }) => Promise<ReadResult<T>>,
   clock: Clock = monotonicClock,
 ): Promise<T> {
   const lateAt = clock.now() + FINAL_READ_LIMITS.withinMs / 2;
-  return eventually(`${machine} returns its data`, () => poll({ isLate: clock.now() > lateAt }), {
-    ...FINAL_READ_LIMITS,
-    clock,
-    everyMs: 50,
-    slowsToMs: 1_000,
-  });
+  const data = await eventually(
+    `${machine} returns its data`,
+    () => poll({ isLate: clock.now() > lateAt }),
+    {
+      ...FINAL_READ_LIMITS,
+      clock,
+      everyMs: 50,
+      slowsToMs: 1_000,
+    },
+  );
+  if (data instanceof ReadSkipped) throw data;
+  return data;
 }
+
+/** Adds a node's position to an attempt that has not succeeded. A node that is far behind may even lack the table. */
+export async function withProgress<T>(
+  attempt: Promise<PollResult<T>>,
+  position: () => Promise<number | undefined>,
+): Promise<PollResult<T>> {
+  const result = await attempt.catch((error: unknown) => ({ state: messageOf(error) }));
+  return 'done' in result
+    ? result
+    : { reached: await position().catch(() => undefined), ...result };
+}
+
+/** A final read waits for a replica whose configured delay is at most this. */
+export const AWAITED_DELAY_MS = 10_000;
+
+/** Ends the final read of a replica with a longer delay. */
+export const skipDelayed = (delayMs: number, ...more: readonly string[]): ReadResult<never> => ({
+  done: new ReadSkipped([`it is delayed by ${formatMs(delayMs)} on purpose`, ...more].join('; ')),
+});

@@ -62,7 +62,7 @@ export async function eventually<T>(
   let countedMs = 0;
   let countedAt = startedAt;
   let state = 'not polled yet';
-  let furthest: number | undefined;
+  let furthest = Number.NEGATIVE_INFINITY;
   using wait = beginWait(clock, what, withinMs);
   for (;;) {
     signal?.throwIfAborted();
@@ -75,11 +75,9 @@ export async function eventually<T>(
     const now = clock.now();
     countedMs += (now - countedAt) * (isHostBusy() ? BUSY_TIME_WEIGHT : 1);
     countedAt = now;
-    const { reached = Number.NaN } = found;
-    if (reached > (furthest ?? Number.NEGATIVE_INFINITY)) {
-      if (furthest !== undefined && now - startedAt + withinMs <= withProgressMs) countedMs = 0;
-      furthest = reached;
-    }
+    const { reached = furthest } = found;
+    if (reached > furthest && now - startedAt + withinMs <= withProgressMs) countedMs = 0;
+    furthest = Math.max(furthest, reached);
     wait.state = state;
     wait.limitMs = now - startedAt + withinMs - countedMs;
     if (countedMs >= withinMs) break;

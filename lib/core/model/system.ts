@@ -109,6 +109,9 @@ export interface MissedServers {
   readonly hint: string;
 }
 
+/** The rejection of a final read for a healthy node that is not meant to have the latest data. */
+export class ReadSkipped extends Error {}
+
 /** How a system implements one data model. */
 export interface DataModel {
   /**

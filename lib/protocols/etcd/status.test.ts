@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
+import { lagTracker } from '../lag.ts';
 import { unreachable } from '../polling.ts';
-import { etcdRedundancy } from './status.ts';
+import type { Server } from '../servers.ts';
+import type { Etcd } from './connection.ts';
+import { etcdRedundancy, memberObserver } from './status.ts';
 
 const state = { cluster: '7', id: '1', leader: '1', index: 5_000, errors: '' };
 const leader: Observation = { reachable: true, role: 'primary', members: ['a', 'b'], state };
@@ -22,7 +25,6 @@ test.for([
   ['several leaders: a, b', leader, leader],
   ['b is down', leader, unreachable],
   ['b does not follow a', leader, follower({ cluster: '8' })],
-  ['b lags behind', leader, follower({ index: 10 })],
   ['b reports alarm:NOSPACE', leader, follower({ errors: 'alarm:NOSPACE' })],
   [
     'expected 2 members, as in `nodes`, found 3',
@@ -40,4 +42,24 @@ test('leaders with different cluster ids are named as separate clusters', () => 
     etcdRedundancy(new Map(Object.entries({ a: leaderOf('1'), b: leaderOf(cluster) }))).detail;
   expect(detailWith('1')).toBe('several leaders: a, b');
   expect(detailWith('2')).toContain('separate clusters');
+});
+
+test('a member that has stopped applying lags, however few entries it lacks', async () => {
+  let now = 0;
+  const observe = memberObserver(lagTracker({ now: () => now }));
+  const seen = new Map<string, Observation>();
+  for (now of [0, 3_000]) {
+    for (const [machine, raftAppliedIndex] of Object.entries({ a: 20, b: 10 })) {
+      const header = { member_id: machine, cluster_id: '7' };
+      const etcd = {
+        maintenance: {
+          status: () => ({ header, leader: 'a', raftIndex: 20, raftAppliedIndex, errors: [] }),
+        },
+        cluster: { memberList: () => ({ members: [{ ID: 'b' }] }) },
+      };
+      seen.set(machine, await observe(etcd as unknown as Etcd, { machine } as Server));
+    }
+  }
+  expect(etcdRedundancy(seen)).toEqual({ full: false, detail: 'b lags behind' });
+  expect(seen.get('b')?.catchingUp).toBe(10);
 });

@@ -1,15 +1,23 @@
 import type { Observation, Redundancy } from '../../core/model/system.ts';
+import { type LagTracker, lagTracker } from '../lag.ts';
 import type { Server } from '../servers.ts';
 import type { Etcd } from './connection.ts';
 import { isForbidden } from './errors.ts';
 
 /** Returns the poll of the members of one system. */
-export function memberObserver(): (etcd: Etcd, node: Server) => Promise<Observation> {
+export function memberObserver(
+  tracker: LagTracker = lagTracker(),
+): (etcd: Etcd, node: Server) => Promise<Observation> {
   const machines = new Map<string, string>();
   const observe = async (etcd: Etcd, { machine }: Server): Promise<Observation> => {
-    const { header, leader, raftIndex, raftTerm, errors } = await etcd.maintenance.status();
+    const { header, leader, raftIndex, raftAppliedIndex, raftTerm, errors } =
+      await etcd.maintenance.status();
     const { member_id: id, cluster_id: cluster } = header;
     machines.set(id, machine);
+    // Before etcd 3.4, a member does not report what it has applied.
+    const [received, applied] = [Number(raftIndex), Number(raftAppliedIndex) || Number(raftIndex)];
+    if (leader === id) tracker.wrote(cluster, received);
+    const lags = tracker.lags(machine, cluster, { received, applied });
     // A deposed leader still lists the new one. That is no split brain, because it cannot commit.
     const { members = [] } = leader === id ? await etcd.cluster.memberList({}) : {};
     const peers = members.filter(({ ID }) => ID !== id).map(({ ID }) => machines.get(ID) ?? ID);
@@ -17,12 +25,14 @@ export function memberObserver(): (etcd: Etcd, node: Server) => Promise<Observat
       reachable: true,
       role: leader === id ? 'primary' : leader === '0' ? 'none' : 'replica',
       members: [machine, ...peers].toSorted(),
+      ...(lags && { catchingUp: applied }),
       state: {
         cluster,
         id,
         leader,
         term: Number(raftTerm),
-        index: Number(raftIndex),
+        index: received,
+        ...(lags && { lags }),
         errors: errors.join(', ').trim(),
       },
     };
@@ -33,9 +43,6 @@ export function memberObserver(): (etcd: Etcd, node: Server) => Promise<Observat
       return { reachable: true, role: 'unknown', members: [], state: {} };
     });
 }
-
-/** In entries of the log. The members are not polled at the same instant. */
-const MOST_LAG = 1_000;
 
 /** Full if the nodes are all the members of one cluster, and follow one leader without an alarm. */
 export function etcdRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
@@ -54,7 +61,7 @@ export function etcdRedundancy(observations: ReadonlyMap<string, Observation>): 
     if (state['cluster'] !== led['cluster'] || state['leader'] !== led['id'])
       return `${name} does not follow ${leader}`;
     if (state['errors']) return `${name} reports ${state['errors']}`;
-    return Number(led['index']) - Number(state['index']) > MOST_LAG ? `${name} lags behind` : [];
+    return state['lags'] ? `${name} lags behind` : [];
   });
   if (members.length !== observations.size)
     problems.push(

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { Host } from '../../core/cluster/machine.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import { type Connector, connectorOf } from '../connector.ts';
-import { onceCaughtUp } from '../final-read.ts';
+import { onceCaughtUp, withProgress } from '../final-read.ts';
 import type { Members, ProtocolSystem } from '../members.ts';
 import {
   type RegisterCommands,
@@ -55,6 +55,15 @@ export function etcdSystem(members: Members, options: EtcdOptions): ProtocolSyst
     const request = { ...wholeSet, serializable: true, revision: header.revision };
     return use(node, inRun, ({ kv }) => kv.range(request));
   };
+  const readCaughtUp = (node: Server, inRun: Host): Promise<readonly number[]> =>
+    onceCaughtUp(node, () => {
+      const attempt = readSet(node, inRun)
+        .catch((error: unknown) =>
+          isFromLearner(error) ? readLearner(node, inRun) : Promise.reject(error),
+        )
+        .then((found) => ({ done: elementsIn(found) }));
+      return withProgress(attempt, () => use(node, inRun, fetchRevision));
+    });
   const modelOf = (execute: Execute<Etcd>): DataModel => ({
     prepare: async (machines) => {
       const tryKeys = ({ kv }: Etcd) => kv.put(probe).then(() => kv.range(wholeSet));
@@ -97,21 +106,15 @@ export function etcdSystem(members: Members, options: EtcdOptions): ProtocolSyst
             read: ({ kv }) => kv.range(wholeSet).then(elementsIn),
           }),
         ),
-        readAll: (machine) => {
-          const node = serverOn(nodes, machine);
-          return onceCaughtUp(node, () =>
-            readSet(node, machine)
-              .catch((error: unknown) =>
-                isFromLearner(error) ? readLearner(node, machine) : Promise.reject(error),
-              )
-              .then((found) => ({ done: elementsIn(found) })),
-          );
-        },
+        readAll: (machine) => readCaughtUp(serverOn(nodes, machine), machine),
       },
       register: modelOf(registerOperations(registersAt((key) => keyOf(`register/${key}`)))),
     },
   };
 }
+
+const fetchRevision = async ({ maintenance }: Etcd): Promise<number> =>
+  Number((await maintenance.status()).header.revision);
 
 export function etcdConnector(
   members: Members,

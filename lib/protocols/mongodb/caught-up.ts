@@ -1,7 +1,6 @@
-import type { PollResult } from '../../core/async/eventually.ts';
-import { onceCaughtUp } from '../final-read.ts';
+import { AWAITED_DELAY_MS, onceCaughtUp, type ReadResult, skipDelayed } from '../final-read.ts';
 import type { Mongo } from './connection.ts';
-import { type Hello, helloOf } from './status.ts';
+import { appliedBy, delayMsOf, type Hello, helloOf } from './status.ts';
 
 export interface MemberRead<Member> {
   readonly machine: string;
@@ -28,16 +27,19 @@ export function readCaughtUp<Member>(
       .flatMap(({ isWritablePrimary, lastWrite }) => (isWritablePrimary && lastWrite?.opTime) || [])
       .toSorted((one, other) => other.t - one.t)[0];
   };
-  const poll = async (mongo: Mongo): Promise<PollResult<readonly number[]>> => {
+  const poll = async (mongo: Mongo): Promise<ReadResult<readonly number[]>> => {
     const hello = await helloOf(mongo);
     const { setName, isWritablePrimary, lastWrite } = hello;
     if (setName === undefined)
       return isWritablePrimary ? { done: await read(mongo) } : { state: 'it is in no replica set' };
+    if (hello.secondary && delayMsOf(hello) > AWAITED_DELAY_MS)
+      return skipDelayed(delayMsOf(hello));
     const own = lastWrite?.opTime;
     // Within a term the goal stays, because the project's applications may keep writing.
     if (goal?.t !== own?.t) goal = await lastOfPrimary(hello);
     if (own !== undefined && goal === undefined) return { state: `${setName} has no primary` };
-    if (!own || own.t !== goal?.t || own.ts.lessThan(goal.ts)) return { state: 'it lags behind' };
+    if (!own || own.t !== goal?.t || own.ts.lessThan(goal.ts))
+      return { state: 'it lags behind', reached: appliedBy(hello) };
     return { done: await read(mongo) };
   };
   return onceCaughtUp({ machine }, () => use(member, poll));

@@ -18,6 +18,10 @@ test.each([
   ['a single server', [node('STANDALONE')]],
   ['a replica set with an arbiter', [primary, node('SECONDARY'), node('ARBITER', { term: 0 })]],
   ['a replicated shard with one config server', [primary, node('SECONDARY'), config('x')]],
+  [
+    'a delayed member of an older term',
+    [primary, node('SECONDARY', { term: 1, delayMs: 60_000, receives: true })],
+  ],
   ['two shards', [primary, node('PRIMARY', { set: 'y' }), config('x,y')]],
 ])('the redundancy of %s is full', (_, all) => {
   expect(of(all).full).toBe(true);
@@ -34,6 +38,8 @@ test.each([
   ['x has 2 members, and `nodes` names 1', [node('PRIMARY', { size: 2 })]],
   ['a reaches 2', [node('PRIMARY', { size: 3 }), node('SECONDARY'), node('ARBITER')]],
   ['b is catching up', [primary, node('SECONDARY', { term: 1 })]],
+  ['b lags behind', [primary, node('SECONDARY', { lags: true })]],
+  ['b has no sync source', [primary, node('SECONDARY', { delayMs: 60_000, receives: false })]],
   ['x and y are separate replica sets', [primary, node('PRIMARY', { set: 'y' })]],
   [
     'the shard y has no replica',

@@ -62,8 +62,12 @@ function problemsOf(set: string, nodes: readonly Node[]): readonly string[] {
     return [`${set} has ${size} members, and \`nodes\` names ${nodes.length}`];
   return nodes.flatMap(({ name, state, members }) => {
     if (state['state'] === 'ARBITER') return [];
+    if (state['message']) return `${name} is not a secondary: ${state['message']}`;
     // An old primary is a secondary before it has rolled back.
-    if (state['state'] === 'RECOVERING' || state['term'] !== term) return `${name} is catching up`;
+    const hasOldTerm = state['term'] !== term && !state['delayMs'];
+    if (state['state'] === 'RECOVERING' || hasOldTerm) return `${name} is catching up`;
+    if (state['lags']) return `${name} lags behind`;
+    if (state['receives'] === false) return `${name} has no sync source`;
     return 'size' in state && members.length < size ? `${name} reaches ${members.length}` : [];
   });
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Hello, inShard, observeAlone } from './status.ts';
+import { type Hello, inShard, lagObserver, observeAlone } from './status.ts';
 
 const observe = (hello: Hello) => inShard(observeAlone(hello), hello);
 
@@ -12,4 +12,26 @@ test('the member of a shard is out of service if it knows no primary', () => {
   expect(observe(secondary)).toHaveProperty('outside');
   expect(observe({ isWritablePrimary: false })).toHaveProperty('outside');
   expect(observe({ ...secondary, primary: 'a1:27017' })).not.toHaveProperty('outside');
+});
+
+test('a secondary that stays behind its primary lags, unless it is delayed', () => {
+  let now = 0;
+  const withLag = lagObserver({ now: () => now });
+  const lags = (i: number, own: Hello) => {
+    const hello = {
+      setName: 'a',
+      lastWrite: { opTime: { t: 1, ts: { t: 7, i } } },
+      ...own,
+    } as Hello;
+    return withLag(observeAlone(hello), hello).state['lags'] === true;
+  };
+  const poll = () => [
+    lags(2, { isWritablePrimary: true }),
+    lags(2, { me: 'b', secondary: true }),
+    lags(1, { me: 'c', secondary: true }),
+    lags(1, { me: 'd', secondary: true, secondaryDelaySecs: 60 }),
+  ];
+  expect(poll()).not.toContain(true);
+  now = 3_000;
+  expect(poll()).toEqual([false, false, true, false]);
 });

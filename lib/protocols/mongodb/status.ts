@@ -1,6 +1,8 @@
 import type { Timestamp } from 'mongodb';
 import { z } from 'zod';
+import { type Clock, monotonicClock } from '../../core/async/clock.ts';
 import type { Observation } from '../../core/model/system.ts';
+import { lagTracker } from '../lag.ts';
 import type { Mongo } from './connection.ts';
 
 const helloSchema = z
@@ -14,6 +16,9 @@ const helloSchema = z
     /** Its name in the configuration of its replica set. */
     me: z.string(),
     primary: z.string(),
+    secondaryDelaySecs: z.coerce.number(),
+    /** Its name before MongoDB 5.0. */
+    slaveDelay: z.coerce.number(),
     lastWrite: z.object({ opTime: z.object({ t: z.coerce.number(), ts: z.custom<Timestamp>() }) }),
   })
   .partial();
@@ -25,6 +30,13 @@ export const helloOf = async ({ admin }: Mongo): Promise<Hello> =>
   helloSchema.parse(await admin({ hello: 1 }));
 
 export const isRouter = ({ msg }: Hello): boolean => msg === 'isdbgrid';
+
+export const delayMsOf = ({ secondaryDelaySecs, slaveDelay }: Hello): number =>
+  1_000 * (secondaryDelaySecs ?? slaveDelay ?? 0);
+
+/** One number for the time of the last write that a member has applied: its second, and its count in that second. */
+export const appliedBy = ({ lastWrite }: Hello): number | undefined =>
+  lastWrite && lastWrite.opTime.ts.t * 2 ** 20 + lastWrite.opTime.ts.i;
 
 /** The replica sets that are shards, from a config server or through mongos. */
 export async function shardsOf({ client }: Mongo): Promise<readonly string[]> {
@@ -57,12 +69,27 @@ export function observeAlone(hello: Hello): Observation {
       state,
       ...(set && { set }),
       ...(lastWrite && { term: lastWrite.opTime.t }),
+      ...(delayMsOf(hello) > 0 && { delayMs: delayMsOf(hello) }),
       ...(configsvr && { configServer: true }),
     },
   };
 }
 
-const membersSchema = z.array(z.object({ name: z.string(), health: z.number() }));
+const setStatusSchema = z.object({
+  members: z.array(
+    z.object({
+      name: z.string(),
+      health: z.number(),
+      self: z.boolean().optional(),
+      infoMessage: z.string().optional(),
+    }),
+  ),
+  syncSourceHost: z.string().optional(),
+  initialSyncStatus: z.object({ approxTotalBytesCopied: z.coerce.number().optional() }).optional(),
+});
+
+const fetchSetStatus = async ({ admin }: Mongo): Promise<z.output<typeof setStatusSchema>> =>
+  setStatusSchema.parse(await admin({ replSetGetStatus: 1 }));
 
 /**
  * Adds the members that it reaches, and the shards that a config server lists. That needs the role clusterMonitor.
@@ -74,8 +101,19 @@ export async function observeWithPeers(
   machineOf: (member: string) => string | undefined,
 ): Promise<Observation> {
   const alone = observeAlone(hello);
-  if (hello.setName === undefined || alone.role === 'none') return alone;
-  const members = membersSchema.parse((await mongo.admin({ replSetGetStatus: 1 }))['members']);
+  if (hello.setName === undefined || hello.arbiterOnly) return alone;
+  if (alone.role === 'none') {
+    // During its first copy, a member may not have the users yet.
+    const status = await fetchSetStatus(mongo).catch(() => undefined);
+    const catchingUp = status?.initialSyncStatus?.approxTotalBytesCopied ?? appliedBy(hello);
+    const message = status?.members.find(({ self }) => self)?.infoMessage;
+    return {
+      ...alone,
+      ...(catchingUp !== undefined && { catchingUp }),
+      state: { ...alone.state, ...(message && { message }) },
+    };
+  }
+  const { members, syncSourceHost } = await fetchSetStatus(mongo);
   const shards = hello.configsvr ? await shardsOf(mongo) : undefined;
   return {
     ...alone,
@@ -83,7 +121,30 @@ export async function observeWithPeers(
     members: members
       .filter(({ health }) => health === 1)
       .map(({ name }) => machineOf(name) ?? name),
-    state: { ...alone.state, size: members.length, ...(shards && { shards: shards.join() }) },
+    state: {
+      ...alone.state,
+      size: members.length,
+      ...(delayMsOf(hello) > 0 && { receives: Boolean(syncSourceHost) }),
+      ...(shards && { shards: shards.join() }),
+    },
+  };
+}
+
+/** A secondary reports only what it has applied. MongoDB's flow control tolerates this lag by default. */
+const BEHIND_AT_MOST_MS = 10_000;
+
+/** Returns a function that adds to the observation of a secondary whether it keeps up with its primary. */
+export function lagObserver(
+  clock: Pick<Clock, 'now'> = monotonicClock,
+): (seen: Observation, hello: Hello) => Observation {
+  const tracker = lagTracker(clock, BEHIND_AT_MOST_MS);
+  return (seen, hello) => {
+    const { me = '', setName = '', isWritablePrimary, secondary } = hello;
+    const received = appliedBy(hello);
+    if (received === undefined || delayMsOf(hello) > 0) return seen;
+    if (isWritablePrimary) tracker.wrote(setName, received);
+    if (!secondary || !tracker.lags(me, setName, { received })) return seen;
+    return { ...seen, catchingUp: received, state: { ...seen.state, lags: true } };
   };
 }
 

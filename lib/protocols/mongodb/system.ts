@@ -7,7 +7,14 @@ import { mongodbDataModels } from './data-models.ts';
 import { AUTHENTICATION_FAILED, classify, hasCode, UNAUTHORIZED } from './errors.ts';
 import type { MongodbOptions } from './options.ts';
 import { shardedRedundancy } from './redundancy.ts';
-import { type Hello, helloOf, inShard, observeAlone, observeWithPeers } from './status.ts';
+import {
+  type Hello,
+  helloOf,
+  inShard,
+  lagObserver,
+  observeAlone,
+  observeWithPeers,
+} from './status.ts';
 
 /** A single server, a replica set, or the replica sets of a sharded cluster. */
 export function mongodbSystem(members: Members, options: MongodbOptions): ProtocolSystem {
@@ -15,6 +22,7 @@ export function mongodbSystem(members: Members, options: MongodbOptions): Protoc
   const connector = mongoConnector(members, options);
   const known = new Map<string, Hello>();
   const machineOf = (member: string) => [...known].find(([, { me }]) => me === member)?.[0];
+  const withLag = lagObserver();
   let arePeersHidden = false;
   const observe = async (mongo: Mongo, { machine }: Server): Promise<Observation> => {
     const hello = await helloOf(mongo);
@@ -25,8 +33,9 @@ export function mongodbSystem(members: Members, options: MongodbOptions): Protoc
           if (!hasCode(error, UNAUTHORIZED)) throw error;
           arePeersHidden = true;
         });
-    if (!seen) return { ...observeAlone(hello), role: 'unknown' };
-    return known.values().some(({ configsvr }) => configsvr) ? inShard(seen, hello) : seen;
+    if (!seen) return withLag({ ...observeAlone(hello), role: 'unknown' }, hello);
+    const isSharded = known.values().some(({ configsvr }) => configsvr);
+    return withLag(isSharded ? inShard(seen, hello) : seen, hello);
   };
   const database = credential(options.database ?? 'blackstart');
   return {

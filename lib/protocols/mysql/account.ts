@@ -5,6 +5,7 @@ import type { Members } from '../members.ts';
 import { connectSql, type SqlConnection } from './connection.ts';
 import { classify } from './errors.ts';
 import type { MysqlOptions } from './options.ts';
+import type { SqlStatus } from './status.ts';
 
 const OUR_DATABASE = 'blackstart';
 
@@ -56,3 +57,18 @@ export function sqlAccountOf(members: Members, options: Partial<MysqlOptions>): 
     database: `\`${credential(options.database ?? OUR_DATABASE).replaceAll('`', '``')}\``,
   };
 }
+
+/** The remedy if the user may not see this status in full. */
+export function grantForStatus(
+  status: SqlStatus,
+  { user }: Pick<Account, 'user'>,
+): string | undefined {
+  if (status.kind === 'group' && status.reached === undefined)
+    return `run GRANT SELECT ON performance_schema.* TO ${user}`;
+  return status.kind === 'replication' && status.link === 'forbidden'
+    ? `run GRANT REPLICA MONITOR ON *.* TO ${user} (in MySQL: REPLICATION CLIENT)`
+    : undefined;
+}
+
+export const grantForTables = ({ user, database }: Pick<Account, 'user' | 'database'>): string =>
+  `run GRANT CREATE, INSERT, SELECT, UPDATE ON ${database}.* TO ${user}, or set \`database\``;

@@ -1,7 +1,9 @@
 import { codeOf } from '../../core/errors/errors.ts';
+import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import type { Sql } from '../sql/access.ts';
 import type { SqlConnection } from './connection.ts';
+import type { Replication } from './replication.ts';
 
 /** The view of a member of Group Replication. */
 export interface GroupStatus {
@@ -17,6 +19,10 @@ export interface GroupStatus {
   readonly reached?: readonly GroupMember[];
   /** What an `OFFLINE` member does by itself. It is also `OFFLINE` while it tries. */
   readonly onBoot?: 'nothing' | 'joins' | 'bootstraps';
+  /** The transactions that a `RECOVERING` member has applied. */
+  readonly catchingUp?: number;
+  /** Fetched only if the group has asynchronous replicas. */
+  readonly replication?: Replication | undefined;
 }
 
 interface GroupMember {
@@ -52,7 +58,16 @@ export async function fetchGroupStatus(sql: SqlConnection): Promise<GroupStatus>
     state: state === 'ONLINE' && !serves ? 'without a majority' : state,
     isPrimary: serves && isWritable && own?.['MEMBER_ROLE'] !== 'SECONDARY',
     ...(state === 'OFFLINE' && { onBoot: await fetchOnBoot(sql) }),
+    ...(state === 'RECOVERING' && { catchingUp: await countApplied(sql) }),
   };
+}
+
+/** The number of transactions that a member has applied. */
+export async function countApplied(sql: Sql): Promise<number> {
+  const ranges = String(await sql.query('SELECT @@global.gtid_executed')).matchAll(
+    /:(\d+)(?:-(\d+))?/g,
+  );
+  return sum([...ranges], ([, first, last = first]) => Number(last) - Number(first) + 1);
 }
 
 /** Without the plugin, the variables do not exist. */
@@ -89,7 +104,7 @@ export const isOnlineWithMajority = (sql: Sql): Promise<boolean> =>
 
 /** The primaries of one group report each other as members, so they are no split brain. */
 export function groupObservation(
-  { serves, isPrimary, state, reached }: GroupStatus,
+  { serves, isPrimary, state, reached, catchingUp }: GroupStatus,
   machineOf: (member: GroupMember) => string,
 ): Observation {
   const role = reached === undefined ? 'unknown' : isPrimary ? 'primary' : 'replica';
@@ -97,6 +112,7 @@ export function groupObservation(
     reachable: true,
     role: serves ? role : 'none',
     members: (reached ?? []).map(machineOf).toSorted(),
+    ...(catchingUp !== undefined && { catchingUp }),
     state: { state },
   };
 }

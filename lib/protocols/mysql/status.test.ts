@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SqlConnection } from './connection.ts';
-import { fetchSource, fetchSqlStatus, type SqlStatus } from './status.ts';
+import type { SqlStatus } from './status.ts';
 import { sqlView } from './view.ts';
 
 const galera = (size: number, view: string): SqlStatus => ({
@@ -15,7 +14,6 @@ const server = (readOnly: boolean, link: 'none' | 'up' | 'down' | 'forbidden'): 
   kind: 'replication',
   readOnly,
   link,
-  lagSeconds: 0,
 });
 
 /** Polls every node twice, so that each has seen the others' status. */
@@ -83,36 +81,4 @@ test('Galera nodes that serve are synced, also while another node is absent', ()
     full: false,
     detail: '2 of 3 nodes synced, 1 of 3 voters absent, c is Initialized',
   });
-});
-
-test.for([
-  ['Yes', 0, 'No', 1050, 'its SQL thread has stopped with error 1050'],
-  ['Connecting', 2003, 'Yes', 0, 'its IO thread is not connected with error 2003'],
-] as const)(
-  'a replica names the thread that does not run: IO %s',
-  async ([io, ioError, sql, sqlError, words]) => {
-    const row = Object.fromEntries([
-      ['Slave_IO_Running', io],
-      ['Last_IO_Errno', ioError],
-      ['Slave_SQL_Running', sql],
-      ['Last_SQL_Errno', sqlError],
-    ]);
-    const connection = { query: async () => [[1]], records: async () => [row] };
-    const status = await fetchSqlStatus(connection as unknown as SqlConnection);
-    expect(observe(server(false, 'none'), status).detail).toContain(`; b: ${words}`);
-  },
-);
-
-test.for([
-  ['Yes', 'Yes', 'up'],
-  ['Connecting', 'Yes', 'connecting'],
-  ['Connecting', 'No', 'stopped'],
-])('the link of a replica with the threads %s and %s is %s', async ([io, sql, link]) => {
-  const row = Object.fromEntries([
-    ['Master_Host', 'db-1'],
-    ['Slave_IO_Running', io],
-    ['Slave_SQL_Running', sql],
-  ]);
-  const connection = { records: async () => [row] } as unknown as SqlConnection;
-  expect(await fetchSource(connection)).toMatchObject({ host: 'db-1', link });
 });

@@ -1,6 +1,7 @@
 import { codeOf } from '../../core/errors/errors.ts';
 import type { SqlConnection } from './connection.ts';
 import { fetchGroupStatus, type GroupStatus } from './group-status.ts';
+import { fetchReplication, type Replication } from './replication.ts';
 
 /** Makes reads wait until a Galera node has applied everything that the cluster has committed. */
 export const CAUGHT_UP = 'SET SESSION wsrep_sync_wait = 15';
@@ -13,6 +14,7 @@ export interface GaleraStatus {
   readonly size: number;
   /** Equal for the nodes of one component. */
   readonly view: string;
+  readonly catchingUp?: number;
 }
 
 /** A server of asynchronous or semi-synchronous replication. */
@@ -21,11 +23,12 @@ export interface ReplicationStatus {
   readonly readOnly: boolean;
   /** Its link to a source. `forbidden` if the user may not see it. */
   readonly link: 'none' | 'up' | 'down' | 'forbidden';
-  /** Set if it has a source. `failed` if an error has ended the replication, which then does not resume by itself. */
-  readonly source?: 'set' | 'failed';
-  /** Why the link is not up: `its SQL thread has stopped with error 1050`. */
+  /** Set if it has the settings of a source, even if it is a primary. */
+  readonly hasSource?: true;
+  /** Why it has no link. */
   readonly problem?: string;
-  readonly lagSeconds: number;
+  /** Absent if the user may not see it. */
+  readonly replication?: Replication;
 }
 
 export type SqlStatus = GaleraStatus | GroupStatus | ReplicationStatus;
@@ -45,7 +48,7 @@ const WSREP = [
 
 const WSREP_QUERY = `SHOW GLOBAL STATUS WHERE Variable_name IN (${WSREP.map((name) => `'wsrep_${name}'`).join(', ')})`;
 
-/** The status of a server of any kind. If the kind is known, `fetchWsrep` and `fetchSource` need fewer queries. */
+/** The status of a server of any kind. If the kind is known, `fetchWsrep` and `fetchReplication` need fewer queries. */
 export async function fetchSqlStatus(sql: SqlConnection): Promise<SqlStatus> {
   const variables = await fetchWsrep(sql);
   const wsrep = (name: string): string => variables[`wsrep_${name}`] ?? '';
@@ -56,6 +59,7 @@ export async function fetchSqlStatus(sql: SqlConnection): Promise<SqlStatus> {
     size: Number(wsrep('cluster_size')),
     serves: isServing(variables),
     view: `${wsrep('cluster_state_uuid')} ${wsrep('cluster_conf_id')}`,
+    ...joinerProgress(variables),
   };
 }
 
@@ -73,6 +77,18 @@ export const isServing = (status: Wsrep): boolean =>
   status['wsrep_cluster_status'] === 'Primary' &&
   status['wsrep_local_state_comment'] === 'Synced';
 
+const committedIn = (status: Wsrep): number => Number(status['wsrep_last_committed']);
+
+/** The number of the last transaction that a Galera node has committed. */
+export const fetchCommitted = (sql: SqlConnection): Promise<number> =>
+  fetchWsrep(sql).then(committedIn);
+
+/** A node that stays desynced commits too, but is not on its way back. */
+export const joinerProgress = (status: Wsrep): { readonly catchingUp?: number } =>
+  status['wsrep_local_state_comment']?.startsWith('Join')
+    ? { catchingUp: committedIn(status) }
+    : {};
+
 /** `SHOW REPLICA STATUS` leaves out the channels of a group. A server may also have a group's settings and not use them. */
 async function fetchWithoutGalera(sql: SqlConnection): Promise<SqlStatus> {
   const [[name] = []] = await sql
@@ -80,10 +96,10 @@ async function fetchWithoutGalera(sql: SqlConnection): Promise<SqlStatus> {
     .catch((error: unknown) =>
       codeOf(error) === 'ER_UNKNOWN_SYSTEM_VARIABLE' ? [] : Promise.reject(error),
     );
-  if (!name) return fetchReplication(sql);
+  if (!name) return fetchWithoutGroup(sql);
   const member = await fetchGroupStatus(sql);
   if (member.serves || member.state === 'RECOVERING') return member;
-  const status = await fetchReplication(sql);
+  const status = await fetchWithoutGroup(sql);
   if (status.link === 'forbidden') return member;
   return status.link === 'none'
     ? { ...status, problem: `Group Replication is ${member.state}` }
@@ -92,83 +108,27 @@ async function fetchWithoutGalera(sql: SqlConnection): Promise<SqlStatus> {
 
 const REPLICAS = "SELECT id FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%'";
 
-async function fetchReplication(sql: SqlConnection): Promise<ReplicationStatus> {
+async function fetchWithoutGroup(sql: SqlConnection): Promise<ReplicationStatus> {
   const [[readOnly] = []] = await sql.query('SELECT @@read_only');
-  const known = {
-    kind: 'replication',
-    readOnly: !/^(0|OFF)$/.test(String(readOnly)),
-    lagSeconds: 0,
-  } as const;
-  try {
-    const source = await fetchSource(sql);
-    if (source === undefined) return { ...known, link: 'none' };
-    const { threads, link, lagSeconds } = source;
-    // A primary may keep the settings of a source, from its promotion or for the way back.
-    if (
-      !known.readOnly &&
-      threads.every(({ running }) => running === 'No') &&
-      (await sql.query(REPLICAS)).length > 0
-    )
-      return { ...known, link: 'none', source: 'set' };
-    const problem = threads.flatMap(threadProblem).join(' and ');
+  const known = { kind: 'replication', readOnly: !/^(0|OFF)$/.test(String(readOnly)) } as const;
+  const replication = await fetchReplication(sql);
+  if (replication === undefined) return { ...known, link: 'forbidden' };
+  const { sources } = replication;
+  if (sources.length === 0) return { ...known, link: 'none', replication };
+  // A primary may keep the settings of a source, from its promotion or for the way back.
+  if (
+    !known.readOnly &&
+    sources.every(({ isOff }) => isOff) &&
+    (await sql.query(REPLICAS)).length > 0
+  )
     return {
       ...known,
-      ...(problem !== '' && { problem }),
-      lagSeconds,
-      link: link === 'up' ? 'up' : 'down',
-      source: threads.some(({ running, errno }) => running === 'No' && errno > 0)
-        ? 'failed'
-        : 'set',
+      link: 'none',
+      hasSource: true,
+      replication: { ...replication, sources: [] },
     };
-  } catch (error) {
-    if (codeOf(error) !== 'ER_SPECIFIC_ACCESS_DENIED_ERROR') throw error;
-    return { ...known, link: 'forbidden' };
-  }
-}
-
-/** A replica's link to its source. */
-interface Source {
-  readonly host: string;
-  /** A thread that has stopped does not start again by itself. */
-  readonly link: 'up' | 'connecting' | 'stopped';
-  readonly threads: readonly ReplicaThread[];
-  readonly lagSeconds: number;
-}
-
-interface ReplicaThread {
-  readonly name: string;
-  readonly running: unknown;
-  readonly errno: number;
-}
-
-/** Undefined if the server has no source. */
-export async function fetchSource(sql: SqlConnection): Promise<Source | undefined> {
-  // MySQL 5.7 knows only the second statement, and MySQL 8.4 only the first.
-  const [row] = await sql.records('SHOW REPLICA STATUS').catch((error: unknown) => {
-    if (codeOf(error) !== 'ER_PARSE_ERROR') throw error;
-    return sql.records('SHOW SLAVE STATUS');
-  });
-  if (row === undefined) return undefined;
-  const threads = ['IO', 'SQL'].map((name) => ({
-    name,
-    running: row[`Replica_${name}_Running`] ?? row[`Slave_${name}_Running`],
-    errno: Number(row[`Last_${name}_Errno`]),
-  }));
-  const hasStopped = threads.some(({ running }) => running === 'No');
-  const isUp = threads.every(({ running }) => running === 'Yes');
-  return {
-    host: String(row['Source_Host'] ?? row['Master_Host']),
-    link: hasStopped ? 'stopped' : isUp ? 'up' : 'connecting',
-    threads,
-    lagSeconds: Number(row['Seconds_Behind_Source'] ?? row['Seconds_Behind_Master']),
-  };
-}
-
-/** The text of the error is left out, because it may quote a statement with a password. */
-function threadProblem({ name, running, errno }: ReplicaThread): readonly string[] {
-  if (running === 'Yes') return [];
-  const state = running === 'No' ? 'has stopped' : 'is not connected';
-  return [`its ${name} thread ${state}${errno > 0 ? ` with error ${errno}` : ''}`];
+  const link = sources.every((one) => one.link === 'up') ? 'up' : 'down';
+  return { ...known, link, hasSource: true, replication };
 }
 
 /** Whether clients may write to a server. A replica may accept writes, but no other server would get them. */

@@ -1,4 +1,5 @@
 import type { Observation, Redundancy } from '../../core/model/system.ts';
+import { type LagTracker, lagTracker } from '../lag.ts';
 import { allUp } from '../polling.ts';
 import type { SqlConnection } from './connection.ts';
 import {
@@ -8,6 +9,7 @@ import {
   groupObservation,
   groupRedundancy,
 } from './group-status.ts';
+import { fetchReplication, replicaHealth } from './replication.ts';
 import {
   fetchSqlStatus,
   type GaleraStatus,
@@ -30,7 +32,7 @@ export interface SqlView {
  * views: two nodes overlap if they report the same view, or if both components together would have
  * more voters than there are.
  */
-export function sqlView(nodes: number): SqlView {
+export function sqlView(nodes: number, tracker: LagTracker = lagTracker()): SqlView {
   const views = new Map<string, GaleraStatus>();
   // An arbitrator votes, and is no node.
   let voters = nodes;
@@ -39,19 +41,29 @@ export function sqlView(nodes: number): SqlView {
   // The host names that members report need not be known in the project.
   const machineWith = ({ id }: { readonly id: string }): string =>
     [...group].find(([, other]) => other.id === id)?.[0] ?? id;
+  let hasReplicas = false;
   return {
     isInGroup,
-    fetch: (sql, machine) => (isInGroup(machine) ? fetchGroupStatus(sql) : fetchSqlStatus(sql)),
+    fetch: async (sql, machine) => {
+      if (!isInGroup(machine)) return fetchSqlStatus(sql);
+      const status = await fetchGroupStatus(sql);
+      return hasReplicas ? { ...status, replication: await fetchReplication(sql) } : status;
+    },
     observe: (machine, status) => {
       if (status.kind === 'group') {
         group.set(machine, status);
+        const { serverId = '', written } = status.replication ?? {};
+        if (written !== undefined) tracker.wrote(serverId, written);
         return {
           ...groupObservation(status, machineWith),
           ...absenceOf(status, [...group.values()]),
         };
       }
-      if (status.kind === 'replication') return observationOf(machine, status);
-      const { serves, state, size, view } = status;
+      if (status.kind === 'replication') {
+        hasReplicas ||= status.hasSource === true;
+        return observationOf(machine, status, tracker);
+      }
+      const { serves, state, size, view, catchingUp } = status;
       views.set(machine, status);
       voters = Math.max(voters, size);
       const together = [...views].filter(
@@ -63,6 +75,7 @@ export function sqlView(nodes: number): SqlView {
         reachable: true,
         role: serves ? 'primary' : 'none',
         members: members.toSorted(),
+        ...(catchingUp !== undefined && { catchingUp }),
         state: { state, size },
       };
     },
@@ -74,38 +87,57 @@ export function sqlView(nodes: number): SqlView {
           ...(isHidden && { known: false }),
         };
       }
-      const seen = [...observations.values()];
-      if (views.size === 0) return replicationRedundancy(observations);
-      const sizes = seen.flatMap(({ role, state }) =>
-        role === 'primary' ? Number(state['size']) : [],
-      );
-      const absent = voters - Math.min(voters, ...sizes);
-      return {
-        full: sizes.length === seen.length && absent === 0,
-        detail: [
-          `${sizes.length} of ${seen.length} nodes synced`,
-          ...(absent === 0 ? [] : [`${absent} of ${voters} voters absent`]),
-          ...[...observations]
-            .filter(([, { reachable, role }]) => reachable && role === 'none')
-            .map(([name, { state }]) => `${name} is ${state['state']}`),
-        ].join(', '),
-      };
+      return views.size === 0
+        ? replicationRedundancy(observations)
+        : galeraRedundancy(observations, voters);
     },
   };
 }
 
-/** A group may have asynchronous replicas. */
-const problemBesideGroup = ({ state }: Observation): string | undefined =>
-  state['link'] === 'up' ? undefined : 'is not in the group, and is not seen to replicate';
+function galeraRedundancy(
+  observations: ReadonlyMap<string, Observation>,
+  voters: number,
+): Redundancy {
+  const seen = [...observations.values()];
+  const sizes = seen.flatMap(({ role, state }) =>
+    role === 'primary' ? Number(state['size']) : [],
+  );
+  const absent = voters - Math.min(voters, ...sizes);
+  return {
+    full: sizes.length === seen.length && absent === 0,
+    detail: [
+      `${sizes.length} of ${seen.length} nodes synced`,
+      ...(absent === 0 ? [] : [`${absent} of ${voters} voters absent`]),
+      ...[...observations].flatMap(([name, { reachable, role, state }]) => {
+        if (reachable && role === 'none') return `${name} is ${state['state']}`;
+        return state['size'] === 1 && sizes.length > 1 ? `${name} is a cluster of its own` : [];
+      }),
+    ].join(', '),
+  };
+}
 
-function observationOf(machine: string, status: ReplicationStatus): Observation {
-  const { readOnly, link, problem } = status;
+/** A group may have asynchronous replicas. */
+function problemBesideGroup({ state: { link, problem } }: Observation): string | undefined {
+  if (link !== 'up' && link !== 'down') return 'is not in the group, and is not seen to replicate';
+  return problem === undefined ? undefined : `does not replicate: ${problem}`;
+}
+
+function observationOf(
+  machine: string,
+  status: ReplicationStatus,
+  tracker: LagTracker,
+): Observation {
+  const { readOnly, link, replication } = status;
+  const { problem = status.problem, ...progress } = replication
+    ? replicaHealth(tracker, machine, replication)
+    : {};
   const role =
     link === 'forbidden' && !readOnly ? 'unknown' : isWriter(status) ? 'primary' : 'replica';
   return {
     reachable: true,
     role,
     members: [machine],
+    ...progress,
     state: { readOnly, link, ...(problem !== undefined && { problem }) },
   };
 }
@@ -116,12 +148,15 @@ function replicationRedundancy(observations: ReadonlyMap<string, Observation>): 
   if (seen.some(({ state }) => state['link'] === 'forbidden')) return allUp(observations);
   const primaries = seen.filter(({ role }) => role === 'primary').length;
   const following = seen.filter(
-    ({ role, state }) => role === 'replica' && state['link'] === 'up',
+    ({ role, state }) => role === 'replica' && state['link'] === 'up' && !state['problem'],
   ).length;
   const writable = seen.some(({ state }) => state['readOnly'] === false);
-  const problems = [...observations].flatMap(([name, { state }]) =>
-    state['problem'] === undefined ? [] : `; ${name}: ${state['problem']}`,
-  );
+  const problems = [...observations].flatMap(([name, { state }]) => {
+    if (state['problem'] !== undefined) return `; ${name}: ${state['problem']}`;
+    if (state['link'] !== 'none') return [];
+    if (state['readOnly']) return `; ${name} is read-only, and has no source`;
+    return primaries > 1 ? `; ${name} has no source` : [];
+  });
   return {
     full: writable && primaries <= 1 && primaries + following === seen.length,
     detail: `${primaries} of ${seen.length} nodes are primary, and ${following} replicate${problems.join('')}`,

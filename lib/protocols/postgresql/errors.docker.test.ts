@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { protocolProject, startSystem } from '../../cli/testing/protocol-project.ts';
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { DataModel } from '../../core/model/system.ts';
+import { type DataModel, ReadSkipped } from '../../core/model/system.ts';
 import { LoginRefused, type Members } from '../members.ts';
 import { firstOf, serverOn } from '../servers.ts';
 import type { Sql } from '../sql/access.ts';
@@ -159,6 +159,12 @@ async function lagIsNoLoss({ members, machines, primary, standby, ask }: Cluster
   await expect(set.readAll(standby)).rejects.toThrow('lags behind');
   await ask(standby, 'SELECT pg_wal_replay_resume()');
   expect(await set.readAll(standby)).toEqual([1]);
+
+  await ask(standby, "ALTER SYSTEM SET recovery_min_apply_delay = '1h'");
+  await ask(standby, 'SELECT pg_reload_conf()');
+  await expect.poll(() => ask(standby, 'SHOW recovery_min_apply_delay'), PATIENT).toEqual([['1h']]);
+  expect(await client.invoke({ f: 'add', value: 2 })).toMatchObject({ type: 'ok' });
+  await expect(set.readAll(standby)).rejects.toBeInstanceOf(ReadSkipped);
 
   await ask(primary, 'DROP TABLE blackstart_elements');
   expect(await set.readAll(primary)).toEqual([]);

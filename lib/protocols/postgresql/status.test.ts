@@ -8,6 +8,9 @@ const primary: Status = {
   senders: 1,
   flushed: 100,
   applied: 100,
+  delayMs: 0,
+  awaitsDelay: false,
+  retriesWithinMs: 65_000,
 };
 const standby: Status = { ...primary, role: 'replica', receives: true, senders: 0 };
 
@@ -45,9 +48,39 @@ test.for<[string, Status[]]>([
 test('a standby that streams must reach the last position of the primary', () => {
   const at = (first: number, second: number) => [
     { ...primary, flushed: first },
-    { ...standby, flushed: second },
+    { ...standby, flushed: second, applied: second },
   ];
   expect(redundancyAfter(at(200, 100), at(300, 200)).full).toBe(true);
   expect(redundancyAfter(at(200, 100), at(300, 100)).detail).toContain('pg2 lags behind');
   expect(redundancyAfter(at(200, 100), at(100, 100)).full).toBe(true);
+});
+
+const delayed = { delayMs: 3_600_000, awaitsDelay: true };
+
+test.for<[string, Partial<Status>, boolean]>([
+  ['receives and does not replay', { flushed: 200 }, false],
+  ['is delayed, and receives', { ...delayed, flushed: 200 }, true],
+  ['is delayed, and has a silent link', delayed, false],
+  ['is delayed, and cannot connect', { ...delayed, receives: false, awaitsDelay: false }, false],
+  [
+    'waits for a short delay before it connects',
+    { ...delayed, receives: false, delayMs: 30_000 },
+    false,
+  ],
+  ['waits for a long delay before it connects', { ...delayed, receives: false }, true],
+])('the redundancy with a standby that %s', ([, own, full]) => {
+  const poll = [
+    { ...primary, flushed: 200 },
+    { ...standby, ...own },
+  ];
+  expect(redundancyAfter(poll, poll).full).toBe(full);
+});
+
+test('only a standby that is not back reports its position and its timeouts', () => {
+  const observe = observer({ now: () => 0 });
+  expect(observe('pg2', standby)).not.toHaveProperty('catchingUp');
+  expect(observe('pg2', { ...standby, receives: false, delayMs: 30_000 })).toMatchObject({
+    catchingUp: 100,
+    retriesWithinMs: 95_000,
+  });
 });

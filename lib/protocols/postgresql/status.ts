@@ -1,6 +1,7 @@
 import type { Clock } from '../../core/async/clock.ts';
 import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
+import { lagTracker } from '../lag.ts';
 import type { Sql } from '../sql/access.ts';
 
 export interface Status {
@@ -15,7 +16,15 @@ export interface Status {
   /** The bytes of WAL that it has on disk, and that its queries see. */
   readonly flushed: number;
   readonly applied: number;
+  /** recovery_min_apply_delay, which a primary ignores. */
+  readonly delayMs: number;
+  /** Whether its recovery waits for that delay now. Assumed if the user may not see it. */
+  readonly awaitsDelay: boolean;
+  readonly retriesWithinMs: number;
 }
+
+const inMs = (setting: string): string =>
+  `1000 * extract(epoch FROM current_setting('${setting}', true)::interval)`;
 
 /** Without pg_read_all_stats, both views have their rows, but the states are null. */
 const STATUS = `SELECT
@@ -27,10 +36,15 @@ const STATUS = `SELECT
   CASE WHEN pg_is_in_recovery() THEN greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn())
     ELSE pg_current_wal_flush_lsn() END - '0/0'::pg_lsn,
   CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn()
-    ELSE pg_current_wal_insert_lsn() END - '0/0'::pg_lsn`;
+    ELSE pg_current_wal_insert_lsn() END - '0/0'::pg_lsn,
+  ${inMs('recovery_min_apply_delay')},
+  NOT pg_has_role('pg_read_all_stats', 'USAGE')
+    OR EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'RecoveryApplyDelay'),
+  ${inMs('wal_receiver_timeout')} + ${inMs('wal_retrieve_retry_interval')}`;
 
 export async function fetchStatus(sql: Sql): Promise<Status> {
-  const [[role, cluster, receives, senders, flushed, applied] = []] = await sql.query(STATUS);
+  const [[role, cluster, receives, senders, flushed, applied, delay, awaitsDelay, retry] = []] =
+    await sql.query(STATUS);
   return {
     role: role as Status['role'],
     cluster: String(cluster),
@@ -38,37 +52,51 @@ export async function fetchStatus(sql: Sql): Promise<Status> {
     senders: Number(senders),
     flushed: Number(flushed),
     applied: Number(applied),
+    delayMs: role === 'replica' ? Number(delay) : 0,
+    awaitsDelay: awaitsDelay === true,
+    retriesWithinMs: Number(retry),
   };
 }
 
-const LAGS_AFTER_MS = 2_000;
+/** A run waits this long for a delayed standby to stream again. */
+const AWAITED_REPLAY_MS = 120_000;
 
 /**
- * Turns statuses into observations. Both ends report a silent link as streaming until a timeout, so a standby must
- * also reach the positions of the primary in time.
+ * PostgreSQL starts a WAL receiver only when it has replayed all WAL on its disk. After a restart or a lost connection,
+ * every delayed standby therefore receives nothing for as long as its delay.
  */
+export const streamsAfterRun = ({ receives, awaitsDelay, delayMs }: Status): boolean =>
+  !receives && awaitsDelay && delayMs > AWAITED_REPLAY_MS;
+
+export const STREAMS_LATER = 'receives nothing until it has replayed the WAL that it has';
+
+/** Turns statuses into observations. The standbys of a chain all have the positions of the primary. */
 export function observer(
   clock: Pick<Clock, 'now'>,
 ): (machine: string, status: Status) => Observation {
-  let ofPrimary = 0;
-  const goals = new Map<string, { readonly position: number; readonly since: number }>();
-  return (machine, { role, cluster, receives, senders, flushed }) => {
-    if (role === 'primary') ofPrimary = flushed;
-    const { position = 0, since = 0 } = goals.get(machine) ?? {};
-    // A new primary may have less than the old one had.
-    const hasReached = flushed >= Math.min(position, ofPrimary);
-    if (hasReached) goals.set(machine, { position: ofPrimary, since: clock.now() });
-    const lags = !hasReached && clock.now() - since > LAGS_AFTER_MS;
+  const tracker = lagTracker(clock);
+  return (machine, status) => {
+    const { role, cluster, receives, senders, flushed: received, delayMs } = status;
+    if (role === 'primary') tracker.wrote(cluster, received);
+    const streamsLater = streamsAfterRun(status);
+    const mustStream = role === 'replica' && !streamsLater;
+    const applied = delayMs > 0 ? received : status.applied;
+    const lags = mustStream && tracker.lags(machine, cluster, { received, applied });
     return {
       reachable: true,
       role,
       members: [machine],
-      state: { cluster, receives, senders, lags },
+      ...(mustStream &&
+        (lags || !receives) && {
+          catchingUp: applied,
+          retriesWithinMs: status.retriesWithinMs + (delayMs > AWAITED_REPLAY_MS ? 0 : delayMs),
+        }),
+      state: { cluster, receives, senders, lags, ...(streamsLater && { streamsLater }) },
     };
   };
 }
 
-/** Full if one node is primary, and all others stream from a node. */
+/** Full if one node is primary, and all others stream from a node, or wait for their delay. */
 export function redundancyOf(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations.values()];
   const primaries = seen.filter(({ role }) => role === 'primary');
@@ -81,14 +109,20 @@ export function redundancyOf(observations: ReadonlyMap<string, Observation>): Re
     if (state['cluster'] !== known?.state['cluster'])
       return `${name} has another system identifier, so it does not belong in \`nodes\``;
     if (role === 'none') return `${name} is read-only`;
-    if (role === 'replica' && !state['receives']) return `${name} does not stream`;
+    if (role === 'replica' && !state['receives'] && !state['streamsLater'])
+      return `${name} does not stream`;
     return state['lags'] ? `${name} lags behind` : [];
   });
+  const delayed = [...observations].filter(([, { state }]) => state['streamsLater']);
   return {
-    full: primaries.length === 1 && streaming === seen.length - 1 && problems.length === 0,
+    full:
+      primaries.length === 1 &&
+      streaming + delayed.length === seen.length - 1 &&
+      problems.length === 0,
     detail: [
       `${primaries.length} of ${seen.length} nodes are primary, and ${streaming} stream`,
       ...problems,
+      ...delayed.map(([name]) => `${name} is delayed, and ${STREAMS_LATER}`),
     ].join('; '),
   };
 }

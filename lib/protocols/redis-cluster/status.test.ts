@@ -31,6 +31,7 @@ test.for([
   ['b is in a cluster of 1, and `nodes` has 2', node('primary', { sees: 1 })],
   ['b reaches 10923 of 16384 slots', node('primary', { servedSlots: 10_923 })],
   ['b disagrees on the shards', node('primary', { layout: 'y' })],
+  ['b lags behind a', node('replica', { link: 'up', of: 'a', lags: true })],
   ['b has no link to a', node('replica', { link: 'sync', of: 'a' })],
   ['b has neither slots nor a primary', node('none')],
 ] as const)('redundancy is not full if %s', ([detail, b]) => {

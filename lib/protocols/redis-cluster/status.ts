@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
+import type { LagTracker } from '../lag.ts';
 import { type Connection, text } from '../redis/connection.ts';
 import { parseInfo } from '../redis/info.ts';
 import { observeServer } from '../redis/system.ts';
@@ -15,9 +16,10 @@ export async function observeNode(
   connection: Connection,
   server: Server,
   nodes: readonly Server[],
+  tracker: LagTracker,
 ): Promise<Observation> {
   const [own, layout, info] = await Promise.all([
-    observeServer(connection, server, nodes),
+    observeServer(connection, server, nodes, tracker),
     fetchLayout(connection),
     connection.call('CLUSTER', 'INFO').then(text).then(parseInfo),
   ]);
@@ -56,6 +58,7 @@ export function clusterRedundancy(observations: ReadonlyMap<string, Observation>
     if (state['cluster'] !== 'ok') return 'reports that the cluster is down';
     if (state['layout'] !== all[0]?.state['layout']) return 'disagrees on the shards';
     if (role === 'replica' && state['link'] !== 'up') return `has no link to ${state['of']}`;
+    if (state['lags']) return `lags behind ${state['of']}`;
     if (role !== 'none') return undefined;
     if (state['slots'] !== '') return 'accepts no writes';
     // While a cluster is created, its future replicas look like spare nodes.

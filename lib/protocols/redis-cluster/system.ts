@@ -3,7 +3,8 @@ import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { Client, WorkloadClientOptions } from '../../core/model/system.ts';
 import { connectorOf } from '../connector.ts';
 import { onceCaughtUp } from '../final-read.ts';
-import type { Members, ProtocolSystem } from '../members.ts';
+import { lagTracker } from '../lag.ts';
+import { CONNECT_WITHIN_MS, type Members, type ProtocolSystem } from '../members.ts';
 import { workloadRefused } from '../operations.ts';
 import { awaitCaughtUp } from '../redis/caught-up.ts';
 import type { Connection } from '../redis/connection.ts';
@@ -43,6 +44,7 @@ export function clusterSystem(
       const hint = `Set \`user\` to one with the rights in docs/protocols/redis-cluster.md, or grant them to ${user}.`;
       throw isForbidden(error) ? workloadRefused(members, error, hint) : error;
     });
+  const tracker = lagTracker();
   let isInfoHidden = false;
   // They stay the same if slots move, because they have the data.
   let keys: readonly ShardKey[] = [];
@@ -67,12 +69,15 @@ export function clusterSystem(
     const { open } = routerOf(members, driver, firstOf(machines));
     return keys.map(({ key, slot }) => open(slot, how, operationsAt(key)));
   };
-  /** After READONLY, a node returns its own copy of its shard. For the other shards, it redirects to their primaries. */
-  const readAt = async (machine: Machine, connection: Connection): Promise<readonly number[]> => {
+  const catchUp = async (machine: Machine): Promise<void> => {
+    const connection = await driver.connect(serverOn(nodes, machine), machine, CONNECT_WITHIN_MS);
     await awaitCaughtUp(machine, connection, {
       connectPrimary: (_, { host }, withinMs) =>
         driver.connect(nodeAt(nodes, host), machine, withinMs),
-    });
+    }).finally(connection.destroy);
+  };
+  /** After READONLY, a node returns its own copy of its shard. For the other shards, it redirects to their primaries. */
+  const readAt = async (machine: Machine, connection: Connection): Promise<readonly number[]> => {
     await connection.call('READONLY');
     const routed = routerOf(members, driver, machine).following(connection);
     return (await Promise.all(keys.map(({ key }) => readElements(routed, key)))).flat();
@@ -85,7 +90,7 @@ export function clusterSystem(
         isInfoHidden = (await call('INFO', 'cluster').catch(unlessForbidden)) === undefined;
       }),
     notes: () => (isInfoHidden ? [hiddenInfoNote(name, user)] : []),
-    watch: watch((connection, server) => observeNode(connection, server, nodes)),
+    watch: watch((connection, server) => observeNode(connection, server, nodes, tracker)),
     redundancy: clusterRedundancy,
     // The load does not pass through a proxy, so clients know which node answers.
     traffic: undefined,
@@ -96,9 +101,10 @@ export function clusterSystem(
         readAll: async (machine) => {
           if (isInfoHidden) throw new Error(`${user} may not run INFO`);
           const node = serverOn(nodes, machine);
-          return onceCaughtUp(node, async () => ({
-            done: await use(node, machine, (connection) => readAt(machine, connection)),
-          }));
+          return onceCaughtUp(node, async () => {
+            await catchUp(machine);
+            return { done: await use(node, machine, (connection) => readAt(machine, connection)) };
+          });
         },
       },
       register: {

@@ -1,43 +1,61 @@
-import { monotonicClock } from '../../core/async/clock.ts';
-import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
-import { type Connection, text } from './connection.ts';
-import { type Facts, parseInfo } from './info.ts';
+import { onceCaughtUp } from '../final-read.ts';
+import { type Connection, orDestroy } from './connection.ts';
+import type { Facts } from './info.ts';
+import { fetchInfo, progressIn } from './server-status.ts';
 import type { RedisAccess } from './session.ts';
 
-const WITHIN_MS = 10_000;
+const ANSWER_WITHIN_MS = 10_000;
+
+type Access = Pick<RedisAccess, 'connectPrimary'>;
 
 /**
- * Waits until a replica has everything that its primary has written so far. Returns at once for a
- * primary. Rejects for a replica without a link to its primary, because its data proves nothing.
+ * Waits until a server has loaded its data, and has everything that its primary has written so far. Rejects for a replica
+ * without a link to its primary, because its data proves nothing.
  */
 export async function awaitCaughtUp(
   machine: Machine,
   connection: Connection,
-  access: Pick<RedisAccess, 'connectPrimary'>,
+  access: Access,
 ): Promise<void> {
-  const info = await replicationOf(connection);
-  if (info['role'] === 'master') return;
-  const primary = await access.connectPrimary(
-    machine,
-    { host: info['master_host'] ?? '', port: Number(info['master_port']) },
-    WITHIN_MS,
-  );
-  const wanted = Number((await replicationOf(primary))['master_repl_offset']);
-  primary.destroy();
-  const poll = async (): Promise<PollResult<true>> => {
-    const now = await replicationOf(connection);
-    const reached = Number(now['slave_repl_offset']);
-    const linked = now['master_link_status'] === 'up';
-    if (now['role'] === 'master' || (linked && reached >= wanted)) return { done: true };
-    return { state: `link ${now['master_link_status']}, at ${reached} of ${wanted}` };
-  };
-  await eventually(`${machine.name} has caught up with its primary`, poll, {
-    clock: monotonicClock,
-    withinMs: WITHIN_MS,
-    everyMs: 20,
+  let primary = await primaryAbove(await infoOf(connection), machine, access);
+  await onceCaughtUp({ machine: machine.name }, async () => {
+    const own = await infoOf(connection);
+    const reached = progressIn(own);
+    if (own['loading'] === '1') return { state: 'it loads its data', reached };
+    if (own['role'] === 'master') return { done: true };
+    // Offsets compare only within one history. A primary that restarts begins another.
+    const hasSameHistory = () => own['master_replid'] === primary['master_replid'];
+    if (!hasSameHistory()) primary = await primaryAbove(own, machine, access);
+    const { master_link_status: link, slave_repl_offset: offset } = own;
+    if (!hasSameHistory())
+      return { state: `link ${link}, with another replication ID than its primary`, reached };
+    const wanted = Number(primary['master_repl_offset']);
+    return link === 'up' && Number(offset) >= wanted
+      ? { done: true }
+      : { state: `link ${link}, at ${offset} of ${wanted}`, reached };
   });
 }
 
-const replicationOf = async (connection: Connection): Promise<Facts> =>
-  parseInfo(text(await connection.call('INFO', 'replication')));
+/** Follows a chain of replicas to its primary. */
+async function primaryAbove(own: Facts, machine: Machine, access: Access): Promise<Facts> {
+  const asked = new Set<string>();
+  let info = own;
+  while (info['role'] !== 'master') {
+    const { master_host: host = '', master_port: port } = info;
+    if (asked.has(`${host}:${port}`))
+      throw new Error('the replicas follow each other, and none is primary');
+    asked.add(`${host}:${port}`);
+    const source = await access.connectPrimary(
+      machine,
+      { host, port: Number(port) },
+      ANSWER_WITHIN_MS,
+    );
+    info = await infoOf(source);
+    source.destroy();
+  }
+  return info;
+}
+
+const infoOf = (connection: Connection): Promise<Facts> =>
+  orDestroy(connection, ANSWER_WITHIN_MS, () => fetchInfo(connection));

@@ -60,3 +60,17 @@ test.each<[string, Readonly<Record<string, Observation>>]>([
 ])('it is not full while %s', (_, changed) => {
   expect(group(changed).full).toBe(false);
 });
+
+test('a replica that lags is named', () => {
+  expect(group({ c: having(replica, { lags: true }) })).toEqual({
+    full: false,
+    detail: expect.stringContaining('c lags behind a'),
+  });
+});
+
+test('without sentinels, a chain is full if it begins at the primary', () => {
+  const a = { ...primary, members: ['a', 'b'], state: {} };
+  const following = (of: string) => ({ ...replica, state: { of, link: 'up' } });
+  expect(group({ a, b: following('a'), c: following('b') }).full).toBe(true);
+  expect(group({ a, b: following('c'), c: following('b') }).full).toBe(false);
+});

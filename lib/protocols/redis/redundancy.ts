@@ -1,7 +1,7 @@
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /**
- * Redundancy is full if there is one primary, every other server is its replica with the link up,
+ * Redundancy is full if there is one primary, every other server is its replica and keeps up,
  * and every sentinel reports that primary and sees all others. Only machines that run a sentinel
  * report sentinel state.
  */
@@ -10,8 +10,25 @@ export function redisRedundancy(observations: ReadonlyMap<string, Observation>):
   const seen = all.filter(([, { state }]) => state['server'] !== NO_SERVER);
   const primaries = seen.filter(([, { role }]) => role === 'primary').map(([name]) => name);
   const [primary = 'none'] = primaries;
-  const linked = seen.filter(([, observation]) => follows(observation, primary));
   const sentinels = all.filter(([, { state }]) => state['sentinel'] !== undefined);
+  // Sentinel knows only the direct replicas of a primary, so a chain is whole only without it.
+  const sources = new Set([primary]);
+  for (const source of sentinels.length === 0 ? sources : [])
+    for (const [name, { state }] of seen) if (state['of'] === source) sources.add(name);
+  const problemOf = (name: string, { role, state }: Observation): string | undefined => {
+    if (role !== 'replica') return 'accepts no writes';
+    if (state['link'] === 'sync') return `copies the data of ${state['of']}`;
+    if (state['link'] !== 'up') return `has no link to ${state['of']}`;
+    if (!sources.has(String(state['of']))) return `follows ${state['of']}`;
+    if (state['lags']) return `lags behind ${state['of']}`;
+    const isHeard = state['of'] !== primary || observations.get(primary)?.members.includes(name);
+    return isHeard ? undefined : `is not among the replicas of ${primary}`;
+  };
+  const others = seen.filter(([, { role }]) => role !== 'primary');
+  const problems = others.flatMap(([name, one]) => {
+    const problem = one.reachable ? problemOf(name, one) : 'is down';
+    return problem === undefined ? [] : `; ${name} ${problem}`;
+  });
   const agreed = sentinels.filter(([, { state }]) =>
     agrees(state, { primary, sentinels: sentinels.length - 1, replicas: seen.length - 1 }),
   );
@@ -21,19 +38,11 @@ export function redisRedundancy(observations: ReadonlyMap<string, Observation>):
     seesSentinels === undefined
       ? ''
       : ` (${other} names ${named}, and reaches ${seesSentinels} of the other sentinels and ${seesReplicas} of the replicas)`;
-  const heard = observations.get(primary)?.members.length === seen.length;
   return {
-    full:
-      primaries.length === 1 &&
-      heard &&
-      linked.length === seen.length - 1 &&
-      agreed.length === sentinels.length,
-    detail: `primary ${primaries.join(' and ') || 'none'}; ${linked.length} of ${seen.length - 1} replicas linked; ${agreed.length} of ${sentinels.length} sentinels agree${dissent}`,
+    full: primaries.length === 1 && problems.length === 0 && agreed.length === sentinels.length,
+    detail: `primary ${primaries.join(' and ') || 'none'}; ${others.length - problems.length} of ${seen.length - 1} replicas linked; ${agreed.length} of ${sentinels.length} sentinels agree${dissent}${problems.join('')}`,
   };
 }
-
-const follows = ({ role, state }: Observation, primary: string): boolean =>
-  role === 'replica' && state['of'] === primary && state['link'] === 'up';
 
 interface Wanted {
   readonly primary: string;

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lagTracker } from '../lag.ts';
 import type { Facts } from './info.ts';
 import { observationOf } from './server-status.ts';
 
@@ -16,7 +17,7 @@ const healthy: Facts = {
 };
 
 const seen = (info: Facts, replicasWanted?: number) =>
-  observationOf({ info: { ...healthy, ...info }, replicasWanted }, a, [a, b, c]);
+  observationOf({ info: { ...healthy, ...info }, replicasWanted }, a, [a, b, c], lagTracker());
 
 test('a primary acts on behalf of its connected replicas', () => {
   expect(seen({})).toEqual({
@@ -63,9 +64,31 @@ test('a replica reports its primary and the state of its link', () => {
     reachable: true,
     role: 'replica',
     members: ['a'],
+    catchingUp: 90,
     state: { role: 'slave', of: 'b', link: 'down', offset: 90 },
   });
   expect(seen({ ...info, master_link_status: 'down', master_sync_in_progress: '1' })).toMatchObject(
     { state: { link: 'sync' } },
   );
+});
+
+test('a replica whose link is up lags if its offset stays behind that of its primary', () => {
+  let now = 0;
+  const tracker = lagTracker({ now: () => now });
+  const poll = (info: Facts, host: typeof a) =>
+    observationOf({ info, replicasWanted: 0, timeoutSeconds: 60 }, host, [a, b], tracker);
+  const replica = {
+    role: 'slave',
+    master_host: 'a',
+    master_link_status: 'up',
+    slave_repl_offset: '90',
+  };
+  poll(healthy, a);
+  expect(poll(replica, b)).not.toHaveProperty('catchingUp');
+  now = 3_000;
+  expect(poll(replica, b)).toMatchObject({
+    catchingUp: 90,
+    retriesWithinMs: 61_000,
+    state: { lags: true },
+  });
 });

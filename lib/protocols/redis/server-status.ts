@@ -1,6 +1,8 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Fact } from '../../core/history/format/values.ts';
+import { sum } from '../../core/lists.ts';
 import type { Observation } from '../../core/model/system.ts';
+import type { LagTracker } from '../lag.ts';
 import { type Connection, text } from './connection.ts';
 import { type Facts, hostAt, nameAt, parseInfo, replicasIn } from './info.ts';
 
@@ -9,25 +11,37 @@ import { type Facts, hostAt, nameAt, parseInfo, replicasIn } from './info.ts';
  */
 const MEMBER_LAG_SECONDS = 2;
 
+/** A replica without a link tries to connect this often. */
+const RETRY_MS = 1_000;
+
 /** The status that a server reports. */
 export interface ServerStatus {
   readonly info: Facts;
   /** min-replicas-to-write: 0 requires no replica; undefined if it could not be read. */
   readonly replicasWanted: number | undefined;
+  /** repl-timeout, if it could be read. */
+  readonly timeoutSeconds?: number | undefined;
 }
 
 export async function fetchServerStatus(connection: Connection): Promise<ServerStatus> {
-  const [info, replicasWanted] = await Promise.all([
-    connection.call('INFO', 'replication', 'persistence'),
-    fetchMinReplicas(connection),
+  const [info, replicasWanted, timeoutSeconds] = await Promise.all([
+    fetchInfo(connection),
+    fetchSetting(connection, 'min-replicas-to-write'),
+    fetchSetting(connection, 'repl-timeout'),
   ]);
-  return { info: parseInfo(text(info)), replicasWanted };
+  return { info, replicasWanted, timeoutSeconds };
+}
+
+/** Before Redis 7, INFO takes only one section. */
+export async function fetchInfo({ call }: Connection): Promise<Facts> {
+  const sections = await Promise.all([call('INFO', 'replication'), call('INFO', 'persistence')]);
+  return parseInfo(sections.map(text).join('\r\n'));
 }
 
 /** Undefined if CONFIG was renamed or is forbidden. */
-export async function fetchMinReplicas(connection: Connection): Promise<number | undefined> {
+async function fetchSetting(connection: Connection, name: string): Promise<number | undefined> {
   try {
-    const setting = await connection.call('CONFIG', 'GET', 'min-replicas-to-write');
+    const setting = await connection.call('CONFIG', 'GET', name);
     return Array.isArray(setting) ? Number(setting[1] ?? 0) : 0;
   } catch (error) {
     if (error instanceof Error && error.name === 'ReplyError') return undefined;
@@ -41,9 +55,10 @@ export async function fetchMinReplicas(connection: Connection): Promise<number |
  * replicas. A primary acts on behalf of the replicas that are connected to it.
  */
 export function observationOf(
-  { info, replicasWanted }: ServerStatus,
+  { info, replicasWanted, timeoutSeconds }: ServerStatus,
   machine: Host,
   all: readonly Host[],
+  tracker: LagTracker,
 ): Observation {
   const master = info['role'] === 'master';
   const heard = replicasIn(info).filter(
@@ -57,13 +72,30 @@ export function observationOf(
     info['aof_last_write_status'] !== 'err' &&
     hasReplicas(info, replicasWanted);
   const primary = master && acknowledges;
+  tracker.wrote(machine.name, Number(info['master_repl_offset']));
+  const isLinked = info['master_link_status'] === 'up';
+  const received = Number(info['slave_repl_offset']);
+  const lags =
+    isLinked && tracker.lags(machine.name, nameAt(info['master_host'], all), { received });
+  const isBehind = !master && (lags || !isLinked);
   return {
     reachable: true,
     role: primary ? 'primary' : master ? 'none' : 'replica',
     members: primary ? members.map(({ name }) => name) : [machine.name],
-    state: master ? primaryState(info, heard.length) : replicaState(info, all),
+    ...((isBehind || info['loading'] === '1') && { catchingUp: progressIn(info) }),
+    ...(isBehind &&
+      timeoutSeconds !== undefined && { retriesWithinMs: 1_000 * timeoutSeconds + RETRY_MS }),
+    state: master
+      ? primaryState(info, heard.length)
+      : { ...replicaState(info, all), ...(lags && { lags }) },
   };
 }
+
+/** The bytes that a server has replicated, and those of a snapshot that it has received and loaded. */
+export const progressIn = (info: Facts): number =>
+  sum(['slave_repl_offset', 'master_sync_read_bytes', 'loading_loaded_bytes'], (name) =>
+    Number(info[name] ?? 0),
+  );
 
 /**
  * Whether the server has enough replicas to accept writes. It counts good replicas only if both

@@ -3,18 +3,18 @@ import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { DataModel, Observation, Watcher } from '../../core/model/system.ts';
 import { connectorOf, type Driver } from '../connector.ts';
 import { openFailoverClient } from '../failover-client.ts';
+import { type LagTracker, lagTracker } from '../lag.ts';
 import type { Members, ProtocolSystem } from '../members.ts';
 import { allUp, pollOver } from '../polling.ts';
 import { firstOf, rotated, type Server, serverAt, serverOn } from '../servers.ts';
-import { type Connection, orDestroy, text } from './connection.ts';
+import { type Connection, orDestroy } from './connection.ts';
 import { hiddenInfoNote, redisDriver } from './driver.ts';
 import { isForbidden, unlessForbidden } from './errors.ts';
-import { parseInfo } from './info.ts';
 import type { RedisOptions } from './options.ts';
 import { NO_SERVER, redisRedundancy } from './redundancy.ts';
 import { redisRegister } from './register.ts';
 import { fetchSentinelStatus, isUp, listOf, sentinelFacts } from './sentinel-status.ts';
-import { fetchMinReplicas, observationOf } from './server-status.ts';
+import { fetchServerStatus, observationOf } from './server-status.ts';
 import { BACK_OFF_MS, type RedisAccess, SILENT_MS, sessionOn } from './session.ts';
 import { redisSet } from './set.ts';
 
@@ -40,6 +40,7 @@ export function redisSystem(members: Members, options: RedisOptions): ProtocolSy
         }),
     }),
   });
+  const tracker = lagTracker();
   let isInfoHidden = false;
   return {
     logIn,
@@ -61,7 +62,7 @@ export function redisSystem(members: Members, options: RedisOptions): ProtocolSy
       const poll = (own: Server, ask: (connection: Connection) => Promise<Observation>) =>
         pollOver((withinMs) => connect(own, machine, withinMs), ask);
       return bothOf(
-        server && poll(server, (connection) => observeServer(connection, server, nodes)),
+        server && poll(server, (connection) => observeServer(connection, server, nodes, tracker)),
         sentinel &&
           poll(sentinel, async (connection) =>
             observeSentinel(connection, await groupOf(connection), members),
@@ -142,19 +143,14 @@ export async function observeServer(
   connection: Connection,
   { machine, address }: Server,
   nodes: readonly Server[],
+  tracker: LagTracker,
 ): Promise<Observation> {
   try {
-    // Before Redis 7, INFO takes only one section.
-    const [replication, persistence, replicasWanted] = await Promise.all([
-      connection.call('INFO', 'replication'),
-      connection.call('INFO', 'persistence'),
-      fetchMinReplicas(connection),
-    ]);
-    const info = { ...parseInfo(text(replication)), ...parseInfo(text(persistence)) };
     const observed = observationOf(
-      { info, replicasWanted },
+      await fetchServerStatus(connection),
       { name: machine, address },
       hostsOf(nodes),
+      tracker,
     );
     return { ...observed, members: [...new Set(observed.members)] };
   } catch (error) {

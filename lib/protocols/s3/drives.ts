@@ -1,18 +1,31 @@
 import { z } from 'zod';
+import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import { allUp } from '../polling.ts';
 import type { S3Connection } from './driver.ts';
 
 const storageSchema = z.object({
-  Disks: z.array(z.object({ state: z.string().optional(), healing: z.boolean().optional() })),
+  Disks: z.array(
+    z.object({
+      state: z.string().optional(),
+      healing: z.boolean().optional(),
+      heal_info: z.object({ items_healed: z.number().optional() }).nullish(),
+    }),
+  ),
 });
 
 /** The drives of a MinIO cluster, as one node reaches them. Its admin API takes the signed request for an object. */
-export async function fetchDrives({ s3 }: S3Connection): Promise<Observation['state']> {
+export async function fetchDrives({
+  s3,
+}: S3Connection): Promise<Pick<Observation, 'state' | 'catchingUp'>> {
   const { Body } = await s3.getObject({ Bucket: 'minio', Key: 'admin/v3/storageinfo' });
   const { Disks } = storageSchema.parse(JSON.parse((await Body?.transformToString()) ?? ''));
   const healthy = Disks.filter(({ state, healing }) => state === 'ok' && !healing);
-  return { drives: Disks.length, healthyDrives: healthy.length };
+  const catchingUp = sum(Disks, (one) => one.heal_info?.items_healed ?? 0);
+  return {
+    ...(catchingUp > 0 && { catchingUp }),
+    state: { drives: Disks.length, healthyDrives: healthy.length },
+  };
 }
 
 /** Full if every node reaches every drive, and none is being healed. */

@@ -13,6 +13,7 @@ import type { Execute } from '../session.ts';
 import { contentOf, versionIn } from './content.ts';
 import type { S3Connection } from './driver.ts';
 import { isAbsent, s3CodeOf } from './errors.ts';
+import { rereadWhileArriving } from './late-objects.ts';
 
 /** Objects are not overwritten in a usual run, because a later write would hide a lost one. */
 export const USUAL_LOAD = { ratePerSecond: 20, names: 100_000 };
@@ -22,9 +23,6 @@ const MARKER = -1;
 
 /** A final read gets this many objects at a time, over several connections. MinIO waits for a lock for each. */
 const BATCH = { objects: 200, connections: 8 };
-
-/** S3 promises that a read returns the last write. A store that replicates later gets this time. */
-const LAG_MS = 10_000;
 
 /** What to change after an error that no waiting ends. */
 const HINTS: Readonly<Record<string, string>> = {
@@ -119,10 +117,7 @@ export function s3Objects(
         last === undefined || last === found.get(name) ? [] : name,
       );
     await readEach([...written.keys()]);
-    if (outdated().length > 0) {
-      await monotonicClock.sleep(Math.max(0, lastWriteAt + LAG_MS - monotonicClock.now()));
-      await readEach(outdated());
-    }
+    await rereadWhileArriving({ outdated, readEach, lastWriteAt });
     if (hasOverwritten && outdated().length === 0)
       throw new Error(
         `later writes may have replaced lost objects; raise \`names\` of the workload to ${Math.max(USUAL_LOAD.names, 10 * written.size)}`,

@@ -14,7 +14,7 @@ const UP: Observation = { reachable: true, role: 'none', members: [], state: {} 
 export function s3System(members: Members, options: S3Options): ProtocolSystem {
   const { name, nodes, credential } = members;
   const connector = connectorOf(members, s3Driver(members, options));
-  const watchDrives = connector.watch(async (open) => ({ ...UP, state: await fetchDrives(open) }));
+  const watchDrives = connector.watch(async (open) => ({ ...UP, ...(await fetchDrives(open)) }));
   // A node that waits for a silent peer is slow to report its drives, but is not down.
   const watchPort = connector.watch(async ({ http }) => {
     await http.ask({ method: 'OPTIONS', path: '/' }, CONNECT_WITHIN_MS);
@@ -43,7 +43,7 @@ export function s3System(members: Members, options: S3Options): ProtocolSystem {
             port.observe(),
             seesDrives ? drives.observe() : UP,
           ]);
-          return { ...own, state: seen.state };
+          return { ...seen, reachable: own.reachable };
         },
         [Symbol.asyncDispose]: async () => {
           await Promise.all([port, drives].map((one) => one[Symbol.asyncDispose]()));

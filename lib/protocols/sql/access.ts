@@ -1,10 +1,11 @@
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Json } from '../../core/history/format/values.ts';
-import type {
-  Client,
-  DataModel,
-  Operation,
-  WorkloadClientOptions,
+import {
+  type Client,
+  type DataModel,
+  type Operation,
+  ReadSkipped,
+  type WorkloadClientOptions,
 } from '../../core/model/system.ts';
 
 /** A connection to one server. It rejects with the driver's own errors. */
@@ -35,6 +36,18 @@ export interface SqlAccess {
   onCaughtUp<T>(machine: Machine, work: (sql: Sql) => Promise<T>): Promise<T>;
   /** Runs `work` on a node whatever the state of its replication. For a system that rebuilds nodes. */
   readonly onNode?: <T>(machine: Machine, work: (sql: Sql) => Promise<T>) => Promise<T>;
+}
+
+/** Waits until every node that gets a final read has a new table. */
+export async function untilOnEveryNode(
+  select: (sql: Sql) => Promise<unknown>,
+  access: SqlAccess,
+  machines: readonly Machine[],
+): Promise<void> {
+  for (const machine of machines)
+    await access.onCaughtUp(machine, select).catch((error: unknown) => {
+      if (!(error instanceof ReadSkipped)) throw error;
+    });
 }
 
 /** The final reads of a data model whose data `select` returns. */

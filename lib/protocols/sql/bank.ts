@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { DataModel, WorkloadSettings } from '../../core/model/system.ts';
-import { finalReadsBy, type Sql, type SqlAccess } from './access.ts';
+import { finalReadsBy, type Sql, type SqlAccess, untilOnEveryNode } from './access.ts';
 import type { Dialect } from './dialect.ts';
 import { inTransaction } from './transaction.ts';
 
@@ -38,8 +38,7 @@ export const sqlBank = (access: SqlAccess, dialect: Dialect): DataModel => ({
       const rows = Array.from({ length: accounts }, (_, id) => `(${id}, ${total / accounts})`);
       await sql.query(`INSERT INTO ${dialect.tablePrefix}accounts VALUES ${rows.join(', ')}`);
     });
-    for (const machine of machines)
-      await access.onCaughtUp(machine, (sql) => selectBalances(sql, dialect));
+    await untilOnEveryNode((sql) => selectBalances(sql, dialect), access, machines);
   },
   disconnectsAfterLoad: true,
   open: (machines, options) => {

@@ -1,5 +1,5 @@
 import type { DataModel } from '../../core/model/system.ts';
-import { finalReadsBy, type Sql, type SqlAccess } from './access.ts';
+import { finalReadsBy, type Sql, type SqlAccess, untilOnEveryNode } from './access.ts';
 import type { Dialect } from './dialect.ts';
 
 /** The `set` data model: a table, in which each add is an autocommitted INSERT. */
@@ -11,8 +11,7 @@ export const sqlSet = (access: SqlAccess, dialect: Dialect): DataModel => ({
         `CREATE TABLE ${dialect.tablePrefix}elements (element BIGINT NOT NULL PRIMARY KEY)`,
       ),
     );
-    for (const machine of machines)
-      await access.onCaughtUp(machine, (sql) => selectElements(sql, dialect));
+    await untilOnEveryNode((sql) => selectElements(sql, dialect), access, machines);
   },
   disconnectsAfterLoad: true,
   open: (machines, options) =>

@@ -65,6 +65,13 @@ export const clusterNotes = (history: History): readonly string[] => [
       `the data of ${machine} could not be read, so lost writes can be counted only on other nodes`,
   ),
   ...restartNotes(history),
+  ...new Set(
+    history.events
+      .of('final-read')
+      .flatMap(({ machine, skipped }) =>
+        skipped === undefined ? [] : `the data of ${machine} was not read, because ${skipped}`,
+      ),
+  ),
 ];
 
 /** The notes on a run's cluster and on its faults, each once. */

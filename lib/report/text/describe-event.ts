@@ -74,6 +74,7 @@ function finalRead(event: EventOf<'final-read'>): string {
   const held = beforeRebuild?.elements?.length.toLocaleString('en');
   const before = held === undefined ? '' : `, and ${held} before its rebuild`;
   const what = `final read of ${workload} on ${machine}${pass === 'live' ? '' : ', after the final restart'}`;
+  if (event.skipped !== undefined) return `${what} was skipped: ${event.skipped}`;
   if (event.shard === null) return `${what}: the node stores no data`;
   if (error !== undefined) return `${what} failed: ${error.code} ${error.message}`;
   return `${what}: ${(elements?.length ?? 0).toLocaleString('en')} values found${before}`;

@@ -6,6 +6,7 @@ import { HarnessError } from '../../core/errors/errors.ts';
 import type { HistoryEvent } from '../../core/history/history.ts';
 import { startTimeline } from '../../core/history/timeline.ts';
 import type { DataModel, System } from '../../core/model/system.ts';
+import { ReadSkipped } from '../../core/model/system.ts';
 import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
 import { set } from '../../scenario/workloads/set.ts';
 import type { RunContext } from './context.ts';
@@ -182,6 +183,12 @@ test('a read names the shard of its node, and a node without one is not read', a
     ['x', ['a']],
     [null, undefined],
   ]);
+});
+
+test('a read that is skipped is recorded with its reason, and is no error', async () => {
+  const readAll = () => Promise.reject(new ReadSkipped('it is delayed'));
+  const [read] = (await ended({ workloads: [{ readAll }] })).reads;
+  expect([read?.skipped, read?.error]).toEqual(['it is delayed', undefined]);
 });
 
 test('a read that fails is recorded as an error, and not as empty', async () => {

@@ -9,6 +9,7 @@ import type {
   WorkloadClientOptions,
 } from '../../core/model/system.ts';
 import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
+import { FINAL_READ_LIMITS, withProgress } from '../../protocols/final-read.ts';
 import {
   account,
   connectSql,
@@ -90,6 +91,12 @@ export async function onConnection<T>(
   }
 }
 
+export interface ReadOptions {
+  readonly login?: Login;
+  /** How far the node has caught up. The read goes on while this rises. */
+  readonly position?: (sql: SqlConnection) => Promise<number | undefined>;
+}
+
 /**
  * Like `onConnection`, but retries errors. A node may refuse queries during a view change, and the
  * goal here is to read its data, not to test its availability.
@@ -97,10 +104,19 @@ export async function onConnection<T>(
 export const readFrom = <T>(
   host: Host,
   work: (sql: SqlConnection) => Promise<T>,
-  login: Login = account,
+  { login, position }: ReadOptions = {},
 ): Promise<T> =>
   eventually(
     `${host.name} returns its data`,
-    async () => ({ done: await onConnection(host, work, login) }),
-    { clock: monotonicClock, withinMs: READ_WITHIN_MS },
+    () =>
+      onConnection(
+        host,
+        (sql) =>
+          withProgress(
+            work(sql).then((done) => ({ done })),
+            async () => position?.(sql),
+          ),
+        login,
+      ),
+    { ...FINAL_READ_LIMITS, clock: monotonicClock, withinMs: READ_WITHIN_MS },
   );

@@ -8,7 +8,7 @@ import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
 import { sqlDataModels } from '../../protocols/mysql/data-models.ts';
-import { CAUGHT_UP } from '../../protocols/mysql/status.ts';
+import { CAUGHT_UP, fetchCommitted } from '../../protocols/mysql/status.ts';
 import type { SqlAccess } from '../../protocols/sql/access.ts';
 import { onConnection, openSqlClient, readFrom } from '../clients/sql.ts';
 import { arbitrator, arbitratorPlan } from './arbitrator.ts';
@@ -152,10 +152,14 @@ const galeraAccess = (through?: ClientProxy): SqlAccess => ({
     return onConnection(first, work);
   },
   onCaughtUp: (machine, work) =>
-    readFrom(machine, async (sql) => {
-      await sql.query(CAUGHT_UP);
-      return work(sql);
-    }),
+    readFrom(
+      machine,
+      async (sql) => {
+        await sql.query(CAUGHT_UP);
+        return work(sql);
+      },
+      { position: fetchCommitted },
+    ),
 });
 
 const numbered = (name: string, count: number): readonly string[] =>

@@ -1,12 +1,12 @@
 import type { Host } from '../../core/cluster/machine.ts';
 import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
-import { fetchSource } from '../../protocols/mysql/status.ts';
+import { fetchReplication, type Source, whyBehind } from '../../protocols/mysql/replication.ts';
 import type { SqlAccess } from '../../protocols/sql/access.ts';
 import { onConnection, openSqlClient, readFrom } from '../clients/sql.ts';
 import { NAME_QUERY, serversOf, virtualIpOf } from './names.ts';
 import type { Deployment } from './options.ts';
 
-const CATCH_UP_SECONDS = 30;
+const CATCH_UP_SECONDS = 15;
 
 /** Clients use the virtual IP. Without one, they try each server until one accepts their writes. */
 export function mariadbAccess({ failover }: Pick<Deployment, 'failover'>): SqlAccess {
@@ -21,10 +21,16 @@ export function mariadbAccess({ failover }: Pick<Deployment, 'failover'>): SqlAc
       return onConnection(writer, work);
     },
     onCaughtUp: (machine, work) =>
-      readFrom(machine, (sql) => untilCaughtUp(sql).then(() => work(sql)), admin),
-    onNode: (machine, work) => readFrom(machine, work, admin),
+      readFrom(machine, (sql) => untilCaughtUp(sql).then(() => work(sql)), {
+        login: admin,
+        position: async (sql) => (await fetchSource(sql))?.applied,
+      }),
+    onNode: (machine, work) => readFrom(machine, work, { login: admin }),
   };
 }
+
+const fetchSource = async (sql: SqlConnection): Promise<Source | undefined> =>
+  (await fetchReplication(sql))?.sources[0];
 
 /** Waits until a server has applied its source's binary log. What a replica has not got yet is not lost. */
 async function untilCaughtUp(sql: SqlConnection): Promise<void> {
@@ -42,5 +48,5 @@ async function untilCaughtUp(sql: SqlConnection): Promise<void> {
   );
   const values = [String(file), Number(position), CATCH_UP_SECONDS];
   const [[events] = []] = await sql.query('SELECT MASTER_POS_WAIT(?, ?, ?)', values);
-  if (events === null || Number(events) < 0) throw new Error('it lags behind its source');
+  if (events === null || Number(events) < 0) throw new Error(whyBehind(replica));
 }

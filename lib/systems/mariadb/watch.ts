@@ -3,8 +3,9 @@ import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { FALLEN_BACK, SEMI_SYNC } from '../../judge/measures/durability/async-fallback.ts';
 import { keepAliveAgent, requestHttp } from '../../protocols/http/request.ts';
+import { lagTracker, perCluster } from '../../protocols/lag.ts';
 import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
-import { fetchSource } from '../../protocols/mysql/status.ts';
+import { fetchReplication, replicaHealth } from '../../protocols/mysql/replication.ts';
 import { watchSql } from '../clients/sql.ts';
 import { BINLOG_SERVER, isServer, MANAGER, STATUS_PORT } from './names.ts';
 import type { Deployment } from './options.ts';
@@ -39,13 +40,19 @@ export function watchMariadb(machine: Machine, all: readonly Machine[]): Watcher
   return watchSql(machine, observe, admin);
 }
 
+const trackerOf = perCluster(lagTracker);
+
 async function observeServer(
   sql: SqlConnection,
   name: string,
   all: readonly Host[],
 ): Promise<Observation> {
   const [[readOnly, isEnabled, status] = []] = await sql.query(STATUS_QUERY);
-  const replica = await fetchSource(sql);
+  const replication = await fetchReplication(sql);
+  const { problem, ...progress } = replication
+    ? replicaHealth(trackerOf(all), name, replication)
+    : {};
+  const [replica] = replication?.sources ?? [];
   const { host, link } = replica ?? {};
   const source = all.find(({ name, address }) => host === address || host === name)?.name ?? host;
   const isWritable = Number(readOnly) === 0;
@@ -53,7 +60,9 @@ async function observeServer(
     reachable: true,
     role: isWritable ? 'primary' : replica === undefined ? 'none' : 'replica',
     members: link === 'up' ? [name, String(source)] : [name],
+    ...progress,
     state: {
+      ...(problem !== undefined && { problem }),
       ...(link !== undefined && { source: String(source), link }),
       ...(isWritable &&
         Number(isEnabled) === 1 && { [SEMI_SYNC]: status === 'ON' ? 'on' : FALLEN_BACK }),
@@ -116,6 +125,7 @@ export const mariadbRedundancy =
         return `${name} has fallen back to asynchronous replication`;
       }
       if (role === 'primary' && mode === 'primary-replica') return [];
+      if (state['problem']) return `${name} does not replicate: ${state['problem']}`;
       if (state['link'] !== 'up') return `${name} does not replicate`;
       const followsPrimary = role === 'primary' || names.includes(String(state['source']));
       return followsPrimary ? [] : `${name} replicates from ${state['source']}`;

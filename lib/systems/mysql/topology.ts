@@ -8,7 +8,7 @@ import { folder, folders } from '../../core/schema/folder.ts';
 import { retryingConflicts } from '../../protocols/mysql/client.ts';
 import { admin, SQL_PORT } from '../../protocols/mysql/connection.ts';
 import { sqlDataModels } from '../../protocols/mysql/data-models.ts';
-import { fetchGroupStatus } from '../../protocols/mysql/group-status.ts';
+import { countApplied, fetchGroupStatus } from '../../protocols/mysql/group-status.ts';
 import type { SqlAccess } from '../../protocols/sql/access.ts';
 import { onConnection, openSqlClient, readFrom } from '../clients/sql.ts';
 import { formGroup, stopGroup } from './form.ts';
@@ -149,7 +149,7 @@ const access: SqlAccess = {
         if (!(await fetchGroupStatus(sql)).serves) throw new Error('it is not in the group');
         return work(sql);
       },
-      admin,
+      { login: admin, position: countApplied },
     ),
-  onNode: (machine, work) => readFrom(machine, work, admin),
+  onNode: (machine, work) => readFrom(machine, work, { login: admin }),
 };

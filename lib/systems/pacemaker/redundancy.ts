@@ -2,7 +2,7 @@ import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /**
  * Redundancy is full if all nodes see each other with all votes, every resource runs, nothing is
- * held twice, and no transition is pending.
+ * held twice, every replica keeps up, and no transition is pending.
  */
 export function pacemakerRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const { size } = observations;
@@ -19,6 +19,14 @@ export function pacemakerRedundancy(observations: ReadonlyMap<string, Observatio
     ...(coordinators.length === 1 ? [] : [`${coordinators.length} nodes coordinate`]),
     ...coordinators.flatMap((state) => lacksBy(state, size)),
     ...(seen.some(({ role }) => role === 'primary') ? [] : ['no node has address 1']),
+    ...[...observations].flatMap(
+      ([
+        name,
+        {
+          state: { replication },
+        },
+      ]) => (replication ? `${name} does not replicate: ${replication}` : []),
+    ),
   ]);
   const damages = new Set(
     seen.flatMap(({ state: { damage } }) =>

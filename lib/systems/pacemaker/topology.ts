@@ -13,6 +13,7 @@ import { type PacemakerOptions, pacemakerOptions, type Stack } from './options.t
 import { pacemakerMachines } from './plan.ts';
 import { powerSwitch } from './power-switch.ts';
 import { pacemakerRedundancy } from './redundancy.ts';
+import { watchWithReplication } from './replication.ts';
 import { stackOf } from './resolve-options.ts';
 import { pacemakerVersions } from './versions.ts';
 import { watchNode } from './watch.ts';
@@ -64,7 +65,7 @@ function cluster(options: PacemakerOptions): Topology {
         name: PACEMAKER,
         form: (nodes, how) => formPacemaker(nodes, { ...how, withinMs }),
         stop: (nodes, how) => stopPacemaker(nodes, { ...how, withinMs }),
-        watch: watchNode,
+        watch: stack.service === 'replicated-database' ? watchWithReplication : watchNode,
         redundancy: pacemakerRedundancy,
         dataModels: dataModels[stack.service],
       },

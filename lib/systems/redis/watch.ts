@@ -1,5 +1,6 @@
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Watcher } from '../../core/model/system.ts';
+import { lagTracker, perCluster } from '../../protocols/lag.ts';
 import { pollOver, unreachable } from '../../protocols/polling.ts';
 import { type Connection, connectWatcher } from '../../protocols/redis/connection.ts';
 import { REDIS_PORT, SENTINEL_PORT } from '../../protocols/redis/ports.ts';
@@ -11,6 +12,8 @@ import { MASTER } from './constants.ts';
 /** Shorter than the timeout of a poll, so that no connection attempt outlasts it. */
 const CONNECT_WITHIN_MS = 400;
 
+const trackerOf = perCluster(lagTracker);
+
 /**
  * Polls a machine's server and, if it has one, its sentinel. Each reports which server is the
  * primary.
@@ -21,7 +24,7 @@ export function watchRedis(machine: Machine, all: readonly Machine[]): Watcher {
       ifLost: 'reconnect',
     });
   const server = poll(REDIS_PORT, async (connection) =>
-    observationOf(await fetchServerStatus(connection), machine, all),
+    observationOf(await fetchServerStatus(connection), machine, all, trackerOf(all)),
   );
   if (!hasSentinel(machine)) return server;
   const sentinel = poll(SENTINEL_PORT, async (connection) => ({

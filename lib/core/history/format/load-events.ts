@@ -47,6 +47,10 @@ export const finalRead = z.object({
       'The data that was read: numbers for a set, a bank or a queue, and [name, version] for objects.',
     ),
   error: error.optional(),
+  skipped: z
+    .string()
+    .optional()
+    .describe('Why a healthy node was not read, such as a replica that is delayed on purpose.'),
   shard: z
     .string()
     .nullable()

@@ -5,7 +5,7 @@ import { lostWrites } from '../durability/lost-writes.ts';
 import { goodProbes, literalHistory, probeEvents } from '../testing/literal-history.ts';
 
 /** The shard of a node, and its elements if it was read. */
-type Node = readonly [shard: string | null | undefined, elements?: number[]];
+type Node = readonly [shard: string | null | undefined, elements?: number[] | 'delayed'];
 
 /** The lost and the divergent ones of the elements 0 to 2. A node that could not be read is down. */
 function countsOn(...nodes: readonly Node[]): readonly (number | string)[] {
@@ -16,7 +16,7 @@ function countsOn(...nodes: readonly Node[]): readonly (number | string)[] {
     machine: 'abc'.charAt(index),
     pass: 'live' as const,
     shard,
-    elements,
+    ...(elements === 'delayed' ? { skipped: 'it is delayed' } : { elements }),
     ...(shard !== null && !elements && { error: { code: 'UNREADABLE', message: 'refused' } }),
   }));
   const final: HistoryEvent = {
@@ -62,4 +62,9 @@ test('a node that stores nothing is not missed, and is no copy', () => {
 test('the count is unknown if no node of a shard was read', () => {
   expect(countsOn(['x', [0, 1]], ['x'], ['y', [2]])[0]).toBe(0);
   expect(countsOn(['x', [0, 1]], ['x', [0, 1]], ['y'])).toEqual(['unknown', 'unknown']);
+});
+
+test('a delayed replica need not be read, unless no other copy of its shard was', () => {
+  expect(countsOn(['x', [0, 1, 2]], ['x', [0, 1, 2]], ['x', 'delayed'])).toEqual([0, 0]);
+  expect(countsOn(['x', [0, 1]], ['x', [0, 1]], ['y', 'delayed'])[0]).toBe('unknown');
 });

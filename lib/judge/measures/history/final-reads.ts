@@ -67,8 +67,9 @@ export function finalReads<Element extends Json>(
   );
   const excused = recorded
     .filter(
-      ({ event: { machine, shard } }) =>
-        reads.length > 0 && (shard === null || (down.includes(machine) && !lacksShard)),
+      ({ event: { machine, shard, skipped } }) =>
+        reads.length > 0 &&
+        (shard === null || ((down.includes(machine) || skipped !== undefined) && !lacksShard)),
     )
     .map(({ event }) => event.machine);
   const absent = passes.flatMap((pass) =>
@@ -79,7 +80,7 @@ export function finalReads<Element extends Json>(
         const failed = recorded.find(
           ({ event }) => event.machine === machine && event.pass === pass,
         );
-        const why = failed?.event.error?.message;
+        const why = failed?.event.error?.message ?? failed?.event.skipped;
         const place = placeOf({ machine, pass });
         return { pass, place: why === undefined ? place : `${place}: ${why}` };
       }),

@@ -4,7 +4,7 @@ import type { Machine } from '../../../core/cluster/machine.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import type { EventOf, Recorder } from '../../../core/history/history.ts';
 import type { Timeline } from '../../../core/history/timeline.ts';
-import type { DataModel } from '../../../core/model/system.ts';
+import { type DataModel, ReadSkipped } from '../../../core/model/system.ts';
 import type { Load, Loads } from '../load/loads.ts';
 
 export interface FinalOptions extends Loads {
@@ -19,7 +19,7 @@ export interface FinalOptions extends Loads {
 }
 
 /** The data of one workload on one node, or why it could not be read. */
-type Contents = Pick<EventOf<'final-read'>, 'elements' | 'error'>;
+type Contents = Pick<EventOf<'final-read'>, 'elements' | 'error' | 'skipped'>;
 
 /** What a node held before it was rebuilt. It is recorded with the node's next final read. */
 export interface ReadBeforeRebuild {
@@ -81,6 +81,7 @@ async function contentsOf(machine: Machine, read: DataModel['readAll']): Promise
   if (read === undefined) return unreadable('its data model has no such read');
   return read(machine).then(
     (elements) => ({ elements: [...elements] }),
-    (error: unknown) => unreadable(messageOf(error)),
+    (error: unknown) =>
+      error instanceof ReadSkipped ? { skipped: error.message } : unreadable(messageOf(error)),
   );
 }

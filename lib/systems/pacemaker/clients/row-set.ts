@@ -1,16 +1,20 @@
+import { isDeepStrictEqual } from 'node:util';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel } from '../../../core/model/system.ts';
 import type { Session } from '../../../protocols/failover-client.ts';
-import { connectSql } from '../../../protocols/mysql/connection.ts';
+import { connectSql, type SqlConnection } from '../../../protocols/mysql/connection.ts';
 import { classify } from '../../../protocols/mysql/errors.ts';
+import { fetchReplication, whyBehind } from '../../../protocols/mysql/replication.ts';
 import type { Sql } from '../../../protocols/sql/access.ts';
+import { readFrom } from '../../clients/sql.ts';
 import { virtualIp } from '../names.ts';
+import { agent } from '../replication.ts';
 import { CONNECT_WITHIN_MS, openClientAt } from './requests.ts';
 
 const UNIQUE = 'the primary key rejects a second copy of an element';
-const CATCH_UP_SECONDS = 10;
+const CATCH_UP_SECONDS = 1;
 const WORK_WITHIN_MS = 20_000;
 
 /**
@@ -29,18 +33,26 @@ export const sharedSet: DataModel = {
 };
 
 /**
- * The same set with a replica on each node. Each replica is read after it has had time to catch up.
+ * The same set with a replica on each node. Each replica is read once it has caught up.
  */
 export const replicatedSet: DataModel = {
   ...sharedSet,
   notApplicable: { duplicates: UNIQUE },
   readAll: async (machine) => {
     const position = await on(virtualIp([machine]), (sql) => variableOf(sql, '@@gtid_binlog_pos'));
-    return on(machine, async (sql) => {
-      if ((await variableOf(sql, '@@gtid_binlog_pos')) !== position) {
-        await sql.query('SELECT MASTER_GTID_WAIT(?, ?)', [position, CATCH_UP_SECONDS]);
-      }
-      return elementsIn(sql);
+    const ofPrimary = await on(virtualIp([machine]), elementsIn);
+    const sourceOf = async (sql: SqlConnection) => (await fetchReplication(sql))?.sources[0];
+    const read = async (sql: SqlConnection): Promise<readonly number[]> => {
+      if (isDeepStrictEqual(await elementsIn(sql), ofPrimary)) return ofPrimary;
+      const waited = await sql.query('SELECT MASTER_GTID_WAIT(?, ?)', [position, CATCH_UP_SECONDS]);
+      const source = await sourceOf(sql);
+      if (String(waited) === '0' || source === undefined || source.hasFailed)
+        return elementsIn(sql);
+      throw new Error(whyBehind(source));
+    };
+    return readFrom(machine, read, {
+      login: agent,
+      position: async (sql) => (await sourceOf(sql))?.applied,
     });
   },
 };
