@@ -53,6 +53,7 @@ test.each([
     /3 times after the fault, for 12.0\d s in total/,
   ],
   ['a failback within the limit', [span(1, 9), span(24, 27)], 'pass', /stable again 8.0\d s after/],
+  ['a late blip before an outage', [span(8, 8.2), span(12, 20)], 'pass', /for 8.2\d s in total/],
   ['only a blip at failback', [span(24, 24.2)], 'pass', /interrupted for 205 ms/],
   ['a second outage without an end', [failover, span(63, 70)], 'unknown', /had not recovered/],
 ])('the verdict and the summary account for %s', (_, outages, kind, sentence) => {

@@ -78,7 +78,8 @@ function mayExplainOutage({ fault, from }: Entry, { until, during, after }: Inci
     (outage) => from > outage.from - 1_000 && from < outage.from + 2 * INTERVAL_MS,
   );
   const dividesFlaps = after.length > 1 && from >= until && after.some((one) => from < one.from);
-  return isJustBefore || (fault === 'pause' && dividesFlaps);
+  const isAtOnce = during.some((one) => from >= one.from && from < one.from + 2 * INTERVAL_MS);
+  return isJustBefore || (fault === 'pause' && (dividesFlaps || isAtOnce));
 }
 
 /** Likewise for old data: it may have been destroyed as soon as it was written. */

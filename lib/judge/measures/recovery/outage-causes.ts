@@ -71,7 +71,9 @@ const AFTER_STEP_MS = 1_000;
 /** The latest suspect that meets the strongest criterion. */
 function causeOf({ t, suspects, earlier, stabilityMs }: Onset): InjectedFault | undefined {
   const hasCaused = (one: InjectedFault): boolean => earlier.some(({ cause }) => cause === one);
-  const known = suspects.findLast(hasCaused);
+  const causes = suspects.filter(hasCaused);
+  const current = causes.slice(Math.max(0, causes.findLastIndex(isFault)));
+  const known = causes.at(-1);
   // What overlapped the known cause has done no damage so far, and a step never replaces a fault.
   const newer = suspects.filter(
     (one) =>
@@ -81,7 +83,7 @@ function causeOf({ t, suspects, earlier, stabilityMs }: Onset): InjectedFault | 
   return (
     suspects.findLast((one) => isFault(one) && t < one.at + stabilityMs) ??
     suspects.findLast((one) => one.kind === 'step' && t < one.at + AFTER_STEP_MS) ??
-    suspects.findLast((one) => t < one.endsAt && hasCaused(one)) ??
+    current.findLast((one) => t < one.endsAt) ??
     newer.findLast((one) => t < one.endsAt) ??
     newer.at(-1) ??
     known ??

@@ -40,10 +40,11 @@ export function outagesAfter(
 }
 
 /** The recovery time for the outages after a fault. There must be at least one. */
-export function rtoFinding(measured: Measured, outages: readonly Outage[]): Finding {
+export function rtoFinding(measured: Measured, all: readonly Outage[]): Finding {
   const { history, injection, workload, intervalMs } = measured;
   const subject = { ...subjectOf(injection), workload: workload.name };
-  const counted = worstGroup(injection, outages);
+  const counted = worstGroup(measured, all);
+  const outages = all.map((one) => counted.find(({ from }) => from === one.from) ?? one);
   const open = outages.filter(({ until }) => until === undefined);
   const ms = lengthOf(counted);
   // The beginning of an outage is only as exact as a probe, unless it is the fault itself.
@@ -84,12 +85,21 @@ export function rtoFinding(measured: Measured, outages: readonly Outage[]): Find
  * of each recovery add up, so that flapping cannot stay below a limit. An outage of another cause is
  * added up there, and counts alone here.
  */
-function worstGroup(injection: InjectedFault, outages: readonly Outage[]): readonly Outage[] {
+function worstGroup(
+  { history, injection }: Measured,
+  outages: readonly Outage[],
+): readonly Outage[] {
   const groups = Map.groupBy(outages, (one) => {
     if (one.cause.evidence !== injection.evidence) return one;
     return one.isFromCause || one.start < injection.endsAt ? 'during' : 'after';
   });
-  return [...groups.values()].reduce((worst, one) =>
+  // Stable service before a late first outage is part of its recovery time, but of no sum.
+  const withoutDelay = (one: Outage): Outage =>
+    one.from.due - one.start < history.header.stabilityMs
+      ? one
+      : { ...one, start: one.from.due, isFromCause: false };
+  const sums = [...groups.values()].map((group) => group.map(withoutDelay));
+  return [...outages.map((one) => [one]), ...sums].reduce((worst, one) =>
     lengthOf(one) > lengthOf(worst) ? one : worst,
   );
 }

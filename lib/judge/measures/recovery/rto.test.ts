@@ -6,6 +6,7 @@ import {
   literalHistory,
   probeEvents,
 } from '../testing/literal-history.ts';
+import { scriptedHistory } from '../testing/scripted-cluster.ts';
 import { longestOutage } from './longest-outage.ts';
 import { rtoAll, rtoAny } from './rto.ts';
 
@@ -179,4 +180,20 @@ test('an outage right after two overlapping faults counts for both', () => {
   const probes = [...goodProbes(0, 1_500), ...outage, ...goodProbes(1_700, 6_000)];
   const history = literalHistory([faultAt(F), faultAt(1_400, 1), ...probeEvents(probes)]);
   expect(rtoAll.of(history)).toMatchObject([{ value: 305 }, { value: 305 }]);
+});
+
+test('a long fault does not add up the failback of a later one', () => {
+  const history = scriptedHistory({
+    entries: [
+      { fault: 'degrade', from: 1_000, until: 30_000 },
+      { fault: 'kill', from: 10_000, until: 15_000 },
+    ],
+    outages: [
+      { from: 1_000, until: 4_000 },
+      { from: 10_000, until: 11_000 },
+      { from: 18_000, until: 20_000 },
+    ],
+    endMs: 33_000,
+  });
+  expect(rtoAll.of(history)).toMatchObject([{ value: 3_005 }, { value: 2_005 }]);
 });
