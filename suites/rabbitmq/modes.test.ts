@@ -31,7 +31,15 @@ test(
 
 test(
   'a reset between peers breaks the links between the nodes',
-  passes(rabbitmq4PeersReset),
+  passes(rabbitmq4PeersReset, {
+    also: ({ history: { events } }) => {
+      const end = events.of('phase').at(-1)?.t ?? 0;
+      const last = events.of('observation').filter(({ t }) => t > end - 2_000 && t <= end);
+      return last.some(({ state }) => state['partitioned'])
+        ? { name: 'the cluster stayed split', failsBy: ['unhealthy'] }
+        : undefined;
+    },
+  }),
   (report) => {
     expect(loggedBy(report, /node 'rabbit@rabbitmq-\d' down/)).toHaveLength(3);
     const split = report.history.events

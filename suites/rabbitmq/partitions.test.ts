@@ -83,7 +83,11 @@ function theFrozenNodePaused(report: Report): Outcome | undefined {
   return {
     name: 'the frozen node paused itself',
     failsBy: [],
-    mayFail: [{ measure: 'lost-writes', atMost }],
+    // The scenario does not wait until the paused node is back.
+    mayFail: [
+      { measure: 'lost-writes', atMost },
+      { measure: 'unhealthy', atMost: 1 },
+    ],
     mayBeUnknown: /no final read of [^,]* \(live\)/,
   };
 }
