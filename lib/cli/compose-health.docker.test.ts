@@ -30,12 +30,21 @@ test('all that runs and listens after a blackout, but is broken, is named', asyn
     jobs: service('redis', REDIS, `${REDIS} --maxmemory 1`),
     web1: service('haproxy', haproxy('200')),
     web2: service('haproxy', haproxy('200'), haproxy('503')),
-    worker: service('redis', REDIS, 'sleep 1d', {
-      healthcheck: { test: 'redis-cli ping', interval: '1s' },
+    worker: service('redis', REDIS, `${REDIS} --requirepass other`, {
+      healthcheck: { test: 'redis-cli -e ping', interval: '1s' },
     }),
-    slow: service('redis', REDIS, `sleep 9; ${REDIS}`, {
-      healthcheck: { test: ['CMD', 'redis-cli', 'ping'], interval: '1s', start_period: '1m' },
-    }),
+    slow: service(
+      'redis',
+      'touch /tmp/warm; sleep 1d',
+      'rm /tmp/warm; sleep 12; touch /tmp/warm; sleep 1d',
+      {
+        healthcheck: {
+          test: ['CMD', 'test', '-e', '/tmp/warm'],
+          interval: '1s',
+          start_period: '1m',
+        },
+      },
+    ),
   };
   const cwd = temporaryFolder({
     'conf/to-kv': listen('server kv kv:6379'),
@@ -65,7 +74,7 @@ timing: { recoverWithinMs: 6s }
   expect(status, stdout + stderr).toBe(1);
   const results = JSON.parse(readFileSync(join(cwd, 'reports/latest/results.json'), 'utf8'));
   expect(results.unhealthy, stdout).toMatchObject([
-    { name: 'worker/worker', problem: expect.stringContaining('Connection refused') },
+    { name: 'worker/worker', problem: expect.stringContaining('NOAUTH') },
     { name: 'db/proxies', problem: expect.stringContaining('a login at lb-2:8080 fails') },
     { name: 'web/nodes', problem: 'web2 answers with status 503 instead of 200' },
     { name: 'queue/clients', problem: expect.stringContaining('OOM'), isAllowed: true },
