@@ -135,6 +135,12 @@ export const edgeTcp = chaos('edge-tcp', {
 });
 
 /**
+ * Clients that reach both masters have a second outage. The new one repeats its gratuitous ARP after
+ * 5 s (garp_master_delay), and the old one takes them back up to 1.5 s later, after the heal.
+ */
+const betweenMasters = rto.all.atMost(predictEdgeLoss('holder-silent').maxMs + seconds(1.5));
+
+/**
  * Expected to fail, by split brain only. Each of these partitions gives two VRRP masters. Clients
  * are still served within the predicted time.
  */
@@ -149,10 +155,10 @@ export const edgeSplitBrain = chaos('edge-split-brain', {
     afterRecovery(partition({ lasts: seconds(7), direction: 'out' }), machine(1)),
   ],
   expect: [
-    ofFault(1, within('holder-silent')),
+    ofFault(1, betweenMasters),
     ofFault(2, within('holder-silent')),
     ofFault(3, within('backend-silent')),
-    ofFault(4, within('holder-silent')),
+    ofFault(4, betweenMasters),
     twoPrimaries.never,
   ],
   timing,
