@@ -76,7 +76,10 @@ test('a run without assertions still shows its measurements', async () => {
 });
 
 test('a cluster that never became steady gets the reason and no table', async () => {
-  const { history } = await runInMemory({ timing: { steadyMs: 9_000, steadyWithinMs: 1_000 } });
+  const { history } = await runInMemory({
+    dials: { start: 'stumbles' },
+    timing: { steadyWithinMs: 1_000 },
+  });
   const text = consoleReport(reportOf(history, measures), { colour: 'no' });
   expect(text).toMatch(/^\? unknown: the cluster was not steady before the /);
   expect(text).not.toContain('│');
