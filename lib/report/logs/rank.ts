@@ -43,6 +43,8 @@ const COMPARED = 200;
 const PLAIN = 0.6;
 /** Lines with this share of common words are one message with different names in it. */
 const ALIKE = 0.75;
+/** Any two lines share a word such as `to`. That must not put a later line before an earlier one. */
+const UNRELATED = 0.25;
 
 /** The log messages that are absent from the steady state, the most likely cause of the outage first. */
 export function rankLogLines(
@@ -113,5 +115,8 @@ function addedTo(shown: Candidate, { message, words, kind }: Candidate): number 
   const shared = similarity(words, shown.words);
   if (message.start === shown.message.start || shared >= ALIKE) return 0;
   const repeated = kind === 'connection' ? 0.3 : 0.6;
-  return (1 - shared ** 2) * (kind !== undefined && kind === shown.kind ? repeated : 1);
+  return (
+    (shared < UNRELATED ? 1 : 1 - shared ** 2) *
+    (kind !== undefined && kind === shown.kind ? repeated : 1)
+  );
 }
