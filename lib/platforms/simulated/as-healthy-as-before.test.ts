@@ -5,6 +5,7 @@ import type { Observation } from '../../core/model/system.ts';
 import { named } from '../../core/model/target.ts';
 import { recoveryWaitOf, uncheckedNotes } from '../../core/verdict/unhealthy.ts';
 import { rto, twoPrimaries } from '../../judge/measures/assertions.ts';
+import { none } from '../../scenario/faults/none.ts';
 import { kill } from '../../scenario/faults/process/kill.ts';
 import { stopService } from '../../scenario/faults/steps/stop-service.ts';
 import { type MemoryRunOptions, runInMemory } from './run-in-memory.ts';
@@ -160,7 +161,12 @@ describe('a replica that answers, and does not replicate', () => {
       (now: number) => ({ catchingUp: Math.round(now / 1_000) % 3 }),
     ],
     ['fail', 'never catches up', NEVER, (now: number) => ({ catchingUp: now })],
-    ['pass', 'connects again when its settings say', 30_000, () => ({ retriesWithinMs: 25_000 })],
+    [
+      'pass',
+      'connects again when its settings say',
+      30_000,
+      (now: number) => (now < 29_000 ? { retriesWithinMs: 25_000 } : {}),
+    ],
     ['fail', 'does not connect by then', 30_000, () => ({ retriesWithinMs: 10_000 })],
   ])('gives %s if it %s', async (kind, _, backAt, reports) => {
     expect((await run({ system: behind((now) => now < backAt, reports) })).kind).toBe(kind);
@@ -200,4 +206,9 @@ test('clients that are not served at the end fail a run without a limit on downt
     }),
   });
   expect(because).toMatch(/^not as healthy as before the faults: toy\/clients: .*read-only/);
+});
+
+test('the load goes on after the end of a long fault that nobody has noticed', async () => {
+  const schedule = [at(0, none({ lasts: 9_000 }), named('toy-3'))];
+  expect((await run({ schedule })).waitedSeconds).toBe(4);
 });

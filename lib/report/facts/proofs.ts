@@ -3,6 +3,7 @@ import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { nounFor } from '../../core/text/plural.ts';
 import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
 import type { Report } from '../../core/verdict/report.ts';
+import { recoveryWaitOf } from '../../core/verdict/unhealthy.ts';
 import { untriedOwnersIn } from '../../core/verdict/untried-owners.ts';
 import { listed } from '../text/wording.ts';
 import { unprovenFaults } from './unproven-faults.ts';
@@ -22,6 +23,7 @@ export function proofLines(report: Report): readonly string[] {
     ...own.map((workload) => dependence(history, workload)),
     ...targets(history),
     ...own.flatMap((workload) => durability(report, workload)),
+    ...laterOutages(history),
   ];
   return [
     ...all.flatMap((one) => ('shown' in one ? `shown: ${one.shown}` : [])),
@@ -56,6 +58,18 @@ function targets(history: History): readonly Line[] {
       };
     }),
     ...[...idleTargetsIn(history), ...untriedOwnersIn(history)].map((gap) => ({ gap })),
+  ];
+}
+
+/** A failback or a relapse may come after the load has stopped. */
+function laterOutages(history: History): readonly Line[] {
+  const healed = history.events.of('healed').at(-1);
+  if (healed === undefined) return [];
+  const watched = `${Math.floor((recoveryWaitOf(history).until - healed.t) / 1_000)} s`;
+  return [
+    {
+      gap: `what happens later than ${watched} after the last fault; to watch longer, add the fault \`none\``,
+    },
   ];
 }
 

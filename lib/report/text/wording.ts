@@ -23,7 +23,7 @@ const faults: Readonly<Record<string, FaultPhrases>> = {
   kill: { noun: 'kill', done: passive('killed') },
   crash: {
     noun: 'crash',
-    done: (names) => `A process of ${listed(names)} was killed, to be restarted by its supervisor`,
+    done: (names) => `A process of ${listed(names)} was killed, and left to its supervisor`,
   },
   stop: { noun: 'stop', done: passive('stopped') },
   restart: { noun: 'restart', done: passive('restarted') },

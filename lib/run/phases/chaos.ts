@@ -10,8 +10,8 @@ import type { RunningLoad } from './steady.ts';
 
 /** What the wait for recovery must know about the faults. */
 export interface FaultTimes {
-  /** A clock time. Minus infinity if no fault was injected. */
-  readonly lastInjectedAt: number;
+  /** The clock time of the last injection or heal. Minus infinity if no fault was injected. */
+  readonly lastChangeAt: number;
   /** The time that the cluster has already had to recover from its last fault. */
   readonly waitedMs: number;
 }
@@ -25,15 +25,15 @@ export async function chaos(
   const { driver, clock } = context;
   const activity = driver.isInteractive ? 'the cluster is running' : 'injecting faults';
   enterPhase(context, 'chaos', activity);
-  let lastInjectedAt = Number.NEGATIVE_INFINITY;
+  let lastChangeAt = Number.NEGATIVE_INFINITY;
   const recorder: Recorder = {
     record: (event) => {
-      if (event.type === 'injected') lastInjectedAt = clock.now();
+      if (event.type === 'injected' || event.type === 'healed') lastChangeAt = clock.now();
       context.recorder.record(event);
     },
   };
   const waitedMs = await driver.injectFaults(stageOf({ ...context, recorder }, formed, load));
-  return { lastInjectedAt, waitedMs };
+  return { lastChangeAt, waitedMs };
 }
 
 function stageOf(

@@ -1,6 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
-import { eventually, type PollResult } from '../../core/async/eventually.ts';
-import { HarnessError } from '../../core/errors/errors.ts';
+import { beginWait } from '../../core/async/waits.ts';
 import type { Timing } from '../../core/model/scenario.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { shortLine } from '../../core/text/short-line.ts';
@@ -63,34 +62,31 @@ export async function awaitHealthy(
 ): Promise<Health> {
   const what = `healthy for ${formatMs(forMs)}`;
   const since = clock.now();
-  let state = 'not polled yet';
   const improvement = watchImprovement({ clock, generators, observers }, forMs);
-  const poll = async (): Promise<PollResult<true>> => {
-    const lacking = [
+  using wait = beginWait(clock, `the cluster is ${what}`);
+  let dueMs = withinMs;
+  for (;;) {
+    signal?.throwIfAborted();
+    const healthyMs = Math.min(...healthyTimes({ generators, observers }));
+    if (healthyMs >= forMs) return { steady: true, detail: `for ${forMs} ms` };
+    wait.state = [
       ...generators.filter((generator) => generator.goodForMs() < forMs).map(describeWorkload),
       ...observers.filter((observer) => observer.fullForMs() < forMs).map(describeRedundancy),
-    ];
-    if (lacking.length === 0) return { done: true };
-    state = lacking.join('; ');
+    ].join('; ');
     const waitedMs = clock.now() - since;
     const progressMs = waitedMs - improvement.lastMsAgo();
-    const dueMs = Math.max(withinMs, progressMs + withinMs / PATIENCE, lastRetryMs(observers));
+    dueMs = Math.max(dueMs, progressMs + withinMs / PATIENCE, lastRetryMs(observers));
+    wait.limitMs = Math.min(dueMs, atMostMs);
     // A cluster that was healthy in time only has to stay so.
-    const healthyMs = Math.min(...healthyTimes({ generators, observers }));
-    if (waitedMs - healthyMs < Math.min(dueMs, atMostMs)) return { state };
-    throw new HarnessError('TIMEOUT', `${what}: timed out`, { hint: '' });
-  };
-  try {
-    await eventually(`the cluster is ${what}`, poll, { clock, withinMs: atMostMs + forMs, signal });
-    return { steady: true, detail: `for ${forMs} ms` };
-  } catch (error) {
-    const waitedInVain = error instanceof HarnessError && error.code === 'TIMEOUT';
-    if (signal?.aborted === true || !waitedInVain) throw error;
-    const waited = `${Math.round((clock.now() - since) / 100) / 10} s`;
-    const detail = `not ${what} within ${waited}; last state: ${state}`;
-    return { steady: false, detail };
+    if (waitedMs - healthyMs >= wait.limitMs) {
+      const waited = `${Math.round(waitedMs / 100) / 10} s`;
+      return { steady: false, detail: `not ${what} within ${waited}; last state: ${wait.state}` };
+    }
+    await clock.sleep(POLL_MS, signal);
   }
 }
+
+const POLL_MS = 50;
 
 /** For how long each workload and each system has been healthy, in ms. */
 const healthyTimes = ({

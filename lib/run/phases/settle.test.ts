@@ -14,7 +14,7 @@ interface Cluster {
   readonly isServing?: (now: number) => boolean;
   readonly services?: readonly ((now: number) => Partial<ServiceState>)[];
   readonly isUsersDeployment?: boolean;
-  readonly lastInjectedAt?: number;
+  readonly lastChangeAt?: number;
   readonly waitedMs?: number;
 }
 
@@ -22,7 +22,7 @@ async function settled({
   isServing = () => true,
   services = [],
   isUsersDeployment = false,
-  lastInjectedAt = -9_000,
+  lastChangeAt = -9_000,
   waitedMs = 0,
 }: Cluster) {
   const clock = virtualClock();
@@ -57,7 +57,7 @@ async function settled({
   };
   const { unhealthy: _, ...recovery } = await clock.run(() =>
     settle(context as RunContext, formed as FormedCluster, load as RunningLoad, {
-      lastInjectedAt,
+      lastChangeAt,
       waitedMs,
     }),
   );
@@ -71,12 +71,12 @@ test('a cluster that has recovered is not waited for', async () => {
 test('an unhealthy cluster gets the rest of its time, once', async () => {
   const services = [() => ({ running: false })];
   expect(
-    await settled({ isServing: () => false, services, waitedMs: 9_000, lastInjectedAt: 0 }),
+    await settled({ isServing: () => false, services, waitedMs: 9_000, lastChangeAt: 0 }),
   ).toMatchObject({ isHealthy: false, tookMs: 1_000 });
 });
 
 test('an outage that begins shortly after the last fault is recorded', async () => {
-  expect(await settled({ lastInjectedAt: -500, isServing: (now) => now < 1_400 })).toMatchObject({
+  expect(await settled({ lastChangeAt: -500, isServing: (now) => now < 1_400 })).toMatchObject({
     isHealthy: false,
     tookMs: 11_500,
   });

@@ -27,7 +27,7 @@ export async function settle(
   context: RunContext,
   formed: FormedCluster,
   load: RunningLoad,
-  { lastInjectedAt, waitedMs }: FaultTimes,
+  { lastChangeAt, waitedMs }: FaultTimes,
 ): Promise<Recovery> {
   enterPhase(context, 'settle', 'waiting for the cluster to recover');
   const { clock, timeline, timing, signal } = context;
@@ -46,8 +46,8 @@ export async function settle(
     downAmong(expectedServices, { clock, timeline, fencing, observers: load.observers });
 
   let isHealthy = await becomesHealthy();
-  // The cluster may not have noticed a short last fault or step yet.
-  const unobservedMs = lastInjectedAt + forMs - clock.now();
+  // The cluster may not have noticed a short last fault yet, and a heal can cause an outage of its own.
+  const unobservedMs = lastChangeAt + forMs - clock.now();
   if (isHealthy && unobservedMs > 0) {
     await clock.sleep(unobservedMs, signal);
     isHealthy = await becomesHealthy();

@@ -41,7 +41,7 @@ export async function awaitChecks(
 ): Promise<CheckResults> {
   const from = clock.now();
   const notBefore = clock.wallTime() - Math.min(from - startedAt, healthyForMs(timing));
-  using wait = beginWait(clock, 'all is as healthy as before', latestAt - from);
+  using wait = beginWait(clock, 'all is as healthy as before');
   let failed = await failingAmong(checks, notBefore);
   const failedAtFirst = failed.length;
   let endAt = dueAt;
@@ -53,6 +53,7 @@ export async function awaitChecks(
     const now = clock.now();
     if (awaited.length === 0 || now >= limit)
       return { failed, hasImproved: failed.length < failedAtFirst };
+    wait.limitMs = limit - from;
     wait.state = awaited.map(({ name, problem }) => `${name}: ${problem}`).join('; ');
     await clock.sleep(Math.min(Math.max(LEAST_PAUSE_MS, (now - from) / 4), limit - now), signal);
     const still = await failingAmong(failed, notBefore);
