@@ -97,7 +97,7 @@ test.each<[string, (report: Report) => string | undefined]>([
   ['HTML', (report) => JSON.stringify(servicesSection(report))],
 ])('the %s table adds the time without service only to a much longer RTO', (_, tableOf) => {
   expect(tableOf(run([span(18, 20)]))).toMatch(
-    /19\\?\.0\d s.*2\\?\.0\d s without service.*20 operations affected/s,
+    /19\\?\.0\d s.*2\\?\.0\d s without any service.*20 operations affected/s,
   );
-  expect(tableOf(run([failover]))).not.toContain('without service');
+  expect(tableOf(run([failover]))).not.toContain('without any service');
 });

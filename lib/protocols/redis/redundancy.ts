@@ -17,7 +17,7 @@ export function redisRedundancy(observations: ReadonlyMap<string, Observation>):
     for (const [name, { state }] of seen) if (state['of'] === source) sources.add(name);
   const problemOf = (name: string, { role, state }: Observation): string | undefined => {
     if (role !== 'replica') return 'accepts no writes';
-    if (state['link'] === 'sync') return `copies the data of ${state['of']}`;
+    if (state['link'] === 'sync') return `has not finished copying the data of ${state['of']}`;
     if (state['link'] !== 'up') return `has no link to ${state['of']}`;
     if (!sources.has(String(state['of']))) return `follows ${state['of']}`;
     if (state['lags']) return `lags behind ${state['of']}`;

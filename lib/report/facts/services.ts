@@ -113,7 +113,10 @@ function impactBeside(
   if (counted === undefined) return [];
   const { unservedMs, affected } = impactIn(history, workload, counted);
   if (amountOf(rto) <= unservedMs + Math.max(unservedMs, workload.deadlineMs)) return [];
-  return [`${formatMs(unservedMs)} without service`, `${plural(affected, 'operation')} affected`];
+  return [
+    `${formatMs(unservedMs)} without any service`,
+    `${plural(affected, 'operation')} affected`,
+  ];
 }
 
 const isOf = (subject: Finding['subject'], { name, system }: WorkloadFacts): boolean =>

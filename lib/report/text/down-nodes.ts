@@ -1,6 +1,7 @@
+import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { History } from '../../core/history/events.ts';
 import { shortLine } from '../../core/text/short-line.ts';
-import { describeDown, downNodesIn } from '../../core/verdict/down-nodes.ts';
+import { describeDown, downNodesIn, nameOf } from '../../core/verdict/down-nodes.ts';
 import { describeUnhealthy, unhealthyPartsIn } from '../../core/verdict/unhealthy.ts';
 
 /** A whole control plane may be down. The page and results.json list every node. */
@@ -10,7 +11,7 @@ const SHOWN = 9;
 export function downLines(history: History): readonly string[] {
   const nodes = downNodesIn(history);
   const shown = nodes.slice(0, SHOWN).flatMap((node) => [
-    describeDown(node),
+    `${describeDown(node)}${isExcepted(nameOf(node), history.header.mayStayUnhealthy) ? '; the scenario allows that' : ''}`,
     // A node that responds goes on logging, so its last lines are about its clients.
     ...(node.state === 'no-primary' ? [] : node.lastLines).map(
       (line) => `  | ${printable(shortLine(line))}`,

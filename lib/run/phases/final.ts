@@ -1,4 +1,5 @@
 import { allAfterSettled } from '../../core/async/all-after-settled.ts';
+import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { DownService, NodesOff } from '../../core/history/format/run-events.ts';
 import type { EventOf } from '../../core/history/history.ts';
 import { usersSystem } from '../../core/model/topology.ts';
@@ -50,7 +51,13 @@ async function readData(
   // If no service came back, the cluster gets no extra time on a busy host.
   const isHostBusy = down.length < expectedServices.size ? context.platform.isBusy : undefined;
   const options: FinalOptions = { ...context, systems, loads, isHostBusy, rebuilt: [] };
-  if (isUsersDeployment) await startDownServices(expectedServices, options);
+  // A service that may stay down is started only if it has data.
+  const needed = [...expectedServices].filter(
+    ([{ machine, name, system }]) =>
+      !isExcepted(`${machine}/${name}`, context.scenario.mayStayUnhealthy) ||
+      loads.some(({ workload }) => workload.system === system),
+  );
+  if (isUsersDeployment) await startDownServices(new Map(needed), options);
   if (!isHealthy) await repairSystems(options);
   await readEveryNode('live', options);
   if (isUsersDeployment || cluster.borrowed) return [];
