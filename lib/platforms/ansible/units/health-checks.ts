@@ -50,7 +50,8 @@ function problemOf(unit: UnitProperties): HealthProblem | undefined {
   const { ActiveState: state, ConditionTimestampMonotonic: triedAt } = unit;
   // A one-off job, such as one that creates a key, is skipped when its work is done.
   const isDone = unit.Id.endsWith('.service') && triedAt > 0 && !unit.ConditionResult;
-  if (state === 'active' || isDone) return undefined;
+  // The first boot of a saved disk enables every active unit for that boot, even one that only others start.
+  if (state === 'active' || isDone || unit.UnitFileState === 'static') return undefined;
   if (unit.Job[0] !== 0) return { problem: 'its unit is still starting', isStarting: true };
   if (state === 'failed') return { problem: `its unit has failed (${unit.Result})` };
   const why = triedAt > 0 && unit.ConditionResult ? '' : `, because ${whyNotStarted(unit)}`;

@@ -42,7 +42,7 @@ export async function unitsWithoutProcess(
     (await activeUnits(guest, ['service', 'socket', 'timer', 'path', 'mount']))
       .filter((value) => !value('Id').endsWith('.service') || value('SubState') === 'exited')
       // Other units, or a cluster manager, start the rest if it is needed.
-      .filter((value) => /^(enabled|disabled|generated)$/.test(value('UnitFileState')))
+      .filter((value) => /^(enabled(-runtime)?|disabled|generated)$/.test(value('UnitFileState')))
       .filter((value) => !value('DropInPaths').includes('pacemaker.conf'))
       .map((value) => ({ id: value('Id'), tiedTo: TIES.flatMap((key) => value(key).split(' ')) }))
       .filter(({ id }) => !OF_SYSTEM.test(id.replace(/\.\w+$/, '')))
