@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { loggedBy } from '../support/logs.ts';
-import type { Outcome } from '../support/outcome.ts';
+import { type Outcome, unread } from '../support/outcome.ts';
 import { load } from '../support/rabbitmq.ts';
 import { aNodeStayedDown, PAUSES } from '../support/rabbitmq-defects.ts';
 import type { Report } from '../support/scenario-test.ts';
@@ -66,9 +66,20 @@ test(
   fails(rabbitmqIgnore, ['two-primaries', 'lost-writes']),
 );
 
+/** autoheal may restart the leader, rabbitmq-1, and one of its peers too. The queue can then hang (docs/systems/rabbitmq.md). */
+function bothSidesRestarted(report: Report): Outcome | undefined {
+  const restarted = loggedBy(report, /Autoheal: we were selected to restart/);
+  if (!restarted.includes('rabbitmq-1') || restarted.length < 2) return undefined;
+  return {
+    name: 'autoheal restarted nodes on both sides',
+    failsBy: ['two-primaries', 'lost-writes'],
+    mayBeUnknown: unread('phantoms'),
+  };
+}
+
 test(
   'with autoheal, both sides of a partition keep serving and one side’s messages are discarded',
-  fails(rabbitmqAutoheal, ['two-primaries', 'lost-writes']),
+  fails(rabbitmqAutoheal, ['two-primaries', 'lost-writes'], { or: bothSidesRestarted }),
 );
 
 /**
