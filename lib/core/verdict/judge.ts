@@ -7,7 +7,7 @@ import { withSubject } from './format-subject.ts';
 import { busyHostIn } from './host-overload.ts';
 import { type InconclusiveReason, inconclusiveReasonsWithCause } from './inconclusive.ts';
 import { compareWithLimit, judgeAssertion } from './judge-assertion.ts';
-import { amountOf, type Measure } from './measure.ts';
+import { amountOf, byLikelierCause, type Measure } from './measure.ts';
 import { untriedOwnersIn } from './untried-owners.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 
@@ -142,6 +142,7 @@ function decisiveOf(failures: readonly Judgement[]): Judgement | undefined {
   const [same = []] = Map.groupBy(failures, ({ measure, finding: { subject } }) =>
     [measure.name, subject.workload, subject.system].join('\n'),
   ).values();
+  same.sort((one, other) => byLikelierCause(one.finding, other.finding));
   return (
     same.find(({ finding }) => finding.status === 'censored') ??
     same.toSorted((one, other) => amountOf(other.finding) - amountOf(one.finding))[0]

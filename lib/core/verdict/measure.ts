@@ -20,6 +20,8 @@ interface FindingBase {
   readonly note: string;
   /** Why nothing else could have been found. An assertion on such a finding can't fail, and is not counted. */
   readonly notApplicable?: string;
+  /** Set if its value also counts for another fault, which is the likelier cause. Reports name that one. */
+  readonly hasLikelierCause?: true;
   /** For the recovery time of clients: the outages after the fault, in order. */
   readonly outages?: readonly {
     /** On the history's clock, in ms. */
@@ -60,6 +62,10 @@ export interface Unknown extends FindingBase {
 }
 
 export type Finding = Known | Censored | Unknown;
+
+/** Sorts the findings of the likelier causes first. */
+export const byLikelierCause = (one: Finding, other: Finding): number =>
+  Number(one.hasLikelierCause ?? 0) - Number(other.hasLikelierCause ?? 0);
 
 /** How much a finding proves: its value or its lower bound. An unknown one proves nothing. */
 export function amountOf(finding: Finding): number {

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Finding, Measure } from '../../core/verdict/measure.ts';
+import { byLikelierCause } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 
 /** The findings of one measure, whether or not it has an assertion. */
@@ -48,7 +49,9 @@ export function shownFinding(
   // Faults that share an outage can have the same value. The one that it counts from wins.
   const rank = ({ outages }: Finding): number =>
     outages?.some(({ isCounted, isFromFault }) => isCounted && isFromFault) === false ? 1 : 0;
-  const ordered = findings.toSorted((one, other) => rank(one) - rank(other));
+  const ordered = findings.toSorted(
+    (one, other) => rank(one) - rank(other) || byLikelierCause(one, other),
+  );
   return worstOf(ordered.filter(hasFailed)) ?? worstOf(ordered);
 }
 

@@ -63,7 +63,10 @@ function targets(history: History): readonly Line[] {
 
 /** A failback or a relapse may come after the load has stopped. */
 function laterOutages(history: History): readonly Line[] {
-  const healed = history.events.of('healed').at(-1);
+  const controls = history.events.of('injection').filter(({ fault }) => fault === 'none');
+  const healed = history.events
+    .of('healed')
+    .findLast(({ index }) => !controls.some((one) => one.index === index));
   if (healed === undefined) return [];
   const watched = `${Math.floor((recoveryWaitOf(history).until - healed.t) / 1_000)} s`;
   return [

@@ -8,6 +8,8 @@ import { type Outage, outagesWithCauses } from '../recovery/outage-causes.ts';
 export interface LossWindow extends Loss {
   /** The faults and steps that may have caused it. There is at least one, if the run had any. */
   readonly suspects: readonly InjectedFault[];
+  /** The last fault among them that began before its end. */
+  readonly likeliest: InjectedFault | undefined;
 }
 
 interface Loss {
@@ -53,7 +55,11 @@ export function lossWindows(
       from: Math.min(...parts.map(({ from }) => from)),
       until: Math.max(...parts.map(({ until }) => until)),
     };
-    return { ...loss, suspects: suspectsOf(loss, run) };
+    const suspects = suspectsOf(loss, run);
+    const likeliest = suspects.findLast(
+      (one) => isFault(one) && one.from <= loss.until + run.nearMs,
+    );
+    return { ...loss, suspects, likeliest };
   });
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { judge } from '../../../core/verdict/judge.ts';
 import { amountOf } from '../../../core/verdict/measure.ts';
 import { type Script, scriptedHistory } from '../testing/scripted-cluster.ts';
 import { rpo } from './rpo.ts';
@@ -53,4 +54,16 @@ test.each<[string, Omit<Script, 'endMs'>, readonly number[]]>([
 ])('%s', (_, script, seconds) => {
   const found = rpo.of(scriptedHistory({ ...script, endMs: 45_000 }));
   expect(found.map((one) => Math.round(amountOf(one) / 1_000))).toEqual(seconds);
+});
+
+test('the verdict names the fault that ended a loss, and not a pause within it', () => {
+  const history = scriptedHistory({
+    entries: [entry('pause', 2, 4), entry('kill', 14, 16), entry('exec', 16, 17)],
+    outages: [span(14, 18)],
+    losses: [span(1, 14)],
+    endMs: 30_000,
+  });
+  const limit = { measure: 'rpo', atMost: 5_000 };
+  const { because } = judge({ history, measures: [rpo], inconclusiveReasons: [], expect: [limit] });
+  expect(because).toContain('fault 2');
 });

@@ -41,6 +41,9 @@ export const rpo: Measure = {
               ...own.flatMap(({ writes }) => writes).map(({ settled }) => settled),
             ],
             note: noteOf(own, 2 * writeEveryMs),
+            ...((longest?.likeliest?.evidence ?? evidence) !== evidence && {
+              hasLikelierCause: true as const,
+            }),
           };
           if (missing === undefined)
             return { ...base, status: 'known', value, ...(notApplicable && { notApplicable }) };
