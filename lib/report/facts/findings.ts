@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Finding, Measure } from '../../core/verdict/measure.ts';
-import { byLikelierCause } from '../../core/verdict/measure.ts';
+import { byLikelierCause, type Finding, type Measure } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 
 /** The findings of one measure, whether or not it has an assertion. */
