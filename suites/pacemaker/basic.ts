@@ -58,7 +58,7 @@ export const pacemakerStrictMonitor = chaos('pacemaker-strict-monitor', {
   title: 'The active node is starved of CPU for 8 s, and its nginx monitor has a timeout of 1 s',
   topology: pacemaker(variants('strict-monitor')),
   schedule: [at(0, cpuStarve({ lasts: seconds(8), cpus: 0.05 }), active)],
-  expect: [rto.all.atMost(seconds(1)), twoPrimaries.never, fenced.atMost(0)],
+  expect: [rto.all.atMost(0), twoPrimaries.never, fenced.atMost(0)],
 });
 
 export const pacemakerCorosyncDies = chaos('pacemaker-corosync-dies', {
