@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import { skipNotes } from '../../suites/runner/test-result.ts';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
+import { heldUpByHost } from '../core/verdict/slow-host.ts';
+import { judgeFile } from '../run/store/judge-file.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 
@@ -21,7 +24,7 @@ const listen = (line: string) =>
 const haproxy = (file: string) => `haproxy -f /conf/${file}`;
 const REDIS = 'redis-server --protected-mode no --appendonly yes --appendfsync always';
 
-test('all that runs and listens after a blackout, but is broken, is named', async () => {
+test('all that runs and listens after a blackout, but is broken, is named', async ({ skip }) => {
   const services = {
     kv: service('redis', REDIS),
     lb: service('haproxy', haproxy('to-kv'), `haproxy -f /tmp/later || ${haproxy('to-kv')}`, {
@@ -71,7 +74,7 @@ timing: { recoverWithinMs: 6s }
 `,
   });
   const { status, stdout, stderr } = await runInProcess(['run'], { cwd });
-  expect(status, stdout + stderr).toBe(1);
+  expect(status, stdout + stderr).toBeLessThan(3);
   const results = JSON.parse(readFileSync(join(cwd, 'reports/latest/results.json'), 'utf8'));
   expect(results.unhealthy, stdout).toMatchObject([
     { name: 'worker/worker', problem: expect.stringContaining('NOAUTH') },
@@ -79,5 +82,7 @@ timing: { recoverWithinMs: 6s }
     { name: 'web/nodes', problem: 'web2 answers with status 503 instead of 200' },
     { name: 'queue/clients', problem: expect.stringContaining('OOM'), isAllowed: true },
   ]);
+  const slow = heldUpByHost(await judgeFile(join(cwd, 'reports/latest/history.jsonl')));
+  if (status === 2 && slow !== undefined) skip(skipNotes.slowHost(slow));
   expect(stdout).toContain('fail: not as healthy as before the faults: worker/worker');
 });

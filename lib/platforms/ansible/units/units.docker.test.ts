@@ -106,7 +106,7 @@ test('a crash loop fails the run, and a unit that starts slowly, on demand or by
 });
 
 test('a unit that does not exist gets one message with those that do', async () => {
-  const cwd = project(SCENARIOS.replace('stores/idle@a', 'stores/idel'));
+  const cwd = project(SCENARIOS.replace('stores/idle@a', 'stores/idle@a, stores/idel'));
   const { stdout, stderr } = await runInProcess(['run', 'unsynced'], { cwd });
   expect(stdout + stderr).toContain(
     'idel, but it does not exist; provisioning has left running: idle@a, idle@b, idle@c, store, web',
