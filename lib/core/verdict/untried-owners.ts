@@ -33,7 +33,7 @@ export function untriedOwnersIn(history: History): readonly string[] {
 function gapIn(whole: string, byFault: readonly (readonly Part[])[]): readonly string[] {
   const parts = byFault.flat();
   const tried = new Set(parts.filter(({ isHit }) => isHit).map(({ name }) => name));
-  const left = new Set(parts.map(({ name }) => name)).difference(tried);
+  const left = new Set(parts.map(({ name }) => name).filter((name) => !tried.has(name)));
   if (tried.size === 0 || left.size === 0) return [];
   return [`only a part of ${whole} was tried: no fault hit the owner of ${shortList([...left])}`];
 }
