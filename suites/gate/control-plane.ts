@@ -44,6 +44,9 @@ export const controlPlaneFailovers = chaos('control-plane-failovers', {
   title:
     'The database, the broker and the virtual IPs fail over together, HAProxy is killed, and all controllers lose power',
   workloads: controlPlaneGate.workloads.map((one) => (one.name === messages.name ? messages : one)),
+  schedule: controlPlaneGate.schedule.map((one, index) =>
+    index < 2 ? { ...one, until: 'served' as const } : one,
+  ),
   expect: [
     ofFault(1, ofWorkload(messages.name, rto.all.atMost(predictRabbitmqSilence().maxMs))),
     ...controlPlaneGate.expect,

@@ -34,7 +34,7 @@ export const messagingGate = chaos('messaging-gate', {
     overlays: { messaging: [fixtureFolder('variants/messaging-prompt')] },
   }),
   schedule: [
-    afterRecovery(powerCycle({ offFor: lasts }), named('rpc-1.broker')),
+    afterRecovery(powerCycle({ offFor: lasts }), named('rpc-1.broker'), { until: 'served' }),
     afterRecovery(
       partition({ lasts, shape: 'custom', cuts: 'rpc-1 <> rpc-1.broker', arp: 'passes' }),
       named('rpc-1'),

@@ -59,6 +59,7 @@ import * as pacemakerGates from './pacemaker.ts';
 // reports their times, and checks that nothing is lost.
 
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
+const untilServed = { until: 'served' } as const;
 
 /** Limits for the first faults of a scenario, in their order. */
 const failovers = (...predicted: readonly { readonly maxMs: number }[]) =>
@@ -70,9 +71,9 @@ export const galeraGate = chaos('galera-gate', {
   topology: galera({ nodes: 3 }),
   workloads: [set({ ratePerSecond: 100 })],
   schedule: [
-    afterRecovery(kill({ downFor: seconds(15) }), role('primary')),
-    afterRecovery(powerCycle({ offFor: seconds(15) }), role('primary')),
-    afterRecovery(partition({ lasts: seconds(15) }), one()),
+    afterRecovery(kill({ downFor: seconds(15) }), role('primary'), untilServed),
+    afterRecovery(powerCycle({ offFor: seconds(15) }), role('primary'), untilServed),
+    afterRecovery(partition({ lasts: seconds(15) }), one(), untilServed),
     afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
     afterRecovery(stop({ downFor: seconds(4) }), one()),
     afterRecovery(stall(6), machine(2)),
@@ -94,8 +95,12 @@ export const rabbitmqGate = chaos('rabbitmq-gate', {
   topology: rabbitmq(),
   workloads: [impatient],
   schedule: [
-    afterRecovery(kill({ downFor: seconds(2) }), role('primary')),
-    afterRecovery(powerCycle({ offFor: silentLeader.maxMs + seconds(1) }), role('primary')),
+    afterRecovery(kill({ downFor: seconds(2) }), role('primary'), untilServed),
+    afterRecovery(
+      powerCycle({ offFor: silentLeader.maxMs + seconds(1) }),
+      role('primary'),
+      untilServed,
+    ),
     afterRecovery(partition({ lasts: seconds(16) }), role('primary')),
     afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
   ],
@@ -109,7 +114,9 @@ export const rabbitmqQuorumGate = chaos('rabbitmq-quorum-gate', {
   title: 'The leader of a quorum queue loses power',
   topology: rabbitmq({ queue: 'quorum' }),
   workloads: [impatient],
-  schedule: [afterRecovery(powerCycle({ offFor: elected.maxMs + seconds(1) }), role('primary'))],
+  schedule: [
+    afterRecovery(powerCycle({ offFor: elected.maxMs + seconds(1) }), role('primary'), untilServed),
+  ],
   expect: [...failovers(elected), ...messagesIntact],
   timing,
 });
@@ -125,9 +132,9 @@ export const redisGate = chaos('redis-gate', {
   }),
   workloads: [set({ on: 'redis' })],
   schedule: [
-    afterRecovery(kill({ downFor: downMs }), service('redis', role('primary'))),
-    afterRecovery(powerCycle({ offFor: downMs }), role('primary')),
-    afterRecovery(pause({ lasts: downMs }), service('redis', role('primary'))),
+    afterRecovery(kill({ downFor: downMs }), service('redis', role('primary')), untilServed),
+    afterRecovery(powerCycle({ offFor: downMs }), role('primary'), untilServed),
+    afterRecovery(pause({ lasts: downMs }), service('redis', role('primary')), untilServed),
     afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
   ],
   expect: [...failovers(replaced, replaced, replaced), nothingLost, noPhantoms, nothingDiverged],
@@ -158,10 +165,10 @@ export const edgeGate = chaos('edge-gate', {
   topology: edge({ preempt: false }),
   workloads: [requests()],
   schedule: [
-    afterRecovery(powerCycle({ offFor: seconds(8) }), role('primary')),
-    afterRecovery(kill({ downFor: seconds(6) }), service('haproxy', role('primary'))),
-    afterRecovery(pause({ lasts: seconds(8) }), service('haproxy', role('primary'))),
-    afterRecovery(pause({ lasts: seconds(9) }), service('nginx', machine(3))),
+    afterRecovery(powerCycle({ offFor: seconds(8) }), role('primary'), untilServed),
+    afterRecovery(kill({ downFor: seconds(6) }), service('haproxy', role('primary')), untilServed),
+    afterRecovery(pause({ lasts: seconds(8) }), service('haproxy', role('primary')), untilServed),
+    afterRecovery(pause({ lasts: seconds(9) }), service('nginx', machine(3)), untilServed),
     afterRecovery(kill({ downFor: seconds(4) }), service('nginx', one())),
     afterRecovery(stop({ downFor: seconds(4) }), role('primary')),
     afterRecovery(powerCycle({ offFor: seconds(2) }), all()),
@@ -177,9 +184,9 @@ export const cephGate = chaos('ceph-gate', {
   topology: ceph(),
   workloads: cephCrash.workloads,
   schedule: [
-    afterRecovery(pause({ lasts: seconds(18) }), service('osd', role('replica'))),
-    afterRecovery(kill({ downFor: seconds(14) }), role('primary')),
-    afterRecovery(powerCycle({ offFor: seconds(18) }), role('primary')),
+    afterRecovery(pause({ lasts: seconds(18) }), service('osd', role('replica')), untilServed),
+    afterRecovery(kill({ downFor: seconds(14) }), role('primary'), untilServed),
+    afterRecovery(powerCycle({ offFor: seconds(18) }), role('primary'), untilServed),
     afterRecovery(kill({ downFor: seconds(6) }), service('osd', role('replica'))),
     afterRecovery(powerCycle({ offFor: seconds(3) }), cephNodes()),
   ],

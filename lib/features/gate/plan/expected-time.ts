@@ -5,7 +5,6 @@ import { healthyForMs } from '../../../run/phases/health.ts';
 import { productNamed } from '../../../systems/index.ts';
 import { type GatePlan, minSamplesOf, type PlannedFault, type PlannedScenario } from './plan.ts';
 import { type PredictedTime, timeOf } from './predicted-times.ts';
-import { mayHealEarly } from './repetition.ts';
 
 /** Defaults for a product that does not define its own times. */
 const USUAL: UsualTimes = { cluster: 30_000, rejoin: 4_000 };
@@ -46,7 +45,7 @@ export function sampleMsOf(
   const lastsMs = scenario.schedule[index]?.fault.lastsMs ?? 0;
   const predicted = times.flatMap(({ of }) => timeOf(of.baseline) ?? []);
   const failoverMs = Math.max(...predicted.map(({ minMs, maxMs }) => (minMs + maxMs) / 2));
-  const isCutShort = predicted.length > 0 && mayHealEarly(scenario, index);
+  const isCutShort = predicted.length > 0 && scenario.schedule[index]?.until === 'served';
   const heldMs = isCutShort ? Math.min(lastsMs, failoverMs + stableMs) : lastsMs;
   const rejoinMs = Math.max(...usualTimesOf(scenario).map(({ rejoin }) => rejoin));
   return Math.round(AIM_MS + heldMs + rejoinMs + stableMs);

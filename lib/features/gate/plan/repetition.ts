@@ -47,21 +47,3 @@ export const limitsOf = ({ expect }: Scenario, index: number): readonly Assertio
 /** The assertions about a whole run. */
 export const runAssertions = ({ expect }: Scenario): readonly Assertion[] =>
   expect.filter((one) => !isPerFault(one));
-
-/**
- * Whether a fault may be healed as soon as service is back and stable. This is allowed only if the
- * scenario says so, or if it limits the failover time and has no assertion about the rest of the fault's duration.
- */
-export function mayHealEarly(scenario: Scenario, index: number): boolean {
-  const injection = scenario.schedule[index];
-  const limits = limitsOf(scenario, index);
-  if (injection?.target.order.order !== 'together') return false;
-  if (injection.until === 'served') return true;
-  const isFailover = ({ measure }: Assertion): boolean =>
-    ['rto.all', 'rto.servers'].includes(measure);
-  const isSettledByThen = ({ measure, atMost }: Assertion): boolean =>
-    measure === 'rto.redundancy'
-      ? atMost >= injection.fault.lastsMs
-      : ['rto.all', 'rto.any', 'rto.servers'].includes(measure);
-  return limits.some(isFailover) && limits.every(isSettledByThen);
-}

@@ -87,8 +87,11 @@ test.each([
   },
 );
 
-test('a fault with a time limit is compared, and is expected to end early', () => {
-  const limited = planOf(scenario('a', [killed], { expect: [ofFault(1, rto.all.atMost(9_000))] }));
+test('a fault with a time limit is compared, and one with `until` is expected to end early', () => {
+  const untilServed = { ...killed, until: 'served' as const };
+  const limited = planOf(
+    scenario('a', [untilServed], { expect: [ofFault(1, rto.all.atMost(9_000))] }),
+  );
   const unlimited = planOf(scenario('a', [killed], { expect: [nothingLost] }));
   const [one, other] = [limited, unlimited].map(({ sampling }) => sampling[0]?.faults[0]);
   expect([one?.isCompared, other?.isCompared]).toEqual([true, false]);

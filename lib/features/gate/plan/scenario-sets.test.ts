@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { loadScenarios } from '../../../run/selection/suites.ts';
-import { mayHealEarly } from './repetition.ts';
 import { planSampling } from './sampling.ts';
 import { gateSet, loadGateSets } from './scenario-sets.ts';
 
@@ -49,6 +48,6 @@ test.for([
     expect(planSampling([{ scenario, times: [] }], []).sampling).toMatchObject([
       { repeats: true, faults: compared.map((isCompared) => ({ isCompared })) },
     ]);
-    expect(scenario.schedule.map((_, index) => mayHealEarly(scenario, index))).toEqual(early);
+    expect(scenario.schedule.map(({ until }) => until === 'served')).toEqual(early);
   }
 });

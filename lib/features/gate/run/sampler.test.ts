@@ -5,7 +5,7 @@ import { role } from '../../../core/model/target.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
 import { seconds } from '../../../core/text/duration.ts';
 import { reportOf } from '../../../core/verdict/report.ts';
-import { longestOutage, nothingLost, rto } from '../../../judge/measures/assertions.ts';
+import { nothingLost, rto } from '../../../judge/measures/assertions.ts';
 import { measures } from '../../../judge/measures/index.ts';
 import { type MemoryRunOptions, runInMemory } from '../../../platforms/simulated/run-in-memory.ts';
 import { none } from '../../../scenario/faults/none.ts';
@@ -73,24 +73,16 @@ test.each(['rto.all', 'rto.redundancy'])(
   },
 );
 
-test('a fault is healed once service is back and stable, but lasts in full if no client noticed it', async () => {
-  const { heldMs, trial } = await sampled([0, 1]);
+test('with `until: served`, a fault is healed once service is back and stable, if a client noticed it', async () => {
+  const schedule = [killed, calm].map((one) => ({ ...one, until: 'served' as const }));
+  const { heldMs, trial } = await sampled([0, 1], { schedule });
   const [rtoMs = 0] = valuesOf(trial.samples, 'rto.all');
   expect(((heldMs[0] ?? 0) - rtoMs) / 1_000).toBeCloseTo(4, 0);
   expect(heldMs[1]).toBeGreaterThanOrEqual(seconds(6));
 });
 
-test.each([
-  ['no limit', [nothingLost]],
-  ['a limit on its longest outage', [rto.all.atMost(seconds(2)), longestOutage.atMost(seconds(2))]],
-  [
-    'redundancy due before its end',
-    [rto.all.atMost(seconds(2)), rto.redundancy.atMost(seconds(9))],
-  ],
-])('a fault with %s lasts in full', async (_, assertions) => {
-  expect((await sampled([0], { expect: assertions })).heldMs[0]).toBeGreaterThanOrEqual(
-    seconds(15),
-  );
+test('any other fault lasts in full, so that a sample has a late second outage too', async () => {
+  expect((await sampled([0])).heldMs[0]).toBeGreaterThanOrEqual(seconds(15));
 });
 
 test('each loss is attributed to the sample that caused it, and counts once', async () => {

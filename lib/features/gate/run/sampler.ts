@@ -12,7 +12,7 @@ import type { ChaosDriver, Stage } from '../../../run/phases/driver.ts';
 import { plannedFault } from '../../../run/phases/header.ts';
 import { awaitHealthy, type Health, healthyForMs } from '../../../run/phases/health.ts';
 import { faultsAndSteps } from '../../../scenario/faults/index.ts';
-import { limitsOf, mayHealEarly, runAssertions } from '../plan/repetition.ts';
+import { limitsOf, runAssertions } from '../plan/repetition.ts';
 import { aboutFault, resultsIn, type Sample } from '../verdict/outcome.ts';
 import type { TrialKey } from '../verdict/trial.ts';
 import { setUpOf } from './baseline-store.ts';
@@ -134,8 +134,7 @@ async function injectRequested(
   const random = seededRandom(key.seed, `moment ${key.arm} ${index}`);
   const { delayMs, ...tick } = injectionTimeOf(checked.injection, { timers, pair, random });
   const when = { recoveredWithinMs: timingOf(scenario).recoverWithinMs };
-  const early = mayHealEarly(scenario, fault) && { until: 'served' as const };
-  const injection = { ...checked.injection, ...tick, ...early, when, jitterMs: 0 };
+  const injection = { ...checked.injection, ...tick, when, jitterMs: 0 };
   const expect = limitsOf(scenario, fault).map((one) => ({ ...one, blow: index }));
   recorder.record({
     t: timeline.now(),
