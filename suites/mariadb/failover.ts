@@ -71,9 +71,9 @@ export const mariadbMhaNoSecondCheck = chaos('mariadb-mha-no-second-check', {
 });
 
 export const mariadbMhaSecondCheck = chaos('mariadb-mha-second-check', {
-  ...common,
   title: 'MHA’s manager is cut off from a living primary, and asks the replicas first',
   topology: mariadb({ failover: 'mha' }),
+  workloads: common.workloads,
   schedule: managerCutOff,
   expect: [rto.all.atMost(0), ...consistent],
 });
