@@ -34,6 +34,8 @@ export interface Observation {
    * has loaded. A number that is higher than ever before is progress, and extends the wait for recovery.
    */
   readonly catchingUp?: number;
+  /** Set while it sends its whole state to another node. */
+  readonly isDonor?: true;
   /**
    * For a replica that does not receive: the longest time for which it may wait, by its own settings, before it
    * notices a silent source and connects again. Absent if it will not try again.

@@ -5,6 +5,7 @@ import type { Observation } from '../../core/model/system.ts';
 import { named } from '../../core/model/target.ts';
 import { recoveryWaitOf, uncheckedNotes } from '../../core/verdict/unhealthy.ts';
 import { rto, twoPrimaries } from '../../judge/measures/assertions.ts';
+import { withEvenShards } from '../../protocols/shards.ts';
 import { none } from '../../scenario/faults/none.ts';
 import { kill } from '../../scenario/faults/process/kill.ts';
 import { stopService } from '../../scenario/faults/steps/stop-service.ts';
@@ -185,6 +186,73 @@ describe('a replica that answers, and does not replicate', () => {
       expect((await run({ system })).kind).toBe('fail');
     },
   );
+});
+
+describe('a node that accepts no login for twice the limit', () => {
+  const silentUntil =
+    (
+      backAt: number,
+      ofOthers: Partial<Observation> = {},
+    ): NonNullable<MemoryRunOptions['system']> =>
+    (toy, clock) => ({
+      ...toy,
+      watch: (machine, ...args) => {
+        const watcher = toy.watch(machine, ...args);
+        const observe = async (): Promise<Observation> =>
+          machine.name === 'toy-3' && clock.now() > FAULT_AT && clock.now() < backAt
+            ? { reachable: false, role: 'none', members: [], state: {} }
+            : { ...(await watcher.observe()), ...ofOthers };
+        return { ...watcher, observe };
+      },
+    });
+  const busy = { cpuPercent: { 'toy-3/toyd': 40 } };
+
+  test.each([
+    ['pass', 'it works meanwhile', silentUntil(30_000), busy],
+    ['pass', 'its machine works', silentUntil(30_000), { cpuPercent: { 'toy-3': 40 } }],
+    ['pass', 'it has a donor', silentUntil(30_000, { isDonor: true }), {}],
+    [
+      'fail',
+      'only another node works',
+      silentUntil(30_000),
+      { cpuPercent: { 'toy-1/toyd': 40, 'toy-3/toyd': 1 } },
+    ],
+    ['fail', 'it works for ever', silentUntil(NEVER), busy],
+    ['fail', 'it has exited twice', silentUntil(30_000), { ...busy, livesMs: [500, 500] }],
+  ])('gives %s if %s', async (kind, _, system, deployment) => {
+    expect((await run({ system, deployment })).kind).toBe(kind);
+  });
+});
+
+describe('shards of which only some have a replica', () => {
+  const shards = [
+    { name: 'a', replicas: 1 },
+    { name: 'b', replicas: 0 },
+  ];
+  const linkedUntil =
+    (until: number): NonNullable<MemoryRunOptions['system']> =>
+    (toy, clock) => ({
+      ...toy,
+      redundancy: (seen) =>
+        withEvenShards(
+          clock.now() < until ? toy.redundancy(seen) : { full: false, detail: 'no link' },
+          shards,
+        ),
+    });
+  const system = linkedUntil(NEVER);
+  const allowed = { system, mayStayUnhealthy: ['toy/shards'] };
+
+  test('pass only if the scenario allows that', async () => {
+    expect(await run({ system, timing: { steadyWithinMs: 4_000 } })).toMatchObject({
+      kind: 'unknown',
+      because: expect.stringContaining('name toy/shards in mayStayUnhealthy'),
+    });
+    expect((await run(allowed)).kind).toBe('pass');
+  });
+
+  test('must still get their replicas back', async () => {
+    expect((await run({ ...allowed, system: linkedUntil(FAULT_AT) })).kind).toBe('fail');
+  });
 });
 
 test('clients that are not served at the end fail a run without a limit on downtime', async () => {

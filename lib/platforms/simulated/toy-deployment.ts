@@ -13,6 +13,8 @@ export interface ToyDeployment {
   /** After Blackstart has started a service again, its processes exit after these times in turn. */
   readonly livesMs?: readonly number[];
   readonly hasOperator?: true;
+  /** The CPU use of each service in percent, by `machine/service`. */
+  readonly cpuPercent?: Readonly<Record<string, number>>;
   /** The user has asked to keep the cluster after the run. */
   readonly isKept?: true;
 }
@@ -34,6 +36,17 @@ export const deployedTopology = (topology: Topology): Topology => ({
 /** The toy platform as a user's: it starts the services, and restarts them by their policy. */
 export const deployedPlatform = (platform: Platform, deployment: ToyDeployment): Platform => ({
   ...platform,
+  vitals: () => ({
+    ...platform.vitals(),
+    ...(deployment.cpuPercent && {
+      cpuUse: {
+        count: 8,
+        busyPercent: 100,
+        harnessPercent: 0,
+        servicesPercent: deployment.cpuPercent,
+      },
+    }),
+  }),
   provision: async (topology, options) => {
     const cluster = await platform.provision(topology, options);
     for (const machine of cluster.machines) await serviceOf(machine, 'toy').start();

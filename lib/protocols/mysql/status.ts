@@ -15,6 +15,7 @@ export interface GaleraStatus {
   /** Equal for the nodes of one component. */
   readonly view: string;
   readonly catchingUp?: number;
+  readonly isDonor?: true;
 }
 
 /** A server of asynchronous or semi-synchronous replication. */
@@ -59,7 +60,7 @@ export async function fetchSqlStatus(sql: SqlConnection): Promise<SqlStatus> {
     size: Number(wsrep('cluster_size')),
     serves: isServing(variables),
     view: `${wsrep('cluster_state_uuid')} ${wsrep('cluster_conf_id')}`,
-    ...joinerProgress(variables),
+    ...transferProgress(variables),
   };
 }
 
@@ -84,10 +85,11 @@ export const fetchCommitted = (sql: SqlConnection): Promise<number> =>
   fetchWsrep(sql).then(committedIn);
 
 /** A node that stays desynced commits too, but is not on its way back. */
-export const joinerProgress = (status: Wsrep): { readonly catchingUp?: number } =>
-  status['wsrep_local_state_comment']?.startsWith('Join')
-    ? { catchingUp: committedIn(status) }
-    : {};
+export function transferProgress(status: Wsrep): Pick<GaleraStatus, 'catchingUp' | 'isDonor'> {
+  const state = status['wsrep_local_state_comment'] ?? '';
+  if (state.startsWith('Join')) return { catchingUp: committedIn(status) };
+  return state.startsWith('Donor') ? { isDonor: true } : {};
+}
 
 /** `SHOW REPLICA STATUS` leaves out the channels of a group. A server may also have a group's settings and not use them. */
 async function fetchWithoutGalera(sql: SqlConnection): Promise<SqlStatus> {

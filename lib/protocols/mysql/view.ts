@@ -63,7 +63,7 @@ export function sqlView(nodes: number, tracker: LagTracker = lagTracker()): SqlV
         hasReplicas ||= status.hasSource === true;
         return observationOf(machine, status, tracker);
       }
-      const { serves, state, size, view, catchingUp } = status;
+      const { serves, state, size, view, catchingUp, isDonor } = status;
       views.set(machine, status);
       voters = Math.max(voters, size);
       const together = [...views].filter(
@@ -76,6 +76,7 @@ export function sqlView(nodes: number, tracker: LagTracker = lagTracker()): SqlV
         role: serves ? 'primary' : 'none',
         members: members.toSorted(),
         ...(catchingUp !== undefined && { catchingUp }),
+        ...(isDonor && { isDonor }),
         state: { state, size },
       };
     },

@@ -39,7 +39,7 @@ export async function chaos(
 function stageOf(
   context: RunContext,
   { cluster, fencing, undo, systems, expectedServices, loadPreparer }: FormedCluster,
-  { loadController, generators, observers, health }: RunningLoad,
+  { loadController, generators, observers, isStartingUp, health }: RunningLoad,
 ): Stage {
   const { topology } = context.scenario;
   return {
@@ -51,6 +51,7 @@ function stageOf(
     loadController,
     generators,
     observers,
+    isStartingUp,
     steady: health,
     random: seededRandom(context.seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
@@ -63,7 +64,7 @@ function stageOf(
     },
     awaitRecovery: () =>
       awaitHealthy(
-        { ...context, generators, observers },
+        { ...context, generators, observers, isStartingUp },
         { forMs: healthyForMs(context.timing), withinMs: context.timing.recoverWithinMs },
       ),
     redundancyOf: (name) => {

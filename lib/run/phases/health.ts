@@ -35,6 +35,8 @@ export interface HealthSources {
   readonly clock: Clock;
   readonly generators: readonly LoadGenerator[];
   readonly observers: readonly Observer[];
+  /** Whether a node that gives no status has worked on its start within this time, in ms. */
+  readonly isStartingUp?: ((withinMs: number) => Promise<boolean>) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -57,7 +59,7 @@ export interface HealthWaitOptions {
  * time. A timeout is a finding about the cluster, not a failure of the harness.
  */
 export async function awaitHealthy(
-  { clock, generators, observers, signal }: HealthSources,
+  { clock, generators, observers, isStartingUp, signal }: HealthSources,
   { forMs, withinMs, atMostMs = PATIENCE * withinMs }: HealthWaitOptions,
 ): Promise<Health> {
   const what = `healthy for ${formatMs(forMs)}`;
@@ -76,6 +78,8 @@ export async function awaitHealthy(
     const waitedMs = clock.now() - since;
     const progressMs = waitedMs - improvement.lastMsAgo();
     dueMs = Math.max(dueMs, progressMs + withinMs / PATIENCE, lastRetryMs(observers));
+    if (waitedMs >= dueMs && (await isStartingUp?.(withinMs / PATIENCE)))
+      dueMs = waitedMs + withinMs / PATIENCE;
     wait.limitMs = Math.min(dueMs, atMostMs);
     // A cluster that was healthy in time only has to stay so.
     if (waitedMs - healthyMs >= wait.limitMs) {

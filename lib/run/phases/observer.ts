@@ -1,4 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Recorder } from '../../core/history/history.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
@@ -18,6 +19,8 @@ export interface ObserverOptions {
   readonly allMachines?: readonly Machine[];
   /** The poll interval in ms, if the machine responds within it. */
   readonly everyMs: number;
+  /** The scenario's exceptions. `SYSTEM/shards` accepts a layout that lacks redundancy. */
+  readonly mayStayUnhealthy?: readonly string[] | undefined;
 }
 
 /** Polls the machines of one system. */
@@ -68,7 +71,10 @@ export function startObserver(options: ObserverOptions): Observer {
     if (latest.size < machines.length) return;
     const now = clock.now();
     const observations = inOrder(machines, latest);
-    const { full, detail, known } = namingUnanswered(system.redundancy(observations), observations);
+    const { full, detail, known } = namingUnanswered(
+      redundancyOf(observations, options),
+      observations,
+    );
     // Only an answer shows whether the redundancy may be read. Otherwise its loss would be recorded, and not its return.
     const isAnswered = observations.values().some(({ reachable }) => reachable);
     isUnknown = known === false || (isUnknown && !isAnswered);
@@ -151,6 +157,18 @@ export function startObserver(options: ObserverOptions): Observer {
       await Promise.all(watchers.splice(0).map(({ watcher }) => watcher[Symbol.asyncDispose]()));
     },
   };
+}
+
+function redundancyOf(
+  observations: ReadonlyMap<string, Observation>,
+  { system, mayStayUnhealthy }: ObserverOptions,
+): Redundancy {
+  const found = system.redundancy(observations);
+  if (!found.isFormed) return found;
+  const name = `${system.name}/shards`;
+  return isExcepted(name, mayStayUnhealthy)
+    ? { full: true, detail: `${found.detail}; the scenario allows that` }
+    : { full: false, detail: `${found.detail} (to accept that, name ${name} in mayStayUnhealthy)` };
 }
 
 /**

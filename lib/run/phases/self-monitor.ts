@@ -1,3 +1,4 @@
+import type { CpuUse } from '../../core/history/format/run-events.ts';
 import type { Recorder } from '../../core/history/history.ts';
 import type { Timeline } from '../../core/history/timeline.ts';
 import type { Platform } from '../../core/model/platform.ts';
@@ -10,6 +11,7 @@ export interface SelfMonitorOptions {
   readonly timeline: Timeline;
   readonly recorder: Recorder;
   readonly generators: readonly LoadGenerator[];
+  readonly onCpuUse?: (use: CpuUse) => void;
 }
 
 /** Records the health of the harness itself, because a stall could fake an outage or hide one. */
@@ -20,6 +22,7 @@ export function startSelfMonitor(options: SelfMonitorOptions): AsyncDisposable {
   const sample = (): void => {
     const latenessMaxMs = Math.max(0, ...generators.map((generator) => generator.takeLatenessMs()));
     const vitals = platform.vitals();
+    if (vitals.cpuUse) options.onCpuUse?.(vitals.cpuUse);
     // The histogram misses a delay that ends with this sample, because the sample resets it.
     const ownMs = Math.round((platform.clock.now() - due) * 100) / 100;
     const loopDelayMaxMs = Math.max(vitals.loopDelayMaxMs, ownMs);

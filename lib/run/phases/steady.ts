@@ -8,6 +8,7 @@ import { asLoaded } from './load/loads.ts';
 import { startObserver } from './observer.ts';
 import { assertDeploymentRuns } from './provision.ts';
 import { startSelfMonitor } from './self-monitor.ts';
+import { watchStartUps } from './start-ups.ts';
 
 /** The clients and the observers of a cluster. Disposing of it stops them. */
 export interface RunningLoad extends HealthSources, AsyncDisposable {
@@ -31,6 +32,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
         timeline,
         recorder,
         everyMs: timing.observeEveryMs,
+        mayStayUnhealthy: scenario.mayStayUnhealthy,
         allMachines: formed.cluster.machines,
       }),
     ),
@@ -40,8 +42,9 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
   const loadController = onFailure.use(startLoadController({ clock, timeline, recorder }));
   loadController.begin(...formed.loads);
   const { generators } = loadController;
-  onFailure.use(startSelfMonitor({ platform, timeline, recorder, generators }));
-  const sources = { clock, generators, observers, signal };
+  const { onCpuUse, isStartingUp } = watchStartUps(formed.cluster.machines, observers, clock);
+  onFailure.use(startSelfMonitor({ platform, timeline, recorder, generators, onCpuUse }));
+  const sources = { clock, generators, observers, isStartingUp, signal };
   const { health, baseline } = await awaitSteady(context, formed, sources);
   const isReadyForFaults = health.steady || driver.isInteractive === true;
   if (!isReadyForFaults) await assertDeploymentRuns(formed);

@@ -1,6 +1,11 @@
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
-import { fetchWsrep, isServing, joinerProgress, type Wsrep } from '../../protocols/mysql/status.ts';
+import {
+  fetchWsrep,
+  isServing,
+  transferProgress,
+  type Wsrep,
+} from '../../protocols/mysql/status.ts';
 import { watchSql } from '../clients/sql.ts';
 
 /**
@@ -25,7 +30,7 @@ export function observationOf(status: Wsrep, all: readonly Host[]): Observation 
     reachable: true,
     role: isServing(status) ? (isShrinking ? 'unknown' : 'primary') : 'none',
     members: members.map(({ name }) => name),
-    ...joinerProgress(status),
+    ...transferProgress(status),
     state: {
       status: status['wsrep_cluster_status'] ?? '',
       state: status['wsrep_local_state_comment'] ?? '',

@@ -163,7 +163,7 @@ function observedTrouble({ latest, downSince }: Observer, machine: string): Trou
 }
 
 /** The owner of an attached project may remove a container. That is not the product's failure. */
-function unlessRemoved(error: unknown): undefined {
+export function unlessRemoved(error: unknown): undefined {
   if (error instanceof HarnessError && error.code === 'CONTAINER_GONE') return undefined;
   throw error;
 }
