@@ -12,7 +12,8 @@ import {
 import { type Server, serverOn } from '../servers.ts';
 import type { Sql, SqlAccess } from '../sql/access.ts';
 import { NO_SUCH_TABLE } from './errors.ts';
-import { fetchStatus, STREAMS_LATER, type Status, streamsAfterRun } from './status.ts';
+import { fetchStatus, type Status, streamsAfterRun } from './status.ts';
+import { describeProbe, type StreamProbe, streamProber } from './stream-probe.ts';
 
 const NO_PRIMARY = { state: 'no primary shows whether it has caught up' };
 
@@ -54,18 +55,26 @@ export function caughtUpReader(
         return { done: own.data };
       return { state: `it differs from the primary, and ${problemOf(own)}` };
     };
+    const probe = streamProber();
     return onceCaughtUp<T>(node, async (time) => {
       const { delayMs, applied } = await statusOf(node);
-      return delayMs > AWAITED_DELAY_MS
-        ? skipOnceReceived(await ofPrimaries(statusOf), await statusOf(node))
-        : withProgress(compare(time), async () => applied);
+      if (delayMs <= AWAITED_DELAY_MS) return withProgress(compare(time), async () => applied);
+      const primaries = await ofPrimaries(statusOf);
+      if (primaries.length === 0) return NO_PRIMARY;
+      const own = await statusOf(node);
+      return streamsAfterRun(own)
+        ? skipIfItCanStream(await use(node, machine, probe), own)
+        : skipOnceReceived(primaries, own);
     });
   };
 }
 
+const skipIfItCanStream = (probe: StreamProbe, { delayMs }: Status): ReadResult<never> =>
+  probe.canStream === 'yes'
+    ? skipDelayed(delayMs, `it ${describeProbe(probe)}`)
+    : { state: `it is delayed, and ${describeProbe(probe)}` };
+
 function skipOnceReceived(primaries: readonly Status[], own: Status): ReadResult<never> {
-  if (primaries.length === 0) return NO_PRIMARY;
-  if (streamsAfterRun(own)) return skipDelayed(own.delayMs, `it ${STREAMS_LATER}`);
   return own.receives && primaries.every(({ flushed }) => own.flushed >= flushed)
     ? skipDelayed(own.delayMs)
     : { state: `it is delayed, and ${problemOf(own)}`, reached: own.flushed };

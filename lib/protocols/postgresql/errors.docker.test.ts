@@ -11,6 +11,7 @@ import { postgresqlConnector } from './connection.ts';
 import { classify } from './errors.ts';
 import type { PostgresqlOptions } from './options.ts';
 import { postgresql } from './protocol.ts';
+import { streamProber } from './stream-probe.ts';
 import { postgresqlSystem } from './system.ts';
 
 const options: PostgresqlOptions = {
@@ -52,6 +53,7 @@ test('outcomes, final reads and refusals agree with a real cluster', async () =>
   await lostAnswersAreUnknown(cluster);
   await failuresChangeNothing(cluster);
   await lagIsNoLoss(cluster);
+  await delayedStandbyIsProbed(cluster);
 });
 
 async function refusalsNameTheirRemedy({ members, pooled, machines, primary }: Cluster) {
@@ -168,4 +170,45 @@ async function lagIsNoLoss({ members, machines, primary, standby, ask }: Cluster
 
   await ask(primary, 'DROP TABLE blackstart_elements');
   expect(await set.readAll(primary)).toEqual([]);
+}
+
+async function delayedStandbyIsProbed({ members, machines, primary, standby, on, ask }: Cluster) {
+  const configure = async (name: string, value: string) => {
+    await on(standby, (sql) => sql.query(`ALTER SYSTEM SET ${name} = ?`, [value]));
+    await ask(standby, 'SELECT pg_reload_conf()');
+    await expect.poll(() => ask(standby, `SHOW ${name}`), PATIENT).toEqual([[value]]);
+  };
+  const probe = async () => Object.values(await on(standby, streamProber())).join(': ');
+  await ask(primary, 'SELECT pg_terminate_backend(pid) FROM pg_stat_replication');
+  await configure('primary_conninfo', 'host=pg1 password=wrong');
+  expect(await probe()).toMatch(/^no: password authentication failed/);
+  await configure('primary_conninfo', 'host=pg2');
+  expect(await probe()).toBe('unknown: its source is itself, or another delayed standby');
+  // The password is only in the environment of the server.
+  await configure('primary_conninfo', 'postgresql://pg1');
+  await configure('primary_slot_name', 'late');
+  expect(await probe()).toBe('no: replication slot "late" does not exist');
+  await ask(primary, "SELECT pg_create_physical_replication_slot('late', true)");
+  const slot = () => ask(primary, 'SELECT restart_lsn FROM pg_replication_slots');
+  const before = await slot();
+  expect(await probe()).toBe('yes');
+  expect(await slot()).toEqual(before);
+
+  const app = postgresqlConnector(members, { ...options, user: 'app', password: '$APP_PASSWORD' });
+  expect(await app.use(serverOn(members.nodes, standby), standby, streamProber())).toEqual({
+    canStream: 'unknown',
+    because: '`user` is no superuser',
+  });
+
+  await configure('primary_slot_name', '');
+  await using watcher = postgresqlSystem(members, options).watch(standby, machines);
+  const state = async () => (await watcher.observe()).state;
+  await expect.poll(state, PATIENT).toMatchObject({ canStream: 'yes' });
+  await ask(primary, 'ALTER SYSTEM SET wal_keep_size = 0');
+  await ask(primary, "SELECT pg_reload_conf(), pg_drop_replication_slot('late')");
+  await ask(primary, 'SELECT pg_switch_wal(); CHECKPOINT; SELECT pg_switch_wal(); CHECKPOINT');
+  await expect.poll(state, PATIENT).toMatchObject({
+    canStream: 'no',
+    probed: expect.stringContaining('has already been removed'),
+  });
 }

@@ -67,13 +67,30 @@ test.for<[string, Partial<Status>, boolean]>([
     { ...delayed, receives: false, delayMs: 30_000 },
     false,
   ],
-  ['waits for a long delay before it connects', { ...delayed, receives: false }, true],
+  ['waits for a long delay, and has not been probed', { ...delayed, receives: false }, false],
 ])('the redundancy with a standby that %s', ([, own, full]) => {
   const poll = [
     { ...primary, flushed: 200 },
     { ...standby, ...own },
   ];
   expect(redundancyAfter(poll, poll).full).toBe(full);
+});
+
+test.for([
+  ['yes', { full: true }],
+  ['no', { full: false }],
+  ['unknown', { full: true, known: false }],
+] as const)('the redundancy if the probe of a delayed standby says %s', ([canStream, wanted]) => {
+  const observe = observer({ now: () => 0 });
+  const waiting = { ...standby, ...delayed, receives: false };
+  const observations = new Map([
+    ['pg1', observe('pg1', primary)],
+    ['pg2', observe('pg2', waiting, { canStream, because: 'a reason' })],
+  ]);
+  expect(redundancyOf(observations)).toEqual({
+    ...wanted,
+    detail: expect.stringContaining('pg2 is delayed'),
+  });
 });
 
 test('only a standby that is not back reports its position and its timeouts', () => {

@@ -3,6 +3,7 @@ import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import { lagTracker } from '../lag.ts';
 import type { Sql } from '../sql/access.ts';
+import { describeProbe, type StreamProbe } from './stream-probe.ts';
 
 export interface Status {
   /** `none` is a server that is read-only, but no standby. */
@@ -68,17 +69,15 @@ const AWAITED_REPLAY_MS = 120_000;
 export const streamsAfterRun = ({ receives, awaitsDelay, delayMs }: Status): boolean =>
   !receives && awaitsDelay && delayMs > AWAITED_REPLAY_MS;
 
-export const STREAMS_LATER = 'receives nothing until it has replayed the WAL that it has';
-
 /** Turns statuses into observations. The standbys of a chain all have the positions of the primary. */
 export function observer(
   clock: Pick<Clock, 'now'>,
-): (machine: string, status: Status) => Observation {
+): (machine: string, status: Status, probe?: StreamProbe) => Observation {
   const tracker = lagTracker(clock);
-  return (machine, status) => {
+  return (machine, status, probe) => {
     const { role, cluster, receives, senders, flushed: received, delayMs } = status;
     if (role === 'primary') tracker.wrote(cluster, received);
-    const streamsLater = streamsAfterRun(status);
+    const streamsLater = probe !== undefined && probe.canStream !== 'no';
     const mustStream = role === 'replica' && !streamsLater;
     const applied = delayMs > 0 ? received : status.applied;
     const lags = mustStream && tracker.lags(machine, cluster, { received, applied });
@@ -91,12 +90,18 @@ export function observer(
           catchingUp: applied,
           retriesWithinMs: status.retriesWithinMs + (delayMs > AWAITED_REPLAY_MS ? 0 : delayMs),
         }),
-      state: { cluster, receives, senders, lags, ...(streamsLater && { streamsLater }) },
+      state: {
+        cluster,
+        receives,
+        senders,
+        lags,
+        ...(probe && { canStream: probe.canStream, probed: describeProbe(probe) }),
+      },
     };
   };
 }
 
-/** Full if one node is primary, and all others stream from a node, or wait for their delay. */
+/** Full if one node is primary, and all others stream from a node, or could once their delay is over. */
 export function redundancyOf(observations: ReadonlyMap<string, Observation>): Redundancy {
   const seen = [...observations.values()];
   const primaries = seen.filter(({ role }) => role === 'primary');
@@ -109,20 +114,25 @@ export function redundancyOf(observations: ReadonlyMap<string, Observation>): Re
     if (state['cluster'] !== known?.state['cluster'])
       return `${name} has another system identifier, so it does not belong in \`nodes\``;
     if (role === 'none') return `${name} is read-only`;
-    if (role === 'replica' && !state['receives'] && !state['streamsLater'])
+    if (state['canStream'] === 'no') return `${name} is delayed, and ${state['probed']}`;
+    if (role === 'replica' && !state['receives'] && !state['canStream'])
       return `${name} does not stream`;
     return state['lags'] ? `${name} lags behind` : [];
   });
-  const delayed = [...observations].filter(([, { state }]) => state['streamsLater']);
+  const delayed = [...observations].filter(
+    ([, { state }]) => (state['canStream'] ?? 'no') !== 'no',
+  );
+  const full =
+    primaries.length === 1 &&
+    streaming + delayed.length === seen.length - 1 &&
+    problems.length === 0;
   return {
-    full:
-      primaries.length === 1 &&
-      streaming + delayed.length === seen.length - 1 &&
-      problems.length === 0,
+    full,
+    ...(full && seen.some(({ state }) => state['canStream'] === 'unknown') && { known: false }),
     detail: [
       `${primaries.length} of ${seen.length} nodes are primary, and ${streaming} stream`,
       ...problems,
-      ...delayed.map(([name]) => `${name} is delayed, and ${STREAMS_LATER}`),
+      ...delayed.map(([name, { state }]) => `${name} is delayed, and ${state['probed']}`),
     ].join('; '),
   };
 }

@@ -1,4 +1,3 @@
-import { monotonicClock } from '../../core/async/clock.ts';
 import { codeOf } from '../../core/errors/errors.ts';
 import type { Members, ProtocolSystem } from '../members.ts';
 import { firstOf } from '../servers.ts';
@@ -6,11 +5,13 @@ import { sqlBank } from '../sql/bank.ts';
 import type { Dialect } from '../sql/dialect.ts';
 import { sqlListAppend } from '../sql/list-append.ts';
 import { sqlSet } from '../sql/set.ts';
+import { staysUnknown } from '../stays-unknown.ts';
 import { postgresqlAccess } from './access.ts';
 import { postgresqlConnector } from './connection.ts';
 import { CONFLICTS } from './errors.ts';
 import type { PostgresqlOptions } from './options.ts';
-import { fetchStatus, observer, redundancyOf } from './status.ts';
+import { redundancyOf } from './status.ts';
+import { postgresqlWatch } from './watch.ts';
 
 /** A pooler may serve only the application's database, and may give each transaction another session. */
 const dialect: Dialect = {
@@ -31,7 +32,6 @@ const USER_WITHOUT_STATS =
 export function postgresqlSystem(members: Members, options: PostgresqlOptions): ProtocolSystem {
   const { name, nodes } = members;
   const connector = postgresqlConnector(members, options);
-  const observe = observer(monotonicClock);
   let missingRights: readonly string[] = [];
   return {
     logIn: connector.logIn,
@@ -46,11 +46,11 @@ export function postgresqlSystem(members: Members, options: PostgresqlOptions): 
       );
     },
     notes: () => missingRights,
-    watch: connector.watch(async (sql, { machine }) => observe(machine, await fetchStatus(sql))),
-    redundancy: (observations) => ({
+    watch: postgresqlWatch(connector),
+    redundancy: staysUnknown((observations) => ({
       ...redundancyOf(observations),
       ...(missingRights.length > 0 && { known: false }),
-    }),
+    })),
     dataModels: {
       set: sqlSet(postgresqlAccess(members, connector), dialect),
       bank: sqlBank(postgresqlAccess(members, connector, TRANSACTION), dialect),
