@@ -52,15 +52,18 @@ export const formOf =
     await logInAt(entries, { ...waiting, withinMs: Math.min(withinMs, ENTRY_WITHIN_MS) });
   };
 
-/** Clients go to the next proxy if one is broken, so each needs a check of its own. */
-export const loginsAtProxies =
+/** The checks of the protocol, and a login at each proxy unless these cover them. Clients would avoid a broken proxy. */
+export const healthChecksOf =
   ({
     members,
-    system: { logIn },
+    system: { logIn, healthChecks },
   }: Omit<Forming, 'protocol'>): NonNullable<System['healthChecks']> =>
-  async (machines) =>
-    members.entries.map((entry) => ({
-      name: `${members.name}/proxies`,
+  async (machines, operations) => {
+    const own = (await healthChecks?.(machines, operations)) ?? [];
+    const name = `${members.name}/proxies`;
+    if (own.some((one) => one.name === name)) return own;
+    const logins = members.entries.map((entry) => ({
+      name,
       needs: [pathOf(entry)],
       check: async () =>
         logIn?.(entry, firstOf(machines)).then(
@@ -70,6 +73,8 @@ export const loginsAtProxies =
           }),
         ),
     }));
+    return [...own, ...logins];
+  };
 
 /** Node's codes for a certificate that is not accepted, and for a peer that does not speak TLS. */
 const TLS_ERROR = /CERT|SIGNATURE|^ERR_SSL_|^HANDSHAKE_(NO_)?SSL/;

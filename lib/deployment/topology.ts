@@ -11,7 +11,7 @@ import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { type Builder, recipe } from '../core/schema/recipe.ts';
 import { shortList } from '../core/text/short-list.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
-import { formOf, loginsAtProxies } from './form.ts';
+import { formOf, healthChecksOf } from './form.ts';
 import { protocolOf } from './members.ts';
 import { type CommonOptions, commonOptions } from './options.ts';
 import { type PlannedProject, planProject } from './plan.ts';
@@ -82,8 +82,8 @@ function topologyOn(
     const { logIn: _, inspect: __, ...rest } = system;
     return {
       traffic: trafficOf(members),
-      healthChecks: loginsAtProxies({ members, system }),
       ...rest,
+      healthChecks: healthChecksOf({ members, system }),
       name: members.name,
       after: [],
       stop: async () => undefined,

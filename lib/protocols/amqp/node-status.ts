@@ -10,6 +10,8 @@ export interface QueueStatus {
   readonly synchronised: readonly string[];
   /** The log position of the member of a quorum queue that is furthest behind, if any is. */
   readonly catchingUp?: number;
+  /** Set if nothing reports these positions. `synchronised` then has all online members. */
+  readonly lacksPositions?: true;
   /** The number of members of a quorum queue; 0 for other queue types. */
   readonly voters: number;
   /** Whether a mirror takes over when the leader's node fails, without a majority vote. */
@@ -32,6 +34,8 @@ export interface ManagementApi {
   /** The virtual host and the name of the workload's queue, as in a URL. */
   readonly queuePath: string;
   machineOf(node: string): string;
+  /** Runs a command beside the node, for what its API lacks. */
+  exec(argv: readonly string[]): Promise<{ readonly output: string }>;
 }
 
 /** The timeout of a request. No new request is sent to a node while one is pending. */

@@ -1,68 +1,78 @@
-import { z } from 'zod';
 import type { Clock } from '../../core/async/clock.ts';
-import type { ManagementApi } from './node-status.ts';
+import type { ManagementApi, QueueStatus } from './node-status.ts';
+import { type QuorumStatus, statusFromApi, statusFromCommand } from './quorum-status.ts';
 
-const CAUGHT_UP_POLL_MS = 1_000;
+/** The interval of requests while all members are in sync, and the pause between two commands. */
+const SLOW_POLL_MS = 1_000;
 
-/** The indexes of a member that does not respond are empty strings. */
-const indexSchema = z.union([z.number(), z.string().transform(() => -1)]);
+/** A fault may end one command. After this many failures in a row, the positions are unknown. */
+const COMMAND_ATTEMPTS = 2;
 
-const statusSchema = z.array(
-  z.object({ 'Node Name': z.string(), 'Last Log Index': indexSchema, 'Commit Index': indexSchema }),
-);
+type LogState = Pick<QueueStatus, 'synchronised' | 'catchingUp' | 'lacksPositions'>;
 
-export interface LogState {
-  readonly synchronised: readonly string[];
-  /** The position of the member that is furthest behind, if any is. */
-  readonly catchingUp?: number;
+export interface QuorumLog {
+  /** Returns the latest state, and starts a refresh if one is due. */
+  take(queue: Pick<QueueStatus, 'copies' | 'voters'>): LogState;
+  /** The node has not answered a poll, as when it waits for a member. */
+  missedPoll(): void;
 }
 
 /**
  * Finds the online members of a quorum queue that have caught up: `online` says only that a member's
  * process runs. The positions are fetched in the background, because the request may wait for a peer.
- * If the API does not have them, as in RabbitMQ 3, every online member counts.
+ * If the API lacks them, a command gets them. It runs only while all members are online, and not yet in sync.
  */
-export function viewQuorumLog(
-  { get, queuePath, machineOf }: ManagementApi,
-  clock: Pick<Clock, 'now'>,
-): (online: readonly string[]) => LogState {
-  let positions: Map<string, number> | 'not reported' | undefined;
+export function viewQuorumLog(api: ManagementApi, clock: Pick<Clock, 'now'>): QuorumLog {
+  let positions = new Map<string, number>();
   let committed: number | undefined;
   let wanted = 0;
-  let askedAt = Number.NEGATIVE_INFINITY;
-  let isAsking = false;
-  const refresh = async (): Promise<void> => {
-    isAsking = true;
-    askedAt = clock.now();
-    const answer = await get(`queues/quorum/${queuePath}/status`).catch(() => 'failed');
-    isAsking = false;
-    if (answer === 'failed' && positions !== undefined) return;
-    const { data: members } = statusSchema.safeParse(answer);
-    if (members === undefined) {
-      positions = 'not reported';
-      return;
-    }
-    const latest = Math.max(0, ...members.map((one) => one['Commit Index']));
+  let answeredAt = Number.NEGATIVE_INFINITY;
+  let commandDueAt = Number.NEGATIVE_INFINITY;
+  let failures = 0;
+  let isInApi = false;
+  let pending: 'request' | 'command' | undefined;
+  const byCommand = async (): Promise<QuorumStatus | undefined> => {
+    pending = 'command';
+    const status = await statusFromCommand(api).catch(() => undefined);
+    failures = status ? 0 : failures + 1;
+    commandDueAt = clock.now() + SLOW_POLL_MS;
+    return status;
+  };
+  const refresh = async (fallback: typeof byCommand | undefined): Promise<void> => {
+    pending = 'request';
+    const reported = await statusFromApi(api);
+    isInApi ||= reported !== undefined;
+    const status = isInApi ? reported : await fallback?.();
+    [pending, answeredAt] = [undefined, clock.now()];
+    if (status === undefined) return;
     // Under load the log grows between the members' answers, so they must reach the previous position.
-    wanted = Math.min(committed ?? latest, latest);
-    committed = latest;
-    positions = new Map(members.map((one) => [machineOf(one['Node Name']), one['Last Log Index']]));
+    wanted = Math.min(committed ?? status.committed, status.committed);
+    committed = status.positions.size > 0 ? status.committed : undefined;
+    positions = new Map(status.positions);
   };
-  const stateOf = (online: readonly string[]): LogState => {
-    if (positions === 'not reported') return { synchronised: online };
-    const known = positions ?? new Map<string, number>();
-    for (const member of known.keys()) if (!online.includes(member)) known.delete(member);
-    const synchronised = online.filter((member) => (known.get(member) ?? -1) >= wanted);
-    const behind = online.flatMap((one) =>
-      synchronised.includes(one) ? [] : (known.get(one) ?? []),
-    );
-    return { synchronised, ...(behind.length > 0 && { catchingUp: Math.min(...behind) }) };
-  };
-  return (online) => {
-    const state = stateOf(online);
-    const isDue =
-      state.synchronised.length < online.length || clock.now() - askedAt >= CAUGHT_UP_POLL_MS;
-    if (isDue && !isAsking) void refresh();
-    return state;
+  return {
+    take: ({ copies: online, voters }) => {
+      for (const member of positions.keys()) if (!online.includes(member)) positions.delete(member);
+      const synchronised = online.filter((member) => (positions.get(member) ?? -1) >= wanted);
+      const behind = online.filter((one) => !synchronised.includes(one));
+      const isUnknown = !isInApi && failures >= COMMAND_ATTEMPTS;
+      const needsCommand = behind.length > 0 && online.length === voters && !isUnknown;
+      // Without further commands, that position gets old.
+      if (!isInApi && !needsCommand) committed = undefined;
+      const mayRun = needsCommand && clock.now() >= commandDueAt;
+      const isDue =
+        (isInApi ? behind.length > 0 : mayRun) || clock.now() - answeredAt >= SLOW_POLL_MS;
+      if (isDue && pending === undefined) void refresh(mayRun ? byCommand : undefined);
+      if (isUnknown) return { synchronised: online, lacksPositions: true };
+      // No command runs, and redundancy is not full in any case.
+      if (!isInApi && online.length < voters) return { synchronised: online };
+      const reached = behind.flatMap((one) => positions.get(one) ?? []);
+      return { synchronised, ...(reached.length > 0 && { catchingUp: Math.min(...reached) }) };
+    },
+    missedPoll: () => {
+      if (isInApi || pending === 'command') return;
+      positions.clear();
+      committed = undefined;
+    },
   };
 }

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { silent } from '../../core/async/progress.ts';
-import { serviceOf } from '../../core/cluster/machine.ts';
+import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { partOf } from '../../core/cluster/parts.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { helperRun } from '../../platforms/docker/api/labels.ts';
@@ -9,15 +9,17 @@ import { setUpFor } from '../../run/preflight/set-up-docker.ts';
 import { rabbitmqQueue } from '../../systems/rabbitmq/clients/queue.ts';
 import { RABBITMQ } from '../../systems/rabbitmq/constants.ts';
 import { formRabbitmq } from '../../systems/rabbitmq/form.ts';
+import { managementApi, rabbitmqChecks, watchRabbitmq } from '../../systems/rabbitmq/management.ts';
 import { rabbitmq } from '../../systems/rabbitmq/topology.ts';
 import { declareOn } from './connection.ts';
 import { QUEUE } from './constants.ts';
+import { statusFromCommand } from './quorum-status.ts';
 import { browse, drain } from './read-all.ts';
 import { openSession } from './session.ts';
 
 const WITHIN_MS = 30_000;
 
-test('a quorum queue’s backlog is read in full, and a publisher that began during an election is confirmed while the old leader is still down', async () => {
+test('a quorum queue’s backlog is read in full, a member that lags is found, and a publisher that began during an election is confirmed while the old leader is still down', async () => {
   const topology = rabbitmq({ queue: 'quorum' });
   const ready = await setUpFor([topology], { env: process.env, progress: silent });
   await using cluster = await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
@@ -38,6 +40,7 @@ test('a quorum queue’s backlog is read in full, and a publisher that began dur
   });
   expect(await browse(follower)).toHaveLength(backlog);
   expect(await drain(follower)).toHaveLength(backlog);
+  await lagIsFound(leader, follower, machines);
 
   const session = await openSession(follower, WITHIN_MS);
   onTestFinished(session.destroy);
@@ -51,3 +54,34 @@ test('a quorum queue’s backlog is read in full, and a publisher that began dur
   await expect.poll(send, { timeout: WITHIN_MS, interval: 250 }).toMatchObject({ type: 'ok' });
   expect(session.broken).toBe(false);
 });
+
+async function lagIsFound(leader: Machine, follower: Machine, machines: readonly Machine[]) {
+  const patient = { timeout: WITHIN_MS, interval: 100 };
+  const [{ check } = expect.unreachable()] = await rabbitmqChecks(machines);
+  expect(await check(0)).toBeUndefined();
+  const api = managementApi(leader, machines);
+  const exec: typeof api.exec = (argv) =>
+    api.exec(argv.map((one) => one.replace('erl_call', 'absent')));
+  expect((await statusFromCommand({ ...api, exec })).positions.size).toBe(3);
+
+  // Without its write-ahead log, a member stays online and stores nothing.
+  const rename = (from: string, to: string) =>
+    serviceOf(follower, RABBITMQ).exec([
+      'rabbitmqctl',
+      'eval',
+      `P = whereis(${from}), unregister(${from}), register(${to}, P).`,
+    ]);
+  await rename('ra_log_wal', 'hidden');
+  await declareOn(leader, (channel) => {
+    channel.sendToQueue(QUEUE, Buffer.from('0'));
+    return channel.waitForConfirms();
+  });
+  expect(await check(0)).toEqual({
+    problem: expect.stringContaining(`entries on ${follower.name}`),
+  });
+  await using watcher = watchRabbitmq(leader, machines);
+  const inSync = async () => String((await watcher.observe()).state['synchronised']).split(' ');
+  await expect.poll(inSync, patient).toHaveLength(2);
+  await rename('hidden', 'ra_log_wal');
+  await expect.poll(inSync, patient).toHaveLength(3);
+}

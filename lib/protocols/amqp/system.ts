@@ -1,4 +1,4 @@
-import type { Host } from '../../core/cluster/machine.ts';
+import { type Host, type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { DataModel, Observation, Redundancy } from '../../core/model/system.ts';
 import { type Endpoint, EndpointAgent } from '../endpoint.ts';
@@ -7,10 +7,13 @@ import { basicAuth, requestHttp } from '../http/request.ts';
 import { CONNECT_WITHIN_MS, LoginRefused, type Members, type ProtocolSystem } from '../members.ts';
 import { allUp, pollOver } from '../polling.ts';
 import { firstOf, rotated, type Server, serverAt, serverOn } from '../servers.ts';
+import { staysUnknown } from '../stays-unknown.ts';
 import { type Amqp, type AmqpLogin, connectAmqp } from './connection.ts';
 import { MANAGEMENT_PORT } from './constants.ts';
 import { type ManagementApi, REQUEST_TIMEOUT_MS } from './node-status.ts';
 import type { AmqpOptions } from './options.ts';
+import { quorumChecks } from './quorum-check.ts';
+import { execBeside } from './quorum-status.ts';
 import { drain } from './read-all.ts';
 import { openSession } from './session.ts';
 import { rabbitmqRedundancy, seesAll, watchNode } from './watch.ts';
@@ -40,9 +43,12 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
     const [endpoint, login] = loginAt(server, inRun);
     return connectAmqp(endpoint, withinMs, login);
   };
-  const apiAt = (machine: Host, { port, hasTls }: ApiPlace): ManagementApi => {
+  const apiAt = (machine: Machine, { port, hasTls }: ApiPlace): ManagementApi => {
     const { tls, ...endpoint } = endpointOf({ ...serverOn(nodes, machine), port }, machine);
-    return managementAt({ ...endpoint, tls: hasTls ? tls : undefined }, account, nodes);
+    return {
+      ...managementAt({ ...endpoint, tls: hasTls ? tls : undefined }, account, nodes),
+      exec: (argv) => execBeside(serviceOf(machine, name), argv),
+    };
   };
   let api: ApiPlace | { readonly missing: string } = { missing: 'it has not been asked yet' };
   // The queue's policy or type decides how many copies are all of them.
@@ -74,16 +80,18 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
             },
           )
         : watchNode(machine.name, apiAt(machine, api), nodes.length),
-    redundancy: (observations) => {
+    redundancy: staysUnknown((observations) => {
       if ('missing' in api) return allUp(observations);
       copies = Math.max(
         copies,
         ...[...observations.values()].map(({ members: own }) => own.length),
       );
       return rabbitmqRedundancy(copies)(observations);
-    },
+    }),
     redundancyWithoutLoad: (observations) =>
       'missing' in api ? allUp(observations) : clustered(observations),
+    healthChecks: async (machines) =>
+      'missing' in api ? [] : quorumChecks(name, machines, apiAt(firstOf(machines), api)),
     dataModels: { queue: queueOn(members, loginAt, options) },
   };
 }
@@ -141,7 +149,7 @@ function managementAt(
   endpoint: Endpoint,
   account: Omit<AmqpLogin, 'port'>,
   nodes: readonly Server[],
-): ManagementApi {
+): Omit<ManagementApi, 'exec'> {
   const agent = new EndpointAgent(endpoint, IDLE_MS);
   const headers = basicAuth(account);
   return {

@@ -107,7 +107,12 @@ function quorumLeader(status: () => unknown): () => Promise<Observation> {
     path === 'queues/quorum/%2f/q/status'
       ? status()
       : { state: 'running', leader, members: names, online: names };
-  const watcher = watchNode(leader, { get, queuePath: '%2f/q', machineOf: (node) => node }, 3);
+  const exec = async () => ({ output: '"positions:9 rabbitmq-1=9 rabbitmq-2=9 rabbitmq-3=4"' });
+  const watcher = watchNode(
+    leader,
+    { get, exec, queuePath: '%2f/q', machineOf: (node) => node },
+    3,
+  );
   return async () => {
     await watcher.observe();
     await setImmediate();
@@ -139,6 +144,8 @@ test('an online member of a quorum queue is in sync only once it has the committ
 test.each([
   ['has no positions', () => undefined],
   ['refuses the request', () => Promise.reject(new Error('status 401'))],
-])('every online member counts if the API %s', async (_, status) => {
-  expect(await quorumLeader(status)()).toMatchObject({ state: { synchronised: names.join(' ') } });
+])('a command finds the member that is behind if the API %s', async (_, status) => {
+  expect(await quorumLeader(status)()).toMatchObject({
+    state: { synchronised: 'rabbitmq-1 rabbitmq-2' },
+  });
 });

@@ -12,7 +12,7 @@ import {
   type ManagementApi,
   type QueueStatus,
 } from './node-status.ts';
-import { viewQuorumLog } from './quorum-log.ts';
+import { type QuorumLog, viewQuorumLog } from './quorum-log.ts';
 
 /** A node that does not respond within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;
@@ -30,7 +30,13 @@ const PAUSES_WITHIN_MS = 2_000;
  */
 export function watchNode(machine: string, api: ManagementApi, nodes: number): Watcher {
   const cluster = viewCluster(() => fetchClusterStatus(api), { clock: monotonicClock, nodes });
-  const withPositions = positionsOnLeader(machine, api);
+  let log: QuorumLog | undefined;
+  // Only the leader's view counts for redundancy, so only its node is asked for the members' positions.
+  const withPositions = (queue: QueueStatus | undefined): QueueStatus | undefined => {
+    const leadsQuorum = queue !== undefined && queue.voters > 1 && queue.leader === machine;
+    log = leadsQuorum ? (log ?? viewQuorumLog(api, monotonicClock)) : undefined;
+    return queue && { ...queue, ...log?.take(queue) };
+  };
   let before: QueueStatus | undefined;
   let waiting = false;
   let aloneSince: number | undefined;
@@ -51,6 +57,7 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
       );
       if (answer === 'late') {
         cluster.inconclusiveReason();
+        log?.missedPoll();
         return unreachable;
       }
       const { value: queue } = answer;
@@ -74,22 +81,6 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
   };
 }
 
-/** Only the leader's view counts for redundancy, so only its node is asked for the members' positions. */
-function positionsOnLeader(
-  machine: string,
-  api: ManagementApi,
-): (queue: QueueStatus | undefined) => QueueStatus | undefined {
-  let view: ReturnType<typeof viewQuorumLog> | undefined;
-  return (queue) => {
-    if (queue === undefined || queue.voters <= 1 || queue.leader !== machine) {
-      view = undefined;
-      return queue;
-    }
-    view ??= viewQuorumLog(api, monotonicClock);
-    return { ...queue, ...view(queue.copies) };
-  };
-}
-
 /** Converts a node's responses to an observation. */
 export function observationOf(
   self: string,
@@ -103,6 +94,7 @@ export function observationOf(
     leader: queue?.leader ?? null,
     copies: queue?.copies.join(' ') ?? null,
     synchronised: queue?.synchronised.join(' ') ?? null,
+    ...(queue?.lacksPositions && { lacksPositions: true }),
   };
   if (queue === undefined) return { reachable: true, role: 'none', members: [], state };
   const decides = queue.copies.length > queue.voters / 2;
@@ -164,6 +156,7 @@ export const rabbitmqRedundancy =
     return {
       full: together === nodes.length && leaders.length === 1 && synchronised >= copies,
       detail: `${together} of ${nodes.length} nodes see all, ${queue}`,
+      ...(leader?.state['lacksPositions'] === true && { known: false }),
     };
   };
 

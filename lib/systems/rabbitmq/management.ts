@@ -1,11 +1,14 @@
 import { Agent } from 'node:http';
-import type { Host, Machine } from '../../core/cluster/machine.ts';
+import type { HealthCheck } from '../../core/cluster/health-check.ts';
+import { type Host, type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import type { Watcher } from '../../core/model/system.ts';
 import { account, MANAGEMENT_PORT, QUEUE } from '../../protocols/amqp/constants.ts';
 import { type ManagementApi, REQUEST_TIMEOUT_MS } from '../../protocols/amqp/node-status.ts';
+import { quorumChecks } from '../../protocols/amqp/quorum-check.ts';
 import { watchNode } from '../../protocols/amqp/watch.ts';
 import { basicAuth, requestHttp } from '../../protocols/http/request.ts';
-import { nodeHost, nodeName } from './constants.ts';
+import { firstOf } from '../../protocols/servers.ts';
+import { nodeHost, nodeName, RABBITMQ } from './constants.ts';
 
 /**
  * Closes idle connections before the node does (after 5 s), so that no request uses a closing
@@ -46,8 +49,9 @@ export async function managementRequest(
  *
  * @param all the cluster's machines in node order, because node names have the node's number
  */
-export const managementApi = (host: Host, all: readonly Host[]): ManagementApi => ({
+export const managementApi = (host: Machine, all: readonly Host[]): ManagementApi => ({
   get: (path) => managementRequest(host, path, { withinMs: REQUEST_TIMEOUT_MS }),
+  exec: (argv) => serviceOf(host, RABBITMQ).exec(argv),
   queuePath: `%2f/${QUEUE}`,
   machineOf: (node) =>
     all.find(({ name, hostname }, index) =>
@@ -59,3 +63,6 @@ export const managementApi = (host: Host, all: readonly Host[]): ManagementApi =
 
 export const watchRabbitmq = (machine: Machine, all: readonly Machine[]): Watcher =>
   watchNode(machine.name, managementApi(machine, all), all.length);
+
+export const rabbitmqChecks = (all: readonly Machine[]): Promise<readonly HealthCheck[]> =>
+  quorumChecks(RABBITMQ, all, managementApi(firstOf(all), all));

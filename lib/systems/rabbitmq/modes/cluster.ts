@@ -6,7 +6,7 @@ import { rabbitmqRouting } from '../clients/routing.ts';
 import { rabbitmqStream } from '../clients/stream.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
-import { watchRabbitmq } from '../management.ts';
+import { rabbitmqChecks, watchRabbitmq } from '../management.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { copiesOf } from '../replication.ts';
 import { type Nodes, numbered } from './nodes.ts';
@@ -36,6 +36,7 @@ export function cluster(
     watch: watchRabbitmq,
     redundancy: rabbitmqRedundancy(copies),
     redundancyWithoutLoad: areOneCluster,
+    healthChecks: rabbitmqChecks,
     dataModels: {
       queue: rabbitmqQueue(durability),
       routing: rabbitmqRouting(durability),

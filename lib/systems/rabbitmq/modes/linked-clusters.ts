@@ -19,7 +19,7 @@ import { openQueueClient, rabbitmqQueue } from '../clients/queue.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, stopRabbitmq } from '../form.ts';
 import { rabbitmqctl } from '../leftover-policy.ts';
-import { managementRequest, watchRabbitmq } from '../management.ts';
+import { managementRequest, rabbitmqChecks, watchRabbitmq } from '../management.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { copiesOf } from '../replication.ts';
 import { type Link, type LinkSettings, SIDES, type Side } from './link.ts';
@@ -57,10 +57,18 @@ export function linkedClusters(
         form: onBoth(formByDiscovery(0)),
         stop: onBoth(stopRabbitmq),
         watch: (machine, all) => watch(machine, all, link),
+        healthChecks: async (all) =>
+          (
+            await allAfterSettled(SIDES.map((side) => rabbitmqChecks(machinesOf(side, all))))
+          ).flat(),
         redundancy: (seen) => {
-          const { full, detail } = ofBoth(seen);
+          const { full, detail, ...rest } = ofBoth(seen);
           const runs = [...seen.values()].some(({ state }) => state['link'] === 'running');
-          return { full: full && runs, detail: `${detail}; the link ${runs ? 'runs' : 'is down'}` };
+          return {
+            ...rest,
+            full: full && runs,
+            detail: `${detail}; the link ${runs ? 'runs' : 'is down'}`,
+          };
         },
         redundancyWithoutLoad: bothRedundant(areOneCluster),
         dataModels: { queue: linkedQueue(link, { ...settings, durability }) },
@@ -87,6 +95,7 @@ const bothRedundant =
     return {
       full: both.every(({ full }) => full),
       detail: both.map(({ side, detail }) => `${side}: ${detail}`).join('; '),
+      ...(both.some(({ known }) => known === false) && { known: false }),
     };
   };
 

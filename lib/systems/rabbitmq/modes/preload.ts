@@ -34,10 +34,11 @@ export const withPreload = (system: System, options: PreloadOptions): System => 
   },
   watch: (machine, all) => countingQueues(system.watch(machine, all), machine, options.copies),
   redundancy: (observations) => {
-    const { full, detail } = system.redundancy(observations);
+    const { full, detail, ...rest } = system.redundancy(observations);
     const leader = [...observations.values()].find(({ role }) => role === 'primary');
     const inSync = leader?.state['queuesInSync'] ?? 'an unknown number';
     return {
+      ...rest,
       full: full && inSync === options.queues,
       detail: `${detail}, ${inSync} of ${options.queues} further queues in sync`,
     };

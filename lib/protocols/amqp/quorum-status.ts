@@ -1,0 +1,91 @@
+import { z } from 'zod';
+import type { ExecResult, Service } from '../../core/cluster/service.ts';
+import type { ManagementApi } from './node-status.ts';
+
+/** The Raft log of a quorum queue. */
+export interface QuorumStatus {
+  readonly committed: number;
+  /** The last index of each member that has answered, by machine. */
+  readonly positions: ReadonlyMap<string, number>;
+}
+
+/** The indexes of a member that does not respond are empty strings. */
+const indexSchema = z.union([z.number(), z.string().transform(() => -1)]);
+
+const statusSchema = z.array(
+  z.object({ 'Node Name': z.string(), 'Last Log Index': indexSchema, 'Commit Index': indexSchema }),
+);
+
+/** Undefined if the API does not report it, as in RabbitMQ 3. */
+export async function statusFromApi({
+  get,
+  queuePath,
+  machineOf,
+}: ManagementApi): Promise<QuorumStatus | undefined> {
+  const answer = await get(`queues/quorum/${queuePath}/status`).catch(() => undefined);
+  const { data: members } = statusSchema.safeParse(answer);
+  return (
+    members && {
+      committed: Math.max(0, ...members.map((one) => one['Commit Index'])),
+      positions: new Map(
+        members.map((one) => [machineOf(one['Node Name']), one['Last Log Index']]),
+      ),
+    }
+  );
+}
+
+/** erl_call needs 20 ms of CPU time, and the cookie in its usual place. rabbitmqctl starts an Erlang VM. */
+const EVALUATE = `case \${1#*@} in *.*) name=-name ;; *) name=-sname ;; esac
+echo "$2" | HOME=/var/lib/rabbitmq erl_call -e $name "$1" -timeout 5 2> /dev/null | grep positions: ||
+  rabbitmqctl eval "$2"`;
+
+const binary = (text: string): string => `<<${Buffer.from(decodeURIComponent(text)).join()}>>`;
+
+/**
+ * Calls the function behind `rabbitmq-queues quorum_status`. The commit index is read first, because the log grows
+ * under load. If a member hangs, no member is listed. `Log Index` is the older name of its column.
+ */
+const expression = (queuePath: string): string =>
+  `Status = fun() ->
+    case rpc:call(node(), rabbit_quorum_queue, status, [${queuePath.split('/').map(binary).join()}], 2000) of
+      {badrpc, timeout} -> []; Members -> Members end end,
+  Commits = [C || M <- Status(), {<<"Commit Index">>, C} <- M, is_integer(C)],
+  lists:flatten(["positions:", integer_to_list(lists:max([0 | Commits])),
+    [io_lib:format(" ~s=~b", [N, I]) || Commits =/= [], M <- Status(), {<<"Node Name">>, N} <- M, {K, I} <- M,
+      lists:member(K, [<<"Log Index">>, <<"Last Log Index">>]), is_integer(I)]]).`.replaceAll(
+    /\s+/g,
+    ' ',
+  );
+
+/** Asks the broker by a command on its machine. Rejects if that fails. */
+export async function statusFromCommand({
+  get,
+  queuePath,
+  machineOf,
+  exec,
+}: ManagementApi): Promise<QuorumStatus> {
+  const { leader } = z
+    .object({ leader: z.string() })
+    .parse(await get(`queues/${queuePath}?disable_stats=true`));
+  const { output } = await exec(['sh', '-c', EVALUATE, 'sh', leader, expression(queuePath)]);
+  const [, committed, members = ''] = /"positions:(\d+)(.*)"/.exec(output) ?? [];
+  if (committed === undefined)
+    throw new Error('neither erl_call nor rabbitmqctl reports the positions of the quorum queue');
+  return {
+    committed: Number(committed),
+    positions: new Map(
+      members
+        .matchAll(/(\S+)=(\d+)/g)
+        .map(([, node = '', index]) => [machineOf(node), Number(index)]),
+    ),
+  };
+}
+
+const COMMAND_WITHIN_MS = 30_000;
+
+/** A command must not be a process of a unit that a fault may target, and only `exec` is safe beside a container's pause. */
+export const execBeside = (
+  service: Service,
+  argv: readonly string[],
+): Promise<Pick<ExecResult, 'output'>> =>
+  service.supervisor ? service.run({ argv }, { withinMs: COMMAND_WITHIN_MS }) : service.exec(argv);
