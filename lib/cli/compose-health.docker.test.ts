@@ -34,7 +34,8 @@ test('all that runs and listens after a blackout, but is broken, is named', asyn
     web1: service('haproxy', haproxy('200')),
     web2: service('haproxy', haproxy('200'), haproxy('503')),
     worker: service('redis', REDIS, `${REDIS} --requirepass other`, {
-      healthcheck: { test: 'redis-cli -e ping', interval: '1s' },
+      // Docker itself never runs this check.
+      healthcheck: { test: 'redis-cli -e ping', interval: '1h' },
     }),
     slow: service(
       'redis',

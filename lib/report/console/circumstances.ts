@@ -43,7 +43,7 @@ function stateLines(
         );
     const [detail] = [...lasted].toSorted(([, one], [, other]) => other - one)[0] ?? [];
     if (detail === undefined || verdict.because.includes(detail)) return [];
-    return `state of ${system} meanwhile: ${shortLine(detail)}`;
+    return `state of ${system} while it was degraded: ${shortLine(detail)}`;
   });
 }
 

@@ -33,6 +33,8 @@ export interface FaultFacts {
   readonly to: number | undefined;
   /** The planned time from injection to the start of healing. */
   readonly lastsMs: number;
+  /** For a power cut after which the machines return one by one: the time between them. */
+  readonly backEveryMs?: number;
   readonly injectedProofs: readonly Proof[];
   readonly healedProofs: readonly Proof[];
   /** For a step that has ended: its result for each target. */
@@ -112,6 +114,7 @@ function factsOf(
     from: injected?.t,
     to: healed?.t,
     lastsMs,
+    ...('backEveryMs' in settings && { backEveryMs: Number(settings['backEveryMs']) }),
     injectedProofs: injected?.proofs ?? [],
     healedProofs: healed?.proofs ?? [],
     results: healed?.results ?? [],

@@ -121,6 +121,19 @@ test('the boot time of a machine does not count as time without power', () => {
   expect(summaryOf(report)).toContain('toy-1 lost power for 2.00 s.');
 });
 
+test('machines that return one by one were without power for different times', () => {
+  const cut = { fault: 'power-cycle', lastsMs: 2_000, settings: { backEveryMs: 10_000 } };
+  const report = literalReport({
+    header: {
+      schedule: literalReport({}).history.header.schedule.map((one) => ({ ...one, ...cut })),
+    },
+    events: oneKill.map((one) =>
+      one.type === 'injection' ? { ...one, machines: ['toy-1', 'toy-2'] } : one,
+    ),
+  });
+  expect(summaryOf(report)).toContain('lost power for 2.00 s to 12.00 s.');
+});
+
 test('many services are summarised by the slowest one', () => {
   const findings = {
     'rto.all': services.map(({ name }, i) => of(name, known(i * 1_000))),

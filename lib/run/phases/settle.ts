@@ -71,13 +71,12 @@ export async function settle(
   // A node that is only slow may not fail the run, so it must not hide a crash loop.
   if (isUsersDeployment && down.every(({ state }) => state !== 'exited')) {
     const crashLoops = await crashLoopsAmong([...expectedServices.keys()], context);
+    // A service may have exited once more meanwhile.
+    if (down.length + crashLoops.length === 0) isHealthy &&= await becomesHealthy();
     const looping = crashLoops.map(pathOf);
-    down = [...down.filter((one) => !looping.includes(pathOf(one))), ...crashLoops];
-    if (down.length === 0) {
-      // A service may have exited once more meanwhile.
-      isHealthy &&= await becomesHealthy();
-      down = await findDown();
-    }
+    const wasSlow = down.length > 0;
+    down = [...(await findDown()).filter((one) => !looping.includes(pathOf(one))), ...crashLoops];
+    if (wasSlow && down.length === 0) isHealthy = await becomesHealthy();
   }
   const all = [...failed, ...unlessStoppedOnPurpose(underLoad, formed)];
   return { isHealthy, down, unhealthy: all.map((one) => recorded(one, down)) };

@@ -148,7 +148,10 @@ async function assertNoneRestarted(all: readonly Waiting[]): Promise<void> {
 }
 
 /** What a container is still waiting for. Rejects if waiting cannot help. */
-async function waitsFor(awaited: Awaited, { mask }: ComposePlan): Promise<readonly Waiting[]> {
+async function waitsFor(
+  awaited: Awaited,
+  { mask, startWithinMs }: ComposePlan,
+): Promise<readonly Waiting[]> {
   const { name, container, log, mayFinish } = awaited;
   const info = await container.inspect().catch(unlessGone);
   if (info === undefined) return [{ state: `${name} is not created` }];
@@ -176,7 +179,19 @@ async function waitsFor(awaited: Awaited, { mask }: ComposePlan): Promise<readon
       },
     ];
   }
-  return health?.Status === 'starting'
+  return health?.Status === 'starting' && !isCheckedTooLate(info, startWithinMs)
     ? [{ ...progress, state: `${name} is not healthy yet` }]
     : [];
 }
+
+/** From version 25, Docker checks a container every 5 s in its start period. */
+const EARLY_CHECK_MS = 10_000;
+
+/** Docker runs the first health check only after its interval. The run has a check of its own before the first fault. */
+const isCheckedTooLate = (
+  { Config, State }: Docker.ContainerInspectInfo,
+  withinMs: number,
+): boolean =>
+  !State.Health?.Log?.length &&
+  (Config.Healthcheck?.Interval ?? 0) / 1e6 + EARLY_CHECK_MS >= withinMs &&
+  monotonicClock.wallTime() - Date.parse(State.StartedAt) > EARLY_CHECK_MS;
