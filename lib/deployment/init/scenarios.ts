@@ -65,12 +65,14 @@ function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly st
   const serving = hasShards ? owners : `{ role: serving, of: ${name} }`;
   // A leader carries all writes, whichever nodes the clients are connected to.
   const busiest = hasLeader ? `{ role: primary, of: ${name} }` : serving;
+  // A cache has no peers to lose.
+  const clients = owners && !hasShards ? ', clients: with-others' : '';
   return scenario(cluster, {
     name: `${name}-failover`,
     title: `${owners ? 'Each node that serves a part of' : 'The node that serves'} ${name} is killed, ${owners && !hasShards ? 'and one ' : ''}is partitioned, and loses power${hasVirtualIp ? '; then the owner of the virtual IP loses power' : ''}`,
     faults: [
       `{ kill: { downFor: 60s } }, until: served, target: ${owners ?? serving}`,
-      `{ partition: { lasts: 60s } }, until: served, target: ${busiest}`,
+      `{ partition: { lasts: 60s${clients} } }, until: served, target: ${busiest}`,
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
       ...(hasVirtualIp ? [cutVirtualIp] : []),
     ],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { HealthProblem } from '../../core/cluster/health-check.ts';
-import { at } from '../../core/model/schedule.ts';
+import { afterRecovery, at } from '../../core/model/schedule.ts';
 import type { Observation } from '../../core/model/system.ts';
 import { named } from '../../core/model/target.ts';
 import { recoveryWaitOf, uncheckedNotes } from '../../core/verdict/unhealthy.ts';
@@ -280,3 +280,21 @@ test('the load goes on after the end of a long fault that nobody has noticed', a
   const schedule = [at(0, none({ lasts: 9_000 }), named('toy-3'))];
   expect((await run({ schedule })).waitedSeconds).toBe(4);
 });
+
+test.each([
+  ['a fault', kill({ downFor: 9_000 }), 4],
+  ['a control period', none({ lasts: 9_000 }), 0],
+])(
+  'after %s that nobody has noticed, the next fault waits for a failback if one can come',
+  async (_, first, seconds) => {
+    const { history } = await run({
+      system: (toy) => ({ ...toy, redundancy: () => ({ full: true, detail: 'all are up' }) }),
+      schedule: [
+        at(0, first, named('toy-3')),
+        afterRecovery(kill({ downFor: 1_000 }), named('toy-3'), { jitterMs: 0 }),
+      ],
+    });
+    const [[healed], [, next]] = [history.events.of('healed'), history.events.of('injection')];
+    expect(Math.round((Number(next?.t) - Number(healed?.t)) / 1_000)).toBe(seconds);
+  },
+);

@@ -1,5 +1,6 @@
 import { seededRandom } from '../../core/async/random.ts';
 import type { Recorder } from '../../core/history/history.ts';
+import { isStep } from '../../core/model/step.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import type { Stage } from './driver.ts';
 import type { FormedCluster } from './form.ts';
@@ -26,20 +27,26 @@ export async function chaos(
   const activity = driver.isInteractive ? 'the cluster is running' : 'injecting faults';
   enterPhase(context, 'chaos', activity);
   let lastChangeAt = Number.NEGATIVE_INFINITY;
+  let healedAt = Number.NEGATIVE_INFINITY;
+  const faults = new Set<number>();
   const recorder: Recorder = {
     record: (event) => {
       if (event.type === 'injected' || event.type === 'healed') lastChangeAt = clock.now();
+      if (event.type === 'injection' && event.fault !== 'none' && !isStep(event.fault))
+        faults.add(event.index);
+      if (event.type === 'healed' && faults.has(event.index)) healedAt = clock.now();
       context.recorder.record(event);
     },
   };
-  const waitedMs = await driver.injectFaults(stageOf({ ...context, recorder }, formed, load));
+  const stage = stageOf({ ...context, recorder }, formed, { ...load, healedAt: () => healedAt });
+  const waitedMs = await driver.injectFaults(stage);
   return { lastChangeAt, waitedMs };
 }
 
 function stageOf(
   context: RunContext,
   { cluster, fencing, undo, systems, expectedServices, loadPreparer }: FormedCluster,
-  { loadController, generators, observers, isStartingUp, health }: RunningLoad,
+  { loadController, generators, observers, isStartingUp, healedAt, health }: RunningLoad,
 ): Stage {
   const { topology } = context.scenario;
   return {
@@ -52,6 +59,7 @@ function stageOf(
     generators,
     observers,
     isStartingUp,
+    healedAt,
     steady: health,
     random: seededRandom(context.seed, 'schedule'),
     observations: () => new Map(observers.map(({ system, latest }) => [system, latest])),
@@ -64,7 +72,7 @@ function stageOf(
     },
     awaitRecovery: () =>
       awaitHealthy(
-        { ...context, generators, observers, isStartingUp },
+        { ...context, generators, observers, isStartingUp, healedAt },
         { forMs: healthyForMs(context.timing), withinMs: context.timing.recoverWithinMs },
       ),
     redundancyOf: (name) => {

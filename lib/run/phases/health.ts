@@ -37,6 +37,8 @@ export interface HealthSources {
   readonly observers: readonly Observer[];
   /** Whether a node that gives no status has worked on its start within this time, in ms. */
   readonly isStartingUp?: ((withinMs: number) => Promise<boolean>) | undefined;
+  /** The clock time of the last heal. Health from before it does not count, because a failback may follow. */
+  readonly healedAt?: (() => number) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -59,7 +61,7 @@ export interface HealthWaitOptions {
  * time. A timeout is a finding about the cluster, not a failure of the harness.
  */
 export async function awaitHealthy(
-  { clock, generators, observers, isStartingUp, signal }: HealthSources,
+  { clock, generators, observers, isStartingUp, healedAt, signal }: HealthSources,
   { forMs, withinMs, atMostMs = PATIENCE * withinMs }: HealthWaitOptions,
 ): Promise<Health> {
   const what = `healthy for ${formatMs(forMs)}`;
@@ -69,7 +71,8 @@ export async function awaitHealthy(
   let dueMs = withinMs;
   for (;;) {
     signal?.throwIfAborted();
-    const healthyMs = Math.min(...healthyTimes({ generators, observers }));
+    const sinceHealMs = clock.now() - (healedAt?.() ?? Number.NEGATIVE_INFINITY);
+    const healthyMs = Math.min(sinceHealMs, ...healthyTimes({ generators, observers }));
     if (healthyMs >= forMs) return { steady: true, detail: `for ${forMs} ms` };
     wait.state = [
       ...generators.filter((generator) => generator.goodForMs() < forMs).map(describeWorkload),
