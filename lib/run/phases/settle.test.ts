@@ -132,6 +132,14 @@ describe('in a user’s deployment', () => {
     ]);
   });
 
+  test('a service that was starting, and exits during that watch, is reported with its exit', async () => {
+    const late = (now: number) =>
+      now < 34_000 ? { facts: { container: 'starting' } } : { running: false, exitCode: 1 };
+    const watched = () => ({ lastExit: { ...lastExit, afterMs: 24_000 } });
+    const { down } = await settled({ isUsersDeployment, services: [late, watched] });
+    expect(down).toMatchObject([{ service: 's0', state: 'exited', exitCode: 1 }]);
+  });
+
   test('the watch for crash loops gives a slow service no more time', async () => {
     const late = (now: number) => (now < 34_000 ? { facts: { container: 'starting' } } : {});
     const watched = () => ({ lastExit: { ...lastExit, afterMs: 24_000 } });

@@ -72,11 +72,15 @@ export async function settle(
   if (isUsersDeployment && down.every(({ state }) => state !== 'exited')) {
     const crashLoops = await crashLoopsAmong([...expectedServices.keys()], context);
     // A service may have exited once more meanwhile.
-    if (down.length + crashLoops.length === 0) isHealthy &&= await becomesHealthy();
-    const looping = crashLoops.map(pathOf);
-    const wasSlow = down.length > 0;
-    down = [...(await findDown()).filter((one) => !looping.includes(pathOf(one))), ...crashLoops];
-    if (wasSlow && down.length === 0) isHealthy = await becomesHealthy();
+    if (down.length + crashLoops.length === 0) {
+      isHealthy &&= await becomesHealthy();
+      down = await findDown();
+    } else {
+      const exited = (await findDown()).filter(({ state }) => state === 'exited');
+      down = [
+        ...new Map([...down, ...exited, ...crashLoops].map((one) => [pathOf(one), one])).values(),
+      ];
+    }
   }
   const all = [...failed, ...unlessStoppedOnPurpose(underLoad, formed)];
   return { isHealthy, down, unhealthy: all.map((one) => recorded(one, down)) };
