@@ -21,7 +21,7 @@ const STOP_WITHIN_MS = 20_000;
 
 /**
  * Starts all stopped services together. A replica waits for its primary by itself, and sentinels
- * already know their peers (images/redis).
+ * find each other through the servers.
  */
 export async function formRedis(machines: readonly Machine[], options: FormOptions): Promise<void> {
   const services = servicesOf(machines, REDIS, [SENTINEL, SERVER]);
@@ -30,12 +30,16 @@ export async function formRedis(machines: readonly Machine[], options: FormOptio
   const sentinels = machines.filter(hasSentinel);
   await allAfterSettled(
     sentinels.map((machine) =>
-      whileRunning(`the sentinel of ${machine.name} responds`, () => trySpeedUpPings(machine), {
-        ...options,
-        services: servicesOf([machine], REDIS, [SENTINEL]),
-        everyMs: 10,
-        withinMs: FORM_WITHIN_MS,
-      }),
+      whileRunning(
+        `the sentinel of ${machine.name} responds`,
+        () => setPeriods(machine, FORMING).then(() => ({ done: true })),
+        {
+          ...options,
+          services: servicesOf([machine], REDIS, [SENTINEL]),
+          everyMs: 10,
+          withinMs: FORM_WITHIN_MS,
+        },
+      ),
     ),
   );
   await untilRedundant(
@@ -44,12 +48,8 @@ export async function formRedis(machines: readonly Machine[], options: FormOptio
     { watch: watchRedis, redundancy: redisRedundancy },
     { ...options, services, everyMs: 20, withinMs: FORM_WITHIN_MS },
   );
-  await allAfterSettled(sentinels.map(restorePingPeriod));
-}
-
-async function trySpeedUpPings(machine: Machine): Promise<{ done: true }> {
-  await shortenPingPeriod(machine);
-  return { done: true };
+  // This must not fail silently: failure detection would be unrealistically fast.
+  await allAfterSettled(sentinels.map((machine) => setPeriods(machine, BUILT_IN)));
 }
 
 /** Stops the sentinels first, so that stopping the primary causes no failover. */
@@ -65,31 +65,25 @@ export async function stopRedis(
   }
 }
 
+interface Periods {
+  readonly pingMs: number;
+  readonly helloMs: number;
+}
+
+/** SENTINEL_PING_PERIOD and sentinel_publish_period of sentinel.c. No configuration file changes them. */
+const BUILT_IN: Periods = { pingMs: 1_000, helloMs: 2_000 };
+
 /**
- * Sentinel's built-in value: sentinel.c, SENTINEL_PING_PERIOD. No configuration file changes it.
+ * A sentinel retries a server that was not listening yet with its next ping, and learns of a peer from
+ * its hello. The built-in periods would be most of the startup time.
  */
-const PING_PERIOD_MS = 1_000;
-const FORMING_PING_PERIOD_MS = 50;
+const FORMING: Periods = { pingMs: 50, helloMs: 100 };
 const WITHIN_MS = 1_000;
 
-/**
- * Shortens the ping period while the group forms. A sentinel retries a peer that was not listening
- * yet only after this period, which would be most of the startup time.
- */
-const shortenPingPeriod = (machine: Machine): Promise<void> =>
-  setPingPeriod(machine, FORMING_PING_PERIOD_MS);
-
-/**
- * Restores the built-in ping period. Rejects if it cannot, because failure detection would be
- * unrealistically fast.
- */
-const restorePingPeriod = (machine: Machine): Promise<void> =>
-  setPingPeriod(machine, PING_PERIOD_MS);
-
-async function setPingPeriod({ address }: Machine, periodMs: number): Promise<void> {
+async function setPeriods({ address }: Machine, { pingMs, helloMs }: Periods): Promise<void> {
   const connection = await connectWatcher(address, SENTINEL_PORT, WITHIN_MS);
   try {
-    await connection.call('SENTINEL', 'DEBUG', 'PING-PERIOD', periodMs);
+    await connection.call('SENTINEL', 'DEBUG', 'PING-PERIOD', pingMs, 'PUBLISH-PERIOD', helloMs);
   } finally {
     connection.destroy();
   }

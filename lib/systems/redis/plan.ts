@@ -74,9 +74,9 @@ export function serverPlan(options: RedisPlanOptions): ServicePlan {
   };
 }
 
-/** The sentinel service. It starts with the state that a running group would have saved. */
+/** The sentinel service. In a new cluster, it knows the replicas from the start. */
 export function sentinelPlan(options: RedisPlanOptions): ServicePlan {
-  const { config, overlays, sentinels, quorum } = options;
+  const { config, overlays, quorum } = options;
   const at = placeOf(options);
   assertFile(config, 'sentinel.conf');
   return {
@@ -90,10 +90,6 @@ export function sentinelPlan(options: RedisPlanOptions): ServicePlan {
       REDIS_REPLICAS: all
         .filter(unless(primaryOf(all)))
         .map(at)
-        .join(' '),
-      SENTINEL_NAMES: all
-        .slice(0, sentinels)
-        .map((host) => `${host.name}=${at(host)}`)
         .join(' '),
       SENTINEL_MASTER: MASTER,
       SENTINEL_QUORUM: quorum === undefined ? '' : `${quorum}`,

@@ -28,7 +28,6 @@ test('each machine knows the initial primary, and sentinels know each other from
     REDIS_SELF: '198.18.0.2',
     REDIS_PRIMARY: '198.18.0.1',
     REDIS_REPLICAS: '198.18.0.2 198.18.0.3',
-    SENTINEL_NAMES: 'a=198.18.0.1 b=198.18.0.2 c=198.18.0.3',
     SENTINEL_MASTER: 'mymaster',
     SENTINEL_QUORUM: '1',
   });
