@@ -26,6 +26,8 @@ services:
       - galera-3:198.18.0.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       galera:
         ipv4_address: 198.18.0.11
@@ -67,6 +69,8 @@ services:
       - galera-3:198.18.0.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       galera:
         ipv4_address: 198.18.0.12
@@ -108,6 +112,8 @@ services:
       - galera-3:198.18.0.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       galera:
         ipv4_address: 198.18.0.13
@@ -149,6 +155,8 @@ services:
       - redis-3:198.18.1.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       redis:
         ipv4_address: 198.18.1.11
@@ -189,7 +197,6 @@ services:
       REDIS_SELF: 198.18.1.11
       REDIS_PRIMARY: 198.18.1.11
       REDIS_REPLICAS: 198.18.1.12 198.18.1.13
-      SENTINEL_NAMES: redis-1=198.18.1.11 redis-2=198.18.1.12 redis-3=198.18.1.13
       SENTINEL_MASTER: mymaster
       SENTINEL_QUORUM: ""
     volumes:
@@ -211,6 +218,8 @@ services:
       - redis-3:198.18.1.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       redis:
         ipv4_address: 198.18.1.12
@@ -251,7 +260,6 @@ services:
       REDIS_SELF: 198.18.1.12
       REDIS_PRIMARY: 198.18.1.11
       REDIS_REPLICAS: 198.18.1.12 198.18.1.13
-      SENTINEL_NAMES: redis-1=198.18.1.11 redis-2=198.18.1.12 redis-3=198.18.1.13
       SENTINEL_MASTER: mymaster
       SENTINEL_QUORUM: ""
     volumes:
@@ -273,6 +281,8 @@ services:
       - redis-3:198.18.1.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       redis:
         ipv4_address: 198.18.1.13
@@ -313,7 +323,6 @@ services:
       REDIS_SELF: 198.18.1.13
       REDIS_PRIMARY: 198.18.1.11
       REDIS_REPLICAS: 198.18.1.12 198.18.1.13
-      SENTINEL_NAMES: redis-1=198.18.1.11 redis-2=198.18.1.12 redis-3=198.18.1.13
       SENTINEL_MASTER: mymaster
       SENTINEL_QUORUM: ""
     volumes:
@@ -336,6 +345,7 @@ services:
     cap_add:
       - NET_ADMIN
     sysctls:
+      net.ipv4.ip_forward: "0"
       net.ipv4.ip_nonlocal_bind: "1"
     networks:
       edge:
@@ -419,6 +429,7 @@ services:
     cap_add:
       - NET_ADMIN
     sysctls:
+      net.ipv4.ip_forward: "0"
       net.ipv4.ip_nonlocal_bind: "1"
     networks:
       edge:
@@ -502,6 +513,7 @@ services:
     cap_add:
       - NET_ADMIN
     sysctls:
+      net.ipv4.ip_forward: "0"
       net.ipv4.ip_nonlocal_bind: "1"
     networks:
       edge:
@@ -584,6 +596,8 @@ services:
       - rabbitmq-3:198.18.3.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       rabbitmq:
         ipv4_address: 198.18.3.11
@@ -618,6 +632,8 @@ services:
       - rabbitmq-3:198.18.3.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       rabbitmq:
         ipv4_address: 198.18.3.12
@@ -652,6 +668,8 @@ services:
       - rabbitmq-3:198.18.3.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       rabbitmq:
         ipv4_address: 198.18.3.13
@@ -687,6 +705,8 @@ services:
       - ceph-client:198.18.4.14
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       ceph:
         ipv4_address: 198.18.4.11
@@ -763,6 +783,8 @@ services:
       - ceph-client:198.18.4.14
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       ceph:
         ipv4_address: 198.18.4.12
@@ -839,6 +861,8 @@ services:
       - ceph-client:198.18.4.14
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       ceph:
         ipv4_address: 198.18.4.13
@@ -915,6 +939,8 @@ services:
       - ceph-client:198.18.4.14
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       ceph:
         ipv4_address: 198.18.4.14
@@ -951,6 +977,8 @@ services:
       - rabbitmq-3:198.18.5.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       rabbitmq-4:
         ipv4_address: 198.18.5.11
@@ -986,6 +1014,8 @@ services:
       - rabbitmq-3:198.18.5.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       rabbitmq-4:
         ipv4_address: 198.18.5.12
@@ -1021,6 +1051,8 @@ services:
       - rabbitmq-3:198.18.5.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       rabbitmq-4:
         ipv4_address: 198.18.5.13
@@ -1056,6 +1088,8 @@ services:
       - memcached-3:198.18.6.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       memcached:
         ipv4_address: 198.18.6.11
@@ -1090,6 +1124,8 @@ services:
       - memcached-3:198.18.6.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       memcached:
         ipv4_address: 198.18.6.12
@@ -1124,6 +1160,8 @@ services:
       - memcached-3:198.18.6.13
     cap_add:
       - NET_ADMIN
+    sysctls:
+      net.ipv4.ip_forward: "0"
     networks:
       memcached:
         ipv4_address: 198.18.6.13
@@ -1177,6 +1215,7 @@ services:
     cap_add:
       - NET_ADMIN
     sysctls:
+      net.ipv4.ip_forward: "0"
       net.ipv4.ip_nonlocal_bind: "1"
     networks:
       control-plane:
@@ -1282,7 +1321,6 @@ services:
       REDIS_SELF: 198.18.7.11
       REDIS_PRIMARY: 198.18.7.11
       REDIS_REPLICAS: 198.18.7.12 198.18.7.13
-      SENTINEL_NAMES: controller-1=198.18.7.11 controller-2=198.18.7.12 controller-3=198.18.7.13
       SENTINEL_MASTER: mymaster
       SENTINEL_QUORUM: ""
       TINI_SUBREAPER: "1"
@@ -1437,6 +1475,7 @@ services:
     cap_add:
       - NET_ADMIN
     sysctls:
+      net.ipv4.ip_forward: "0"
       net.ipv4.ip_nonlocal_bind: "1"
     networks:
       control-plane:
@@ -1542,7 +1581,6 @@ services:
       REDIS_SELF: 198.18.7.12
       REDIS_PRIMARY: 198.18.7.11
       REDIS_REPLICAS: 198.18.7.12 198.18.7.13
-      SENTINEL_NAMES: controller-1=198.18.7.11 controller-2=198.18.7.12 controller-3=198.18.7.13
       SENTINEL_MASTER: mymaster
       SENTINEL_QUORUM: ""
       TINI_SUBREAPER: "1"
@@ -1697,6 +1735,7 @@ services:
     cap_add:
       - NET_ADMIN
     sysctls:
+      net.ipv4.ip_forward: "0"
       net.ipv4.ip_nonlocal_bind: "1"
     networks:
       control-plane:
@@ -1802,7 +1841,6 @@ services:
       REDIS_SELF: 198.18.7.13
       REDIS_PRIMARY: 198.18.7.11
       REDIS_REPLICAS: 198.18.7.12 198.18.7.13
-      SENTINEL_NAMES: controller-1=198.18.7.11 controller-2=198.18.7.12 controller-3=198.18.7.13
       SENTINEL_MASTER: mymaster
       SENTINEL_QUORUM: ""
       TINI_SUBREAPER: "1"

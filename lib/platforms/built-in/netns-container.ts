@@ -4,6 +4,7 @@ import type { Host } from '../../core/cluster/machine.ts';
 import type { Network } from '../docker/network/create.ts';
 import { helperSettings } from '../docker/network/helper-settings.ts';
 import type { LinkDegrader } from '../docker/network/machine-network.ts';
+import { deviceSysctls, SERVER_SYSCTLS } from '../docker/network/server-sysctls.ts';
 import { type KnownHost, namesOf } from './host-book.ts';
 
 export interface NetnsContainerOptions {
@@ -14,7 +15,7 @@ export interface NetnsContainerOptions {
   readonly self: Host;
   /** The machines whose names are in its /etc/hosts. */
   readonly hosts: readonly KnownHost[];
-  /** The kernel settings for its network namespace. */
+  /** The kernel settings in which its network namespace differs from a server's. */
   readonly sysctls: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
   /** `<volume>:<folder>`. */
@@ -34,7 +35,8 @@ export async function startNetnsContainer(
     const [source = '', target = ''] = bind.split(':');
     return { source, target };
   });
-  const started = await new NetnsContainer(options, await helperSettings(docker, options.degrader))
+  const settings = await helperSettings(docker, options.degrader);
+  const started = await new NetnsContainer(options, settings, await docker.version())
     .withName(name)
     .withLabels({ ...labels })
     .withExtraHosts(hosts.flatMap(entriesOf))
@@ -56,12 +58,29 @@ class NetnsContainer extends GenericContainer {
   constructor(
     { image, network, self, sysctls }: NetnsContainerOptions,
     settings: Docker.HostConfig,
+    version: Docker.DockerVersion,
   ) {
     super(image);
-    Object.assign(this.hostConfig, settings, { Sysctls: { ...sysctls } });
+    const { ofContainer, ofEndpoint } = cardSettings(version);
+    Object.assign(this.hostConfig, settings, {
+      Sysctls: { ...SERVER_SYSCTLS, ...ofContainer, ...sysctls },
+    });
     this.withNetworkMode(network.name);
     this.createOpts.NetworkingConfig = {
-      EndpointsConfig: { [network.name]: { IPAMConfig: { IPv4Address: self.address } } },
+      EndpointsConfig: {
+        [network.name]: { IPAMConfig: { IPv4Address: self.address }, ...ofEndpoint },
+      },
     };
   }
+}
+
+/** From API 1.46, the sysctls of a network card belong to its endpoint. Docker 26.0.0 cannot set them: moby issue 47619. */
+function cardSettings({ ApiVersion, Version }: Docker.DockerVersion): {
+  readonly ofContainer?: NetnsContainerOptions['sysctls'];
+  readonly ofEndpoint?: Docker.EndpointSettings;
+} {
+  if (Version === '26.0.0') return {};
+  if (Number(ApiVersion.split('.')[1]) < 46) return { ofContainer: deviceSysctls('eth0') };
+  const list = Object.entries(deviceSysctls('IFNAME')).map((entry) => entry.join('='));
+  return { ofEndpoint: { DriverOpts: { 'com.docker.network.endpoint.sysctls': list.join(',') } } };
 }

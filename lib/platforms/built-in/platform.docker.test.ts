@@ -66,6 +66,12 @@ async function connectFromNode(address: string | undefined): Promise<number> {
   return (await node.exec(['sh', '-c', attempt])).exitCode;
 }
 
+test('a machine has the network settings of a server, and not those of the Docker host', async () => {
+  const read =
+    'cd /proc/sys/net/ipv4; cat ip_forward conf/eth0/forwarding conf/eth0/rp_filter conf/all/accept_redirects';
+  expect((await node.exec(['sh', '-c', read])).output.match(/\d/g)).toEqual(['0', '0', '0', '1']);
+});
+
 test('two runs at a time do not share a subnet', () => {
   const subnetOf = ({ machines }: Cluster) => machines[0]?.address.split('.').slice(0, 3).join('.');
   expect(subnetOf(one)).not.toBe(subnetOf(other));

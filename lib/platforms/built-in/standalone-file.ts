@@ -5,6 +5,7 @@ import type { Host } from '../../core/cluster/machine.ts';
 import { configFiles } from '../../core/model/copied-files.ts';
 import type { MachinePlan, ServiceConfig, Topology } from '../../core/model/topology.ts';
 import { packageFolder } from '../../core/package-folder.ts';
+import { NO_FORWARDING } from '../docker/network/server-sysctls.ts';
 import { machineAddress, subnetNumber } from '../docker/network/subnet.ts';
 
 const HEAD = `# The clusters of lib/systems, for manual use. Generated: a test checks this file against the
@@ -77,7 +78,11 @@ function machineContainer(
   hosts: readonly NamedHost[],
 ): [string, object] {
   const { name, services } = plan;
-  const sysctls: object = Object.assign({}, ...services.map((service) => service.sysctls));
+  const sysctls: object = Object.assign(
+    {},
+    NO_FORWARDING,
+    ...services.map((service) => service.sysctls),
+  );
   return [
     composeName(profile, name),
     {
@@ -87,7 +92,7 @@ function machineContainer(
       hostname: name,
       extra_hosts: hosts.flatMap(({ names, address }) => names.map((host) => `${host}:${address}`)),
       cap_add: ['NET_ADMIN'],
-      ...(Object.keys(sysctls).length === 0 ? {} : { sysctls }),
+      sysctls,
       networks: { [profile]: { ipv4_address: address } },
     },
   ];

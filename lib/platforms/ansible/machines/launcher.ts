@@ -13,6 +13,7 @@ import { type Agent, startAgent } from '../../docker/machines/agent.ts';
 import { cgroupParent } from '../../docker/machines/cgroup-parent.ts';
 import { FAKE_CLOCK_FOLDER, fakeClockEnvironment } from '../../docker/machines/clock-skew.ts';
 import { sharesOf } from '../../docker/machines/limits.ts';
+import { deviceSysctls, SERVER_SYSCTLS } from '../../docker/network/server-sysctls.ts';
 import { type Namespace, RESOLVER } from '../../docker/private-network/namespace.ts';
 import type { PlannedHost } from '../plan.ts';
 import { BUSYBOX, ENTER, launcherName } from './guest.ts';
@@ -134,6 +135,9 @@ function variablesOf(options: LaunchOptions): Record<string, string | undefined>
     HOSTS: hostsOf(planned),
     OLD_HOSTS: hostsOf(before),
     RESOLV_CONF: `nameserver ${RESOLVER}${search}`,
+    SYSCTLS: [SERVER_SYSCTLS, ...planned.interfaces.map(({ device }) => deviceSysctls(device))]
+      .flatMap((some) => Object.entries(some).map((entry) => entry.join(' ')))
+      .join('\n'),
     WANTED: wanted.map(withType).join(' '),
     SKIPPED: skipped.map(withType).join(' '),
     PRELOAD: clockVolume === undefined ? '' : fakeClockEnvironment['LD_PRELOAD'],

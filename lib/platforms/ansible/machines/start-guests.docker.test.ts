@@ -48,6 +48,10 @@ beforeAll(async () => {
 
 afterAll(() => cleanUp.disposeAsync());
 
+test('a machine forwards no packets, although the Docker host does', async () => {
+  expect(await sh(m1, 'sysctl -n net.ipv4.ip_forward net.ipv4.conf.eth0.forwarding')).toBe('0\n0');
+});
+
 test('each machine is a server of its own', async () => {
   expect(await sh(m1, 'systemctl is-system-running; cat /proc/1/comm; hostname --fqdn')).toBe(
     'running\nsystemd\nm1.example.test',

@@ -1,0 +1,34 @@
+// A new network namespace copies some settings from the host, where Docker has turned forwarding on. These are the
+// kernel's own values for them: net/ipv4/devinet.c and net/ipv4/tcp.c.
+
+type Sysctls = Readonly<Record<string, string>>;
+
+const OFF = `
+  accept_local arp_accept arp_announce arp_filter arp_ignore arp_notify bc_forwarding bootp_relay
+  drop_gratuitous_arp drop_unicast_in_l2_multicast force_igmp_version ignore_routes_with_linkdown log_martians
+  promote_secondaries proxy_arp proxy_arp_pvlan route_localnet rp_filter src_valid_mark
+`;
+const ON = 'accept_redirects accept_source_route secure_redirects send_redirects shared_media';
+
+/** The settings of an interface. One that has an address no longer follows `default`. */
+export function deviceSysctls(device: string): Sysctls {
+  // sysctl(8) writes the dot of a VLAN's name as a slash.
+  const prefix = `net.ipv4.conf.${device.replaceAll('.', '/')}`;
+  const each = (names: string, value: string): readonly [string, string][] =>
+    (names.match(/\w+/g) ?? []).map((name) => [`${prefix}.${name}`, value]);
+  return Object.fromEntries([...each(OFF, '0'), ...each(ON, '1')]);
+}
+
+/** A backup that forwards packets for a virtual IP hides the stale ARP entries of clients. */
+export const NO_FORWARDING: Sysctls = { 'net.ipv4.ip_forward': '0' };
+
+/** The network settings of a server that has just booted, except those of its network cards. */
+export const SERVER_SYSCTLS: Sysctls = {
+  ...NO_FORWARDING,
+  ...deviceSysctls('all'),
+  ...deviceSysctls('default'),
+  ...deviceSysctls('lo'),
+  'net.ipv4.conf.all.accept_source_route': '0',
+  'net.ipv4.tcp_rmem': '4096 131072 6291456',
+  'net.ipv4.tcp_wmem': '4096 16384 4194304',
+};
