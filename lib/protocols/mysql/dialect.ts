@@ -10,6 +10,7 @@ export const mysqlDialect: Dialect = {
     begin: 'BEGIN',
   }),
   // A lock conflict on this node, or a certification conflict that another node's transaction won.
-  isConflict: (error) => codeOf(error) === 'ER_LOCK_DEADLOCK',
+  // With innodb_snapshot_isolation, MariaDB also refuses a row that has changed since the snapshot.
+  isConflict: (error) => ['ER_LOCK_DEADLOCK', 'ER_CHECKREAD'].includes(codeOf(error)),
   conflictEndsTransaction: true,
 };

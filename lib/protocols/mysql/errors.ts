@@ -8,6 +8,7 @@ import { Definite } from '../sql/transaction.ts';
  */
 const definite: ReadonlyMap<string, string> = new Map([
   ['ER_LOCK_DEADLOCK', 'deadlock, or certification failed: another node was first; rolled back'],
+  ['ER_CHECKREAD', 'a row has changed since the snapshot; rolled back'],
   ['ER_LOCK_WAIT_TIMEOUT', 'waited too long for a row lock; the statement was rolled back'],
   ['ER_UNKNOWN_COM_ERROR', 'WSREP has not yet prepared node for application use'],
   ['ER_OPTION_PREVENTS_STATEMENT', 'the server is read-only'],

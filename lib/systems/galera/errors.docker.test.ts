@@ -9,8 +9,10 @@ import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { connectSql } from '../../protocols/mysql/connection.ts';
+import { mysqlDialect } from '../../protocols/mysql/dialect.ts';
 import { classify } from '../../protocols/mysql/errors.ts';
 import type { Sql } from '../../protocols/sql/access.ts';
+import { inTransaction } from '../../protocols/sql/transaction.ts';
 import { account, GALERA, SQL_PORT } from './constants.ts';
 import { mariadbPlan } from './plan.ts';
 
@@ -108,6 +110,31 @@ test('one of two deadlocked transactions is definitely rolled back', async () =>
   });
   one.destroy();
   other.destroy();
+});
+
+test('a transaction whose row has changed since its snapshot is rolled back and retried', async () => {
+  const one = await login();
+  await one.query('CREATE TABLE counter (id INT PRIMARY KEY, n INT)');
+  await one.query('INSERT INTO counter VALUES (1, 0)');
+  await one.query('SET SESSION innodb_snapshot_isolation = ON');
+  const withConflicts = (count: number) => {
+    let attempts = 0;
+    return inTransaction(one, { dialect: mysqlDialect }, async () => {
+      attempts += 1;
+      await one.query('SELECT * FROM counter');
+      await one.query(`INSERT INTO numbers VALUES (${100 + attempts})`);
+      if (attempts <= count) await sql.query('UPDATE counter SET n = n + 1');
+      await one.query('UPDATE counter SET n = n + 1');
+    });
+  };
+  expect(await refusalOf(() => withConflicts(99))).toMatchObject({
+    type: 'fail',
+    error: { code: 'ER_CHECKREAD' },
+  });
+  await withConflicts(1);
+  expect(await numbers()).toEqual([1, 2, 102]);
+  await one.query('DELETE FROM numbers WHERE number > 100');
+  one.destroy();
 });
 
 test('a statement that times out waiting for a lock has written nothing', async () => {
