@@ -40,7 +40,9 @@ export const formOf =
         ),
       );
     options.progress(`waiting for ${name} to form a cluster`);
-    await logInAt([...nodes, ...monitors], waiting);
+    await logInAt([...nodes, ...monitors], waiting).catch(async (error: unknown) => {
+      throw await withRemedy(error, protocol, services);
+    });
     await system.inspect?.(machines);
     const { watch, redundancy, redundancyWithoutLoad = redundancy } = system;
     await untilRedundant(
@@ -51,6 +53,20 @@ export const formOf =
     );
     await logInAt(entries, { ...waiting, withinMs: Math.min(withinMs, ENTRY_WITHIN_MS) });
   };
+
+async function withRemedy(
+  error: unknown,
+  { remedyIn }: Protocol,
+  services: readonly Service[],
+): Promise<unknown> {
+  if (remedyIn === undefined || !(error instanceof HarnessError)) return error;
+  const remedy = remedyIn((await allAfterSettled(services.map((one) => one.lastLines()))).flat());
+  if (remedy === undefined) return error;
+  return new HarnessError(error.code, error.message, {
+    hint: `${remedy} ${error.hint}`,
+    cause: error,
+  });
+}
 
 /** The checks of the protocol, and a login at each proxy unless these cover them. Clients would avoid a broken proxy. */
 export const healthChecksOf =

@@ -13,6 +13,8 @@ export interface Protocol<Options extends SystemOptions = SystemOptions> {
   readonly usualPorts: { readonly plain: number; readonly tls: number };
   /** Whether acknowledged writes must survive a fault. */
   readonly storesData: boolean;
+  /** The remedy, if these last lines of a node's log show why its cluster does not form. */
+  remedyIn?(lines: readonly string[]): string | undefined;
   /** The name that `init` gives to a system. A built-in product's name would be refused. */
   readonly systemName: string;
   /** The name of the workload that `init` proposes. */

@@ -82,8 +82,9 @@ export async function startSystem(
   cwd: string,
   store: CommonOptions['systems'][string],
   files: readonly string[] = ['compose.yaml'],
+  more: Pick<CommonOptions, 'startWithin'> = {},
 ): Promise<StartedSystem> {
-  const options = { files: files.map((file) => join(cwd, file)), systems: { store } };
+  const options = { files: files.map((file) => join(cwd, file)), systems: { store }, ...more };
   const topology = deploymentTopology(composeDeployment)(options);
   const { cluster, clock, isHostBusy } = await provisionAlone(topology, { progress: silent });
   onTestFinished(async () => cluster[Symbol.asyncDispose](), 120_000);

@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -127,3 +127,13 @@ test(
       });
   },
 );
+
+test('drives on the root file system get a remedy that works', SLOW, async () => {
+  const start = (cwd: string, startWithin: number) =>
+    startSystem(cwd, { protocol: 's3', nodes: ['one'] }, ['root-drives.yaml'], { startWithin });
+  const { hint } = await start(await project(), 10_000).catch((error) => error);
+  expect(hint).toContain('MinIO refuses drives on the root file system');
+  const mended = await project();
+  appendFileSync(join(mended, '.env'), `${/MINIO_\w+=\w+/.exec(hint)}\n`);
+  expect((await start(mended, 120_000)).machines).toHaveLength(1);
+});
