@@ -33,7 +33,12 @@ function unknownProtocol(system: unknown): string {
   return `expected a protocol (${known.join(', ')}), found ${found}; ${advice}`;
 }
 
-export const systemsSchema = z.record(z.string().regex(/^[a-z][a-z0-9-]*$/), systemSchema);
+export const systemsSchema = z.record(
+  z.string().regex(/^[a-z][a-z0-9-]*$/, {
+    error: "expected a name of lower-case letters, digits and '-' that starts with a letter",
+  }),
+  systemSchema,
+);
 
 /** The options that a deployment has on every platform. */
 export const commonOptions = ({ page }: Wording) =>

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { addressLike } from '../core/schema/address.ts';
 
 const places = [
   z.strictObject({ secret: z.string().describe('The name of one of the project’s secrets.') }),
@@ -64,11 +65,10 @@ export const wireOptions = {
     .describe(
       'The port of the nodes, or of each by its service. Default: the protocol’s usual port.',
     ),
-  through: z
-    .string()
-    .regex(/^[\w.-]+:\d{1,5}$|^[\w.-]+\/[\w.@-]+:\d{1,5}$/, {
-      error: 'expected a service or a virtual IP with a port, such as haproxy:3306',
-    })
+  through: addressLike(
+    /^[\w.-]+:\d{1,5}$|^[\w.-]+\/[\w.@-]+:\d{1,5}$/,
+    'expected a service or a virtual IP with a port, such as haproxy:3306',
+  )
     .exactOptional()
     .describe(
       'The proxy or virtual IP to which clients connect, such as haproxy:3306. Default: the nodes.',

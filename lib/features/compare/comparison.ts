@@ -50,12 +50,12 @@ const BASELINE = { lastsMs: 5_000, ratePerSecond: 100_000 };
 
 const named = <Value extends z.ZodType>(what: string, value: Value) =>
   z
-    .record(z.string().regex(/^[a-z][a-z0-9-]*$/), value, {
-      error: ({ code }) =>
-        code === 'invalid_key'
-          ? "expected a name of lower-case letters, digits and '-'"
-          : undefined,
-    })
+    .record(
+      z.string().regex(/^[a-z][a-z0-9-]*$/, {
+        error: "expected a name of lower-case letters, digits and '-'",
+      }),
+      value,
+    )
     .refine((all) => Object.keys(all).length > 0, { error: `expected at least one ${what}` });
 
 const candidateSchema = () =>

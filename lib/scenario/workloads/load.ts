@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ALIASES, deprecated } from '../../core/aliases.ts';
+import { UsageError } from '../../core/errors/errors.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import { duration } from '../../core/schema/duration.ts';
 import { recipe } from '../../core/schema/recipe.ts';
@@ -82,6 +83,7 @@ export function load(
     timeoutMs = deadlineMs,
   }: LoadOptions,
 ): Workload {
+  assertPossible(name, { clients, ...(!closedLoop && { ratePerSecond }) });
   const rate = { ratePerSecond, ...(closedLoop && { closedLoop }) };
   return {
     vocabulary: dataModel,
@@ -93,4 +95,19 @@ export function load(
     deadlineMs,
     timeoutMs,
   };
+}
+
+/** Far beyond what one process can do. It would only run out of memory. */
+const MAX_LOAD = 1_000_000;
+
+function assertPossible(workload: string, amounts: Readonly<Record<string, number>>): void {
+  for (const [key, amount] of Object.entries(amounts)) {
+    if (amount <= MAX_LOAD) continue;
+    throw new UsageError(
+      `workload ${workload}: expected ${key} of at most ${MAX_LOAD}, found ${amount}`,
+      {
+        hint: 'One process runs all clients. To find the highest rate, use `closedLoop`.',
+      },
+    );
+  }
 }

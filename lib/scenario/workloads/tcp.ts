@@ -1,15 +1,13 @@
-import { z } from 'zod';
+import type { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../../core/cluster/attached-project.ts';
 import type { Workload } from '../../core/model/workload.ts';
+import { addressLike } from '../../core/schema/address.ts';
 import { cautiousRate, load, loadOptions, workloadRecipe } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
-  port: z
-    .string()
-    .regex(/^[^\s:]+:\d{1,5}$/, { error: 'expected a service and a port, such as web:80' })
-    .describe(
-      'For an attached project: a service and its port, such as web:80, or a port that it publishes on this host, such as 127.0.0.1:8080.',
-    ),
+  port: addressLike(/^[^\s:]+:\d{1,5}$/, 'expected a service and a port, such as web:80').describe(
+    'For an attached project: a service and its port, such as web:80, or a port that it publishes on this host, such as 127.0.0.1:8080.',
+  ),
 });
 
 /** Connects to one port and disconnects. It sends and stores no data. */

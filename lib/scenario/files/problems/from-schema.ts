@@ -40,6 +40,8 @@ function problemsOf(issue: Issue, path: Path, context: Context): readonly Proble
       return issue.keys.map((key) => unknownKeyProblem(key, path, context));
     case 'invalid_union':
       return ofUnion(issue, path, context);
+    case 'invalid_key':
+      return issue.issues.map(({ message }) => ({ path, message: found(message, path.at(-1)) }));
     case 'invalid_type':
       return [{ path, message: ofType(issue, path, value) }];
     case 'invalid_value':
