@@ -5,6 +5,7 @@ import re
 
 from ansible.executor.task_executor import TaskExecutor
 from ansible.plugins.callback import CallbackBase
+from ansible.plugins.loader import connection_loader
 
 FOLDER = '/run/blackstart'
 SYSCTL_ERROR = re.compile(r'(?<!Failed to reload )sysctl: .*')
@@ -13,6 +14,9 @@ MISSING_KEY = re.compile(r'cannot stat /proc/sys/(\S+): No such file')
 OF_MODULES = ('net/bridge/', 'net/ipv4/vs/')
 ONE_COMMAND = re.compile(r'(?:\S*/)?([\w-]+)[^;&|`$\n]*')
 NO_RIGHT = re.compile(r'Operation not permitted|Not superuser')
+# Only the program ssh has the key of the run, and asks for the account.
+SSH_LIBRARIES = ['libssh', 'ansible.netcommon.libssh', *(
+    prefix + name for prefix in ('', 'ansible.builtin.', 'ansible.legacy.') for name in ('paramiko', 'paramiko_ssh'))]
 
 
 def emit(kind, **fields):
@@ -95,6 +99,7 @@ class CallbackModule(CallbackBase):
     def __init__(self):
         super().__init__()
         self.last_failures = {}
+        connection_loader.aliases.update(dict.fromkeys(SSH_LIBRARIES, 'ssh'))
         with open(f'{FOLDER}/settings.json', encoding='utf-8') as settings:
             tolerate(json.load(settings))
 

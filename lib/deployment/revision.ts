@@ -15,8 +15,10 @@ import {
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
 import { monotonicClock } from '../core/async/clock.ts';
+import type { DeploymentPlatform } from '../core/deployment/platform.ts';
 import type { Checkout } from '../core/deployment/versions.ts';
 import { UsageError } from '../core/errors/errors.ts';
+import { addUnrecorded, unrecordedIn } from './unrecorded.ts';
 
 /** A checkout holds the project's secrets, so it is not kept among the reports, which CI uploads. */
 const cache = (): string =>
@@ -30,7 +32,11 @@ const KEPT_MS = 7 * 24 * 3_600_000;
  *
  * @throws UsageError if there is no such revision
  */
-export function checkOut(revision: string, folder: string): Checkout {
+export function checkOut(
+  revision: string,
+  folder: string,
+  { sharesUnrecorded }: Pick<DeploymentPlatform, 'sharesUnrecorded'> = {},
+): Checkout {
   const commit = git(folder, [
     'rev-parse',
     '--verify',
@@ -54,8 +60,14 @@ export function checkOut(revision: string, folder: string): Checkout {
     path.endsWith('/') || statSync(join(top, path)).ctimeMs,
   ]);
   const absent = trees.flatMap(({ path, gitFolder }) => (gitFolder === undefined ? path : []));
+  const unrecorded =
+    sharesUnrecorded &&
+    unrecordedIn(top, {
+      tracked: [...tracked],
+      untracked: trees.flatMap(({ path }) => untrackedFolders(top, path)),
+    });
   const key = createHash('sha256')
-    .update(JSON.stringify([top, commit, stamps, absent]))
+    .update(JSON.stringify([top, commit, stamps, absent, unrecorded]))
     .digest('hex');
   mkdirSync(cache(), { recursive: true, mode: 0o700 });
   const place = join(realpathSync(cache()), key.slice(0, 16));
@@ -68,6 +80,7 @@ export function checkOut(revision: string, folder: string): Checkout {
         hint: 'Check it out yourself, and give its folder.',
       });
     for (const path of borrowed) addUntracked(join(top, path), join(copyIn(draft), path));
+    if (unrecorded) addUnrecorded(copyIn(draft), unrecorded);
     if (existsSync(place)) rmSync(draft, { recursive: true });
     else renameSync(draft, place);
   }
@@ -135,6 +148,12 @@ function untrackedIn(top: string): readonly string[] {
   const all = [...list('--ignored', '--directory'), ...list('--', ':(glob)**/.env')];
   return all.filter((path) => path !== '' && existsSync(join(top, path)));
 }
+
+const untrackedFolders = (top: string, tree: string): readonly string[] =>
+  (git(join(top, tree), ['ls-files', '-z', '--others', '--exclude-standard', '--directory']) ?? '')
+    .split('\0')
+    .filter((path) => path.endsWith('/'))
+    .map((path) => join(tree, path));
 
 /** A folder is linked, because it may be large. */
 function addUntracked(from: string, to: string): void {

@@ -105,7 +105,7 @@ function topologyOn(
       ),
     },
     machines,
-    needs: ['disks'],
+    needs: ['disks', ...(plan.needs ?? [])],
     platform: plan,
     systems: [...systems, ...(hasOthers ? [others] : [])],
   };

@@ -4,7 +4,7 @@ import { profileVersions, withProfile } from '../configuration/text/profiles.ts'
 import type { Configs } from '../configuration/text/with-config.ts';
 import { overlayWarnings } from '../configuration/warnings/host-specific-overlays.ts';
 import type { Progress } from '../core/async/progress.ts';
-import { capabilities as allCapabilities, type Capability } from '../core/cluster/capability.ts';
+import type { Capability } from '../core/cluster/capability.ts';
 import { HarnessError } from '../core/errors/errors.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Topology } from '../core/model/topology.ts';
@@ -13,7 +13,12 @@ import { removeAbandonedRuns } from '../platforms/docker/cleanup/leftovers.ts';
 import { type DiskStoreMedium, diskStoreMedium } from '../platforms/docker/disks/store.ts';
 import type { PreparedPlatform } from '../platforms/docker/driver.ts';
 import { measureHost } from '../platforms/docker/host/capacity.ts';
-import { type Capabilities, probeCapabilities } from '../platforms/docker/setup/capabilities.ts';
+import {
+  type Capabilities,
+  probeCapabilities,
+  reasonToSkip,
+  type Skipped,
+} from '../platforms/docker/setup/capabilities.ts';
 import { type Confirm, ensureDocker } from '../platforms/docker/setup/ensure-docker.ts';
 import { assess, gatherFacts, needsOf } from '../platforms/docker/setup/preflight.ts';
 import type { Ready, SetUpOptions } from '../platforms/docker/setup/set-up.ts';
@@ -189,29 +194,6 @@ async function hostCapabilities(
   if (needs.size === 0) return everything;
   const without = env['BLACKSTART_WITHOUT'];
   return probeCapabilities(docker, images.get('machine') ?? '', { without });
-}
-
-interface Skipped {
-  readonly code: string;
-  readonly message: string;
-  readonly hint: string;
-}
-
-/**
- * The needed capabilities that the Docker host lacks, with remedies. Undefined if it lacks none.
- */
-function reasonToSkip(
-  needs: ReadonlySet<Capability>,
-  { lacking }: Capabilities,
-): Skipped | undefined {
-  const wanted = [...needs].filter((name) => lacking.has(name));
-  if (wanted.length === 0) return undefined;
-  const why = wanted.map((name) => `${allCapabilities[name].needs} (${lacking.get(name)})`);
-  return {
-    code: 'CAPABILITY',
-    message: `this Docker host lacks ${why.join('; ')}`,
-    hint: wanted.map((name) => allCapabilities[name].remedy).join(' '),
-  };
 }
 
 /** Warns the user if the host has too little CPU for a topology. The run continues. */

@@ -1,3 +1,4 @@
+import type { Capability } from './capability.ts';
 import type { PlatformParts } from './parts.ts';
 
 /**
@@ -9,6 +10,8 @@ export interface PlatformPlan {
   readonly name: string;
   /** A fault or a step that needs another part is refused before anything starts. */
   readonly parts: PlatformParts;
+  /** What its machines need of the host besides disks, whatever the faults. */
+  readonly needs?: readonly Capability[];
   /** The images that Blackstart builds for it. By default, those that the services name. */
   readonly images?: readonly string[];
   /**

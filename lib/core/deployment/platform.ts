@@ -21,6 +21,8 @@ export interface DeploymentPlatform<
   readonly options: z.ZodObject & z.ZodType<Own>;
   /** The options that list files, of which each revision has its own. The first is required. */
   readonly pathOptions: readonly [string, ...string[]];
+  /** Set if a git revision gets the modes and the empty folders of the work tree. */
+  readonly sharesUnrecorded?: true;
   /** @throws UsageError if the files are invalid */
   read(options: Own): UserProject;
   readonly init: PlatformInit;

@@ -20,3 +20,10 @@ export function realPlace(path: string, links = 0): string {
     return place;
   }
 }
+
+/** The folders on the way to these relative paths. Each follows the one that it lies in. */
+export function foldersAbove(paths: readonly string[]): readonly string[] {
+  const folders = new Set(paths.map((path) => dirname(path)));
+  for (const folder of folders) folders.add(dirname(folder));
+  return [...folders].filter((folder) => folder !== '.').toSorted();
+}

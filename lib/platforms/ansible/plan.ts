@@ -6,6 +6,7 @@ export interface Provisioner {
   readonly root: string;
   /** The files of `root` that are copied. */
   readonly files: readonly string[];
+  readonly emptyFolders: readonly string[];
   /** The folder in which Ansible runs, and finds its ansible.cfg. */
   readonly workingFolder: string;
   readonly playbooks: readonly string[];

@@ -1,7 +1,7 @@
 import { rmSync } from 'node:fs';
 import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
-import { codeOf } from '../../core/errors/errors.ts';
+import { codeOf, HarnessError } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { digest } from '../../core/text/digest.ts';
 import type { Environment } from '../docker/api/endpoint.ts';
@@ -10,9 +10,11 @@ import { diskStoreMedium } from '../docker/disks/store.ts';
 import { type BuildCluster, type Building, dockerPlatform } from '../docker/docker-platform.ts';
 import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
 import { ensureOwnImage } from '../docker/images/own-image.ts';
+import { probeCapabilities, reasonToSkip } from '../docker/setup/capabilities.ts';
 import { startGuests } from './machines/start-guests.ts';
 import type { AnsiblePlan } from './plan.ts';
 import { answersFolder } from './project/answers.ts';
+import { IMAGE_NAMES } from './project/images.ts';
 import { cached, clearCache, removeUnfinished } from './provisioning/cache.ts';
 import { inputsDigest } from './provisioning/digest.ts';
 import { readEntry, readStart, writeEntry, writeStart } from './provisioning/entry.ts';
@@ -33,7 +35,7 @@ export async function prepare(
     .map((name) => name.slice(OWN_IMAGE.length));
   const images = ['machine', 'ansible', ...names].flatMap((name) => options.images.get(name) ?? []);
   for (const tag of tags) {
-    await ensureOwnImage(tag, options);
+    await ensureOwnImage(tag, { ...options, builtInNames: IMAGE_NAMES });
     images.push((await options.docker.getImage(tag).inspect()).Id);
   }
   const entry = await cached(
@@ -70,7 +72,13 @@ async function provisionInto(
   topology: Topology,
   options: PrepareOptions,
 ): Promise<void> {
-  const { env, progress, signal } = options;
+  const { docker, images, env, progress, signal } = options;
+  // The gate, `prepare` and `up` come here without the check that skips a run.
+  const offered = await probeCapabilities(docker, images.get('machine') ?? '', {
+    without: env['BLACKSTART_WITHOUT'],
+  });
+  const lack = reasonToSkip(new Set(topology.needs), offered);
+  if (lack !== undefined) throw new HarnessError('CAPABILITY', lack.message, { hint: lack.hint });
   const platform = dockerPlatform(
     { ...options, keep: 'no', diskStore: diskStoreMedium(env), subnet: env['BLACKSTART_SUBNET'] },
     async (building, cleanUp) => {

@@ -7,6 +7,7 @@ import { imagesOf } from '../../../core/model/topology.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { loadImages, saveImages } from '../../../platforms/docker/images/archive.ts';
 import { builtInImages, IMAGES_FOLDER, RUNNER } from '../../../platforms/docker/images/built-in.ts';
+import { officialBaseOf } from '../../../platforms/docker/images/distributions.ts';
 import { buildRunner } from '../../../platforms/docker/images/runner.ts';
 import { ensureDocker } from '../../../platforms/docker/setup/ensure-docker.ts';
 import { reachOf } from '../../../platforms/docker/setup/reach.ts';
@@ -140,6 +141,8 @@ async function prepare(
   });
   const { docker, base, images } = ready;
   const tags = new Map(images);
+  // Another host finds an image by the digest of its base.
+  for (const tag of wanted.flatMap((name) => officialBaseOf(name) ?? [])) tags.set(tag, tag);
   await using cleanUp = new AsyncDisposableStack();
   // The scenarios of one file share their plan.
   const byPlan = new Map(scenarios?.map(({ topology }) => [topology.platform, topology]));

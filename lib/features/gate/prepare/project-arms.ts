@@ -53,7 +53,8 @@ export function projectArms(
   { baseline, candidate, scenario: chosen }: ProjectArmsOptions,
 ): ProjectArms {
   const isFolder = statSync(baseline, { throwIfNoEntry: false })?.isDirectory() === true;
-  const checkout = isFolder ? undefined : checkOut(baseline, candidate);
+  const platform = candidates[0] && deploymentOf(candidates[0].topology)?.platform;
+  const checkout = isFolder ? undefined : checkOut(baseline, candidate, platform);
   const folder = checkout?.folder ?? resolve(baseline);
   const folders = { baseline: folder, candidate: resolve(candidate), checkout };
   const own = ofBaseline(baseline, () => projectScenariosIn(folder));

@@ -16,6 +16,7 @@ import { sharesOf } from '../../docker/machines/limits.ts';
 import { deviceSysctls, SERVER_SYSCTLS } from '../../docker/network/server-sysctls.ts';
 import { type Namespace, RESOLVER } from '../../docker/private-network/namespace.ts';
 import type { PlannedHost } from '../plan.ts';
+import { IMAGE_NAMES } from '../project/images.ts';
 import { BUSYBOX, ENTER, launcherName } from './guest.ts';
 
 /** Units that one boot starts although they are not enabled, or does not start although they are. */
@@ -57,7 +58,7 @@ export async function launch(options: LaunchOptions): Promise<Launcher> {
     if (lacking === undefined) throw cause;
     throw new UsageError(
       `image ${host.image.replace(OWN_IMAGE, '')}: expected an image with systemd and sshd, found no ${lacking}`,
-      { hint: 'Install systemd, openssh-server and python3 in it, or use debian-12 or debian-13.' },
+      { hint: `Install systemd, openssh-server and python3 in it, or use one of ${IMAGE_NAMES}.` },
     );
   });
   const ended: Launcher['ended'] = container.wait().then(
@@ -67,7 +68,7 @@ export async function launch(options: LaunchOptions): Promise<Launcher> {
   const agent = await untilSystemdAnswers(container, options).catch(async (cause: unknown) => {
     if ((await within(monotonicClock, 1_000, ended)) === 'late') throw cause;
     throw new HarnessError('BOOT', `${host.name} does not boot: systemd has ended at once`, {
-      hint: 'From version 258, systemd needs a host with cgroup v2.',
+      hint: 'From version 258, and on Rocky 10, systemd needs a host with cgroup v2.',
       cause,
     });
   });

@@ -4,27 +4,37 @@ import { dirname, join, relative } from 'node:path';
 import type { Pack } from 'tar-stream';
 import type { InputFile } from '../../../core/user-files/digests.ts';
 import { contentsDigest, type MountedFile } from '../../../core/user-files/mounted-files.ts';
+import { foldersAbove } from '../../../core/user-files/paths.ts';
 import type { Provisioner } from '../plan.ts';
 
-type Copied = Pick<Provisioner, 'root' | 'files'>;
+type Copied = Pick<Provisioner, 'root' | 'files' | 'emptyFolders'>;
 
 /** The files of a copy by their names. Only a link to a folder above itself is still a link. */
-export const copiedFiles = ({ root, files }: Copied): readonly InputFile[] =>
+export const copiedFiles = ({
+  root,
+  files,
+}: Pick<Copied, 'root' | 'files'>): readonly InputFile[] =>
   files.map((name) => {
     const path = join(root, name);
     const stats = statSync(path);
     const file = { path, stats: stats.isDirectory() ? lstatSync(path) : stats };
-    return [name, { ...file, permissions: modeOf(file).toString(8) }];
+    // Two checkouts may differ in their umask.
+    const permissions = withoutUmask(modeOf(file), [0o664, 0o775]).toString(8);
+    return [name, { ...file, permissions }];
   });
 
 /** Equal for equal copies, wherever the project lies. */
 export function copyDigest(copied: Copied): string {
   const all = copiedFiles(copied).map(([name, file]) => [name, modeOf(file), contentsDigest(file)]);
-  return createHash('sha256').update(JSON.stringify(all)).digest('hex');
+  return createHash('sha256')
+    .update(JSON.stringify([all, copiedFolders(copied)]))
+    .digest('hex');
 }
 
 /** Adds the copy to an archive, below a folder. */
 export function addFiles(archive: Pack, copied: Copied, folder: string): void {
+  for (const { name, mode } of copiedFolders(copied))
+    archive.entry({ name: join(folder, name), type: 'directory', mode });
   for (const [own, file] of copiedFiles(copied)) {
     const name = join(folder, own);
     if (file.stats.isFile()) archive.entry({ name, mode: modeOf(file) }, readFileSync(file.path));
@@ -32,8 +42,26 @@ export function addFiles(archive: Pack, copied: Copied, folder: string): void {
   }
 }
 
-/** As git keeps it, so that a checkout equals its work tree. */
-const modeOf = ({ stats }: MountedFile): number => (stats.mode & 0o100 ? 0o755 : 0o644);
+const copiedFolders = ({
+  root,
+  files,
+  emptyFolders,
+}: Copied): readonly { name: string; mode: number }[] =>
+  [...foldersAbove([...files, ...emptyFolders]), ...emptyFolders].map((name) => ({
+    name,
+    mode: modeOf({ stats: statSync(join(root, name)) }),
+  }));
+
+/**
+ * In GitLab's checkouts and on the drives of Windows, everybody may write everything. Ansible would then ignore
+ * ansible.cfg, and MariaDB its files.
+ */
+const modeOf = ({ stats }: Pick<MountedFile, 'stats'>): number =>
+  withoutUmask(stats.mode & 0o777, [0o666, 0o777]);
+
+/** 644 or 755 instead of the modes that new files get from another umask than 022. */
+const withoutUmask = (mode: number, ofNewFiles: readonly number[]): number =>
+  ofNewFiles.includes(mode) ? mode & 0o755 : mode;
 
 function wayUp(link: string): string {
   let folder = dirname(link);

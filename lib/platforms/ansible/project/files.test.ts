@@ -1,9 +1,20 @@
-import { chmodSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
+import { execSync } from 'node:child_process';
+import {
+  chmodSync,
+  mkdirSync,
+  readdirSync,
+  statSync,
+  symlinkSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { permissionsOf } from '../../../core/user-files/mounted-files.ts';
+import { checkOut } from '../../../deployment/revision.ts';
 import { copiedFiles, copyDigest } from './copy.ts';
+import { ansibleDeployment } from './index.ts';
 import { findFiles } from './provisioner.ts';
 
 const KEY = '-----BEGIN OPENSSH PRIVATE KEY-----\n';
@@ -70,13 +81,46 @@ test('a project that is too large is refused', () => {
   expect(() => filesIn(folder)).toThrow(/512 MiB, found more at .*disk\.img/);
 });
 
-test('two copies differ in their permissions only as git records them', () => {
-  const root = temporaryFolder({ 644: '', 664: '', 775: '' });
-  const files = ['644', '664', '775'];
+test('two copies differ in their permissions, except by a umask', () => {
+  const files = ['600', '640', '664', '666', '775', '777'];
+  const root = temporaryFolder(Object.fromEntries(files.map((mode) => [mode, ''])));
   for (const mode of files) chmodSync(join(root, mode), mode);
-  expect(copiedFiles({ root, files }).map(([, file]) => permissionsOf(file))).toEqual([
-    '644',
-    '644',
-    '755',
-  ]);
+  const permissions = copiedFiles({ root, files }).map(([, file]) => permissionsOf(file));
+  expect(permissions.join(' ')).toBe('600 640 644 644 755 755');
+});
+
+test('modes and empty folders change the digest, and folders with only caches do not', () => {
+  const folder = temporaryFolder({ 'files/key': '' });
+  const changesDigest = (act: () => unknown): boolean => {
+    const before = copyDigest(filesIn(folder));
+    act();
+    return copyDigest(filesIn(folder)) !== before;
+  };
+  const make = (path: string) => () => mkdirSync(join(folder, path), { recursive: true });
+  expect(changesDigest(() => chmodSync(join(folder, 'files/key'), 0o400))).toBe(true);
+  expect(changesDigest(() => chmodSync(join(folder, 'files'), 0o710))).toBe(true);
+  expect(changesDigest(make('files/conf.d'))).toBe(true);
+  expect(changesDigest(make('plugins/__pycache__'))).toBe(false);
+  expect(changesDigest(make('reports'))).toBe(false);
+});
+
+test('a revision has the modes and empty folders of the work tree, but its own executable bits', () => {
+  vi.stubEnv('XDG_CACHE_HOME', temporaryFolder());
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const [top, outside] = [temporaryFolder({ 'files/key': '' }), temporaryFolder({ a: '' })];
+  symlinkSync(outside, join(top, 'linked'));
+  execSync('git init && git add . && git -c user.name=t -c user.email=t@localhost commit -m a', {
+    cwd: top,
+    stdio: 'pipe',
+  });
+  const baselineAfter = (command: string): string => {
+    execSync(command, { cwd: top });
+    return checkOut('HEAD', top, ansibleDeployment).folder;
+  };
+  for (const command of ['chmod 600 files/key', 'chmod 700 files', 'mkdir -p files/a/b'])
+    expect(copyDigest(filesIn(baselineAfter(command)))).toBe(copyDigest(filesIn(top)));
+  const modeAt = (...path: string[]) => statSync(join(...path)).mode & 0o777;
+  expect(modeAt(baselineAfter('chmod 700 files/key'), 'files/key')).toBe(0o600);
+  baselineAfter('git rm linked && mkdir -m 755 linked linked/new');
+  expect([modeAt(outside), readdirSync(outside)]).toEqual([0o700, ['a']]);
 });

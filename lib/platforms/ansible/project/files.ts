@@ -9,6 +9,7 @@ export interface ProjectFiles {
   readonly root: string;
   /** From `root`, through links. A folder among them is a link to a folder above itself. */
   readonly files: readonly string[];
+  readonly emptyFolders: readonly string[];
   /** The same files as few absolute paths, and each link. */
   readonly trees: readonly string[];
   /** The SSH keys that are left out, from `root`. */
@@ -42,6 +43,7 @@ export function projectFiles(
   while (!given.every((path) => isWithin(path, root))) root = dirname(root);
   const unwanted = new Set(leftOut.map((path) => realPlace(path)));
   const files = new Set<string>();
+  const emptyFolders = new Set<string>();
   const keys = new Set<string>();
   const links: string[] = [];
   let bytes = 0;
@@ -67,6 +69,8 @@ export function projectFiles(
     if (parent !== undefined && names.some((name) => MARKER.test(name))) return [];
     if (isLink) links.push(path);
     if (stats.isFile()) return add(path, stats.size);
+    if (path !== root && names.length === 0 && readdirSync(path).length === 0)
+      emptyFolders.add(path);
     const entries = names.map((name) => join(path, name));
     const parts = entries.flatMap((entry) => visit(entry, [...above, real]));
     const isWhole = entries.every((entry, index) => parts[index] === entry);
@@ -78,6 +82,7 @@ export function projectFiles(
   return {
     root,
     files: fromRoot(files),
+    emptyFolders: fromRoot(emptyFolders),
     keys: fromRoot(keys),
     trees: [...new Set([...trees, ...links])],
   };

@@ -4,15 +4,11 @@ import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { CONTROLLER, type PlannedHost } from '../plan.ts';
+import { MACHINE_IMAGES } from './images.ts';
 import type { InventoryHost } from './inventory.ts';
 import type { ProjectOptions } from './options.ts';
 import { FEWER_HOSTS } from './refusal.ts';
 import { isUnicast } from './subnets.ts';
-
-const BUILT_IN = new Map([
-  ['debian-12', 'host'],
-  ['debian-13', 'host@13'],
-]);
 
 /** What a machine needs with a small database, or while it installs packages. */
 const MACHINE_MIB = 512;
@@ -38,7 +34,7 @@ export function planHosts(
     }
     return {
       name: host.name,
-      image: BUILT_IN.get(image) ?? `${OWN_IMAGE}${image}`,
+      image: MACHINE_IMAGES.get(image) ?? `${OWN_IMAGE}${image}`,
       diskMiB: Number.parseInt(diskSize, 10) * 1_024,
       user: host.user,
       sshPort: host.port,

@@ -10,6 +10,7 @@ export const ansibleDeployment: DeploymentPlatform<ProjectOptions, ProjectPlan> 
   wording: WORDING,
   options: ansibleOptions,
   pathOptions: ['folders', 'playbooks', 'inventory'],
+  sharesUnrecorded: true,
   read: readProject,
   init: ansibleInit,
   fingerprint: fingerprintOf,

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { file, fileOrFolder } from '../../../core/schema/folder.ts';
+import { IMAGE_NAMES } from './images.ts';
 
 const texts = z.array(z.string().min(1)).readonly();
 
@@ -62,7 +63,7 @@ export const ansibleOptions = z.strictObject({
     .string()
     .min(1)
     .exactOptional()
-    .describe('debian-12, debian-13, or any image with systemd. Default: debian-12.'),
+    .describe(`${IMAGE_NAMES}, or any image with systemd. Default: debian-12.`),
   diskSize: z
     .string()
     .regex(/^[1-9]\d{0,2} ?GiB$/, { error: 'expected a size from 1GiB to 999GiB' })

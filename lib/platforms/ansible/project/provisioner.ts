@@ -44,7 +44,7 @@ export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = 
   const vaultIdentities = config.vaultIdentities.filter(({ file }) => existsSync(file));
   const given = vaultFiles({ vaultPasswordFile, vaultIdentities });
   for (const file of given.length > 0 ? given : listed) credentialText(file, WORDING);
-  const { root, files, trees, keys } = projectFiles(
+  const { root, files, emptyFolders, trees, keys } = projectFiles(
     folder,
     [
       ...more,
@@ -63,6 +63,7 @@ export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = 
   const provisioner: Provisioner = {
     root,
     files,
+    emptyFolders,
     workingFolder: fromRoot(folder),
     playbooks: playbooks.map(fromRoot),
     command,

@@ -170,3 +170,14 @@ test('the gate and the shards see every changed file and option, and show no vau
   expect(await partsOf(same)).toEqual(await partsOf(old));
   expect(await partsOf(armOf(2))).not.toEqual(await partsOf(old));
 });
+
+test('machines need network rules whatever the faults, so an older kernel skips their runs', () => {
+  expect(topologyWith({}).needs).toContain('network-rules');
+});
+
+test.for(['ubuntu-22.04', 'ubuntu-24.04', 'rocky-9', 'rocky-10'])(
+  'Blackstart builds %s itself',
+  (image) => {
+    expect(topologyWith({ image }).platform?.images).toEqual(['ansible', image.replace('-', '@')]);
+  },
+);

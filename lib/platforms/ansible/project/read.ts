@@ -88,12 +88,14 @@ export function readProject(
         ...plan,
         name: 'ansible',
         parts: unitParts,
+        // The network is silenced while the provisioned disks are saved.
+        needs: ['network-rules'],
         shellOf,
         images: ['ansible', ...new Set(builtIn), ...clientFolders.values()],
         startsServices: true,
         isRouted: true,
         refusePlaybook: (file) => refusePlaybook(file, provisioner),
-        source: { ...provisioner, files: undefined, hosts },
+        source: { ...provisioner, files: undefined, emptyFolders: undefined, hosts },
         notes: [
           ...inventory.unread.map((why) => `Ansible ignores the inventory ${plan.mask(why)}`),
           ...(keys.length === 0 ? [] : [`Ansible does not get your SSH keys: ${shortList(keys)}`]),

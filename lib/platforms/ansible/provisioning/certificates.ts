@@ -6,8 +6,12 @@ import { type Booted, inGuest } from './booted.ts';
 const SOURCE = '/usr/local/share/ca-certificates/blackstart.crt';
 const [BEGIN, END] = ['# begin blackstart', '# end blackstart'];
 const BUNDLES = `$(realpath -qe ${CA_BUNDLE} /etc/pki/tls/certs/ca-bundle.crt | uniq)`;
-const ADD = `mkdir -p $(dirname ${SOURCE}); tee -a ${BUNDLES} > ${SOURCE}`;
-const REMOVE = `find -L /etc/ssl/certs -samefile ${SOURCE} -exec rm {} + || true
+/** Rocky makes all its stores anew from this folder. From 10 on, OpenSSL there reads no bundle. */
+const ANCHORS = '/etc/pki/ca-trust/source/anchors';
+const ADD = `if [ -d ${ANCHORS} ]; then cat > ${ANCHORS}/blackstart.crt; exec update-ca-trust; fi
+mkdir -p $(dirname ${SOURCE}); tee -a ${BUNDLES} > ${SOURCE}`;
+const REMOVE = `if [ -d ${ANCHORS} ]; then rm -f ${ANCHORS}/blackstart.crt; exec update-ca-trust; fi
+find -L /etc/ssl/certs -samefile ${SOURCE} -exec rm {} + || true
 rm -f ${SOURCE}
 for bundle in ${BUNDLES}; do sed -i '/^${BEGIN}/,/^${END}/d' $bundle; done`;
 

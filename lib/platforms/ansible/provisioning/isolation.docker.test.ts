@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs';
+import { chmodSync, globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { silent } from '../../../core/async/progress.ts';
@@ -12,19 +12,23 @@ import { setUp } from '../../docker/setup/set-up.ts';
 import { prepare } from '../platform.ts';
 import { ansibleDeployment } from '../project/index.ts';
 import { optionsFor, startPrepared } from '../testing/provisioned.ts';
+import { standInImage } from '../testing/stand-in.ts';
 import { playbookOf, webTasks } from '../testing/tiny-project.ts';
 
 const SECRET = 'Zq7-from-the-vault';
 
 /** Records each connection and request. As a company's proxy, it answers for every host, with its own certificate. */
 const LISTENER = `
-import http.server, ssl, threading
+import hashlib, http.server, ssl, threading
+PRIMARY = '<metadata packages="1"><package type="rpm"><name>tool</name><arch>noarch</arch><version epoch="0" ver="1" rel="1"/></package></metadata>'
+FILES = {'primary.xml': PRIMARY, 'repomd.xml': f'<repomd><data type="primary"><checksum type="sha256">{hashlib.sha256(PRIMARY.encode()).hexdigest()}</checksum><location href="repodata/primary.xml"/></data></repomd>'}
 def note(text): print(text, file=open('/heard', 'a'))
 class Handler(http.server.BaseHTTPRequestHandler):
     def handle(self):
         note(f'port {self.server.server_port}'); super().handle()
     def do_GET(self):
-        note(self.path); self.send_response(200); self.send_header('Content-Length', '2'); self.end_headers(); self.wfile.write(b'ok')
+        body = FILES.get(self.path.split('/')[-1], 'ok').encode()
+        note(self.path.split('repodata')[0]); self.send_response(200); self.send_header('Content-Length', len(body)); self.end_headers(); self.wfile.write(body)
     def do_CONNECT(self):
         note(f"{self.path} {self.headers['Proxy-Authorization']}"); self.send_response(200); self.end_headers()
         tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER); tls.load_cert_chain('/crt', '/key')
@@ -32,7 +36,18 @@ class Handler(http.server.BaseHTTPRequestHandler):
 for port in (22, 2222, 8001, 3128, 8000):
     threading.Thread(target=http.server.ThreadingHTTPServer(('', port), Handler).serve_forever).start()`;
 
-test('a playbook reaches only its machines and the listed sources, and shows no secret', {
+/** As the packages of Rocky and EPEL write them, each with the place that dnf must ask instead. */
+const REPOSITORIES = {
+  'mirrorlist=https://mirrors.rockylinux.org/mirrorlist?arch=x86_64&repo=BaseOS-$releasever':
+    '/pub/rocky/9/BaseOS/x86_64/os/',
+  'metalink=https://mirrors.fedoraproject.org/metalink?repo=epel-9&arch=x86_64&infra=$infra':
+    '/pub/epel/9/Everything/x86_64/',
+  'metalink=https://mirrors.fedoraproject.org/metalink?repo=epel-z-10&arch=aarch64':
+    '/pub/epel/10z/Everything/aarch64/',
+  'baseurl=https://download.fedoraproject.org/pub/epel/8/': '/pub/epel/8/',
+};
+
+test('a playbook logs in to another distribution, reaches only its machines and their sources, and shows no secret', {
   timeout: 900_000,
 }, async () => {
   const ready = await setUp({
@@ -69,7 +84,7 @@ test('a playbook reaches only its machines and the listed sources, and shows no 
   const outside = temporaryFolder({
     password: 'open-sesame-42',
     'ca.pem': await source.sh(
-      'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:a.vendor.test -keyout /key -out /crt 2> /dev/null; cat /crt',
+      'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:a.vendor.test,DNS:dl.rockylinux.org,DNS:dl.fedoraproject.org -keyout /key -out /crt 2> /dev/null; cat /crt',
     ),
   });
   const curl = (url: string) => `curl -sS -m 5 ${url}`;
@@ -87,11 +102,20 @@ test('a playbook reaches only its machines and the listed sources, and shows no 
     'group_vars/all.yml': await source.sh(
       `echo open-sesame-42 > /p; echo 'greeting: ${SECRET}' > /v; ansible-vault encrypt --vault-password-file /p /v > /dev/null 2>&1; cat /v`,
     ),
+    'files/tree/key': '',
+    'files/all.repo': Object.keys(REPOSITORIES)
+      .map((line, index) => `[r${index}]\n${line}\n`)
+      .join(''),
     'site.yml': playbookOf(`${webTasks()}
-    - command: printenv SUDO_USER
+    - command: printenv SUDO_USER SUDO_UID
       register: login
-      remote_user: deploy
-      failed_when: login.stdout != 'deploy'
+      vars: { ansible_user: 'CORP\\tom', ansible_connection: paramiko }
+      failed_when: login.stdout_lines != [ansible_user, '1000']
+    - copy: { src: tree, dest: /srv, mode: preserve }
+    - copy: { src: all.repo, dest: /etc/yum.repos.d/ }
+    - dnf: { list: tool, releasever: '9', use_backend: dnf4 }
+      register: offered
+      failed_when: offered.results | length != ${Object.keys(REPOSITORIES).length}
     - get_url: { url: "{{ item }}", dest: /srv/file, force: true }
       loop: ['http://${source.address}:8000/direct', 'https://a.vendor.test/tls']
     - command: /usr/lib/apt/apt-helper download-file http://deb.debian.org/debian/pool /tmp/pool
@@ -109,6 +133,8 @@ test('a playbook reaches only its machines and the listed sources, and shows no 
       shell: ${curl('unlisted.test')} || ${curl(`${source.address}:8001`)} || { echo says {{ greeting }} >&2; false; }
 `),
   });
+  chmodSync(join(folder, 'files/tree/key'), 0o600);
+  mkdirSync(join(folder, 'files/tree/empty'));
   const proxy = `http://me:pw@${source.address}:3128`;
   const env = {
     XDG_CACHE_HOME: outside,
@@ -122,10 +148,18 @@ test('a playbook reaches only its machines and the listed sources, and shows no 
   const topology = deploymentTopology(ansibleDeployment)({
     ...optionsFor(folder),
     limit: 'web1',
+    image: await standInImage(ready),
     vaultPasswordFile: join(outside, 'password'),
     packageSources: [`${source.address}:8000`, '*.vendor.test'],
     mayFail: ['Greet'],
   });
+  await expect(
+    prepare(topology, {
+      ...ready,
+      env: { ...env, BLACKSTART_WITHOUT: 'network-rules' },
+      progress: silent,
+    }),
+  ).rejects.toMatchObject({ code: 'CAPABILITY', hint: expect.stringContaining('5.16') });
   await using cluster = await startPrepared(
     await prepare(topology, { ...ready, env, progress: silent }),
     topology,
@@ -148,6 +182,9 @@ test('a playbook reaches only its machines and the listed sources, and shows no 
 
   const inMachine = (script: string) =>
     cluster.machines[0]?.services[0]?.exec(['sh', '-c', script]);
+  expect
+    .soft((await inMachine('cd /srv/tree; stat -c %a key; ls'))?.output)
+    .toBe('600\nempty\nkey\n');
   expect.soft((await inMachine(curl('localhost:8080/file')))?.output).toBe('ok');
   expect.soft((await inMachine(curl(`${source.address}:8000/late`)))?.exitCode).toBe(7);
   expect.soft((await inMachine(curl('a.vendor.test/late')))?.exitCode).toBe(6);
@@ -163,7 +200,10 @@ test('a playbook reaches only its machines and the listed sources, and shows no 
         'port 3128',
         '/control',
         '/direct',
-        `a.vendor.test:443 Basic ${btoa('me:pw')}`,
+        ...['a.vendor.test', 'dl.rockylinux.org', 'dl.fedoraproject.org'].map(
+          (host) => `${host}:443 Basic ${btoa('me:pw')}`,
+        ),
+        ...Object.values(REPOSITORIES),
         '/tls',
         '/controller',
         'http://mirror.test:80/d/pool',

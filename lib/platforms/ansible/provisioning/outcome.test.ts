@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { failureOf, type Outcome } from './outcome.ts';
+import { failureOf, type Outcome, parseEvent } from './outcome.ts';
 
 const failed: Outcome = {
   exitCode: 2,
@@ -52,3 +52,12 @@ test('mayFail is not advised for an undefined variable', () => {
   expect(hint).toMatch(/^Correct the name of the variable/);
   expect(failureOf(failed).hint).toContain('mayFail');
 });
+
+test.for(['{"user":"CORP\\deploy"}', '{"type":"CORP"}'])(
+  'the broken event %s gets a message that does not quote it',
+  (line) => {
+    expect(() => parseEvent(line, new Map())).toThrow(
+      /^expected an event from Ansible's container, found another line$/,
+    );
+  },
+);

@@ -8,7 +8,7 @@ import type { ProxyRequest } from './proxy.ts';
 const place = { task: z.string(), host: z.string() };
 
 /** What blackstart.py and await-login of images/ansible report. */
-export const eventSchema = z.discriminatedUnion('type', [
+const eventSchema = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('login'),
     address: z.string(),
@@ -24,6 +24,24 @@ export const eventSchema = z.discriminatedUnion('type', [
 ]);
 
 export type AnsibleEvent = z.infer<typeof eventSchema>;
+
+/** `masks` are by the key of a text. The error does not quote the line, which may have a secret. */
+export function parseEvent(
+  line: string,
+  masks: ReadonlyMap<string, (text: string) => string>,
+): AnsibleEvent {
+  try {
+    return eventSchema.parse(JSON.parse(line, (key, value) => masks.get(key)?.(value) ?? value));
+  } catch {
+    throw new HarnessError(
+      'PROVISION',
+      "expected an event from Ansible's container, found another line",
+      {
+        hint: 'Check that no user name has a control character, and that no task writes into /run/blackstart.',
+      },
+    );
+  }
+}
 
 /** How a playbook or a command has ended. It contains no secrets. */
 export interface Outcome {

@@ -4,6 +4,7 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import { runningUnits } from '../units/running.ts';
 import { awaitStarts, recordState, stateSchema } from './await-state.ts';
 import type { Booted } from './booted.ts';
+import { bypassMirrorLists } from './mirror-lists.ts';
 import { failureOf, notesOn } from './outcome.ts';
 import { runAnsible } from './run-ansible.ts';
 
@@ -27,6 +28,7 @@ const ENDS_WITHIN_MS = 4 * 3_600_000;
 /** Provisions machines that have booted from their image. */
 export async function provision(booted: Booted): Promise<Provisioned> {
   const fresh = await awaitStarts(booted);
+  await bypassMirrorLists(booted);
   const outcome = await runProvisioner(booted, undefined);
   const state = await recordState(booted, fresh);
   const running = await allAfterSettled(

@@ -26,6 +26,11 @@ const DISTRIBUTIONS = [
   '*.archive.ubuntu.com',
   'security.ubuntu.com',
   'ports.ubuntu.com',
+  // See dnf-origins.py.
+  'dl.rockylinux.org',
+  'download.rockylinux.org',
+  'dl.fedoraproject.org',
+  'codecs.fedoraproject.org',
 ];
 const WEB_PORTS = [80, 443];
 /** The former prefix of 6to4 relays, which no inventory uses. */

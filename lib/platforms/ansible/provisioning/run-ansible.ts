@@ -18,7 +18,7 @@ import {
   startController,
 } from './controller.ts';
 import { allowLogin } from './login.ts';
-import { type AnsibleEvent, eventSchema, type Outcome } from './outcome.ts';
+import { type AnsibleEvent, type Outcome, parseEvent } from './outcome.ts';
 import { openProxy } from './proxy.ts';
 import { taskMasker } from './task-names.ts';
 
@@ -94,9 +94,7 @@ async function follow(
   const events: AnsibleEvent[] = [];
   const logins: Promise<unknown>[] = [];
   for await (const line of createInterface({ input, signal })) {
-    const event = eventSchema.parse(
-      JSON.parse(line, (key, value) => masks.get(key)?.(value) ?? value),
-    );
+    const event = parseEvent(line, masks);
     events.push(event);
     if (event.type === 'task') progress(activity, event.task);
     // If this fails, so does the task that logs in.

@@ -44,9 +44,12 @@ export const CA_BUNDLE = '/etc/ssl/certs/ca-certificates.crt';
 
 /** The certificates that this host trusts, as one PEM text. */
 export function trustedCertificates(env: Environment): string {
-  const own = [env['SSL_CERT_FILE'], CA_BUNDLE, '/etc/pki/tls/certs/ca-bundle.crt'].find(
-    (path) => path && existsSync(path),
-  );
+  const own = [
+    env['SSL_CERT_FILE'],
+    CA_BUNDLE,
+    '/etc/pki/tls/certs/ca-bundle.crt',
+    '/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem',
+  ].find((path) => path && existsSync(path));
   const extra = env['NODE_EXTRA_CA_CERTS'];
   const usual = own ? readFileSync(own, 'utf8') : `${rootCertificates.join('\n')}\n`;
   return extra && extra !== own && existsSync(extra)

@@ -30,6 +30,7 @@ import { BUILD_SHARES, sharesOn } from '../machines/cpu-shares.ts';
 import { debianMirror, proxyVariables } from './build-network.ts';
 import { type PlannedBuild, planBuilds } from './build-plan.ts';
 import { type BuildReport, reportBuilds } from './build-report.ts';
+import { ensureOfficialBase, officialBaseOf } from './distributions.ts';
 import { inputsOfDockerfile } from './dockerfile.ts';
 import type { ImageRef } from './find.ts';
 import { micromambaImage } from './micromamba.ts';
@@ -58,6 +59,8 @@ export async function ensureImages(options: ImagesOptions): Promise<ReadonlyMap<
   for (const name of names) {
     const own = ownImageOf(name);
     if (own !== undefined) bases.set(name, await baseFromOwnImage(docker, own));
+    const official = officialBaseOf(name);
+    if (official !== undefined) bases.set(name, await ensureOfficialBase(official, options));
   }
   const tags = new Map(
     names.map((name) => [name, imageTag(name, folder, bases.get(name) ?? base)]),
@@ -72,7 +75,7 @@ export async function ensureImages(options: ImagesOptions): Promise<ReadonlyMap<
 
 interface BuildOptions extends ImagesOptions {
   readonly env: Environment;
-  /** The images that are built on a user's image instead, by name. */
+  /** The images that are built on a user's image or another distribution instead, by name. */
   readonly bases: ReadonlyMap<string, ImageRef>;
 }
 
@@ -81,7 +84,8 @@ async function buildAll(planned: readonly PlannedBuild[], options: BuildOptions)
   const baseOf = (name: string): ImageRef => bases.get(name) ?? base;
   await using cleanUp = new AsyncDisposableStack();
   const indexed = new Map<ImageRef, ImageRef>();
-  for (const [one, builds] of Map.groupBy(planned, ({ name }) => baseOf(name))) {
+  const onDebian = planned.filter(({ name }) => officialBaseOf(name) === undefined);
+  for (const [one, builds] of Map.groupBy(onDebian, ({ name }) => baseOf(name))) {
     if (builds.length === 1 && debianMirror(env) === undefined) continue;
     progress('fetching the package index');
     indexed.set(one, cleanUp.use(await withPackageIndex(one, options)));

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageFolder } from '../../../core/package-folder.ts';
+import { DISTRIBUTIONS } from './distributions.ts';
 
 export const IMAGES_FOLDER = join(packageFolder, 'images');
 
@@ -10,5 +11,8 @@ export const RUNNER = 'runner';
 /** The names of all images that built-in scenarios use. */
 export const builtInImages = (): readonly string[] =>
   readdirSync(IMAGES_FOLDER).filter(
-    (name) => name !== RUNNER && existsSync(join(IMAGES_FOLDER, name, 'Dockerfile')),
+    (name) =>
+      name !== RUNNER &&
+      !DISTRIBUTIONS.has(name) &&
+      existsSync(join(IMAGES_FOLDER, name, 'Dockerfile')),
   );

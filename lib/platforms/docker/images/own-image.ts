@@ -11,8 +11,11 @@ import { type PullOptions, pullImage } from './pull.ts';
  *
  * @throws UsageError if it cannot be pulled, or is for another architecture
  */
-export async function ensureOwnImage(name: string, options: PullOptions): Promise<void> {
-  const { docker } = options;
+export async function ensureOwnImage(
+  name: string,
+  options: PullOptions & { readonly builtInNames?: string },
+): Promise<void> {
+  const { docker, builtInNames } = options;
   const inspect = () =>
     docker
       .getImage(name)
@@ -24,7 +27,7 @@ export async function ensureOwnImage(name: string, options: PullOptions): Promis
     throw new UsageError(
       `image ${name}: this host does not have it, and cannot pull it: ${failure}`,
       {
-        hint: 'Correct the name, log in to the registry, or build the image.',
+        hint: `Correct the name, log in to the registry, or build the image.${builtInNames ? ` Blackstart builds ${builtInNames} itself.` : ''}`,
       },
     );
   }

@@ -119,3 +119,26 @@ export function capabilitiesOf(trials: readonly Trial[], without: readonly strin
   if (noWire !== undefined) lacking.set('link-quality', noWire);
   return { lacking, degrader: noWire === undefined ? 'wire' : 'none', trials };
 }
+
+export interface Skipped {
+  readonly code: string;
+  readonly message: string;
+  readonly hint: string;
+}
+
+/**
+ * The needed capabilities that the Docker host lacks, with remedies. Undefined if it lacks none.
+ */
+export function reasonToSkip(
+  needs: ReadonlySet<Capability>,
+  { lacking }: Capabilities,
+): Skipped | undefined {
+  const wanted = [...needs].filter((name) => lacking.has(name));
+  if (wanted.length === 0) return undefined;
+  const why = wanted.map((name) => `${capabilities[name].needs} (${lacking.get(name)})`);
+  return {
+    code: 'CAPABILITY',
+    message: `this Docker host lacks ${why.join('; ')}`,
+    hint: wanted.map((name) => capabilities[name].remedy).join(' '),
+  };
+}
