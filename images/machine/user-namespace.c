@@ -32,7 +32,8 @@ static void write_map(const char *name, unsigned root) {
   char path[64];
   snprintf(path, sizeof path, "/proc/%d/%s", getppid(), name);
   int file = MUST(open(path, O_WRONLY));
-  MUST(dprintf(file, "0 %u %d\n", root, IDS));
+  /* The usual net.ipv4.ping_group_range ends at this group, and the kernel refuses an end that is not mapped. */
+  MUST(dprintf(file, "0 %u %d\n2147483647 %u 1\n", root, IDS - 1, root + IDS - 1));
 }
 
 static void create(void) {

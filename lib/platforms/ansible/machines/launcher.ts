@@ -8,6 +8,7 @@ import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors
 import { labels as labelNames } from '../../docker/api/labels.ts';
 import { unlessEnded, unlessGone } from '../../docker/api/refusals.ts';
 import { startUntilReady } from '../../docker/api/start-until-ready.ts';
+import { optionalCapabilities } from '../../docker/disks/store.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import { type Agent, startAgent } from '../../docker/machines/agent.ts';
 import { cgroupParent } from '../../docker/machines/cgroup-parent.ts';
@@ -104,8 +105,10 @@ async function createLauncher(options: LaunchOptions): Promise<Docker.Container>
       ...(clockVolume === undefined ? [] : [`${clockVolume}:${FAKE_CLOCK_FOLDER}:ro`]),
     ],
     Tmpfs: { '/run': 'mode=755' },
-    CapAdd: ['SYS_ADMIN', 'SYS_PTRACE'],
+    CapAdd: ['SYS_ADMIN', 'SYS_PTRACE', ...optionalCapabilities(docker)],
     SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
+    // /dev/net/tun, which makes interfaces in the machine's own network namespace.
+    DeviceCgroupRules: ['c 10:200 rwm'],
     CgroupnsMode: 'private',
     CgroupParent: await cgroupParent(docker),
     CpuShares: await sharesOf(docker, options.givesWay),

@@ -11,6 +11,7 @@ import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import { type Ready, setUp } from '../../docker/setup/set-up.ts';
 import { BUSYBOX, type Guest } from './guest.ts';
 import type { Guests } from './start-guests.ts';
+import { LIST_DEVICES, LIST_WRITABLE, ofHost } from './testing/host-access.ts';
 import { literalGuests } from './testing/literal-guests.ts';
 import { sh } from './testing/shell.ts';
 
@@ -65,20 +66,12 @@ test('each machine is a server of its own', async () => {
 });
 
 test('a machine has no device, sysctl or cgroup of the host', async () => {
-  expect(await sh(m1, 'cd /dev; echo $(find * -type b,c | sort)')).toBe(
-    'full null pts/ptmx random tty urandom zero',
-  );
+  expect(await sh(m1, LIST_DEVICES)).toBe('full net/tun null pts/ptmx random tty urandom zero');
   const writeBack = (key: string) =>
     sh(m1, `value=$(< /proc/sys/${key}); echo $value > /proc/sys/${key} || true`);
   expect(await writeBack('vm/swappiness')).toContain('Permission denied');
   expect(await writeBack('net/ipv4/ip_forward')).toBe('');
-  const writable = await sh(
-    m1,
-    'find /proc/sys /proc/sysrq-trigger /sys -xdev -type f -writable 2> /dev/null || true',
-  );
-  const namespaced =
-    /^\/proc\/sys\/(net|user|fs\/mqueue|kernel\/(shm|msg|sem|auto_msgmni|ns_last_pid|pid_max))|^\/sys\/devices\/virtual\/net\//;
-  expect(writable.split('\n').filter((path) => !namespaced.test(path))).toEqual([]);
+  expect(ofHost(await sh(m1, LIST_WRITABLE))).toEqual([]);
   // Its trees begin below its own container, so they have neither the host's root nor another machine.
   expect(
     await sh(m3, 'find /sys/fs/cgroup -name release_agent -o -name app.service -o -name guest'),

@@ -81,12 +81,16 @@ const PRIVILEGES = {
 const OPTIONAL = 'SYS_RESOURCE';
 const lacksOptional = new WeakSet<Docker>();
 
+/** `SYS_RESOURCE`, unless the start of a disk store has shown that this Docker cannot give it. */
+export const optionalCapabilities = (docker: Docker): readonly string[] =>
+  lacksOptional.has(docker) ? [] : [OPTIONAL];
+
 /** Starts a container without a network that may make loop devices and mount them. */
 export async function startWithDiskPrivileges(
   docker: Docker,
   { HostConfig: more, ...options }: Docker.ContainerCreateOptions,
 ): Promise<Docker.Container> {
-  const capabilities = [...PRIVILEGES.CapAdd, ...(lacksOptional.has(docker) ? [] : [OPTIONAL])];
+  const capabilities = [...PRIVILEGES.CapAdd, ...optionalCapabilities(docker)];
   let container: Docker.Container | undefined;
   try {
     container = await docker.createContainer({
