@@ -47,7 +47,7 @@ export default defineConfig({
           name: 'unit',
           ...native,
           include: ['lib/**/*.test.ts', 'suites/{advice,bench,runner}/**/*.test.ts'],
-          exclude: ['docker', 'browser', 'page', 'smoke', 'vm'].map(
+          exclude: ['docker', 'browser', 'page', 'smoke', 'vm', 'host'].map(
             (kind) => `lib/**/*.${kind}.test.ts`,
           ),
           testTimeout: 30_000,

@@ -34,10 +34,10 @@ test('npm test runs lint, types, the unit tests and the smoke suite', () => {
   ]);
 });
 
-test('--all and --release run every test file of the checkout once, except that of the virtual machine', () => {
+test('--all and --release run every test file of the checkout once, except those of test:hosts', () => {
   const files = globSync('{bin,examples,lib,suites}/**/*.test.ts', {
     cwd: packageFolder,
-    exclude: ['**/*.vm.test.ts'],
+    exclude: ['**/*.{vm,host}.test.ts'],
   });
   expect([...filesRunBy('--all'), ...filesRunBy('--release')].toSorted()).toEqual(files.toSorted());
 });

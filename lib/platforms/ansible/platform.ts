@@ -9,6 +9,7 @@ import { helperRun } from '../docker/api/labels.ts';
 import { diskStoreMedium } from '../docker/disks/store.ts';
 import { type BuildCluster, type Building, dockerPlatform } from '../docker/docker-platform.ts';
 import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
+import { imageDigest } from '../docker/images/digest.ts';
 import { ensureOwnImage } from '../docker/images/own-image.ts';
 import { probeCapabilities, reasonToSkip } from '../docker/setup/capabilities.ts';
 import { startGuests } from './machines/start-guests.ts';
@@ -36,7 +37,7 @@ export async function prepare(
   const images = ['machine', 'ansible', ...names].flatMap((name) => options.images.get(name) ?? []);
   for (const tag of tags) {
     await ensureOwnImage(tag, { ...options, builtInNames: IMAGE_NAMES });
-    images.push((await options.docker.getImage(tag).inspect()).Id);
+    images.push(imageDigest(await options.docker.getImage(tag).inspect()));
   }
   const entry = await cached(
     inputsDigest(plan, images),

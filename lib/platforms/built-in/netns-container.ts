@@ -1,6 +1,7 @@
 import type Docker from 'dockerode';
 import { GenericContainer } from 'testcontainers';
 import type { Host } from '../../core/cluster/machine.ts';
+import { withoutLabel } from '../docker/api/selinux.ts';
 import type { Network } from '../docker/network/create.ts';
 import { helperSettings } from '../docker/network/helper-settings.ts';
 import type { LinkDegrader } from '../docker/network/machine-network.ts';
@@ -63,6 +64,7 @@ class NetnsContainer extends GenericContainer {
     super(image);
     const { ofContainer, ofEndpoint } = cardSettings(version);
     Object.assign(this.hostConfig, settings, {
+      SecurityOpt: withoutLabel(),
       Sysctls: { ...SERVER_SYSCTLS, ...ofContainer, ...sysctls },
     });
     this.withNetworkMode(network.name);

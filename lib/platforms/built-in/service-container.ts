@@ -4,6 +4,7 @@ import type { Host } from '../../core/cluster/machine.ts';
 import type { StartChanges } from '../../core/cluster/service.ts';
 import { configFiles } from '../../core/model/copied-files.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
+import { withoutLabel } from '../docker/api/selinux.ts';
 import { cgroupParent } from '../docker/machines/cgroup-parent.ts';
 
 export interface ServiceContainerOptions {
@@ -79,6 +80,11 @@ export async function startServiceContainer(
 class ServiceContainer extends GenericContainer {
   override containerCreated?: (id: string) => Promise<void>;
 
+  constructor(image: string) {
+    super(image);
+    this.hostConfig.SecurityOpt = withoutLabel();
+  }
+
   withProcessesOf(machine: Docker.Container): this {
     this.hostConfig.PidMode = `container:${machine.id}`;
     return this;
@@ -98,7 +104,7 @@ class ServiceContainer extends GenericContainer {
 
   withMounts(): this {
     // Docker's default AppArmor profile forbids all mounts.
-    this.hostConfig.SecurityOpt = ['apparmor=unconfined'];
+    this.hostConfig.SecurityOpt = withoutLabel(['apparmor=unconfined']);
     return this.withAddedCapabilities('SYS_ADMIN');
   }
 

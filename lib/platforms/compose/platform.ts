@@ -29,12 +29,12 @@ export async function prepare(
   return {
     open: (how) => dockerPlatform({ ...options, ...how }, build),
     versions: Object.fromEntries(
-      [...images].map(([service, { name, id }]) => [
+      [...images].map(([service, { name, digest }]) => [
         `image of ${service}`,
-        `${name} ${id.slice(7, 19)}`,
+        `${name} ${digest}`,
       ]),
     ),
-    imageIds: new Map([...images].map(([service, { id }]) => [service, id.slice(7, 19)])),
+    imageDigests: new Map([...images].map(([service, { digest }]) => [service, digest])),
     tags: [...images.values()].map(({ tag }) => tag),
     tagsToSave: (cleanUp) => tagBuildsToSave(buildsOf(plan).builds, options, cleanUp),
   };

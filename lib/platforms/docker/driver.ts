@@ -28,8 +28,8 @@ export interface PrepareOptions
 }
 
 export interface PreparedPlatform {
-  /** The short id of the user's image for each service, which a gate compares. */
-  readonly imageIds?: ReadonlyMap<string, string>;
+  /** The digest of the user's image for each service, which a gate compares. */
+  readonly imageDigests?: ReadonlyMap<string, string>;
   open(options: OpenOptions): Platform;
   /** What will run besides Blackstart's own images, for the header. */
   readonly versions?: Readonly<Record<string, string>>;

@@ -7,13 +7,17 @@ import { findBaseImage } from '../../../platforms/docker/images/base-image.ts';
 import { imageTag } from '../../../platforms/docker/images/build.ts';
 import { builtInImages, IMAGES_FOLDER } from '../../../platforms/docker/images/built-in.ts';
 import { findImage, type ImageRef } from '../../../platforms/docker/images/find.ts';
-import { probeCapabilities } from '../../../platforms/docker/setup/capabilities.ts';
+import {
+  type Capabilities,
+  probeCapabilities,
+} from '../../../platforms/docker/setup/capabilities.ts';
 import {
   assess,
   type Check,
   gatherFacts,
   needsOf,
 } from '../../../platforms/docker/setup/preflight.ts';
+import { securityChecks } from '../../../platforms/docker/setup/security-modules.ts';
 import { checkCpus } from '../../../run/preflight/cpu-needs.ts';
 import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 import { defaultTopology } from '../../../systems/index.ts';
@@ -32,7 +36,7 @@ export function doctorCommand(exit: (code: number) => void): Command {
         { name: 'endpoint', status: 'ok', found: `${endpoint.host} (${endpoint.source})` },
         ...ofEngine,
         checkCpus(await measureHost()),
-        ...(ofEngine.some(({ status }) => status === 'missing') ? [] : await capabilityChecks()),
+        ...(ofEngine.some(({ status }) => status === 'missing') ? [] : await kernelChecks()),
         ...(await imageChecks(docker, await findBaseImage(docker, process.env))),
       ];
       const lacking = checks.filter(({ status }) => status === 'missing');
@@ -42,14 +46,18 @@ export function doctorCommand(exit: (code: number) => void): Command {
     });
 }
 
-/** Probes the kernel's capabilities in a container. A missing one disables some scenarios. */
-async function capabilityChecks(): Promise<readonly Check[]> {
+/** Probes the kernel in containers. */
+async function kernelChecks(): Promise<readonly Check[]> {
   const { env } = process;
   using activity = showActivity();
   const { docker, images } = await setUpFor([], { ...activity, env });
-  const { trials, lacking } = await probeCapabilities(docker, images.get('machine') ?? '', {
-    without: env['BLACKSTART_WITHOUT'],
-  });
+  const image = images.get('machine') ?? '';
+  const found = await probeCapabilities(docker, image, { without: env['BLACKSTART_WITHOUT'] });
+  return [...capabilityChecks(found), ...(await securityChecks(docker, image))];
+}
+
+/** A missing capability disables some scenarios. */
+function capabilityChecks({ trials, lacking }: Capabilities): readonly Check[] {
   const noFlusher = trials.find(({ name }) => name === 'io-flusher')?.missing;
   return Object.entries(capabilities).map(([name, { needs, remedy }]): Check => {
     const why = [...lacking].find(([one]) => one === name)?.[1];
@@ -85,18 +93,18 @@ function print(all: readonly Check[], lacking: number): void {
   const width = Math.max(...checks.map(({ name }) => name.length));
   for (const check of checks) {
     const { name, status, found, disables, remedy } = check;
-    const mark = isScarce(check) ? '!' : status === 'ok' ? '✔' : '✘';
+    const mark = isWarning(check) ? '!' : status === 'ok' ? '✔' : '✘';
     console.log(`${mark} ${name.padEnd(width)}  ${found}`);
     if (disables !== undefined) console.log(`  ${' '.repeat(width)}  without it: no ${disables}`);
     if (remedy !== undefined) console.log(`  ${' '.repeat(width)}  fix: ${remedy}`);
   }
-  const scarce = checks.filter(isScarce).map(({ name }) => name);
+  const warnings = checks.filter(isWarning).map(({ name }) => name);
   const there =
-    scarce.length === 0
+    warnings.length === 0
       ? 'All checks passed'
-      : `Nothing is missing, but this host is short of ${scarce.join(' and ')}: see the fix above`;
+      : `Nothing is missing, but see the advice on ${warnings.join(' and ')} above`;
   const next = `${there}. Next: blackstart run galera-kill`;
   console.log(lacking === 0 ? `\n${next}` : `\n${lacking} missing; see the fixes above.`);
 }
 
-const isScarce = ({ status, remedy }: Check): boolean => status === 'ok' && remedy !== undefined;
+const isWarning = ({ status, remedy }: Check): boolean => status === 'ok' && remedy !== undefined;

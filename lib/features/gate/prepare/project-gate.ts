@@ -180,7 +180,7 @@ async function compare(
   const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
     // Provisioning takes minutes, and makes no images to compare.
     const prepared = canRollOut(scenario) ? undefined : await prepareVersion(scenario, options);
-    return { ...deploymentIn(scenario.topology), images: prepared?.imageIds ?? new Map() };
+    return { ...deploymentIn(scenario.topology), images: prepared?.imageDigests ?? new Map() };
   };
   const all: ProjectDifferences[] = [];
   for (const one of distinctArms(arms)) {

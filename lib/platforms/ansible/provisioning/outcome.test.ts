@@ -61,3 +61,10 @@ test.for(['{"user":"CORP\\deploy"}', '{"type":"CORP"}'])(
     );
   },
 );
+
+test('a sudo that cannot read /etc/shadow points to the AppArmor of the host', () => {
+  const error =
+    'sudo: PAM account management error: Authentication service cannot retrieve authentication info';
+  const events = [{ type: 'failed', task: 'Gathering Facts', host: 'db1', error }] as const;
+  expect(failureOf({ ...failed, events }).hint).toContain('unix-chkpwd');
+});

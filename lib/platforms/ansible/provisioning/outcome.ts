@@ -77,7 +77,7 @@ export function failureOf(outcome: Outcome): HarnessError {
   const hostsWith = (wanted: ProxyRequest['outcome']) =>
     requests.filter((one) => one.outcome === wanted).map(({ host }) => host);
   const isNamed = (host: string): boolean => cause.includes(host.replace(/:.*/, ''));
-  const remedy = installation(cause) ?? definition(cause);
+  const remedy = installation(cause) ?? definition(cause) ?? confinement(cause);
   if (remedy !== undefined) return new UsageError(message, { hint: `${remedy} ${log}` });
   const down = requests.find(
     ({ outcome: how, host }) =>
@@ -157,6 +157,12 @@ function installation(error: string): string | undefined {
 const definition = (error: string): string | undefined =>
   /' is undefined|object of type '\w+' has no attribute/.test(error)
     ? 'Correct the name of the variable, or define it: in the inventory, or with `-e` in `arguments`.'
+    : undefined;
+
+/** What sudo says if `unix_chkpwd` may not read /etc/shadow. */
+const confinement = (error: string): string | undefined =>
+  error.includes('Authentication service cannot retrieve authentication info')
+    ? 'The AppArmor profile unix-chkpwd of this host may be the cause. `blackstart doctor` shows it, with the remedy.'
     : undefined;
 
 const oneLine = (text: string): string => text.trim().replaceAll(/\s+/g, ' ');

@@ -137,6 +137,10 @@ test('a project runs as its files say, and reaches neither the host nor its file
     expect(containers.flatMap(({ Ports }) => Ports).filter(({ PublicPort }) => PublicPort)).toEqual(
       [],
     );
+    for (const { Id: id } of containers) {
+      const { Name: name, HostConfig: settings } = await docker.getContainer(id).inspect();
+      expect(settings.SecurityOpt, name).toContain('label=disable');
+    }
     const { HostConfig } = await docker.getContainer(`blackstart-${run}-app-app`).inspect();
     expect([
       HostConfig.Privileged,

@@ -6,6 +6,7 @@ import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import { machineContainerName, serviceContainerName } from '../../docker/api/container-names.ts';
 import { labels as labelNames } from '../../docker/api/labels.ts';
+import { withoutLabel } from '../../docker/api/selinux.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import type { DiskStore } from '../../docker/disks/store.ts';
 import { cgroupParent } from '../../docker/machines/cgroup-parent.ts';
@@ -109,6 +110,7 @@ export async function buildHardware(
             ? {}
             : { LD_PRELOAD: `${fakeClockEnvironment['LD_PRELOAD']} ${preloaded}`.trim() },
         scheduling: { cpu_shares: shares, cgroup_parent: parent },
+        securityOptions: withoutLabel(serviceIn(plan.project, service).security_opt),
         idle: [BUSYBOX, 'sleep', '3650d'],
       };
     },

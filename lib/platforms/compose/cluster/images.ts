@@ -5,6 +5,8 @@ import type Docker from 'dockerode';
 import type { Progress } from '../../../core/async/progress.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { inspectImage } from '../../docker/api/inspect-image.ts';
+import { hasLostTagRace, keepBuild } from '../../docker/images/containerd-store.ts';
+import { imageDigest } from '../../docker/images/digest.ts';
 import { type Build, buildsOf, dockerfilePath } from '../project/builds.ts';
 import type { ComposePlan, Definition } from '../project/plan.ts';
 import { type ComposeService, escaped, imageUsersOf, unescaped } from '../project/project.ts';
@@ -19,6 +21,8 @@ export interface ProjectImage {
   /** As Docker has it. */
   readonly tag: string;
   readonly id: string;
+  /** Of its contents. Unlike the id, it is equal for equal builds. */
+  readonly digest: string;
   readonly volumes: readonly string[];
   readonly ports: readonly number[];
   readonly entrypoint: readonly string[];
@@ -50,7 +54,11 @@ export async function projectImages(
   const tagOf = (name: string, { image = '' }: ComposeService) =>
     built.get(name) ?? unescaped(image);
   const inspectAll = () =>
-    Promise.all(services.map(([name, service]) => inspectImage(docker, tagOf(name, service))));
+    Promise.all(
+      services.map(([name, service]) =>
+        (built.has(name) ? keepBuild : inspectImage)(docker, tagOf(name, service)),
+      ),
+    );
   let found = await inspectAll();
   const absent = () => services.filter((_, index) => found[index] === undefined);
   const toPull = absent().filter(([, { pull_policy: policy }]) => policy !== 'never');
@@ -87,7 +95,12 @@ export async function projectImages(
       const info = found[index];
       return info === undefined
         ? []
-        : [[name, { ...imageOf(image, info), tag: tagOf(name, service) }] as const];
+        : [
+            [
+              name,
+              { ...imageOf(image, info), digest: imageDigest(info), tag: tagOf(name, service) },
+            ] as const,
+          ];
     }),
   );
 }
@@ -114,12 +127,11 @@ async function build(
     const distinct = [...Map.groupBy(step, ({ tag }) => tag).values()].flatMap(
       ([first]) => first?.name ?? [],
     );
-    const failure = await runCompose(['build', ...distinct], {
-      plan,
-      project,
-      name: 'blackstart',
-      signal,
-    });
+    const buildStep = () =>
+      runCompose(['build', ...distinct], { plan, project, name: 'blackstart', signal });
+    let failure = await buildStep();
+    // The race for a tag can be lost only once.
+    for (const _ of distinct) if (hasLostTagRace(failure ?? '')) failure = await buildStep();
     signal?.throwIfAborted();
     if (failure === undefined) continue;
     throw new UsageError(`${nameOf(plan.source)}: Compose could not build an image:\n${failure}`, {
@@ -144,7 +156,7 @@ function serviceToBuild(one: Build, folder: string): Definition {
 const imageOf = (
   name: string,
   { Id: id, Config: config }: Docker.ImageInspectInfo,
-): Omit<ProjectImage, 'tag'> => ({
+): Omit<ProjectImage, 'tag' | 'digest'> => ({
   name,
   id,
   volumes: Object.keys(config?.Volumes ?? {}),

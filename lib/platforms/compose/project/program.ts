@@ -4,6 +4,7 @@ import { dirname, join, relative } from 'node:path';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
+import { STABLE_IDS } from '../../docker/images/containerd-store.ts';
 import type { ComposeSource } from './plan.ts';
 
 /** The Docker CLI plugin, and the standalone program. */
@@ -83,7 +84,7 @@ export function composeSurroundings(source: ComposeSource): {
   readonly env: NodeJS.ProcessEnv;
 } {
   const cwd = workingFolder(source);
-  return { cwd, env: { ...process.env, PWD: cwd } };
+  return { cwd, env: { ...process.env, ...STABLE_IDS, PWD: cwd } };
 }
 
 /** A value as JSON for Compose. It reads that as YAML, which rejects or folds some characters unless they are escaped. */

@@ -19,6 +19,8 @@ export interface ContainerPlace {
   readonly environment: Readonly<Record<string, string>>;
   /** Settings of the host's scheduler. The service's own come first. */
   readonly scheduling: Definition;
+  /** Those of the service, and those that its prepared storage needs. */
+  readonly securityOptions: readonly string[] | undefined;
   /** For a client: the command that keeps its container running. */
   readonly idle: readonly string[];
 }
@@ -114,6 +116,7 @@ function serviceForRun(
     labels: { ...service.labels, ...place.labels },
     environment: { ...service.environment, ...place.environment },
     cap_add: capabilitiesOf(service).granted,
+    security_opt: place.securityOptions,
     logging: { driver: 'json-file' },
     deploy: service.deploy && { ...service.deploy, replicas: undefined },
     pid: joined(service.pid),

@@ -29,6 +29,7 @@ export function startedProject(project: Project, options: PlacementOptions): Pro
     labels: {},
     environment: {},
     scheduling: {},
+    securityOptions: serviceIn(project, service).security_opt,
     mounts: (mounts.get(id) ?? []).map(({ mount, store }) => {
       if (store === undefined) return mount;
       const volume = `${OF_THE_RUN} ${stores.indexOf(store)}`;

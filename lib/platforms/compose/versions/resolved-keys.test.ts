@@ -75,6 +75,7 @@ test.for<[string, Settings, Settings]>([
 
 test.for<[string, Settings, Settings]>([
   ['a variable', {}, { environment: { TZ: 'UTC' } }],
+  ['a security option', {}, { security_opt: ['no-new-privileges'] }],
   ['a command', { command: null }, { command: ['x', 'x'] }],
   ['a health check', { healthcheck: { interval: '3s' } }, { healthcheck: { interval: '1s' } }],
   ['an image', {}, { image: 'db:2' }],

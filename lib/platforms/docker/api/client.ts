@@ -5,6 +5,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { type Endpoint, FOUND_DOCKER } from './endpoint.ts';
+import { forSelinux } from './selinux.ts';
 
 const RESPONSE_WITHIN_MS = 5_000;
 
@@ -18,7 +19,14 @@ export function connectDocker({ host, certificates, explicit }: Endpoint): Docke
   }
   // Ryuk, the reaper of testcontainers, needs an image from a registry. Our own clean-up does not.
   process.env['TESTCONTAINERS_RYUK_DISABLED'] ??= 'true';
-  return new Docker(connection(host, certificates));
+  return new Client(connection(host, certificates));
+}
+
+/** No caller has to know about SELinux. Compose and testcontainers have clients of their own, and need `withoutLabel`. */
+class Client extends Docker {
+  override createContainer(options: Docker.ContainerCreateOptions): Promise<Docker.Container> {
+    return super.createContainer(forSelinux(options));
+  }
 }
 
 function connection(host: string, certificates: string | undefined): Docker.DockerOptions {

@@ -74,7 +74,7 @@ export async function besideContainer(options: ContainerOptions): Promise<Beside
       CgroupnsMode: 'host',
       AutoRemove: true,
       CapAdd: ['SYS_NICE', 'SYS_PTRACE'],
-      SecurityOpt: ['apparmor=unconfined', 'label=disable'],
+      SecurityOpt: ['apparmor=unconfined'],
       Mounts: isCopy ? [] : mountsOf(folders),
       Binds: [
         '/var/run/docker.sock:/var/run/docker.sock',
@@ -108,7 +108,7 @@ async function seesFolders({ docker, image, folders }: ContainerOptions): Promis
       Image: image,
       Cmd: ['test', '-e', `${pathAtEngine(marked.path)}/seen`],
       NetworkDisabled: true,
-      HostConfig: { Mounts: mountsOf(folders), SecurityOpt: ['label=disable'] },
+      HostConfig: { Mounts: mountsOf(folders) },
     })
     .catch(() => undefined);
   if (container === undefined) return false;

@@ -30,6 +30,7 @@ import { BUILD_SHARES, sharesOn } from '../machines/cpu-shares.ts';
 import { debianMirror, proxyVariables } from './build-network.ts';
 import { type PlannedBuild, planBuilds } from './build-plan.ts';
 import { type BuildReport, reportBuilds } from './build-report.ts';
+import { hasLostTagRace, STABLE_IDS } from './containerd-store.ts';
 import { ensureOfficialBase, officialBaseOf } from './distributions.ts';
 import { inputsOfDockerfile } from './dockerfile.ts';
 import type { ImageRef } from './find.ts';
@@ -191,7 +192,7 @@ async function build(
           context,
         ],
         {
-          env: { ...env, ...buildargs },
+          env: { ...env, ...STABLE_IDS, ...buildargs },
           signal,
           onLine: (line) => onOutput(`${line}\n`),
         },
@@ -221,6 +222,8 @@ async function build(
     });
   } catch (cause) {
     signal?.throwIfAborted();
+    // The tag is a digest of the inputs, so the other build is as good.
+    if (hasLostTagRace(output.join(''))) return;
     const last = buildOutputTail(output.join(''))
       .join('\n    ')
       .replaceAll(/(?<=:\/\/)[^\s/]+(?=@)/g, MASK);

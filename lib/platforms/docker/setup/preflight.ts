@@ -33,7 +33,7 @@ export interface Check {
   readonly found: string;
   /** What does not work without it. Only set if it is missing. */
   readonly disables?: string;
-  /** How to fix it. Also set for a resource that is present but scarce. */
+  /** How to fix it. Also set for a warning, such as a scarce resource. */
   readonly remedy?: string;
 }
 

@@ -21,7 +21,7 @@ import { sharedInputs } from './shared-inputs.ts';
 
 /** One arm of a gate on a user's deployment. */
 export interface ProjectArm extends Deployment {
-  /** The short id of each service's image. */
+  /** The digest of each service's image. */
   readonly images: ReadonlyMap<string, string>;
 }
 
@@ -67,11 +67,11 @@ export function projectDifferences(
       after: now ?? '',
     }),
   });
-  const images = [...candidate.images].flatMap(([service, id]) => {
-    const old = baseline.images.get(service) ?? id;
-    return old === id
+  const images = [...candidate.images].flatMap(([service, now]) => {
+    const old = baseline.images.get(service) ?? now;
+    return old === now
       ? []
-      : exercised({ file: `the image of ${service}`, change: `${old} -> ${id}` });
+      : exercised({ file: `the image of ${service}`, change: `${old} -> ${now}` });
   });
   const files = changedFiles(before, after);
   const secrets = [...inputs.baseline.secretFiles, ...inputs.candidate.secretFiles];
