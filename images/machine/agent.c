@@ -7,7 +7,8 @@
  *   nft <not-before-ns> <commands>      applies nftables commands in one transaction
  *   exec <program> ...                  runs a program until it exits
  *   spawn <name> <program> ...          starts a program that prints `ready`; end <name> stops it
- *   send <from> <to> <token> <count> <gap-us> <bytes> [<MAC of next hop>]    sends datagrams to another agent
+ *   send <from> <to> <token> <count> <gap-us> <bytes> [<MAC of next hop> [<n> unicast|subnet]]
+ *                                       sends datagrams to another agent, every nth from a second address
  *   heard <token>                       returns and clears the datagrams received with this token
  *   clone <from> <to>                   a reflink copy of a file: its snapshot
  *   write <path> <text>                 one write of a line to a file

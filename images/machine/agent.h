@@ -2,6 +2,7 @@
 #ifndef AGENT_H
 #define AGENT_H
 
+#include <net/ethernet.h>
 #include <netinet/ip.h>
 #include <netinet/udp.h>
 #include <poll.h>
@@ -44,7 +45,15 @@ struct headers {
   struct udphdr udp;
 };
 int open_past_firewall(int port);
-void send_past_firewall(int packets, struct in_addr from, struct sockaddr_in to, const char *next_hop, struct iovec data);
+/* The interface and the addresses of a frame. */
+struct path {
+  int interface;
+  struct ether_header link;
+  struct in_addr from, to;
+};
+struct path own_path(struct in_addr from, struct in_addr to, const char *next_hop);
+struct path second_path(struct in_addr from, struct in_addr to, const char *next_hop, int is_unicast);
+void send_past_firewall(const struct path *path, int port, struct iovec data);
 
 /* children.c: programs that the agent runs once, or keeps running until a command stops them. */
 void order_exec(const struct order *order);

@@ -9,7 +9,7 @@
 #include <time.h>
 #include <unistd.h>
 
-enum { MAX_SENDERS = 32, MAX_RECEIPTS = 1 << 16, MAX_BYTES = 1400 };
+enum { MAX_SENDERS = 256, MAX_RECEIPTS = 1 << 16, MAX_BYTES = 1400 };
 
 /* The header of a datagram. It is followed by a pattern that reveals flipped bits. */
 struct head {
@@ -25,6 +25,9 @@ struct sender {
   struct in_addr from;
   struct sockaddr_in to;
   char next_hop[18];
+  /* Every nth datagram takes the second path. 0 is none. */
+  unsigned every;
+  struct path second;
   struct head head;
   uint32_t count;
   int64_t gap_ns;
@@ -73,10 +76,11 @@ static struct sender *free_sender(void) {
 
 void order_send(const struct order *order) {
   struct sender *sender = free_sender();
-  char from[64], to[64], next_hop[18] = "";
-  unsigned token, count, gap_us, bytes;
+  char from[64], to[64], next_hop[18] = "", cast[8] = "";
+  unsigned token, count, gap_us, bytes, every = 0;
   if (sender == NULL) return fail(order->number, "send: too many at once");
-  if (sscanf(order->rest, "%63s %63s %u %u %u %u %17s", from, to, &token, &count, &gap_us, &bytes, next_hop) < 6 || count == 0)
+  if (sscanf(order->rest, "%63s %63s %u %u %u %u %17s %u %7s", from, to, &token, &count, &gap_us, &bytes, next_hop,
+             &every, cast) < 6 || count == 0)
     return fail(order->number, "send: expected <from> <to> <token> <count> <gap-us> <bytes>");
   if (bytes < sizeof(struct head)) bytes = sizeof(struct head);
   if (bytes > MAX_BYTES) bytes = MAX_BYTES;
@@ -87,6 +91,8 @@ void order_send(const struct order *order) {
   snprintf(sender->number, sizeof sender->number, "%s", order->number);
   sender->head = (struct head){ .magic = magic, .token = token, .bytes = bytes };
   strcpy(sender->next_hop, next_hop);
+  sender->every = every;
+  if (every > 0) sender->second = second_path(sender->from, sender->to.sin_addr, next_hop, strcmp(cast, "unicast") == 0);
   sender->count = count;
   sender->gap_ns = gap_us * 1000LL;
   sender->next_ns = now_ns();
@@ -108,8 +114,12 @@ static void send_one(struct sender *sender) {
   struct msghdr message = { .msg_name = &sender->to, .msg_namelen = sizeof sender->to, .msg_iov = &bits, .msg_iovlen = 1,
                             .msg_control = &control, .msg_controllen = sizeof control };
   memcpy(CMSG_DATA(CMSG_FIRSTHDR(&message)), &source, sizeof source);
-  if (sendmsg(hearing, &message, 0) < 0 && errno == EPERM && packets >= 0)
-    send_past_firewall(packets, sender->from, sender->to, sender->next_hop, bits);
+  if (sender->every > 0 && sender->head.sequence % sender->every == 0) {
+    send_past_firewall(&sender->second, port, bits);
+  } else if (sendmsg(hearing, &message, 0) < 0 && errno == EPERM && packets >= 0) {
+    struct path own = own_path(sender->from, sender->to.sin_addr, sender->next_hop);
+    send_past_firewall(&own, port, bits);
+  }
   sender->head.sequence += 1;
   sender->next_ns += sender->gap_ns;
 }

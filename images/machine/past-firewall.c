@@ -11,7 +11,7 @@
 int open_past_firewall(int port) {
   struct sock_filter rules[] = {
     BPF_STMT(BPF_LD | BPF_B | BPF_ABS, SKF_AD_OFF + SKF_AD_PKTTYPE),
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, PACKET_HOST, 0, 5),
+    BPF_JUMP(BPF_JMP | BPF_JGT | BPF_K, PACKET_BROADCAST, 5, 0),
     BPF_STMT(BPF_LD | BPF_B | BPF_ABS, offsetof(struct headers, ip.protocol)),
     BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, IPPROTO_UDP, 0, 3),
     BPF_STMT(BPF_LD | BPF_H | BPF_ABS, offsetof(struct headers, udp.dest)),
@@ -27,16 +27,43 @@ int open_past_firewall(int port) {
   return packets;
 }
 
-static int interface_with(struct in_addr address) {
+/* The path from the interface that has the address `from`. Its index is 0 if there is none. */
+static struct path find_path(struct in_addr from, struct in_addr to, const char *next_hop, in_addr_t *mask) {
+  struct path path = { .link.ether_type = htons(ETH_P_IP), .from = from, .to = to };
   struct ifaddrs *all;
-  int index = 0;
-  if (getifaddrs(&all) < 0) return 0;
+  if (!ether_aton_r(next_hop, (struct ether_addr *)path.link.ether_dhost) || getifaddrs(&all) < 0) return path;
   for (struct ifaddrs *one = all; one != NULL; one = one->ifa_next) {
     struct sockaddr_in *own = (struct sockaddr_in *)one->ifa_addr;
-    if (own && own->sin_family == AF_INET && own->sin_addr.s_addr == address.s_addr) index = if_nametoindex(one->ifa_name);
+    if (!own || own->sin_family != AF_INET || own->sin_addr.s_addr != from.s_addr) continue;
+    path.interface = if_nametoindex(one->ifa_name);
+    *mask = ((struct sockaddr_in *)one->ifa_netmask)->sin_addr.s_addr;
+  }
+  for (struct ifaddrs *one = all; one != NULL; one = one->ifa_next) {
+    struct sockaddr_ll *own = (struct sockaddr_ll *)one->ifa_addr;
+    if (own && own->sll_family == AF_PACKET && own->sll_ifindex == path.interface)
+      memcpy(path.link.ether_shost, own->sll_addr, ETH_ALEN);
   }
   freeifaddrs(all);
-  return index;
+  return path;
+}
+
+struct path own_path(struct in_addr from, struct in_addr to, const char *next_hop) {
+  in_addr_t mask;
+  return find_path(from, to, next_hop, &mask);
+}
+
+/*
+ * A path with addresses that no machine has: from the subnet's lowest address, and to its broadcast
+ * address if `to` is in it. Reverse path filters and Docker's isolation accept those, and no interface changes.
+ */
+struct path second_path(struct in_addr from, struct in_addr to, const char *next_hop, int is_unicast) {
+  in_addr_t mask = 0;
+  struct path path = find_path(from, to, next_hop, &mask);
+  memcpy(path.link.ether_shost, "\x06\x62", 2);
+  memcpy(path.link.ether_shost + 2, &from, sizeof from);
+  path.from.s_addr &= mask;
+  if (!is_unicast && (to.s_addr & mask) == path.from.s_addr) path.to.s_addr |= ~mask;
+  return path;
 }
 
 /* RFC 1071. */
@@ -49,16 +76,18 @@ static uint16_t checksum(const struct iphdr *header) {
   return ~sum;
 }
 
-void send_past_firewall(int packets, struct in_addr from, struct sockaddr_in to, const char *next_hop, struct iovec data) {
+void send_past_firewall(const struct path *path, int port, struct iovec data) {
+  static int frames = -1;
+  if (frames < 0) frames = socket(AF_PACKET, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
   struct headers headers = {
     .ip = { .version = 4, .ihl = 5, .tot_len = htons(sizeof headers + data.iov_len), .ttl = IPDEFTTL,
-            .protocol = IPPROTO_UDP, .saddr = from.s_addr, .daddr = to.sin_addr.s_addr },
-    .udp = { .source = to.sin_port, .dest = to.sin_port, .len = htons(sizeof headers.udp + data.iov_len) },
+            .protocol = IPPROTO_UDP, .saddr = path->from.s_addr, .daddr = path->to.s_addr },
+    .udp = { .source = htons(port), .dest = htons(port), .len = htons(sizeof headers.udp + data.iov_len) },
   };
   struct sockaddr_ll link = { .sll_family = AF_PACKET, .sll_protocol = htons(ETH_P_IP),
-                              .sll_ifindex = interface_with(from), .sll_halen = ETH_ALEN };
-  struct iovec parts[] = { { &headers, sizeof headers }, data };
-  struct msghdr message = { .msg_name = &link, .msg_namelen = sizeof link, .msg_iov = parts, .msg_iovlen = 2 };
+                              .sll_ifindex = path->interface, .sll_halen = ETH_ALEN };
+  struct iovec parts[] = { { (void *)&path->link, sizeof path->link }, { &headers, sizeof headers }, data };
+  struct msghdr message = { .msg_name = &link, .msg_namelen = sizeof link, .msg_iov = parts, .msg_iovlen = 3 };
   headers.ip.check = checksum(&headers.ip);
-  if (ether_aton_r(next_hop, (struct ether_addr *)link.sll_addr)) sendmsg(packets, &message, 0);
+  sendmsg(frames, &message, 0);
 }

@@ -25,7 +25,10 @@ export interface LinkQuality {
 export type NetworkRule =
   /** Every frame in and out is dropped, ARP included. */
   | { readonly kind: 'silence' }
-  /** Frames from and to these peers are dropped. With `arp: 'passes'`, only IP packets are. */
+  /**
+   * Frames from and to these peers are dropped, except ARP with `arp: 'passes'`. Both ends of a link
+   * need the rule: only the receiver can drop multicast, or a frame for a virtual MAC address.
+   */
   | {
       readonly kind: 'drop';
       readonly from: readonly string[];
@@ -38,6 +41,8 @@ export type NetworkRule =
   | { readonly kind: 'reset-peers'; readonly peers: readonly string[] }
   /** The machine's network interfaces are down, and its routes through them are gone. */
   | { readonly kind: 'link-down' }
+  /** Harms no traffic. Every machine needs it while a `quality` rule must distinguish between peers. */
+  | { readonly kind: 'identify' }
   /** Degrades the link from the machine to these peers. */
   | { readonly kind: 'quality'; readonly to: readonly string[]; readonly quality: LinkQuality };
 
@@ -57,6 +62,8 @@ export interface MachineNetwork {
 export interface MachineInterfaces {
   /** Its established TCP connections with these peers, each as `<local end> <remote end>`. */
   connectionsWith(peers: readonly string[]): Promise<readonly string[]>;
+  /** All of them, whatever their addresses are. */
+  allConnections?(): Promise<readonly string[]>;
   /** Whether the kernel reports that its network interfaces are up. */
   isLinkUp(): Promise<boolean>;
 }
@@ -105,12 +112,19 @@ export interface Datagrams {
   readonly count: number;
   readonly gapMs: number;
   readonly bytes: number;
+  /**
+   * `second` sends from an IP and a MAC address that no machine was given, as a container in the machine
+   * would. `second-to-all` broadcasts those, and `both` alternates. Default: the observer's own address.
+   */
+  readonly source?: 'second' | 'second-to-all' | 'both';
 }
 
 /** A point in the network that sends and receives test datagrams, to prove network faults. */
 export interface NetworkObserver {
   readonly name: string;
   readonly address: string;
+  /** Set if it can send from another `source`. */
+  readonly hasSecondAddress?: true;
   /** Whether both share a network. Absent if all machines are in one network. */
   readonly meets?: (other: Pick<NetworkObserver, 'name'>) => boolean;
   /** Resolves when it can send and receive. Absent if it always can. */

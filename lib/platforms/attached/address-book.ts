@@ -1,9 +1,13 @@
-import type { Addresses } from '../docker/network/nft-rules.ts';
+import { CLIENTS } from '../../core/cluster/network.ts';
+import type { Addresses } from '../docker/network/wiring.ts';
 
 /** An address, and the network that it is in. */
 export interface NetworkAddress {
   readonly network: string;
   readonly address: string;
+  readonly mac?: string | undefined;
+  /** For an address of this host: whether the network's driver is `bridge`. */
+  readonly isBridge?: boolean;
 }
 
 /**
@@ -22,10 +26,10 @@ export class AddressBook {
    * Records addresses and returns whether they changed. A stopped machine keeps its last addresses.
    */
   note(name: string, places: readonly NetworkAddress[]): boolean {
-    const known = this.#addresses.get(name);
+    const known = this.#places.get(name);
     if (places.length === 0 && known !== undefined) return false;
     const addresses = places.map(({ address }) => address);
-    if (known?.join() === addresses.join()) return false;
+    if (JSON.stringify(known) === JSON.stringify(places)) return false;
     this.#places.set(name, places);
     this.#addresses.set(name, addresses);
     return true;
@@ -42,12 +46,26 @@ export class AddressBook {
     return this.#four(to).find(({ network }) => networks.includes(network))?.address;
   }
 
+  /** The MAC address that belongs to that address, if the network is a bridge of this host. Others may be a real LAN. */
+  macFrom(from: string, to: string): string | undefined {
+    const place = this.placesOf(to).find(({ address }) => address === this.addressFrom(from, to));
+    return place !== undefined && this.isBridge(place.network) ? place.mac : undefined;
+  }
+
+  isBridge(network: string): boolean {
+    return this.placesOf(CLIENTS).some((place) => place.isBridge && place.network === network);
+  }
+
+  placesOf(name: string): readonly NetworkAddress[] {
+    return this.#places.get(name) ?? [];
+  }
+
   nameOf(address: string): string | undefined {
     return [...this.#addresses].find(([, own]) => own.includes(address))?.[0];
   }
 
   /** The IPv4 addresses. The agents support only IPv4. */
   #four(name: string): readonly NetworkAddress[] {
-    return (this.#places.get(name) ?? []).filter(({ address }) => !address.includes(':'));
+    return this.placesOf(name).filter(({ address }) => !address.includes(':'));
   }
 }

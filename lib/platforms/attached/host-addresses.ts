@@ -14,12 +14,12 @@ export async function hostAddresses(
   const own = Object.values(networkInterfaces()).flatMap((all) => all ?? []);
   const places = await Promise.all(
     networks.map(async (network) => {
-      const { IPAM } = await docker.getNetwork(network).inspect();
+      const { IPAM, Driver } = await docker.getNetwork(network).inspect();
       const subnets = (IPAM?.Config ?? []).flatMap(({ Subnet }) => Subnet ?? []);
       return own
         .filter(({ family, cidr }) => family === 'IPv4' && cidr !== null)
         .filter(({ address }) => subnets.some((subnet) => overlaps(subnet, `${address}/32`)))
-        .map(({ address }) => ({ network, address }));
+        .map(({ address, mac }) => ({ network, address, mac, isBridge: Driver === 'bridge' }));
     }),
   );
   return places.flat();

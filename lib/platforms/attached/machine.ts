@@ -131,10 +131,11 @@ function networkOf(
 }
 
 const placesIn = ({ NetworkSettings }: Docker.ContainerInspectInfo) =>
-  Object.entries(NetworkSettings.Networks).flatMap(([network, { IPAddress, GlobalIPv6Address }]) =>
-    [IPAddress, GlobalIPv6Address]
-      .filter((address) => address !== '' && address !== undefined)
-      .map((address) => ({ network, address })),
+  Object.entries(NetworkSettings.Networks).flatMap(
+    ([network, { IPAddress, GlobalIPv6Address, MacAddress }]) =>
+      [IPAddress, GlobalIPv6Address]
+        .filter((address) => address !== '' && address !== undefined)
+        .map((address) => ({ network, address, mac: MacAddress || undefined })),
   );
 
 /** An observer that shares no network with any other and receives nothing. */

@@ -5,10 +5,12 @@ import type { MachineNetwork, NetworkObserver, NetworkRule } from '../../core/cl
 import { messageOf } from '../../core/errors/errors.ts';
 import type { Instant } from '../../core/history/instant.ts';
 import { type Agent, startAgent } from '../docker/machines/agent.ts';
-import { machineNetwork } from '../docker/network/machine-network.ts';
+import { bridgeWiring } from '../docker/network/bridge-wiring.ts';
+import { machineNetwork, type RenewableNetwork } from '../docker/network/machine-network.ts';
 import { PROBE_PORT } from '../docker/network/observer.ts';
 import type { AddressBook } from './address-book.ts';
 import { type HelperOptions, joinHelper } from './helper-container.ts';
+import { linksOf } from './links.ts';
 import { attachedObserver } from './observer.ts';
 import { REMOVE_RULES, removeRules } from './remove-rules.ts';
 
@@ -44,7 +46,7 @@ export interface AttachedNetwork extends MachineNetwork {
 interface Joined {
   readonly life: string;
   readonly agent: Agent;
-  readonly network: MachineNetwork;
+  readonly network: RenewableNetwork;
 }
 
 /**
@@ -53,7 +55,6 @@ interface Joined {
  */
 export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwork {
   const { docker, machine, owner, book, note } = options;
-  const { degrader } = options.helper;
   const inForce = new Map<string, NetworkRule>();
   const inTurn = serialQueue();
   let helper: Docker.Container | undefined;
@@ -76,14 +77,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
       hearingPort: PROBE_PORT,
       finally: REMOVE_RULES,
     });
-    const devices = await devicesOf(agent);
-    const network = machineNetwork({
-      agent,
-      machine,
-      addresses: book.addresses,
-      degrader,
-      devices,
-    });
+    const network = await rulesOf(agent, options);
     joined = { life: joining, agent, network };
     for (const [name, rule] of inForce) await network.impose(name, rule);
     return joined;
@@ -100,12 +94,7 @@ export function attachedNetwork(options: AttachedNetworkOptions): AttachedNetwor
     const before = joined;
     const now = await joinIfItRuns();
     if (now === undefined || inForce.size === 0) return;
-    if (now === before) {
-      for (const [name, rule] of inForce) {
-        await now.network.lift(name);
-        await now.network.impose(name, rule);
-      }
-    }
+    if (now === before) await now.network.followPeers();
     note(`it or a peer was restarted: ${inForce.size} rules were applied again`);
   };
   return {
@@ -162,13 +151,20 @@ function thisInstant(): Instant {
   return { at: monotonicClock.now(), uncertaintyMs: 0 };
 }
 
-/**
- * The interfaces with an address, except loopback. ip(8) prints `2: eth0 inet 172.18.0.2/16 ...`.
- */
-async function devicesOf(agent: Agent): Promise<readonly string[]> {
-  const { output } = await agent.exec(['ip', '-o', 'address', 'show', 'scope', 'global']);
-  const names = [...output.matchAll(/^\d+: (\S+)/gm)].map(([, name = '']) => name);
-  return [...new Set(names)].filter((name) => name !== 'lo');
+async function rulesOf(
+  agent: Agent,
+  { machine, book, helper }: AttachedNetworkOptions,
+): Promise<RenewableNetwork> {
+  const { addresses } = book;
+  const links = await linksOf(agent, book.placesOf(machine));
+  const wiring = bridgeWiring({
+    addresses,
+    floods: book.placesOf(machine).every(({ network }) => book.isBridge(network)),
+    macsOf: (peer) => book.placesOf(peer).flatMap(({ mac }) => mac ?? []),
+    links: () => links,
+  });
+  const devices = links.map(({ device }) => device);
+  return machineNetwork({ agent, machine, addresses, wiring, devices, degrader: helper.degrader });
 }
 
 /**

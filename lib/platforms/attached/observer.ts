@@ -17,6 +17,7 @@ export function attachedObserver(
     get address() {
       return book.addressOf(name);
     },
+    hasSecondAddress: true,
     ready: async () => {
       await agentNow();
     },
@@ -26,7 +27,10 @@ export function attachedObserver(
       const address = book.addressFrom(name, to.name);
       const from = book.addressFrom(to.name, name);
       if (agent === undefined || address === undefined || from === undefined) return;
-      await agentObserver(name, from, agent).send({ ...to, address }, datagrams);
+      await agentObserver(name, from, agent, book.macFrom(name, to.name)).send(
+        { ...to, address },
+        datagrams,
+      );
     },
     heard: async (token) => {
       const agent = await agentNow();

@@ -2,9 +2,10 @@ import type { Host, Replacement } from '../../core/cluster/machine.ts';
 import { CLIENTS } from '../../core/cluster/network.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { MachinePlan } from '../../core/model/topology.ts';
+import { hostMacAt } from '../docker/network/bridge-wiring.ts';
 import type { NameRecord } from '../docker/network/name-servers.ts';
-import type { Addresses } from '../docker/network/nft-rules.ts';
 import { gatewayAddress, machineAddress } from '../docker/network/subnet.ts';
+import type { Addresses } from '../docker/network/wiring.ts';
 
 /** A machine with all its host names. */
 export interface KnownHost extends Host {
@@ -15,6 +16,9 @@ export interface KnownHost extends Host {
 export interface HostBook {
   readonly hosts: readonly KnownHost[];
   readonly addresses: Addresses;
+  /** The MAC address of a machine that has started, or of the clients. */
+  macOf(peer: string): string | undefined;
+  noteMac(machine: string, mac: string | undefined): void;
   records(): readonly NameRecord[];
   change(machine: string, replacement: Replacement): void;
   /** The address that a machine had before its last new one, or else one that no machine has. */
@@ -35,6 +39,7 @@ export function hostBook(machines: readonly MachinePlan[], subnet: string): Host
     ...hosts.map(({ name, address }) => [name, [address]] as const),
     [CLIENTS, [gatewayAddress(subnet)]],
   ]);
+  const macs = new Map<string, string | undefined>();
   const old = new Map<string, string>();
   let number = hosts.length;
   const nextAddress = (): string => {
@@ -47,6 +52,11 @@ export function hostBook(machines: readonly MachinePlan[], subnet: string): Host
   return {
     hosts,
     addresses,
+    macOf: (peer) => {
+      if (peer === CLIENTS) macs.set(peer, macs.get(peer) ?? hostMacAt(gatewayAddress(subnet)));
+      return macs.get(peer);
+    },
+    noteMac: (machine, mac) => void macs.set(machine, mac),
     records: () =>
       hosts.map((host) => ({ machine: host.name, names: namesOf(host), address: host.address })),
     change: (machine, { hostname, address }) => {

@@ -15,10 +15,12 @@ import { FAKE_CLOCK_FOLDER, fakeClockEnvironment, setSkew } from '../docker/mach
 import { removeAddedAddresses } from '../docker/machines/forget-network.ts';
 import { identityOf } from '../docker/machines/identity.ts';
 import { machinePower, type PowerOptions } from '../docker/machines/power.ts';
+import { bridgeWiring } from '../docker/network/bridge-wiring.ts';
 import type { Network } from '../docker/network/create.ts';
-import { machineNetwork } from '../docker/network/machine-network.ts';
+import { machineNetwork, type RenewableNetwork } from '../docker/network/machine-network.ts';
 import type { NameServers } from '../docker/network/name-servers.ts';
 import { agentObserver } from '../docker/network/observer.ts';
+import type { Replacements } from '../docker/network/replacements.ts';
 import { watchPackets } from '../docker/network/watch-packets.ts';
 import type { HostBook, KnownHost } from './host-book.ts';
 import { type NetworkStack, startNetworkStack } from './network-stack.ts';
@@ -29,6 +31,7 @@ export interface DockerMachineOptions extends Building {
   readonly plan: MachinePlan;
   readonly self: KnownHost;
   readonly book: HostBook;
+  readonly replacements: Replacements;
   readonly nameServers: NameServers | undefined;
   readonly network: Network;
   /** The volume of the folder that machines share, if there is one. */
@@ -43,16 +46,16 @@ export interface DockerMachineOptions extends Building {
 export async function dockerMachine(
   options: DockerMachineOptions,
 ): Promise<Machine & AsyncDisposable> {
-  const { docker, self, book, degrader } = options;
+  const { docker, self, book, replacements } = options;
   const marked = { ...options.labels, [labels.machine]: self.name };
   const [{ stack, clock }, disk] = await allAfterSettled([
     networkOf(options, marked),
     diskOf(options, marked),
   ]);
   const { container: netns, agent } = stack;
-  const { addresses } = book;
   const services = servicesOf(options, { netns, disk, marked, clock });
-  const network = machineNetwork({ agent, machine: self.name, addresses, degrader });
+  const network = rulesOf(agent, options);
+  replacements.add(network);
   const usersOwn = new Set(options.plan.services.filter(isUserDefined).map(({ name }) => name));
   const power =
     disk &&
@@ -93,7 +96,8 @@ export async function dockerMachine(
     observer: {
       ...agentObserver(self.name, self.address, agent),
       // A replaced machine may have a new address.
-      send: (to, datagrams) => agentObserver(self.name, self.address, agent).send(to, datagrams),
+      send: (to, datagrams) =>
+        agentObserver(self.name, self.address, agent, book.macOf(to.name)).send(to, datagrams),
       get address() {
         return self.address;
       },
@@ -101,7 +105,7 @@ export async function dockerMachine(
     identity: () => identityOf(netns, agent),
     replace: async (replacement) => {
       book.change(self.name, replacement);
-      await stack.renew();
+      await replacements.replace(network, stack.renew);
       for (const service of services) service.renew();
     },
     packets: (filter) => watchPackets(options.docker, netns, filter),
@@ -119,6 +123,24 @@ export async function dockerMachine(
       agent[Symbol.dispose]();
     },
   };
+}
+
+function rulesOf(agent: Agent, { self, book, degrader }: DockerMachineOptions): RenewableNetwork {
+  const { addresses, macOf } = book;
+  const wiring = bridgeWiring({
+    addresses,
+    floods: true,
+    macsOf: (peer) => [macOf(peer) ?? []].flat(),
+    links: () => [{ device: 'eth0', mac: macOf(self.name) }],
+  });
+  return machineNetwork({
+    agent,
+    machine: self.name,
+    addresses,
+    wiring,
+    degrader,
+    devices: ['eth0'],
+  });
 }
 
 function processesOf(

@@ -21,11 +21,13 @@ export interface NetworkStack {
 }
 
 export async function startNetworkStack(options: NetworkStackOptions): Promise<NetworkStack> {
-  const { docker, name, self, book, nameServers } = options;
+  const { docker, name, self, book, nameServers, network } = options;
   const container = docker.getContainer(name);
   const start = async (): Promise<Agent> => {
     await startNetnsContainer({ ...options, hosts: nameServers ? [self] : book.hosts });
     const agent = await startAgent(docker, container, { hearingPort: PROBE_PORT });
+    const { NetworkSettings } = await container.inspect();
+    book.noteMac(self.name, NetworkSettings.Networks[network.name]?.MacAddress);
     await nameServers?.start({ machine: self.name, container, agent, records: book.records });
     return agent;
   };

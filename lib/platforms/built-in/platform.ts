@@ -12,6 +12,7 @@ import type { PlatformDriver } from '../docker/driver.ts';
 import { createNetwork } from '../docker/network/create.ts';
 import { nameServers } from '../docker/network/name-servers.ts';
 import { hostObserver } from '../docker/network/observer.ts';
+import { replacements } from '../docker/network/replacements.ts';
 import { gatewayAddress } from '../docker/network/subnet.ts';
 import { hostBook } from './host-book.ts';
 import { dockerMachine } from './machine.ts';
@@ -47,6 +48,7 @@ async function buildMachines(
         oldAddressOf: ({ machine }) => book.oldAddressOf(machine),
       })
     : undefined;
+  const renewing = replacements();
   const machines = await allAfterSettled(
     topology.machines.map(async (plan, index): Promise<Machine> => {
       const self = book.hosts[index];
@@ -57,6 +59,7 @@ async function buildMachines(
           plan,
           self,
           book,
+          replacements: renewing,
           nameServers: servers,
           network,
           shared,

@@ -14,6 +14,7 @@ import type { PrivateNetworks } from '../../docker/private-network/networks.ts';
 import type { AnsiblePlan, PlannedHost } from '../plan.ts';
 import { guestData } from './data.ts';
 import { BUSYBOX, ENTER, type Guest, launcherName } from './guest.ts';
+import { inEachContainer } from './in-containers.ts';
 import { type BootUnits, type Launcher, launch } from './launcher.ts';
 
 export interface BootOptions extends Building {
@@ -41,7 +42,9 @@ export async function bootGuest(
   } = options;
   const namespace = networks.namespaces.find(({ planned }) => planned.id === name);
   if (namespace === undefined) throw new RangeError(`${name} has no network namespace`);
-  const { renew, ...connected } = networks.connect(name);
+  const { renew, ...connected } = networks.connect(name, async (command) =>
+    launcher === undefined ? '' : (await inGuest(inEachContainer(command))).output,
+  );
   const units = plan.containers.filter(({ machine }) => machine === name);
   const container = docker.getContainer(launcherName(run, name));
   const listeners: Parameters<Guest['onPower']>[0][] = [];

@@ -1,4 +1,6 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import {
+  type ImposeOptions,
   type LinkQuality,
   longestDelayOf,
   type MachineInterfaces,
@@ -6,124 +8,126 @@ import {
   type NetworkRule,
 } from '../../../core/cluster/network.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
-import { type Agent, runOrThrow } from '../machines/agent.ts';
+import type { Instant } from '../../../core/history/instant.ts';
+import { runOrThrow } from '../machines/agent.ts';
 import { linkControl } from './link-control.ts';
 import {
-  type Addresses,
-  addressesOf,
-  markOf,
+  type FilterRule,
   nftCommands,
-  type RuleTable,
+  nftRemoval,
+  type RuleOptions,
   tableOf,
-  USUAL_DEVICES,
 } from './nft-rules.ts';
+import { type AbortOptions, abortConnections, listConnections } from './tcp-connections.ts';
+import { addressesOf, markOf } from './wiring.ts';
 
 /** Links are degraded by images/machine/wire.c, on a TAP device. */
 export type LinkDegrader = 'wire' | 'none';
 
-export interface MachineNetworkOptions {
-  readonly agent: Agent;
-  readonly machine: string;
-  readonly addresses: Addresses;
+export interface MachineNetworkOptions extends Omit<RuleOptions, keyof Wires>, AbortOptions {
   readonly degrader: LinkDegrader;
-  /** The machine's network interfaces. */
-  readonly devices?: readonly string[];
   /** The start of the names of its TAP devices. Machines in one namespace need different ones. */
   readonly tapPrefix?: string;
 }
 
+/** A machine's network, whose rules outlast the replacement of a machine. */
+export interface RenewableNetwork extends MachineNetwork, Required<MachineInterfaces> {
+  /** Rewrites the active rules for the current addresses of the peers, without a gap. */
+  followPeers(): Promise<void>;
+  /** Applies the active rules to a new network namespace. */
+  imposeAgain(): Promise<void>;
+}
+
+type Wires = Pick<RuleOptions, 'via' | 'stage'>;
+
 /** Controls a machine's network through its agent. Each rule has its own nftables table. */
-export function machineNetwork(options: MachineNetworkOptions): MachineNetwork & MachineInterfaces {
-  const {
-    agent,
-    machine,
-    addresses,
-    degrader,
-    devices = USUAL_DEVICES,
-    tapPrefix = 'bslink',
-  } = options;
-  const imposed = new Map<string, { readonly table: RuleTable; readonly rule: NetworkRule }>();
-  let links = 0;
-  let degradations = 0;
+export function machineNetwork(options: MachineNetworkOptions): RenewableNetwork {
+  const { agent, addresses, devices } = options;
+  const imposed = new Map<string, NetworkRule>();
+  /** The rules that are in the packet filter. */
+  const applied = new Map<string, Wires & { readonly rule: FilterRule }>();
   const interfaces = linkControl(agent, devices);
-  const withPeers = (peers: readonly string[]): readonly string[] => [
-    '(',
-    ...peers
-      .flatMap((peer) => addressesOf(peer, addresses))
-      .flatMap((address) => ['or', 'dst', address])
-      .slice(1),
-    ')',
-  ];
+  let degradations = 0;
+  const impose = async (
+    name: string,
+    rule: NetworkRule,
+    when?: ImposeOptions,
+  ): Promise<Instant> => {
+    imposed.set(name, rule);
+    if (rule.kind === 'link-down') return interfaces.down(name);
+    if (rule.kind === 'quality') degradations += 1;
+    const wires =
+      rule.kind === 'quality' ? await startWires(name, rule.quality, degradations, options) : {};
+    const commands = nftCommands(tableOf(name, rule), rule, { ...options, ...wires });
+    applied.set(name, { rule, ...wires });
+    const instant = await agent.nft(commands, when);
+    // The rule alone would spare a connection that is idle meanwhile.
+    if (rule.kind === 'reset-peers') await abortConnections(rule.peers, options);
+    return instant;
+  };
+  let imposingAgain: Promise<unknown> = Promise.resolve();
   return {
-    impose: async (name, rule, { notBefore } = {}) => {
-      const table = tableOf(name, rule);
-      imposed.set(name, { table, rule });
-      if (rule.kind === 'link-down') return interfaces.down(name);
-      if (rule.kind !== 'quality') {
-        const commands = nftCommands(table, rule, addresses, { devices });
-        const instant = await agent.nft(commands, { notBefore });
-        // The rule alone would spare a connection that is idle meanwhile.
-        if (rule.kind === 'reset-peers')
-          await runOrThrow(agent, [
-            'ss',
-            '--kill',
-            '--tcp',
-            'state',
-            'connected',
-            ...withPeers(rule.peers),
-          ]);
-        return instant;
-      }
-      if (degrader === 'none') throw cannotDegrade(machine);
-      const via = new Map<string, string>();
-      degradations += 1;
-      const stage = degradations;
-      for (const device of devices) {
-        links += 1;
-        const tap = `${tapPrefix}${links}`;
-        const args = ['wire', '--out', device, '--tap', tap, '--mark', String(markOf(stage))];
-        await agent.spawn(wireName(name, device), [...args, ...wireArguments(rule.quality)]);
-        via.set(device, tap);
-      }
-      return agent.nft(nftCommands(table, rule, addresses, { devices, via, stage }), { notBefore });
-    },
+    impose,
     lift: async (name) => {
-      const found = imposed.get(name);
-      if (found === undefined) return agent.nft('list tables');
-      const { table, rule } = found;
+      await imposingAgain;
+      const rule = imposed.get(name);
+      if (rule === undefined) return agent.nft('list tables');
       if (rule.kind === 'link-down') {
         imposed.delete(name);
         return interfaces.up(name);
       }
-      // Add it first, so that the delete succeeds even if the fault never created it.
-      const lifted = await agent.nft(
-        `add table ${table.family} ${table.name}; delete table ${table.family} ${table.name}`,
-      );
+      applied.delete(name);
+      const lifted = await agent.nft(nftRemoval(tableOf(name, rule)));
       if (rule.kind === 'quality') {
         for (const device of devices) await agent.end(wireName(name, device));
       }
       imposed.delete(name);
       return lifted;
     },
+    followPeers: async () => {
+      for (const [name, { rule, ...wires }] of applied) {
+        if (rule.kind === 'silence' || rule.kind === 'reset') continue;
+        const table = tableOf(name, rule);
+        await agent.nft(
+          `${nftRemoval(table)}; ${nftCommands(table, rule, { ...options, ...wires })}`,
+        );
+      }
+    },
+    imposeAgain: async () => {
+      // A rule that is no longer applied is being lifted.
+      const active = [...imposed].filter(
+        ([name, { kind }]) => kind === 'link-down' || applied.has(name),
+      );
+      applied.clear();
+      const again = allAfterSettled(active.map(([name, rule]) => impose(name, rule)));
+      imposingAgain = Promise.allSettled([again]);
+      await again;
+    },
     hasRule: async (name) => {
       const tables = await runOrThrow(agent, ['nft', 'list', 'tables']);
       return tables.split(/\s+/).includes(tableOf(name, { kind: 'reset' }).name);
     },
-    connectionsWith: async (peers) => {
-      const table = await runOrThrow(agent, [
-        'ss',
-        '-Htn',
-        'state',
-        'established',
-        ...withPeers(peers),
-      ]);
-      return [...table.matchAll(/^\d+\s+\d+\s+(\S+)\s+(\S+)/gm)].map(
-        ([, local, remote]) => `${local} ${remote}`,
-      );
-    },
+    connectionsWith: async (peers) => listConnections(agent, addressesOf(peers, addresses)),
+    allConnections: () => listConnections(agent),
     isLinkUp: interfaces.isUp,
-    longestDelayMs: () => longestDelayOf(imposed.values().map(({ rule }) => rule)),
+    longestDelayMs: () => longestDelayOf(imposed.values()),
   };
+}
+
+/** Starts a wire for each interface. */
+async function startWires(
+  name: string,
+  quality: LinkQuality,
+  stage: number,
+  { agent, machine, degrader, devices, tapPrefix = 'bslink' }: MachineNetworkOptions,
+): Promise<Wires> {
+  if (degrader === 'none') throw cannotDegrade(machine);
+  const via = new Map(devices.map((device, index) => [device, `${tapPrefix}${stage}x${index}`]));
+  for (const [device, tap] of via) {
+    const args = ['wire', '--out', device, '--tap', tap, '--mark', String(markOf(stage))];
+    await agent.spawn(wireName(name, device), [...args, ...wireArguments(quality)]);
+  }
+  return { via, stage };
 }
 
 const wireName = (rule: string, device: string): string => `${rule}_${device}`;

@@ -1,10 +1,20 @@
+import { hash } from 'node:crypto';
 import { CLIENTS, type NetworkRule } from '../../../core/cluster/network.ts';
-import { UsageError } from '../../../core/errors/errors.ts';
-
-/**
- * The addresses of peers by name, including CLIENTS. A peer has one for each network that it is in.
- */
-export type Addresses = ReadonlyMap<string, readonly string[]>;
+import {
+  type Addresses,
+  ARP_PASSES,
+  addressesBesides,
+  addressesOf,
+  type Chain,
+  LAST_STAGE,
+  LOSE,
+  MULTICAST,
+  markOf,
+  oneOf,
+  PRIORITY,
+  packetsWith,
+  type Wiring,
+} from './wiring.ts';
 
 /** The nftables table of one rule. Each rule has its own, so that removing it affects no other. */
 export interface RuleTable {
@@ -21,169 +31,195 @@ export const tableOf = (name: string, rule: Pick<NetworkRule, 'kind'>): RuleTabl
   name: `${RULES}${name.replaceAll(/[^a-z0-9]/gi, '_')}`,
 });
 
-/**
- * Runs before any other hook of the device, so the machine's own rules never see dropped packets.
- */
-const PRIORITY = -500;
-
-/**
- * Loses an outgoing packet silently. A `drop` on egress is reported to the sender: TCP treats it as
- * a lack of buffers, retries twice a second and gives up after 8 s, unlike on a real broken link.
- * Forwarded to the loopback device, the packet has a foreign address and is discarded.
- */
-const LOSE = 'fwd to "lo"';
-
-/**
- * Lets RST packets pass. The reset for a service's own packet arrives at its port. Without it, the
- * service would consider the connection alive and keep resources reserved for a client that is
- * gone.
- */
-const NO_RESET = 'tcp flags & rst != rst';
-
-/**
- * The mark that wire.c sets on the frames that it sends. A frame passes the degradations of its link in the order of
- * their stages, and its mark says how far it has come. So overlapping faults add up.
- */
-export const markOf = (stage: number): number => 0x7769_0000 + stage;
-const LAST_STAGE = 0xffff;
-
-/** The default network interfaces of a machine. Most machines have one. */
-export const USUAL_DEVICES: readonly string[] = ['eth0'];
-
 export interface RuleOptions {
-  readonly devices?: readonly string[];
+  readonly machine: string;
+  readonly addresses: Addresses;
+  readonly wiring: Wiring;
+  /** The machine's network interfaces. */
+  readonly devices: readonly string[];
   /** The TAP devices that degrade a link, by outgoing interface. */
   readonly via?: ReadonlyMap<string, string>;
   /** Counts the degradations of a machine, from 1. */
   readonly stage?: number;
 }
 
+export type FilterRule = Exclude<NetworkRule, { kind: 'link-down' }>;
+type Rule<Kind> = Extract<NetworkRule, { kind: Kind }>;
+
 /** The nftables commands that apply a rule. */
-export function nftCommands(
-  table: RuleTable,
-  rule: Exclude<NetworkRule, { kind: 'link-down' }>,
-  addresses: Addresses,
-  { devices = USUAL_DEVICES, via = new Map(), stage = 0 }: RuleOptions = {},
-): string {
+export function nftCommands(table: RuleTable, rule: FilterRule, options: RuleOptions): string {
   const target = `${table.family} ${table.name}`;
-  const add = (chain: string, what: string) => `add rule ${target} ${chain} ${what}`;
-  const chain = (name: string, hook: string, more: string) =>
-    `add chain ${target} ${name} { type filter hook ${hook} ${more} policy accept; }`;
-  /** The chain and rules for one direction of one interface. */
-  const at = (hook: 'ingress' | 'egress', device: string, doing: readonly string[]) => [
-    chain(`${hook}_${device}`, hook, `device "${device}" priority ${PRIORITY + stage};`),
-    ...doing.map((what) => add(`${hook}_${device}`, what)),
-  ];
-  const parts = (): readonly string[] => {
-    switch (rule.kind) {
-      case 'silence':
-        return devices.flatMap((device) => [
-          ...at('ingress', device, ['drop']),
-          ...at('egress', device, ['drop']),
-        ]);
-      case 'drop': {
-        const matches = rule.arp === 'passes' ? packetsOf : ofPeers;
-        const lost = [
-          ...matches(rule.to, addresses, 'daddr'),
-          ...(rule.arp === 'passes' ? [] : gratuitousArp(rule.to, addresses)),
-        ];
-        return devices.flatMap((device) => [
-          ...at(
-            'ingress',
-            device,
-            matches(rule.from, addresses, 'saddr').map((match) => `${match} drop`),
-          ),
-          ...at(
-            'egress',
-            device,
-            lost.map((match) => `${match} ${LOSE}`),
-          ),
-        ]);
-      }
-      case 'reset':
-        return [
-          chain('input', 'input', 'priority 0;'),
-          chain('output', 'output', 'priority 0;'),
-          add('input', `tcp dport ${rule.port} ${NO_RESET} reject with tcp reset`),
-          add('output', `tcp sport ${rule.port} ${NO_RESET} reject with tcp reset`),
-        ];
-      case 'reset-peers':
-        return [
-          chain('input', 'input', 'priority 0;'),
-          chain('output', 'output', 'priority 0;'),
-          ...(['input', 'output'] as const).flatMap((hook) =>
-            packetsOf(rule.peers, addresses, hook === 'input' ? 'saddr' : 'daddr').map((match) =>
-              add(hook, `${match} ${NO_RESET} reject with tcp reset`),
-            ),
-          ),
-        ];
-      case 'quality':
-        return devices.flatMap((device) =>
-          at(
-            'egress',
-            device,
-            packetsOf(rule.to, addresses, 'daddr').map(
-              (match) =>
-                `meta mark != ${markOf(stage)}-${markOf(LAST_STAGE)} ${match} fwd to "${via.get(device)}"`,
-            ),
-          ),
-        );
+  return [
+    `add table ${target}`,
+    ...(rule.kind === 'quality' ? learning(target) : []),
+    ...chainsOf(rule, options).flatMap(({ hook, device, priority, rules }, index) => {
+      const chain = `${target} ${hook}_${index}`;
+      const at = device === undefined ? hook : `${hook} device "${device}"`;
+      return [
+        `add chain ${chain} { type filter hook ${at} priority ${priority}; }`,
+        ...rules.map((one) => `add rule ${chain} ${one}`),
+      ];
+    }),
+  ].join('; ');
+}
+
+/** The commands that remove a table. They add it first, so they succeed even if it never existed. */
+export const nftRemoval = ({ family, name }: RuleTable): string =>
+  `add table ${family} ${name}; delete table ${family} ${name}`;
+
+function chainsOf(rule: FilterRule, options: RuleOptions): readonly Chain[] {
+  const { wiring } = options;
+  switch (rule.kind) {
+    case 'silence':
+      return [
+        ...onLinks('ingress', options, () => ['drop']),
+        ...onLinks('egress', options, () => ['drop']),
+      ];
+    case 'drop': {
+      const spared = rule.arp === 'passes' ? ARP_PASSES : [];
+      return [
+        ...wiring.chainsFor(rule),
+        ...onLinks('ingress', options, () => [...spared, ...each(wiring.from(rule.from), 'drop')]),
+        ...onLinks('egress', options, () => [...spared, ...each(wiring.to(rule.to), LOSE)]),
+      ];
     }
-  };
-  return [`add table ${target}`, ...parts()].join('; ');
+    case 'identify':
+      return [
+        ...wiring.chainsFor(rule),
+        ...onLinks('ingress', options, () => [acceptCopies(options.machine)]),
+      ];
+    case 'quality':
+      return degrade(rule, options);
+    case 'reset':
+      return resetPort(rule, options);
+    case 'reset-peers':
+      return resetPeers(rule, options);
+  }
 }
 
-type End = 'saddr' | 'daddr';
+const each = (matches: readonly string[], action: string): readonly string[] =>
+  matches.map((match) => `${match} ${action}`);
 
-/** Matches both IP and ARP, because a peer that still answered ARP would not seem unreachable. */
-function ofPeers(names: readonly string[], addresses: Addresses, end: End): readonly string[] {
-  const own = versions(names, addresses).four;
+const onLinks = (
+  hook: 'ingress' | 'egress',
+  { devices, stage = 0 }: RuleOptions,
+  rulesAt: (device: string) => readonly string[],
+): readonly Chain[] =>
+  devices.map((device) => ({ hook, device, priority: PRIORITY + stage, rules: rulesAt(device) }));
+
+const SENDERS = ['@seen4 { arp saddr ip }', '@seen4 { ip saddr }', '@seen6 { ip6 saddr }'];
+
+/** The sets of addresses that were last seen behind the peers of a degraded link, and the chain that adds to them. */
+const learning = (target: string): readonly string[] => [
+  `add set ${target} seen4 { type ipv4_addr; flags dynamic; }`,
+  `add set ${target} seen6 { type ipv6_addr; flags dynamic; }`,
+  `add chain ${target} learn`,
+  ...SENDERS.map((sender) => `add rule ${target} learn update ${sender}`),
+];
+
+/** The sender must choose the frames. If some peers are spared, it learns who is behind the others, as a switch does. */
+function degrade(rule: Rule<'quality'>, options: RuleOptions): readonly Chain[] {
+  const { machine, addresses, wiring, via, stage = 0 } = options;
+  const spared = [...addresses.keys()].filter(
+    (name) => name !== machine && !rule.to.includes(name),
+  );
+  const egress = (
+    choose: (toWire: string, device: string) => readonly string[],
+  ): readonly Chain[] =>
+    onLinks('egress', options, (device) => [
+      `meta mark ${markOf(stage)}-${markOf(LAST_STAGE)} accept`,
+      ...ARP_PASSES,
+      ...choose(`fwd to "${via?.get(device)}"`, device),
+    ]);
+  if (spared.length === 0) return egress((toWire) => [toWire]);
+  const toOwn = (peers: readonly string[]): readonly string[] => [
+    ...new Set([...wiring.to(peers), ...packetsWith('daddr', addressesOf(peers, addresses))]),
+  ];
+  if (spared.every((name) => name === CLIENTS))
+    return egress((toWire) => [...each(toOwn(spared), 'accept'), toWire]);
   return [
-    ...packetsOf(names, addresses, end),
-    ...(own.length === 0 ? [] : [`arp ${end} ip ${setOf(own)}`]),
+    ...wiring.chainsFor(rule),
+    ...onLinks('ingress', options, () => [
+      ...each(wiring.from(rule.to), 'goto learn'),
+      ...SENDERS.map((sender) => `delete ${sender}`),
+    ]),
+    ...egress((toWire, device) => [
+      ...(wiring.floods ? splitMulticast([...rule.to, ...spared], device) : []),
+      ...each([...toOwn(rule.to), ...oneOf('ether daddr', rule.to.map(copyMacOf))], toWire),
+      ...each(toOwn(spared), 'accept'),
+      ...each(['ip daddr @seen4', 'ip6 daddr @seen6'], toWire),
+    ]),
   ];
 }
 
-function packetsOf(names: readonly string[], addresses: Addresses, end: End): readonly string[] {
-  const { four, six } = versions(names, addresses);
-  return [
-    ...(four.length === 0 ? [] : [`ip ${end} ${setOf(four)}`]),
-    ...(six.length === 0 ? [] : [`ip6 ${end} ${setOf(six)}`]),
-  ];
+/** A MAC address that no interface has, for a machine's copy of a multicast frame. */
+const copyMacOf = (machine: string): string =>
+  `0a${hash('sha256', machine).slice(0, 10).replaceAll(/../g, ':$&')}`;
+
+/** Replaces a multicast frame by a copy for each machine, so that each can have its own link quality. */
+function splitMulticast(peers: readonly string[], device: string): readonly string[] {
+  const copies = peers
+    .filter((name) => name !== CLIENTS)
+    .map((name) => `ether daddr set ${copyMacOf(name)} dup to "${device}"`);
+  return [`${MULTICAST} ${copies.join(' ')} ${LOSE}`];
 }
+
+const acceptCopies = (machine: string): string =>
+  `ether daddr ${copyMacOf(machine)} ether daddr set ff:ff:ff:ff:ff:ff meta pkttype set broadcast`;
 
 /**
- * Matches gratuitous ARP for a virtual IP. It is a broadcast, and would move clients to a machine
- * that they are cut off from. Receivers cannot identify its sender, so it is dropped at the source.
- * Machines on the same side therefore miss it too, and learn the address with their next ARP
- * request.
+ * Lets RST packets pass. The reset for a service's own packet arrives at its port. Without it, the
+ * service would consider the connection alive and keep resources reserved for a client that is
+ * gone.
  */
-function gratuitousArp(to: readonly string[], addresses: Addresses): readonly string[] {
-  if (!to.includes(CLIENTS)) return [];
-  const machines = [...addresses.keys()].filter((name) => name !== CLIENTS);
-  const { four } = versions(machines, addresses);
-  return [`ether daddr ff:ff:ff:ff:ff:ff arp saddr ip != ${setOf(four)}`];
+const RESET = 'tcp flags & rst != rst reject with tcp reset';
+
+/** After connection tracking, so that a firewall lets the reset out, and before a published port is translated. */
+const BEFORE_NAT = -150;
+
+const viaLinks = (field: 'iifname' | 'oifname', { devices }: RuleOptions): readonly string[] =>
+  oneOf(
+    field,
+    devices.map((device) => `"${device}"`),
+  );
+
+/** Applies rules to all that arrives on the links. Frames for another MAC address may never reach the machine's own IP layer. */
+const arriving = (options: RuleOptions, rules: readonly string[]): readonly Chain[] => [
+  ...onLinks('ingress', options, () => ['meta pkttype != other accept', ...rules]),
+  {
+    hook: 'prerouting',
+    priority: BEFORE_NAT,
+    rules: viaLinks('iifname', options).flatMap((link) => rules.map((rule) => `${link} ${rule}`)),
+  },
+];
+
+function resetPort({ port }: Rule<'reset'>, options: RuleOptions): readonly Chain[] {
+  const [to, from] = [`tcp dport ${port} ${RESET}`, `tcp sport ${port} ${RESET}`];
+  return [
+    ...arriving(options, [to]),
+    { hook: 'input', priority: 0, rules: [to] },
+    { hook: 'output', priority: 0, rules: [from] },
+    { hook: 'forward', priority: 0, rules: each(viaLinks('oifname', options), from) },
+  ];
 }
 
-const setOf = (some: readonly string[]): string => `{ ${some.join(', ')} }`;
-
-/** The addresses of these peers, by IP version. */
-function versions(
-  names: readonly string[],
-  addresses: Addresses,
-): Readonly<Record<'four' | 'six', readonly string[]>> {
-  const all = names.flatMap((name) => addressesOf(name, addresses));
-  return {
-    four: all.filter((address) => !address.includes(':')),
-    six: all.filter((address) => address.includes(':')),
-  };
-}
-
-export function addressesOf(name: string, addresses: Addresses): readonly string[] {
-  const own = addresses.get(name);
-  if (own !== undefined) return own;
-  const known = [...addresses.keys()].filter((one) => one !== CLIENTS).join(', ');
-  throw new UsageError(`expected the name of a peer, found '${name}'; there are: ${known}`, {
-    hint: 'Correct it in the schedule of the scenario.',
-  });
+/** All on the links counts as a peer, except the clients and the machines that are left out. */
+function resetPeers({ peers }: Rule<'reset-peers'>, options: RuleOptions): readonly Chain[] {
+  const { addresses } = options;
+  const spared = (end: 'saddr' | 'daddr'): readonly string[] =>
+    each(packetsWith(end, addressesBesides(peers, addresses)), 'accept');
+  // These also match if the machine has put a bridge or a tunnel on top of its interface.
+  const own = (end: 'saddr' | 'daddr'): readonly string[] =>
+    each(packetsWith(end, addressesOf(peers, addresses)), RESET);
+  const leaving = [
+    ...spared('daddr'),
+    ...own('daddr'),
+    ...each(viaLinks('oifname', options), RESET),
+  ];
+  return [
+    ...arriving(options, [...spared('saddr'), RESET]),
+    { hook: 'input', priority: 0, rules: own('saddr') },
+    { hook: 'output', priority: 0, rules: leaving },
+    { hook: 'forward', priority: 0, rules: leaving },
+  ];
 }

@@ -13,7 +13,7 @@ const receiptsSchema = z.array(
 
 /**
  * The network observer on a machine. Its agent receives the probe datagrams, and sends them from `address`.
- * With the MAC address `nextHop`, it can send past the machine's firewall.
+ * With the MAC address `nextHop`, it can send past the machine's firewall, and from a second address.
  */
 export function agentObserver(
   name: string,
@@ -24,7 +24,9 @@ export function agentObserver(
   return {
     name,
     address,
-    send: async (to, { token, count, gapMs, bytes }) => {
+    hasSecondAddress: true,
+    send: async (to, { token, count, gapMs, bytes, source }) => {
+      if (source !== undefined && nextHop === '') return;
       await to.admit?.({ name, address });
       await agent.order(
         'send',
@@ -34,7 +36,11 @@ export function agentObserver(
         count,
         Math.round(gapMs * 1_000),
         bytes,
-        nextHop,
+        source === 'second-to-all' ? 'ff:ff:ff:ff:ff:ff' : nextHop,
+        // The host listens only at its own address.
+        ...(source === undefined
+          ? []
+          : [source === 'both' ? 2 : 1, to.name === CLIENTS ? 'unicast' : 'subnet']),
       );
     },
     heard: async (token) =>

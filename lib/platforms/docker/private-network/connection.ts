@@ -1,16 +1,19 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine, MachineParts } from '../../../core/cluster/machine.ts';
-import type {
-  MachineInterfaces,
-  MachineNetwork,
-  NetworkRule,
-} from '../../../core/cluster/network.ts';
+import type { NetworkPlan } from '../../../core/cluster/network-plan.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
 import { sum } from '../../../core/lists.ts';
-import { type LinkDegrader, machineNetwork } from '../network/machine-network.ts';
+import {
+  type LinkDegrader,
+  machineNetwork,
+  type RenewableNetwork,
+} from '../network/machine-network.ts';
+import type { Replacements } from '../network/replacements.ts';
+import type { InContainers } from '../network/tcp-connections.ts';
 import type { Namespace } from './namespace.ts';
 import { countReceived } from './received-bytes.ts';
 import type { Switch } from './switch.ts';
+import { switchWiring } from './switch-wiring.ts';
 
 export interface ConnectionOptions {
   readonly name: string;
@@ -23,6 +26,9 @@ export interface ConnectionOptions {
   /** The addresses from which the harness connects. */
   readonly gateways: readonly string[];
   readonly degrader: LinkDegrader;
+  readonly plan: NetworkPlan;
+  readonly replacements: Replacements;
+  readonly inContainers: InContainers | undefined;
 }
 
 /** The members of a machine that its namespaces provide. `replace` renews only those namespaces. */
@@ -33,8 +39,9 @@ export type Connection = Pick<MachineParts, 'network' | 'interfaces' | 'identity
   };
 
 export function connection(options: ConnectionOptions): Connection {
-  const { name, namespaces, addresses, gateways } = options;
-  const { imposeAgain, ...network } = networkOf(options);
+  const { name, namespaces, addresses, gateways, replacements } = options;
+  const network = networkOf(options);
+  replacements.add(network);
   const newAliases: string[] = [];
   return {
     network,
@@ -64,28 +71,30 @@ export function connection(options: ConnectionOptions): Connection {
       await allAfterSettled(
         namespaces.map((one) => one.replace({ hostname: undefined, address: 'same' })),
       );
-      await imposeAgain();
+      await network.imposeAgain();
     },
-    replace: async ({ hostname, address: wanted }) => {
-      // Only the first namespace gets the new name, because names must be unique.
-      await allAfterSettled(
-        namespaces.map((one, index) =>
-          one.replace({ hostname: index === 0 ? hostname : undefined, address: wanted }),
-        ),
-      );
-      const own = namespaces.flatMap(({ planned }) => planned.interfaces.map((one) => one.address));
-      addresses.set(name, own);
-      newAliases.push(...own, ...(hostname === undefined ? [] : [hostname]));
-    },
+    replace: ({ hostname, address: wanted }) =>
+      replacements.replace(network, async () => {
+        // Only the first namespace gets the new name, because names must be unique.
+        await allAfterSettled(
+          namespaces.map((one, index) =>
+            one.replace({ hostname: index === 0 ? hostname : undefined, address: wanted }),
+          ),
+        );
+        const own = namespaces.flatMap(({ planned }) =>
+          planned.interfaces.map((one) => one.address),
+        );
+        addresses.set(name, own);
+        newAliases.push(...own, ...(hostname === undefined ? [] : [hostname]));
+      }),
   };
 }
 
 /** Faults between machines act on the uplinks. Resets and interfaces belong to the machine itself. */
-function networkOf(
-  options: ConnectionOptions,
-): MachineNetwork & MachineInterfaces & { imposeAgain(): Promise<void> } {
-  const { name, number, namespaces, networkSwitch, addresses, degrader } = options;
-  const shared = { machine: name, addresses };
+function networkOf(options: ConnectionOptions): RenewableNetwork {
+  const { name, number, namespaces, networkSwitch, addresses, degrader, plan, inContainers } =
+    options;
+  const shared = { machine: name, addresses, wiring: switchWiring(name, plan, addresses) };
   const prefix = `m${number}`;
   const uplinks = machineNetwork({
     ...shared,
@@ -98,21 +107,22 @@ function networkOf(
     machineNetwork({
       ...shared,
       agent,
+      inContainers,
       degrader: 'none',
       devices: planned.interfaces.map(({ device }) => device),
     }),
   );
   const inner = new Set<string>();
-  const active = new Map<string, NetworkRule>();
   const placesOf = (rule: string) => (inner.has(rule) ? inside : [uplinks]);
   return {
     imposeAgain: async () => {
-      for (const [rule, what] of active)
-        await allAfterSettled(inside.map((one) => one.impose(`${prefix}_${rule}`, what)));
+      await allAfterSettled(inside.map((one) => one.imposeAgain()));
+    },
+    followPeers: async () => {
+      await allAfterSettled([uplinks, ...inside].map((one) => one.followPeers()));
     },
     impose: async (rule, what, when) => {
       if (['reset', 'reset-peers', 'link-down'].includes(what.kind)) inner.add(rule);
-      if (inner.has(rule)) active.set(rule, what);
       return firstInstant(
         await allAfterSettled(
           placesOf(rule).map((one) => one.impose(`${prefix}_${rule}`, what, when)),
@@ -120,7 +130,6 @@ function networkOf(
       );
     },
     lift: async (rule) => {
-      active.delete(rule);
       return firstInstant(
         await allAfterSettled(placesOf(rule).map((one) => one.lift(`${prefix}_${rule}`))),
       );
@@ -131,6 +140,8 @@ function networkOf(
       ).includes(true),
     connectionsWith: async (peers) =>
       (await allAfterSettled(inside.map((one) => one.connectionsWith(peers)))).flat(),
+    allConnections: async () =>
+      (await allAfterSettled(inside.map((one) => one.allConnections()))).flat(),
     isLinkUp: async () =>
       (await allAfterSettled(inside.map((one) => one.isLinkUp()))).includes(true),
     longestDelayMs: uplinks.longestDelayMs,

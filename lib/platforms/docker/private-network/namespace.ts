@@ -10,7 +10,7 @@ import { PROBE_PORT } from '../network/observer.ts';
 import type { AddressBook } from './address-book.ts';
 import type { Listener } from './observers.ts';
 import { replaceableAgent } from './replaceable-agent.ts';
-import { ip, type Switch, type SwitchOptions } from './switch.ts';
+import { ip, portOf, type Switch, type SwitchOptions } from './switch.ts';
 
 export interface NamespaceOptions extends Omit<SwitchOptions, 'network' | 'degrader'> {
   readonly planned: PlannedNamespace;
@@ -68,10 +68,6 @@ export async function startNamespace(options: NamespaceOptions): Promise<Namespa
     [Symbol.dispose]: () => agent[Symbol.dispose](),
   };
 }
-
-/** The switch's end of the cable of an interface. */
-const portOf = ({ plan, planned }: NamespaceOptions, index: number): string =>
-  `port${plan.namespaces.indexOf(planned)}x${index}`;
 
 /**
  * Starts the container that owns a namespace, and plugs it into the switch. Containers that join it
@@ -132,7 +128,7 @@ async function startOwner(options: NamespaceOptions): Promise<Agent> {
     await ip(agent, [
       `link add name ${device} address ${mac} mtu ${mtu} type veth peer name ${port} mtu ${mtu} netns 1`,
     ]);
-    // Partitions do not cover link-local IPv6 addresses. This fails on a kernel without IPv6.
+    // The networks have only IPv4, unless a service adds an address. This fails on a kernel without IPv6.
     await agent.exec(['ip', 'link', 'set', 'dev', device, 'addrgenmode', 'none']);
     await ip(networkSwitch.agent, [
       `link set ${port} master ${networkSwitch.bridgeOf(machine, network)} up`,

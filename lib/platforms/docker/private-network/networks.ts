@@ -7,6 +7,8 @@ import { labels as labelNames } from '../api/labels.ts';
 import { FAKE_CLOCK_FOLDER } from '../machines/clock-skew.ts';
 import { createNetwork } from '../network/create.ts';
 import { type NameServers, nameServers } from '../network/name-servers.ts';
+import { replacements } from '../network/replacements.ts';
+import type { InContainers } from '../network/tcp-connections.ts';
 import { addressBook } from './address-book.ts';
 import { type Connection, connection } from './connection.ts';
 import { type Namespace, RESOLVER, startNamespace } from './namespace.ts';
@@ -30,7 +32,10 @@ export interface PrivateNetworks {
   readonly nameServers: NameServers;
   readonly clients: NetworkObserver;
   /** Call it once for each machine. */
-  connect(machine: string): Connection & Pick<Machine, 'names' | 'observer'>;
+  connect(
+    machine: string,
+    inContainers?: InContainers,
+  ): Connection & Pick<Machine, 'names' | 'observer'>;
 }
 
 const DOCKER_TTL_SECONDS = 600;
@@ -89,6 +94,8 @@ export async function startPrivateNetworks(
     ]),
   );
   const shared = {
+    plan,
+    replacements: replacements(),
     networkSwitch,
     addresses,
     degrader,
@@ -99,10 +106,11 @@ export async function startPrivateNetworks(
     namespaces,
     nameServers: servers,
     clients: privateObserver(CLIENTS, listeners),
-    connect: (name) => ({
+    connect: (name, inContainers) => ({
       ...connection({
         ...shared,
         name,
+        inContainers,
         number: machines.indexOf(name),
         namespaces: namespacesOf(name),
       }),

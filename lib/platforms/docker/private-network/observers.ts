@@ -48,6 +48,7 @@ export function privateObserver(
     get address() {
       return firstAddressOf(name);
     },
+    hasSecondAddress: true,
     meets: (other) => routeTo(other.name) !== undefined,
     send: async (to, datagrams) => {
       const route = routeTo(to.name);

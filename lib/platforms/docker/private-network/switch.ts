@@ -65,8 +65,7 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
   await container.start();
   const agent = await startAgent(docker, container, { hearingPort: PROBE_PORT });
   const links = linksOf(plan);
-  const bridgeOfNetwork = (wanted: string) =>
-    `net${plan.networks.findIndex((one) => one.name === wanted)}`;
+  const bridgeOfNetwork = (wanted: string) => networkBridge(plan, wanted);
   // A bridge takes the MTU of its ports.
   const mtuOf = (wanted: string) => plan.networks.find((one) => one.name === wanted)?.mtu;
   await ip(agent, [
@@ -74,10 +73,10 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
       `link add ${bridgeOfNetwork(own)} address ${gatewayMac(index)} up type bridge`,
       `address add ${gateway}/${prefixLength} dev ${bridgeOfNetwork(own)}`,
     ]),
-    ...links.flatMap(({ network: own }, index) => [
+    ...links.flatMap(({ network: own, uplink, downlink }, index) => [
       `link add local${index} arp off up type bridge`,
-      `link add uplink${index} master local${index} mtu ${mtuOf(own)} up type veth peer name down${index} mtu ${mtuOf(own)}`,
-      `link set down${index} master ${bridgeOfNetwork(own)} up`,
+      `link add ${uplink} master local${index} mtu ${mtuOf(own)} up type veth peer name ${downlink} mtu ${mtuOf(own)}`,
+      `link set ${downlink} master ${bridgeOfNetwork(own)} up`,
     ]),
     ...plan.reachable.map(
       (one) => `address add ${harnessAddress(address, plan.reachable, one)}/32 dev eth0`,
@@ -92,8 +91,7 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
     container,
     agent,
     address,
-    uplinksOf: (machine) =>
-      links.flatMap((link, index) => (link.machine === machine ? `uplink${index}` : [])),
+    uplinksOf: (machine) => links.flatMap((link) => (link.machine === machine ? link.uplink : [])),
     bridgeOf: (machine, own) =>
       machine === CLIENTS
         ? bridgeOfNetwork(own)
@@ -117,6 +115,16 @@ export async function startSwitch(options: SwitchOptions): Promise<Switch> {
 export const gatewayMac = (index: number): string =>
   `02:00:00:00:00:${index.toString(16).padStart(2, '0')}`;
 
+/** The bridge of a network, which is also its gateway. */
+export const networkBridge = ({ networks }: NetworkPlan, network: string): string =>
+  `net${networks.findIndex(({ name }) => name === network)}`;
+
+/** The switch's end of the cable of an interface. */
+export const portOf = (
+  { plan, planned }: { readonly plan: NetworkPlan; readonly planned: PlannedNamespace },
+  index: number,
+): string => `port${plan.namespaces.indexOf(planned)}x${index}`;
+
 const BRIDGE_FILTER = 'net.bridge.bridge-nf-call-iptables';
 
 const sysctls = (): Record<string, string> => ({
@@ -127,14 +135,18 @@ const sysctls = (): Record<string, string> => ({
   ...(existsSync(`/proc/sys/${BRIDGE_FILTER.replaceAll('.', '/')}`) && { [BRIDGE_FILTER]: '0' }),
 });
 
-/** Each pair of a machine and one of its networks. */
-function linksOf({ namespaces }: NetworkPlan): readonly { machine: string; network: string }[] {
+/** The cable between a machine's bridge (`uplink`) and that of one of its networks (`downlink`). */
+type Link = Readonly<Record<'machine' | 'network' | 'uplink' | 'downlink', string>>;
+
+export function linksOf({ namespaces }: NetworkPlan): readonly Link[] {
   const all = namespaces
     .filter(({ machine }) => machine !== CLIENTS)
     .flatMap(({ machine, interfaces }: PlannedNamespace) =>
       interfaces.map(({ network }) => ({ machine, network })),
     );
-  return [...new Map(all.map((link) => [JSON.stringify(link), link])).values()];
+  return [...new Map(all.map((link) => [JSON.stringify(link), link])).values()].map(
+    (link, index) => ({ ...link, uplink: `uplink${index}`, downlink: `down${index}` }),
+  );
 }
 
 /** Forwards the harness's connections into the networks, as if from the gateway. Nothing leaves the networks. */

@@ -13,7 +13,7 @@ const COUNT = 3;
 const GAP_MS = 10;
 const BYTES = 24;
 /** Far above the round-trip time within one host. A longer delay counts as silence. */
-const TRAVEL_MS = 60;
+export const TRAVEL_MS = 60;
 
 /** All directions between those of these observers that share a network. */
 export const directionsAmong = (observers: readonly NetworkObserver[]): readonly Direction[] =>
@@ -28,7 +28,7 @@ export function directionsOf(
   return directionsAmong(observers).filter(({ from, to }) => names.has(from) || names.has(to));
 }
 
-const linksAmong = (
+export const linksAmong = (
   observers: readonly NetworkObserver[],
 ): readonly (readonly [NetworkObserver, NetworkObserver])[] =>
   observers.flatMap((from) =>

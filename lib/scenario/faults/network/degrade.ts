@@ -12,6 +12,7 @@ import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { proofOfProperty, proofsOfQuality } from './link-proofs.ts';
 import { type MeasuredLink, measureLink, measureRate } from './measure-link.ts';
+import { withSecondAddress } from './second-address.ts';
 import { liftRule } from './unplug.ts';
 
 const part = z.number().min(0).max(1);
@@ -111,8 +112,16 @@ export const degradeFault = fault({
       return { machine, peers, to: witnessOf(machine, peers, [...machines, ...others], clients) };
     });
     const baselines: LinkSample[] = [];
-    for (const { machine, to } of links)
-      baselines.push(await sampleLink(machine, to, quality, clock));
+    for (const { machine, to } of links) {
+      const sender = (await withSecondAddress([machine.observer, to], clock)) ?? machine.observer;
+      baselines.push(await sampleLink({ from: machine, sender, to }, quality, clock));
+    }
+    if (settings.toward !== '')
+      await allAfterSettled(
+        [...machines, ...others].map(async ({ network }) =>
+          network?.impose(atPeer(id), { kind: 'identify' }),
+        ),
+      );
     const instants = await allAfterSettled(
       links.map(({ machine, peers }) =>
         machine.network.impose(id, { kind: 'quality', to: peers, quality }),
@@ -132,8 +141,17 @@ export const degradeFault = fault({
       },
     };
   },
-  heal: liftRule,
+  heal: async (context) => {
+    const { id, machines, others } = context;
+    await liftRule(context);
+    await allAfterSettled(
+      [...machines, ...others].map(async ({ network }) => network?.lift(atPeer(id))),
+    );
+  },
 });
+
+/** The name of the fault's rule at the other end of a link. */
+const atPeer = (id: string): string => `${id}_peer`;
 
 const qualityOf = ({ toward: _, kbitPerSecond, ...rest }: Settings): LinkQuality => ({
   ...rest,
@@ -175,14 +193,15 @@ function witnessOf(
 
 interface LinkSample {
   readonly from: MachineWith<'network'>;
+  /** Its observer, which also uses a second address if it can. */
+  readonly sender: NetworkObserver;
   readonly to: NetworkObserver;
   readonly link: MeasuredLink;
   readonly kbitPerSecond: number | undefined;
 }
 
 async function sampleLink(
-  from: MachineWith<'network'>,
-  to: NetworkObserver,
+  { from, sender, to }: Pick<LinkSample, 'from' | 'sender' | 'to'>,
   quality: LinkQuality,
   clock: Clock,
 ): Promise<LinkSample> {
@@ -190,12 +209,13 @@ async function sampleLink(
   const heldMs = from.network.longestDelayMs();
   return {
     from,
+    sender,
     to,
-    link: await measureLink(from.observer, to, quality, clock, heldMs),
+    link: await measureLink(sender, to, quality, clock, heldMs),
     kbitPerSecond:
       kbitPerSecond === undefined
         ? undefined
-        : await measureRate(from.observer, to, kbitPerSecond * 2, clock, heldMs),
+        : await measureRate(sender, to, kbitPerSecond * 2, clock, heldMs),
   };
 }
 
@@ -204,14 +224,18 @@ async function proofsOf(
   quality: LinkQuality,
   clock: Clock,
 ): Promise<readonly Proof[]> {
-  const { from, to } = before;
+  const { from, sender, to } = before;
   const direction = `${from.name} → ${to.name}`;
+  const withSenders = (proof: Proof): Proof =>
+    sender === from.observer
+      ? proof
+      : { ...proof, observedFrom: `${proof.observedFrom}, with datagrams from two addresses` };
   const heldMs = from.network.longestDelayMs();
-  const link = await measureLink(from.observer, to, quality, clock, heldMs);
-  const proofs = proofsOfQuality(quality, before.link, link, direction);
+  const link = await measureLink(sender, to, quality, clock, heldMs);
+  const proofs = proofsOfQuality(quality, before.link, link, direction).map(withSenders);
   const { kbitPerSecond } = quality;
   if (kbitPerSecond === undefined || before.kbitPerSecond === undefined) return proofs;
-  const measured = await measureRate(from.observer, to, kbitPerSecond, clock, heldMs);
+  const measured = await measureRate(sender, to, kbitPerSecond, clock, heldMs);
   const without = before.kbitPerSecond;
   const rate = {
     what: 'rate',
@@ -221,7 +245,10 @@ async function proofsOf(
     measured,
   };
   // Other traffic uses part of the bandwidth. The 10 % tolerance is relative to the rate itself.
-  return [...proofs, proofOfProperty({ ...rate, chance: 0.05 * kbitPerSecond }, direction)];
+  return [
+    ...proofs,
+    withSenders(proofOfProperty({ ...rate, chance: 0.05 * kbitPerSecond }, direction)),
+  ];
 }
 
 /**
@@ -233,7 +260,7 @@ async function proofOfHealth(
   quality: LinkQuality,
   clock: Clock,
 ): Promise<Proof> {
-  const now = await sampleLink(before.from, before.to, quality, clock);
+  const now = await sampleLink(before, quality, clock);
   const { link } = now;
   const parts: readonly (readonly [string, number, number])[] = [
     ['delay', link.delayMs - before.link.delayMs, quality.delayMs],

@@ -9,12 +9,7 @@ import { resolveReference } from '../../../core/model/target-reference.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { simultaneously } from '../simultaneously.ts';
-import {
-  observersOf,
-  probeConnectivity,
-  proofOfConnectivity,
-  proofsOfCut,
-} from './connectivity.ts';
+import { observersOf } from './connectivity.ts';
 import {
   apart,
   between,
@@ -26,6 +21,7 @@ import {
   oneWay,
   parseCuts,
 } from './partition-shapes.ts';
+import { prepareProofsOfCut } from './second-address.ts';
 
 export const partitionSettings = z.strictObject({
   shape: z
@@ -88,7 +84,7 @@ export const partitionFault = fault({
     const allMachines = [...machines, ...others];
     const observers = observersOf(allMachines, clients);
     const cut = cutNow(settings, { machines, others, reportedState }, observers);
-    const before = await probeConnectivity(observers, clock);
+    const proofs = await prepareProofsOfCut(cut, observers, clock);
     const affected = allMachines.filter(({ name }) =>
       cut.some(({ from, to }) => [from, to].includes(name)),
     );
@@ -102,11 +98,7 @@ export const partitionFault = fault({
       const rule = { kind: 'drop', from, to, ...(arp === undefined ? {} : { arp }) } as const;
       return partOf(machine, 'network').impose(id, rule, when);
     });
-    return {
-      ...instant,
-      prove: async () => proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
-      proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
-    };
+    return { ...instant, ...proofs };
   },
   heal: async ({ id, machines, others }) => {
     await allAfterSettled([...machines, ...others].map(async ({ network }) => network?.lift(id)));

@@ -36,16 +36,16 @@ export const resetPeersFault = fault({
       });
     }
     const peersOf = (machine: Machine): readonly Machine[] => all.filter((one) => one !== machine);
-    const listAtPeers = async (machine: Machine): Promise<readonly string[]> =>
-      (
-        await allAfterSettled(
-          peersOf(machine).map((peer) =>
-            partOf(peer, 'interfaces').connectionsWith([machine.name]),
-          ),
-        )
-      ).flat();
     const before = await allAfterSettled(
-      machines.map(async (machine) => ({ machine, open: await listAtPeers(machine) })),
+      machines.map(async (machine) => ({
+        machine,
+        open: await allAfterSettled(
+          peersOf(machine).map(async (peer) => ({
+            peer,
+            own: await connectionsBetween(peer, machine),
+          })),
+        ),
+      })),
     );
     const instant = await simultaneously(machines, clock, (machine, when) => {
       const peers = peersOf(machine).map(({ name }) => name);
@@ -62,11 +62,19 @@ export const resetPeersFault = fault({
               clock,
               withinMs: GONE_WITHIN_MS,
               poll: async () => {
-                const left = (await listAtPeers(machine)).filter((one) => open.includes(one));
-                const observed = `${open.length} were established, and ${left.length} of them are left`;
+                const count = open.flatMap(({ own }) => own).length;
+                const left = (
+                  await allAfterSettled(
+                    open.map(async ({ peer, own }) => {
+                      const now = await candidatesAt(peer, machine);
+                      return own.filter((one) => now.includes(one));
+                    }),
+                  )
+                ).flat();
+                const observed = `${count} were established, and ${left.length} of them are left`;
                 return left.length > 0
                   ? { state: observed }
-                  : { done: { observed, holds: open.length > 0 } };
+                  : { done: { observed, holds: count > 0 } };
               },
             }),
           ),
@@ -76,6 +84,26 @@ export const resetPeersFault = fault({
   },
   heal: liftRule,
 });
+
+/** A peer's connections with a machine: those with its own addresses, and any others of which it has the second end. */
+async function connectionsBetween(peer: Machine, machine: Machine): Promise<readonly string[]> {
+  const [known, here, there] = await allAfterSettled([
+    partOf(peer, 'interfaces').connectionsWith([machine.name]),
+    candidatesAt(peer, machine),
+    candidatesAt(machine, peer),
+  ]);
+  const mirrored = here.filter((one) => {
+    const otherEnd = one.split(' ').toReversed().join(' ');
+    return there.includes(otherEnd) && !here.includes(otherEnd);
+  });
+  return [...new Set([...known, ...mirrored])];
+}
+
+/** The connections of a machine that may lead to another. */
+function candidatesAt(machine: Machine, other: Machine): Promise<readonly string[]> {
+  const interfaces = partOf(machine, 'interfaces');
+  return interfaces.allConnections?.() ?? interfaces.connectionsWith([other.name]);
+}
 
 async function proofOfRemoval(
   { name, network }: MachineWith<'network'>,

@@ -10,13 +10,8 @@ import {
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { simultaneously } from '../simultaneously.ts';
-import {
-  directionsOf,
-  observersOf,
-  probeConnectivity,
-  proofOfConnectivity,
-  proofsOfCut,
-} from './connectivity.ts';
+import { directionsOf, observersOf } from './connectivity.ts';
+import { prepareProofsOfCut } from './second-address.ts';
 
 /** Pulls the network cable of every machine of the target for `lasts` ms. */
 export const unplug = recipe({
@@ -42,16 +37,11 @@ export async function disconnect(
   kind: 'silence' | 'link-down',
 ): Promise<ActiveFault> {
   const observers = observersOf([...machines, ...others], clients);
-  const before = await probeConnectivity(observers, clock);
+  const proofs = await prepareProofsOfCut(directionsOf(machines, observers), observers, clock);
   const instant = await simultaneously(machines, clock, ({ network }, when) =>
     network.impose(id, { kind }, when),
   );
-  const cut = directionsOf(machines, observers);
-  return {
-    ...instant,
-    prove: async () => proofsOfCut(cut, before, await probeConnectivity(observers, clock)),
-    proveHealed: async () => [await proofOfConnectivity(before, observers, clock)],
-  };
+  return { ...instant, ...proofs };
 }
 
 /** Heals a fault that has imposed one rule on each target. */

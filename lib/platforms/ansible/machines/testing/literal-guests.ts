@@ -44,7 +44,7 @@ export async function literalGuests(
     needs: new Set(needs),
     diskStore: store.then((started) => cleanUp.use(started)),
     subnet: undefined,
-    degrader: 'none',
+    degrader: needs.includes('link-quality') ? 'wire' : 'none',
     isHostBusy: () => false,
     progress: () => undefined,
     onLog: () => undefined,
