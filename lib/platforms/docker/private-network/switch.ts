@@ -125,14 +125,19 @@ export const portOf = (
   index: number,
 ): string => `port${plan.namespaces.indexOf(planned)}x${index}`;
 
-const BRIDGE_FILTER = 'net.bridge.bridge-nf-call-iptables';
+const BRIDGE_FILTERS = ['iptables', 'ip6tables'].map((one) => `net.bridge.bridge-nf-call-${one}`);
 
 const sysctls = (): Record<string, string> => ({
   'net.ipv4.ip_forward': '1',
   // Only the network's bridge may answer for the gateway. A machine's bridge is before its uplink.
   'net.ipv4.conf.all.arp_ignore': '1',
   // Otherwise a reply would be translated on its machine's bridge, and never cross the uplink.
-  ...(existsSync(`/proc/sys/${BRIDGE_FILTER.replaceAll('.', '/')}`) && { [BRIDGE_FILTER]: '0' }),
+  // And the gateway's rules would reject IPv6 between machines.
+  ...Object.fromEntries(
+    BRIDGE_FILTERS.filter((key) => existsSync(`/proc/sys/${key.replaceAll('.', '/')}`)).map(
+      (key) => [key, '0'],
+    ),
+  ),
 });
 
 /** The cable between a machine's bridge (`uplink`) and that of one of its networks (`downlink`). */
