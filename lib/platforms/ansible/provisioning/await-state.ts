@@ -4,6 +4,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { type Booted, inGuest } from './booted.ts';
+import { linksBetween } from './links.ts';
 import {
   type MachineState,
   machineStateSchema,
@@ -14,7 +15,7 @@ import {
 
 export const stateSchema = z.object({
   machines: z.array(machineStateSchema),
-  /** The ports with a lasting connection between machines. Its direction may change with the leader. */
+  /** The ports with a lasting connection between the nodes of a cluster. Its direction may change with the leader. */
   linked: z.array(z.int()),
 });
 
@@ -39,18 +40,19 @@ export async function recordState(booted: Booted, fresh: readonly Observed[]): P
     ...one,
     sysctls: without(one.sysctls, fresh[index]?.sysctls ?? []),
   }));
-  const earlier = new Set(before.flatMap(({ accepted }) => accepted.map(({ id }) => id)));
-  const linked = machines.flatMap(({ accepted }) =>
-    accepted.filter(({ id }) => earlier.has(id)).map(({ port }) => port),
-  );
+  const earlier = new Set(linksBetween(before).map(({ id }) => id));
+  const linked = linksBetween(machines).flatMap(({ id, port }) => (earlier.has(id) ? port : []));
   return stateSchema.parse({ machines, linked: [...new Set(linked)] });
 }
 
-/** Waits until the machines are in a state. If they do not reach it, returns the first difference. */
-export async function awaitState(
-  booted: Booted,
-  { machines, linked }: State,
-): Promise<string | undefined> {
+interface Comparison {
+  /** The first one, if the machines have not reached the state. */
+  readonly difference?: string;
+  readonly notes: readonly string[];
+}
+
+/** Waits until the machines are in a state. */
+export async function awaitState(booted: Booted, { machines, linked }: State): Promise<Comparison> {
   const each =
     (differences: (wanted: MachineState, now: Observed) => readonly string[]): Missing =>
     (all) =>
@@ -59,16 +61,18 @@ export async function awaitState(
           .filter(({ machine }) => machine === wanted.machine)
           .flatMap((now) => differences(wanted, now).map((text) => `${text} on ${now.machine}`)),
       );
-  const failed = each(({ active }, now) =>
-    now.failed.filter((unit) => active.includes(unit)).map((unit) => `${unit} failed`),
+  const failed = each(({ active, oneOff }, now) =>
+    without(now.failed, oneOff)
+      .filter((unit) => active.includes(unit))
+      .map((unit) => `${unit} failed`),
   );
   const starting = each(({ active }, now) =>
     now.starting
       .filter((unit) => active.includes(unit))
       .map((unit) => `${unit} did not finish its start`),
   );
-  const unset = each(({ active, sysctls }, now) => [
-    ...without(active, now.active).map((unit) => `${unit} was not active`),
+  const unset = each(({ active, oneOff, sysctls }, now) => [
+    ...without(active, [...oneOff, ...now.active]).map((unit) => `${unit} was not active`),
     ...without(sysctls, now.sysctls).map((setting) => `${setting} was not set`),
   ]);
   const silent = each(({ ports }, now) =>
@@ -77,7 +81,7 @@ export async function awaitState(
   const unlinked: Missing = (all) =>
     without(
       linked,
-      all.flatMap(({ accepted }) => accepted.map(({ port }) => port)),
+      linksBetween(all).map(({ port }) => port),
     ).map((port) => `no machine connected to port ${port} of another`);
   const stages: readonly (readonly [withinMs: number, Missing])[] = [
     [booted.plan.startWithinMs, starting],
@@ -89,9 +93,15 @@ export async function awaitState(
     const awaited: Missing = (all) => (failed(all).length > 0 ? [] : missing(all));
     if (awaited(latest).length > 0) latest = await poll(booted, withinMs, awaited);
     const [difference] = [...failed(latest), ...missing(latest)];
-    if (difference !== undefined) return difference;
+    if (difference !== undefined) return { difference, notes: [] };
   }
-  return undefined;
+  const failedJobs = each(({ oneOff }, now) => now.failed.filter((unit) => oneOff.includes(unit)));
+  return {
+    notes: failedJobs(latest).map(
+      (job) =>
+        `The one-off unit ${job} failed at the boot of the cached disks, so this run does not check it.`,
+    ),
+  };
 }
 
 type Missing = (all: readonly Observed[]) => readonly string[];

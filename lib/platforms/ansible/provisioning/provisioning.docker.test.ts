@@ -64,6 +64,11 @@ test('a playbook may reboot, and a copy of its project starts from the same disk
     - shell: |
         printf '[Socket]\\nListenStream=8080\\n[Install]\\nWantedBy=sockets.target' > /etc/systemd/system/web.socket
         systemctl enable web.socket
+    - shell: |
+        job='[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/mkdir /%%N'
+        printf "$job" > /etc/systemd/system/fails.service
+        printf "[Unit]\\nConditionPathExists=!/done\\n$job" > /etc/systemd/system/done.service
+        systemctl start done fails
     - name: Tune
       ansible.posix.sysctl: { name: "{{ item.key }}", value: "{{ item.value }}" }
       with_dict: { vm.swappiness: ${readFileSync('/proc/sys/vm/swappiness', 'utf8').trim()}, net.ipv4.ip_nonlocal_bind: 1 }
@@ -90,6 +95,7 @@ test('a playbook may reboot, and a copy of its project starts from the same disk
     .toEqual([
       expect.stringContaining("'Tune' could not change vm.swappiness on web1"),
       expect.stringContaining("'Load' could not change kernel modules on web1"),
+      expect.stringContaining('The one-off unit fails.service on web1 failed'),
     ]);
   expect
     .soft(

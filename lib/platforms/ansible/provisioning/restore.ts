@@ -32,8 +32,8 @@ export async function restore(
   if (start.way === 'image') return { ...(await provision(booted)), start };
   if (start.way === 'boot') {
     booted.progress(AWAITING_SERVICES);
-    const difference = await awaitState(booted, saved.state);
-    if (difference === undefined) return { ...saved, start };
+    const { difference, notes } = await awaitState(booted, saved.state);
+    if (difference === undefined) return { ...saved, start, notes: [...saved.notes, ...notes] };
     return restore(booted, saved, { way: 'repeat', reasons: [`after a boot, ${difference}`] });
   }
   const unusable = (reason: string) =>
@@ -43,9 +43,9 @@ export async function restore(
   const { written } = await runProvisioner(booted, saved.written).catch((error: unknown) => {
     throw error instanceof UsageError ? unusable(shortLine(error.message)) : error;
   });
-  const difference = await awaitState(booted, saved.state);
+  const { difference, notes } = await awaitState(booted, saved.state);
   if (difference !== undefined) throw unusable(difference);
-  return { ...saved, written, start };
+  return { ...saved, written, start, notes: [...saved.notes, ...notes] };
 }
 
 export function noteOn({ way, reasons }: Start): readonly string[] {

@@ -1,11 +1,14 @@
 import { z } from 'zod';
 import { listenersIn } from '../../../core/cluster/listening-sockets.ts';
+import { type ConnectionEnd, connectionsIn, PRINT_OWNERS } from './links.ts';
 
 const names = z.array(z.string());
 
 export const machineStateSchema = z.object({
   machine: z.string(),
   active: names,
+  /** The active units that do one job and end. They are no servers, so a boot need not bring them back. */
+  oneOff: names.default([]),
   /** The active units that a boot may start. A cluster manager starts the others. */
   wanted: names,
   /** The enabled units that have not run. See `PRINT_STATE`. */
@@ -20,8 +23,7 @@ export type MachineState = z.infer<typeof machineStateSchema>;
 export interface Observed extends MachineState {
   readonly failed: readonly string[];
   readonly starting: readonly string[];
-  /** The connections that its servers have accepted from other addresses. */
-  readonly accepted: readonly { readonly port: number; readonly id: string }[];
+  readonly connections: readonly ConnectionEnd[];
 }
 
 /** These come and go with logins and requests. */
@@ -35,18 +37,18 @@ const INCIDENTAL =
 export const PRINT_STATE = `
 units=$(systemctl list-units "$@" --plain --full --no-legend --type=service,socket,timer,path)
 echo "$units" | grep -vE '${INCIDENTAL.source}| not-found +inactive ' | cut -d' ' -f1 |
-  xargs -rd '\\n' systemctl show --all -p Id,ActiveState,UnitFileState,Type,Job,NRestarts,DropInPaths,Transient,ExecMainStartTimestampMonotonic --
+  xargs -rd '\\n' systemctl show --all -p Id,ActiveState,SubState,TriggeredBy,UnitFileState,Type,Job,NRestarts,DropInPaths,Transient,ExecMainStartTimestampMonotonic --
 echo ===; cat /proc/net/tcp*
 echo ===; cd /proc/sys
-grep -s . $(find net/core net/ipv4 net/ipv4/conf/all -maxdepth 1 -type f -perm -200 ! -name '*_key') || true`;
+grep -s . $(find net/core net/ipv4 net/ipv4/conf/all -maxdepth 1 -type f -perm -200 ! -name '*_key') || true
+echo ===${PRINT_OWNERS}`;
 
 /** From here on, the kernel chooses ports at random. */
 const FIRST_RANDOM_PORT = 32_768;
 const RESTARTS_OF_A_LOOP = 5;
-const ESTABLISHED = '01';
 
 export function parseState(machine: string, text: string): Observed {
-  const [shown = '', sockets = '', sysctls = ''] = text.split('===\n');
+  const [shown = '', sockets = '', sysctls = '', owners = ''] = text.split('===\n');
   const units = shown.trim().split('\n\n').map(unitOf);
   const ids = (test: (unit: Unit) => boolean): string[] =>
     units
@@ -65,6 +67,7 @@ export function parseState(machine: string, text: string): Observed {
   return {
     machine,
     active: ids(isActive),
+    oneOff: ids((unit) => isActive(unit) && isOneOff(unit)),
     wanted: ids(
       (unit) =>
         isActive(unit) && unit.Transient !== 'yes' && !unit.DropInPaths.includes('pacemaker.conf'),
@@ -87,21 +90,22 @@ export function parseState(machine: string, text: string): Observed {
       .filter(Boolean)
       .map((line) => line.replaceAll('/', '.').replace(':', '='))
       .sort(),
-    accepted: sockets.split('\n').flatMap((line) => {
-      const [, local = '', remote = '', state] = line.trim().split(/\s+/);
-      const [address, hex = ''] = local.split(':');
-      const port = Number.parseInt(hex, 16);
-      return state === ESTABLISHED && ports.includes(port) && !remote.startsWith(`${address}:`)
-        ? { port, id: local + remote }
-        : [];
-    }),
+    connections: connectionsIn(sockets, owners),
   };
 }
+
+const isOneOff = (unit: Unit): boolean =>
+  unit.SubState === 'exited' ||
+  unit.TriggeredBy.includes('.timer') ||
+  // One connection of a socket with Accept=yes.
+  /@\d+-.*-/.test(unit.Id);
 
 const property = z.string().default('');
 const unitSchema = z.object({
   Id: property,
   ActiveState: property,
+  SubState: property,
+  TriggeredBy: property,
   UnitFileState: property,
   Type: property,
   Job: property,
