@@ -18,7 +18,7 @@ COPY make-seed galera-node /usr/local/bin/
 # nodes can form a cluster without a state transfer.
 RUN make-seed
 
-COPY clustercheck sync /usr/local/bin/
+COPY clustercheck /usr/local/bin/
 
 # A run leaves out the user's certificate. Without one, 11.8 would spend seconds on a new key at each
 # start, and seem to recover more slowly than 10.11. With TLS off, its own client refuses to connect.

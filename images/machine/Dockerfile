@@ -1,7 +1,7 @@
 # The helper containers of a machine: one owns its network namespace and address (the services join
 # it), one keeps its disk mounted, and one is the disk store (`rack`) with all disks of a run. So
 # network faults and disk faults need no tools in the services' own images. For a Compose project,
-# dnsmasq resolves the names of containers, and /tools is mounted into them for the proofs of faults.
+# dnsmasq resolves the names of containers. /tools is mounted into every service.
 # The programs in guest/ boot a whole machine, with systemd.
 #
 # By hand:
@@ -16,7 +16,7 @@ COPY *.c *.h /source/
 RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       tini iproute2 nftables libfuse3-3 mount xfsprogs e2fsprogs tcpdump dnsmasq-base busybox-static \
-      gcc libc6-dev libnftables-dev libfuse3-dev \
+      gcc libc6-dev libnftables-dev libfuse3-dev libseccomp-dev libcap2-bin \
  && cd /source \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/agent agent.c hearing.c past-firewall.c children.c -lnftables \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/wire wire.c \
@@ -25,11 +25,12 @@ RUN apt-get update \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/skew skew.c \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/user-namespace user-namespace.c \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/own-sync own-sync.c \
- && mkdir /tools && cp /bin/busybox /bin/date /tools/ \
+ && mkdir /tools && cp /bin/busybox /bin/date /tools/ && cp /usr/bin/tini-static /tools/docker-init \
+ && gcc -O2 -Wall -Wextra -Werror -static -s -o /tools/enter enter.c -lseccomp && setcap all=p /tools/enter \
  && mkdir /skew && head -c 64 /dev/zero > /skew/state \
  && gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /skew/wrong-clock.so wrong-clock.c \
  && cd / && apt-get purge -y --auto-remove -o APT::AutoRemove::SuggestsImportant=false \
-      gcc libc6-dev libnftables-dev libfuse3-dev \
+      gcc libc6-dev libnftables-dev libfuse3-dev libseccomp-dev \
  && rm -rf /source /var/lib/apt/lists/* /var/cache/apt
 # For the helper that talks to the systemd of a whole machine.
 RUN apt-get update \

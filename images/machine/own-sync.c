@@ -2,39 +2,17 @@
  * own-sync FOLDER PROGRAM ...: runs a program. In it and in all its descendants, sync(2) flushes only
  * the file system of FOLDER. The kernel would flush the disks of all machines, and wait for a stalled one.
  *
- * A seccomp filter passes the call to a server process: see seccomp_unotify(2).
+ * own-sync --serve SOCKET FOLDER: does the same for the programs of other containers: see enter.c.
  */
 #define _GNU_SOURCE
-#include <err.h>
-#include <errno.h>
+#include "own-sync.h"
 #include <fcntl.h>
-#include <linux/audit.h>
-#include <linux/filter.h>
-#include <linux/seccomp.h>
 #include <poll.h>
 #include <sched.h>
 #include <signal.h>
-#include <stddef.h>
+#include <string.h>
 #include <sys/ioctl.h>
-#include <sys/syscall.h>
-#include <unistd.h>
-
-#define MUST(call) ({ int result = (call); if (result < 0) err(1, "%s", #call); result; })
-
-static int install_filter(unsigned flags) {
-  struct sock_filter rules[] = {
-    /* The calls of a 32-bit program have other numbers. */
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, arch)),
-    BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, __AUDIT_ARCH_64BIT, 0, 3),
-    BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
-    BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_sync, 0, 1),
-    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_USER_NOTIF),
-    BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
-  };
-  struct sock_fprog filter = { sizeof rules / sizeof *rules, rules };
-  flags |= SECCOMP_FILTER_FLAG_NEW_LISTENER | SECCOMP_FILTER_FLAG_SPEC_ALLOW;
-  return syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, flags, &filter);
-}
+#include <sys/stat.h>
 
 /* Returns when no process has the filter any more. */
 static void serve(int listener, int folder) {
@@ -62,18 +40,34 @@ static int server(void *files) {
   return 0;
 }
 
+static int serve_socket(const char *path, int folder) {
+  struct sockaddr_un address = address_of(path);
+  int incoming = MUST(socket(AF_UNIX, SOCK_STREAM, 0));
+  umask(0);
+  unlink(path);
+  MUST(bind(incoming, (struct sockaddr *)&address, sizeof address));
+  MUST(listen(incoming, SOMAXCONN));
+  signal(SIGCHLD, SIG_IGN);
+  for (;;) {
+    int client = MUST(accept(incoming, NULL, NULL));
+    if (MUST(fork()) == 0) {
+      serve(MUST(pass_listener(client, -1)), folder);
+      return 0;
+    }
+    close(client);
+  }
+}
+
 int main(int count, char **words) {
   static _Alignas(16) char stack[1 << 16];
   int ends[2];
+  if (count == 4 && strcmp(words[1], "--serve") == 0) return serve_socket(words[2], MUST(open(words[3], O_RDONLY)));
   if (count < 3) errx(2, "expected FOLDER PROGRAM");
   MUST(pipe2(ends, O_CLOEXEC));
   int files[] = { MUST(open(words[1], O_RDONLY | O_CLOEXEC)), ends[0] };
   MUST(clone(server, stack + sizeof stack, CLONE_FILES | SIGCHLD, files));
-  int listener = install_filter(SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV);
-  /* That flag needs Linux 5.19. */
-  if (listener < 0 && errno == EINVAL) listener = install_filter(0);
+  int listener = listen_for_sync();
   MUST(write(ends[1], &listener, sizeof listener));
-  /* A process can have only one such server, and Docker itself may run under one. */
   if (listener < 0 && errno != EBUSY) err(1, "seccomp");
   MUST(execvp(words[2], words + 2));
 }

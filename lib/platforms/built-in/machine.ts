@@ -36,6 +36,8 @@ export interface DockerMachineOptions extends Building {
   readonly network: Network;
   /** The volume of the folder that machines share, if there is one. */
   readonly shared?: string | undefined;
+  /** The volume of `toolsVolume`. */
+  readonly tools: string;
   /** The name prefix of its containers and volumes, which includes the run. */
   readonly name: string;
 }
@@ -199,6 +201,7 @@ async function diskOf(
     name,
     labels: marked,
     folders,
+    tools: options.tools,
     barriers: plan.barriers ?? 'on',
   });
 }
@@ -267,6 +270,8 @@ function servicesOf(
         ...bindsOf(shared, service.sharedFolder),
         ...[service.name, service.seesDataOf ?? ''].flatMap((owner) => dataBinds.get(owner) ?? []),
       ],
+      tools: options.tools,
+      hasDisk: disk !== undefined,
       inTurn: sharing.includes(service.name) ? inTurn : undefined,
       layersOn: isUserDefined(service) ? disk : undefined,
       onLog,

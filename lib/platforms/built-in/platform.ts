@@ -2,6 +2,7 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Platform } from '../../core/model/platform.ts';
 import { machineContainerName } from '../docker/api/container-names.ts';
+import { toolsVolume } from '../docker/api/tools.ts';
 import {
   type Building,
   type BuiltCluster,
@@ -35,7 +36,10 @@ async function buildMachines(
   cleanUp: AsyncDisposableStack,
 ): Promise<BuiltCluster> {
   const { docker, topology, subnet, run, signal, needs, labels } = building;
-  const network = await createNetwork({ docker, run, labels, subnet });
+  const [network, tools] = await allAfterSettled([
+    createNetwork({ docker, run, labels, subnet }),
+    toolsVolume({ docker, run, labels, image: building.imageOf('machine') }),
+  ]);
   const clients = cleanUp.use(await hostObserver(gatewayAddress(network.subnet)));
   signal?.throwIfAborted();
   const shared = await sharedVolume(topology, { docker, run, labels });
@@ -63,6 +67,7 @@ async function buildMachines(
           nameServers: servers,
           network,
           shared,
+          tools,
           name: machineContainerName(run, self.name),
         }),
       );

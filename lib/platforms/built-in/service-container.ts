@@ -5,6 +5,8 @@ import type { StartChanges } from '../../core/cluster/service.ts';
 import { configFiles } from '../../core/model/copied-files.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
 import { withoutLabel } from '../docker/api/selinux.ts';
+import { ownSync, prefixed } from '../docker/api/own-sync.ts';
+import { TOOLS } from '../docker/api/tools.ts';
 import { cgroupParent } from '../docker/machines/cgroup-parent.ts';
 
 export interface ServiceContainerOptions {
@@ -19,6 +21,9 @@ export interface ServiceContainerOptions {
   readonly labels: Readonly<Record<string, string>>;
   /** `<volume>:<folder>`. */
   readonly binds: readonly string[];
+  /** The volume of `toolsVolume`. */
+  readonly tools: string;
+  readonly hasDisk: boolean;
   /** Prepares a new container before its first start. */
   readonly onCreated?: (container: Docker.Container) => Promise<void>;
 }
@@ -45,9 +50,10 @@ export async function startServiceContainer(
   { shares, disk, idle, arguments: more = [], environment = {} }: Variation,
 ): Promise<Docker.Container> {
   const { docker, plan, self, hosts, image, netns, containerName, labels, binds } = options;
-  const service = new ServiceContainer(image).withBinds(
-    binds.map((bind) => `${bind}:${disk === 'empty' ? 'nocopy' : 'rw'}`),
-  );
+  const service = new ServiceContainer(image).withBinds([
+    ...binds.map((bind) => `${bind}:${disk === 'empty' ? 'nocopy' : 'rw'}`),
+    `${options.tools}:${TOOLS}:ro,nocopy`,
+  ]);
   if (plan.seesProcesses === true) service.withProcessesOf(netns);
   if (plan.mountsFuse === true) service.withFuse().withMounts();
   if (plan.makesNamespaces === true) service.withMounts();
@@ -55,6 +61,7 @@ export async function startServiceContainer(
     service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
   if (idle) service.withEntrypoint(['sleep']);
   else service.containerCreated = async (id) => options.onCreated?.(docker.getContainer(id));
+  const { Config: ofImage } = await docker.getImage(image).inspect();
   const started = await service
     .withShares(shares, await cgroupParent(docker))
     .withName(containerName)
@@ -67,6 +74,7 @@ export async function startServiceContainer(
     .withAddedCapabilities(...(plan.capabilities ?? []))
     .withNetworkMode(`container:${netns.id}`)
     .withCommand(idle ? ['infinity'] : [...plan.arguments(self, hosts), ...more])
+    .withOwnSync(options.hasDisk ? self.name : undefined, ofImage)
     .withCopyFilesToContainer([...configFiles(plan.config)])
     .withUlimits({ nofile: { soft: OPEN_FILES, hard: OPEN_FILES } })
     // By default testcontainers waits for the image's HEALTHCHECK, which may pass only in a formed cluster.
@@ -106,6 +114,16 @@ class ServiceContainer extends GenericContainer {
     // Docker's default AppArmor profile forbids all mounts.
     this.hostConfig.SecurityOpt = withoutLabel(['apparmor=unconfined']);
     return this.withAddedCapabilities('SYS_ADMIN');
+  }
+
+  /** Call it after the capabilities, the entry point and the command are set. */
+  withOwnSync(machine: string | undefined, image: Docker.ImageInspectInfo['Config']): this {
+    const { prefix, capAdd } = ownSync({ machine, capAdd: this.hostConfig.CapAdd ?? [] });
+    const { Entrypoint = image.Entrypoint, Cmd: command = [] } = this.createOpts;
+    this.hostConfig.CapAdd = capAdd;
+    Object.assign(this.createOpts, prefixed(prefix, { ...image, Entrypoint }));
+    // Docker discards the command of the image if the entry point is set.
+    return this.withCommand(command.length > 0 ? command : image.Cmd);
   }
 
   withShares(shares: number, of: string | undefined): this {

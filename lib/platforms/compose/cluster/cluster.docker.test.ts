@@ -145,7 +145,11 @@ test('a project runs as its files say, and reaches neither the host nor its file
     expect([
       HostConfig.Privileged,
       HostConfig.CapAdd.map((one: string) => one.replace('CAP_', '')).toSorted(),
-    ]).toEqual([false, ['NET_ADMIN', 'NET_BROADCAST', 'NET_RAW']]);
+    ]).toEqual([false, ['NET_ADMIN', 'NET_BROADCAST', 'NET_RAW', 'SYS_ADMIN']]);
+    // No process keeps SYS_ADMIN. These are Docker's default capabilities and the three of the network.
+    expect(await inside('app', 'grep -hs CapBnd /proc/[0-9]*/status | sort -u')).toBe(
+      'CapBnd:\t00000000a8043dfb',
+    );
     await docker
       .getContainer(`blackstart-${run}-app-app`)
       .exec({ User: '0', Cmd: ['sh', '-c', 'echo run | tee /data/kept /data/new /settings.ini'] })

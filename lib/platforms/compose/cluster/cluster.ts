@@ -12,6 +12,7 @@ import type { Topology } from '../../../core/model/topology.ts';
 import { startClientProcess } from '../../docker/api/client-process.ts';
 import { findRestarts, watchContainers } from '../../docker/api/container-events.ts';
 import { labels } from '../../docker/api/labels.ts';
+import { BUSYBOX } from '../../docker/api/tools.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
@@ -24,7 +25,6 @@ import { projectMachine } from './machine.ts';
 import { untilDependenciesRun } from './operator.ts';
 import { runScript } from './script/run-script.ts';
 import { type ProjectService, projectService } from './service.ts';
-import { BUSYBOX } from './tools.ts';
 import { composeUp } from './up.ts';
 
 export interface ProjectClusterOptions
@@ -277,9 +277,9 @@ const clientStarter =
       container: member.container,
       onLine,
       command: [
-        ...(entrypoint?.map(unescaped) ?? image.entrypoint),
+        ...(entrypoint?.map(unescaped) ?? [image.programs.Entrypoint ?? []].flat()),
         // As in Docker, another entry point also drops the image's command.
-        ...(command?.map(unescaped) ?? (entrypoint ? [] : image.command)),
+        ...(command?.map(unescaped) ?? (entrypoint ? [] : (image.programs.Cmd ?? []))),
       ],
       onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
     });

@@ -1,6 +1,7 @@
 import { posix } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type Docker from 'dockerode';
+import { type Programs, prefixed, prefixOf } from '../../docker/api/own-sync.ts';
 import { statusOf } from '../../docker/api/refusals.ts';
 
 /** What is needed to create a container like one that Compose has created. */
@@ -39,16 +40,17 @@ export async function onImage(template: Template, imageId: string): Promise<Temp
   if (imageId === info.Image) return template;
   const configOf = async (
     id: string,
-  ): Promise<Readonly<Record<string, unknown>> & { readonly Env?: string[] }> => ({
-    ...(await docker.getImage(id).inspect()).Config,
-  });
+  ): Promise<Readonly<Record<string, unknown>> & Programs & { readonly Env?: string[] }> => {
+    const { Config: config } = await docker.getImage(id).inspect();
+    return { ...config, ...prefixed(prefixOf(info.Config), config) };
+  };
   const [old, next] = await Promise.all([configOf(info.Image), configOf(imageId)]);
   const own: Readonly<Record<string, unknown>> = { ...info.Config };
   const inherited = OF_IMAGE.filter((key) => isDeepStrictEqual(own[key] || null, old[key] || null))
     // An entrypoint of the project also discards the command of the image.
     .filter(
       (key) =>
-        key !== 'Cmd' || isDeepStrictEqual(own['Entrypoint'] || null, old['Entrypoint'] || null),
+        key !== 'Cmd' || isDeepStrictEqual(own['Entrypoint'] || null, old.Entrypoint || null),
     );
   const Config = {
     ...info.Config,
@@ -56,6 +58,9 @@ export async function onImage(template: Template, imageId: string): Promise<Temp
     Image: imageId,
     Env: info.Config.Env.filter((entry) => !old.Env?.includes(entry)),
   };
+  // Docker would take a missing test from the image, without the prefix.
+  if (Config.Healthcheck)
+    Config.Healthcheck = { Test: next.Healthcheck?.Test, ...Config.Healthcheck };
   return { ...template, info: { ...info, Config } };
 }
 

@@ -7,6 +7,7 @@ import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import { machineContainerName, serviceContainerName } from '../../docker/api/container-names.ts';
 import { labels as labelNames } from '../../docker/api/labels.ts';
 import { withoutLabel } from '../../docker/api/selinux.ts';
+import { BUSYBOX, TOOLS, toolsVolume } from '../../docker/api/tools.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import type { DiskStore } from '../../docker/disks/store.ts';
 import { cgroupParent } from '../../docker/machines/cgroup-parent.ts';
@@ -24,7 +25,6 @@ import type { ContainerPlace } from '../project/rewrite.ts';
 import { planStorage } from '../project/storage.ts';
 import type { ProjectImages } from './images.ts';
 import { createStorage } from './storage.ts';
-import { BUSYBOX, TOOLS } from './tools.ts';
 
 export interface HardwareOptions {
   readonly docker: Docker;
@@ -62,19 +62,18 @@ export async function buildHardware(
     (one) => one !== CLIENTS,
   );
   const { stores, mounts } = planStorage(plan, (service) => images.get(service)?.volumes ?? []);
-  const tools = `blackstart-${run}.tools`;
+  const tools = await toolsVolume(options);
   const skewed = needs.has('skewable-clock') ? machines : [];
   const clocks = new Map(
     skewed.map((machine) => [machine, `${machineContainerName(run, machine)}.skew`]),
   );
   await allAfterSettled(
-    [tools, ...clocks.values()].map((Name) => docker.createVolume({ Name, Labels: { ...labels } })),
+    [...clocks.values()].map((Name) => docker.createVolume({ Name, Labels: { ...labels } })),
   );
   const [networks, storage, parent, shares] = await allAfterSettled([
-    // Docker fills the volume of the tools from the machine image, when the switch mounts it.
-    startPrivateNetworks({ ...options, machines, clocks, binds: [`${tools}:/tools`] }, cleanUp),
+    startPrivateNetworks({ ...options, machines, clocks, binds: [] }, cleanUp),
     options.diskStore.then((diskStore) =>
-      createStorage({ ...options, diskStore, machines, stores }),
+      createStorage({ ...options, diskStore, machines, stores, tools }),
     ),
     cgroupParent(docker),
     sharesOf(docker, false),
@@ -97,6 +96,7 @@ export async function buildHardware(
       return {
         name: serviceContainerName(machineContainerName(run, machine), id),
         image: images.get(service)?.id ?? '',
+        programs: images.get(service)?.programs,
         hookImage: (index) => images.get(hookName(service, index))?.id,
         namespace: namespaces.find(({ planned }) => planned.id === namespace)?.name ?? '',
         mounts: [

@@ -8,6 +8,7 @@ import { inspectImage } from '../../docker/api/inspect-image.ts';
 import { hasLostTagRace, keepBuild } from '../../docker/images/containerd-store.ts';
 import { imageDigest } from '../../docker/images/digest.ts';
 import { type Build, buildsOf, dockerfilePath } from '../project/builds.ts';
+import type { ImagePrograms } from '../project/own-sync.ts';
 import type { ComposePlan, Definition } from '../project/plan.ts';
 import { type ComposeService, escaped, imageUsersOf, unescaped } from '../project/project.ts';
 import { nameOf } from '../project/resolve.ts';
@@ -25,8 +26,7 @@ export interface ProjectImage {
   readonly digest: string;
   readonly volumes: readonly string[];
   readonly ports: readonly number[];
-  readonly entrypoint: readonly string[];
-  readonly command: readonly string[];
+  readonly programs: ImagePrograms;
 }
 
 /** By the names of `imageUsersOf`. */
@@ -163,6 +163,5 @@ const imageOf = (
   ports: Object.keys(config?.ExposedPorts ?? {})
     .filter((port) => port.endsWith('/tcp'))
     .map((port) => Number.parseInt(port, 10)),
-  entrypoint: [config?.Entrypoint ?? []].flat(),
-  command: config?.Cmd ?? [],
+  programs: config ?? {},
 });

@@ -8,6 +8,7 @@ import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { compose } from '../../../run/public-api.ts';
 import { exec } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
+import { BUSYBOX } from '../../docker/api/tools.ts';
 import { findLeftovers } from '../../docker/cleanup/leftovers.ts';
 import { runProgram } from '../../docker/host/run-program.ts';
 import type { Ready } from '../../docker/setup/set-up.ts';
@@ -15,7 +16,6 @@ import { prepare } from '../platform.ts';
 import type { ComposeSource } from '../project/plan.ts';
 import { composeCommand } from '../project/program.ts';
 import { resolveIfValid } from '../project/resolve.ts';
-import { BUSYBOX } from './tools.ts';
 
 let ready: Ready;
 beforeAll(async () => {
@@ -67,6 +67,16 @@ services:
       a: { ipv4_address: 10.78.1.9, aliases: [only-a] }
       b: { ipv4_address: 10.78.2.9 }
       c: { ipv4_address: 10.78.3.9 }
+  user:
+    ${BUILD}
+    user: "4321"
+    cap_drop: [ALL]
+    cap_add: [CHOWN]
+    read_only: true
+    network_mode: none
+    stop_signal: SIGKILL
+    environment: { TMPDIR: /dev/shm, LD_LIBRARY_PATH: /none }
+    ulimits: { stack: 16777216 }
 networks:
   a: { internal: true, ipam: { config: [{ subnet: 10.78.1.0/24 }] } }
   b:
@@ -90,19 +100,26 @@ const EXPECTED: Readonly<Record<string, string>> = {
 
 async function observe(container: string): Promise<object> {
   const outputs: Record<string, string> = {};
-  for (const script of [...Object.keys(EXPECTED), 'ulimit -Sn; ulimit -Hn'])
+  for (const script of [...Object.keys(EXPECTED), 'ulimit -Sn; ulimit -Hn', PROCESSES])
     outputs[script] = await outputIn(container, script);
   const { HostConfig: host } = await ready.docker.getContainer(container).inspect();
   return { ...outputs, ulimits: host.Ulimits, swap: host.MemorySwap };
 }
 
-test('a container has the same names, addresses, volumes and limits as after docker compose up', async () => {
+/** What process 1 and a command may do. Docker's seccomp profile refuses `unshare`. */
+const PROCESSES = `grep -hE '^(Name|Uid|Cap|NoNewPrivs|Seccomp:|Spec|SigIgn)' /proc/{1,self}/status
+grep stack /proc/1/limits; grep -azE 'TMPDIR|LD_' /proc/1/environ | sort -z; ls /proc/1/fd
+unshare --user true 2>&1; /setuid-id -u`;
+
+test('a container has the same names, addresses, volumes, limits and privileges as after docker compose up', async () => {
   const folder = temporaryFolder({
     'compose.yaml': PROJECT,
     // Docker gives the folder of the host this owner and mode, and the test must be able to remove it.
     Dockerfile: `ARG BASE
 FROM $BASE
-RUN for one in /empty /full /bare; do install -d -m 777 -o 4321 $one && touch $one/of-image; done`,
+RUN for one in /empty /full /bare; do install -d -m 777 -o 4321 $one && touch $one/of-image; done
+RUN install -m 4755 /usr/bin/id /setuid-id
+CMD ["sleep", "infinity"]`,
     'full/of-host': '',
   });
   for (const name of ['empty', 'bare']) mkdirSync(join(folder, name));
@@ -125,10 +142,39 @@ RUN for one in /empty /full /bare; do install -d -m 777 -o 4321 $one && touch $o
   };
   onTestFinished(async () => {
     await plainCompose('down', '--volumes');
-    await ready.docker.getImage(`${run}-app`).remove();
+    for (const name of ['app', 'user']) await ready.docker.getImage(`${run}-${name}`).remove();
   }, 120_000);
   await plainCompose('up', '--detach');
   expect(inRun).toEqual(await observe(`${run}-app-1`));
+  const ofUser = await outputIn(`blackstart-${run}-user-user`, PROCESSES);
+  expect(ofUser).toMatch(/TMPDIR.*\n0$/s);
+  expect(ofUser).toBe(await outputIn(`${run}-user-1`, PROCESSES));
+});
+
+const SYNCS = `
+services:
+  db: { ${IDLE}, restart: always, volumes: [/data] }
+  backup:
+    image: $BLACKSTART_BASE_IMAGE
+    command: [sh, -c, "while ${BUSYBOX} sync; do touch /dev/shm/main; sleep 0.5; done"]
+    healthcheck: { test: "sync && touch /dev/shm/check", interval: 1s }
+    user: "4321"
+    cap_drop: [ALL]
+    read_only: true`;
+
+test('sync flushes the disk of its own machine, and no other', async () => {
+  const { run } = helperRun('compose');
+  await using cluster = await start(temporaryFolder({ 'compose.yaml': SYNCS }), run);
+  const inside = (name: string, script: string) =>
+    outputIn(`blackstart-${run}-${name}-${name}`, script);
+  const power = cluster.machines.find(({ name }) => name === 'db')?.power;
+  await inside('db', 'echo kept | tee /a /data/a; sync; echo lost | tee /b /data/b');
+  // The second round has begun after the writes.
+  const round = 'rm -f main check; until [ -e main -a -e check ]; do sleep 0.2; done';
+  await inside('backup', `cd /dev/shm; sync; ${round}; ${round}`);
+  await power?.cut();
+  await power?.restore();
+  expect(await inside('db', 'sync && cat /[ab] /data/*')).toBe('kept\nkept');
 });
 
 function needsPreStart({ skip }: TestContext): void {

@@ -6,7 +6,9 @@ import type { PowerOnOptions } from '../../../core/cluster/machine.ts';
 import type { OwnExit, Service, StartChanges } from '../../../core/cluster/service.ts';
 import { serviceStateOf } from '../../docker/api/container-state.ts';
 import { imageSwitch } from '../../docker/api/image-switch.ts';
+import { prefixOf } from '../../docker/api/own-sync.ts';
 import { unlessAlready } from '../../docker/api/refusals.ts';
+import { BUSYBOX, withOurTools } from '../../docker/api/tools.ts';
 import { runUserCommand } from '../../docker/api/user-command.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import { cpuShare } from '../../docker/machines/heartbeat.ts';
@@ -16,7 +18,6 @@ import { limitsNow } from '../../docker/machines/user-limits.ts';
 import { userService } from '../../docker/machines/user-service.ts';
 import type { ContainerLog } from './container-log.ts';
 import { createLike, onImage, type Template } from './copy-container.ts';
-import { BUSYBOX, withOurTools } from './tools.ts';
 
 /** `info` describes its container, which Compose has started. */
 export interface ProjectServiceOptions extends Template {
@@ -260,7 +261,7 @@ async function startIdle(
 ): Promise<Docker.Container> {
   const idle = await createLike(template, from, {
     name,
-    Entrypoint: [BUSYBOX],
+    Entrypoint: [...prefixOf(template.info.Config), BUSYBOX],
     Cmd: ['sleep', '3650d'],
     Healthcheck: { Test: ['NONE'] },
     HostConfig: { RestartPolicy: { Name: 'no' } },

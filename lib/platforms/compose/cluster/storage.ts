@@ -20,6 +20,8 @@ export interface StorageOptions {
   readonly image: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly diskStore: DiskStore;
+  /** The volume of `toolsVolume`. */
+  readonly tools: string;
   readonly machines: readonly string[];
   readonly stores: readonly Store[];
 }
@@ -48,6 +50,7 @@ export async function createStorage(options: StorageOptions): Promise<ProjectSto
       image,
       folders: own.length,
       barriers: 'on',
+      tools: options.tools,
       // No service's name can follow the machine's with a dot.
       name: `${machineContainerName(run, machine)}.disk`,
       labels: { ...labels, [labelNames.machine]: machine },

@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { shortList } from '../../../core/text/short-list.ts';
 import { boundFolder, capabilitiesOf } from './host-access.ts';
 import { ignoredNetworkSettings } from './networks.ts';
+import { hasOwnSync } from './own-sync.ts';
 import type { ComposePlan } from './plan.ts';
 import { projectFolder } from './program.ts';
 import { IGNORED } from './rewrite.ts';
@@ -61,6 +62,12 @@ export function notesOn(
     ...listing(
       'these volumes are external or have a driver, and start empty',
       foreign.map(([name]) => name),
+    ),
+    ...listing(
+      'these services have their own seccomp profile or runtime, so a `sync` in them flushes all machines',
+      Object.entries(project.services).flatMap(([name, service]) =>
+        hasOwnSync(service) ? [] : name,
+      ),
     ),
     ...listing('these settings are ignored', [...ignored, ...ignoredNetworkSettings(project)]),
     ...listing(

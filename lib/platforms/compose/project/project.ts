@@ -19,6 +19,7 @@ const attachmentSchema = z.looseObject({
 });
 
 const words = z.array(z.string());
+const hooks = z.array(z.looseObject({ command: words.nullish() }));
 const usedFiles = z.array(z.looseObject({ source: z.string(), target: z.string().optional() }));
 
 /** Only the keys that Blackstart reads are described. All others are passed on to Compose. */
@@ -78,13 +79,24 @@ const serviceSchema = z.looseObject({
   secrets: usedFiles.optional(),
   privileged: z.boolean().optional(),
   cap_add: words.optional(),
+  cap_drop: words.optional(),
+  runtime: z.string().optional(),
+  init: z.boolean().optional(),
+  ulimits: z
+    .looseObject({
+      stack: z.union([z.number(), z.looseObject({ soft: z.number().optional() })]).optional(),
+    })
+    .optional(),
+  healthcheck: z
+    .looseObject({ test: words.optional(), disable: z.boolean().optional() })
+    .optional(),
   security_opt: words.optional(),
   pid: z.string().optional(),
   ipc: z.string().optional(),
   labels: z.record(z.string(), z.string()).optional(),
   pre_start: z.array(z.looseObject({ image: z.string().optional() })).optional(),
-  post_start: z.array(z.looseObject({})).optional(),
-  pre_stop: z.array(z.looseObject({})).optional(),
+  post_start: hooks.optional(),
+  pre_stop: hooks.optional(),
 });
 
 const fileSchema = z.looseObject({

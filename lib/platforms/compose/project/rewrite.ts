@@ -1,6 +1,7 @@
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { PlannedContainer } from '../../../core/deployment/plan.ts';
 import { capabilitiesOf } from './host-access.ts';
+import { type ImagePrograms, withOwnSync } from './own-sync.ts';
 import { joinedBy } from './placement.ts';
 import type { ComposePlan, Definition } from './plan.ts';
 import { type ComposeService, escaped, type Mount, serviceIn } from './project.ts';
@@ -9,6 +10,8 @@ import { type ComposeService, escaped, type Mount, serviceIn } from './project.t
 export interface ContainerPlace {
   readonly name: string;
   readonly image: string;
+  /** Those of its image. Undefined if the project is only compared with another. */
+  readonly programs?: ImagePrograms | undefined;
   /** The image of a `pre_start` hook. Undefined means that of the container. */
   readonly hookImage: (index: number) => string | undefined;
   /** The container that owns its network namespace. */
@@ -58,7 +61,11 @@ export function projectForRun(
     Object.fromEntries(Object.entries(all).filter(([, { file }]) => file === undefined));
   return {
     services: Object.fromEntries(
-      placed.map(({ container, place }) => [container.id, serviceForRun(container, place, plan)]),
+      placed.map(({ container, place }) => {
+        const { id, machine } = container;
+        const [service, image] = [serviceForRun(container, place, plan), place.programs];
+        return [id, image === undefined ? service : withOwnSync(service, { machine, image })];
+      }),
     ),
     volumes: Object.fromEntries(
       volumes.map(({ source }) => [source, { external: true, name: source }]),
@@ -83,7 +90,7 @@ function serviceForRun(
   container: PlannedContainer,
   place: ContainerPlace,
   plan: Placed,
-): Definition {
+): ComposeService {
   const { project } = plan;
   const service = serviceIn(project, container.service);
   const joined = (setting: string | undefined) => {
@@ -115,8 +122,8 @@ function serviceForRun(
     secrets: service.secrets?.filter(({ source }) => project.secrets[source]?.file === undefined),
     labels: { ...service.labels, ...place.labels },
     environment: { ...service.environment, ...place.environment },
-    cap_add: capabilitiesOf(service).granted,
-    security_opt: place.securityOptions,
+    security_opt: place.securityOptions?.slice(),
+    cap_add: [...capabilitiesOf(service).granted],
     logging: { driver: 'json-file' },
     deploy: service.deploy && { ...service.deploy, replicas: undefined },
     pid: joined(service.pid),
@@ -132,7 +139,7 @@ function serviceForRun(
       }),
     ),
     ...(container.machine === CLIENTS && {
-      entrypoint: place.idle,
+      entrypoint: [...place.idle],
       command: [],
       depends_on: {},
       healthcheck: { disable: true },

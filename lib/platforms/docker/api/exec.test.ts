@@ -6,6 +6,7 @@ import { startIn } from './exec.ts';
 test('a command in a paused container starts when the container resumes', async () => {
   const refusals = ['Container a is paused, unpause the container before exec'];
   const container = {
+    inspect: async () => ({ Config: {} }),
     exec: async () => {
       const refusal = refusals.pop();
       if (refusal !== undefined) throw new Error(refusal);

@@ -6,6 +6,7 @@ import { withTimeout } from '../../../core/async/within.ts';
 import type { ExecResult } from '../../../core/cluster/service.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import { demultiplex } from './demultiplex.ts';
+import { createExec } from './own-sync.ts';
 
 /** Far more than any of our commands needs. A command that hangs must not hang the harness. */
 const ENDS_WITHIN_MS = 120_000;
@@ -50,7 +51,7 @@ interface StartOptions {
  * killed.
  */
 export async function startIn(
-  container: Pick<Docker.Container, 'exec'>,
+  container: Pick<Docker.Container, 'exec' | 'inspect'>,
   command: readonly string[],
   clock: Clock,
   { input = 'none', user }: StartOptions = {},
@@ -58,7 +59,7 @@ export async function startIn(
   const until = clock.now() + ENDS_WITHIN_MS;
   for (;;) {
     try {
-      const process = await container.exec({
+      const process = await createExec(container, {
         Cmd: [...command],
         ...(user !== undefined && { User: user }),
         AttachStdin: input === 'open',

@@ -2,6 +2,7 @@ import type { Readable, Writable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import type Docker from 'dockerode';
 import { messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { createExec } from './own-sync.ts';
 
 /** The streams of the user or script that uses the shell. */
 export interface ShellStreams {
@@ -20,20 +21,18 @@ export async function runShell(
   command: readonly string[],
   { stdin, stdout, stderr, terminal, onResize }: ShellStreams,
 ): Promise<number> {
-  const process = await container
-    .exec({
-      Cmd: [...command],
-      AttachStdin: true,
-      AttachStdout: true,
-      AttachStderr: true,
-      Tty: terminal !== undefined,
-    })
-    .catch((cause: unknown) => {
-      throw new UsageError(`expected a running service: ${messageOf(cause)}`, {
-        hint: 'blackstart status shows the active faults; blackstart heal ends them.',
-        cause,
-      });
+  const process = await createExec(container, {
+    Cmd: [...command],
+    AttachStdin: true,
+    AttachStdout: true,
+    AttachStderr: true,
+    Tty: terminal !== undefined,
+  }).catch((cause: unknown) => {
+    throw new UsageError(`expected a running service: ${messageOf(cause)}`, {
+      hint: 'blackstart status shows the active faults; blackstart heal ends them.',
+      cause,
     });
+  });
   const stream = await process.start({ hijack: true, stdin: true, Tty: terminal !== undefined });
   const resize = () => {
     if (terminal === undefined) return;

@@ -11,6 +11,7 @@ import { messageOf } from '../../../core/errors/errors.ts';
 import { readIfThere } from '../host/read-if-there.ts';
 import { demultiplex } from './demultiplex.ts';
 import { exec } from './exec.ts';
+import { createExec } from './own-sync.ts';
 import { statusOf } from './refusals.ts';
 
 export interface UserCommandOptions extends RunCommandOptions {
@@ -37,7 +38,7 @@ export async function runUserCommand(
   let process: Docker.Exec;
   let streams: ReturnType<typeof demultiplex>;
   try {
-    process = await container.exec({
+    process = await createExec(container, {
       Cmd: [...enter, ...argumentsOf(command, shell)],
       AttachStdout: true,
       AttachStderr: true,

@@ -14,7 +14,9 @@ import { watchCounter } from '../../../core/cluster/watch-counter.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { exec } from '../api/exec.ts';
 import { withoutNetwork } from '../api/no-network.ts';
+import { syncSocketOf } from '../api/own-sync.ts';
 import { unlessAlready } from '../api/refusals.ts';
+import { TOOLS } from '../api/tools.ts';
 import { readIfThere } from '../host/read-if-there.ts';
 import { aheadOfServices } from '../machines/cpu-shares.ts';
 import type { DiskStore } from './store.ts';
@@ -33,6 +35,8 @@ export interface DockerDiskOptions {
   readonly folders: number;
   /** Whether the file system sends flushes to the drive (write barriers). */
   readonly barriers: 'on' | 'off';
+  /** The volume of `toolsVolume`, if the machine's services use `ownSync`. */
+  readonly tools?: string;
 }
 
 /** A disk that the machine's services can be given, and that can lose power. */
@@ -92,13 +96,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     Labels: { ...labels },
   });
   const places = Array.from({ length: folders }, (_, index) => `${FOLDERS}${index + 1}`);
-  const mounter = await docker.createContainer({
-    name: `${name}-keeper`,
-    Image: image,
-    Labels: { ...labels },
-    // The test reads and writes run here. Their wait for a CPU would count as a wait for the disk.
-    ...withoutNetwork({ Binds: [`${volume}:/disk:nocopy`], ...(await aheadOfServices(docker)) }),
-  });
+  const mounter = await createMounter(options, volume);
   const mount = async () => {
     await mounter.start().catch(unlessAlready);
   };
@@ -168,6 +166,26 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
       await disk.flush();
     },
   };
+}
+
+async function createMounter(
+  { docker, machine, image, name, labels, tools }: DockerDiskOptions,
+  volume: string,
+): Promise<Docker.Container> {
+  return docker.createContainer({
+    name: `${name}-keeper`,
+    Image: image,
+    Labels: { ...labels },
+    ...(tools !== undefined && { Cmd: ['own-sync', '--serve', syncSocketOf(machine), '/disk'] }),
+    ...withoutNetwork({
+      Binds: [
+        `${volume}:/disk:nocopy`,
+        ...(tools === undefined ? [] : [`${tools}:${TOOLS}:nocopy`]),
+      ],
+      // The test reads and writes run here. Their wait for a CPU would count as a wait for the disk.
+      ...(await aheadOfServices(docker)),
+    }),
+  });
 }
 
 /** The flush count: field 16 of block/stat in the kernel's documentation, since Linux 5.5. */

@@ -6,9 +6,9 @@ import { silent } from '../../../core/async/progress.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { compose } from '../../../index.ts';
 import { observersOf, probeConnectivity } from '../../../scenario/faults/network/connectivity.ts';
-import { BUSYBOX } from '../../compose/cluster/tools.ts';
 import { prepare } from '../../compose/platform.ts';
 import { helperRun } from '../api/labels.ts';
+import { BUSYBOX } from '../api/tools.ts';
 
 const PROJECT = `
 services:

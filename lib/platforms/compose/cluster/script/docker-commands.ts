@@ -5,10 +5,11 @@ import type Docker from 'dockerode';
 import type { PlannedContainer } from '../../../../core/deployment/plan.ts';
 import { messageOf } from '../../../../core/errors/errors.ts';
 import { demultiplex } from '../../../docker/api/demultiplex.ts';
+import { createExec } from '../../../docker/api/own-sync.ts';
+import { BUSYBOX } from '../../../docker/api/tools.ts';
 import { runProgram } from '../../../docker/host/run-program.ts';
 import type { ComposePlan } from '../../project/plan.ts';
 import { serviceIn } from '../../project/project.ts';
-import { BUSYBOX } from '../tools.ts';
 
 /** A container that a script may act on. */
 export interface ScriptTarget {
@@ -161,7 +162,7 @@ async function execute(
   command: Docker.ExecCreateOptions,
 ): Promise<Answer> {
   try {
-    const process = await container.exec({
+    const process = await createExec(container, {
       ...command,
       AttachStdin: true,
       AttachStdout: true,
