@@ -145,6 +145,28 @@ test('provisioning is repeated on clones that lack a file in /run', async () => 
   expect(await sh(cluster, 'systemctl is-active web')).toBe('active');
 });
 
+const NODE = `import os, socket, time
+server = socket.create_server(('', 7000))
+while not os.path.exists('/run/join'): time.sleep(0.1)
+link = server.accept() if socket.gethostname() == 'web1' else socket.create_connection(('web1', 7000))
+time.sleep(3600)`;
+
+test('clones need the connections of their cluster, and not those of a client', async () => {
+  const site = playbookOf(`${webTasks()}
+    - copy: { src: node.py, dest: /node.py }
+    - shell: |
+        printf '[Service]\\nExecStart=python3 /node.py\\nRestart=always\\nRestartSec=1' > /etc/systemd/system/node.service
+        systemctl start node
+        touch /run/join
+        if mkdir /once; then setsid -f bash -c 'sleep 3600 < /dev/tcp/web1/8080' > /dev/null 2>&1; fi
+        until ss -Htn | grep :7000; do sleep 0.2; done`);
+  const project = await prepared({ 'site.yml': site, 'node.py': NODE }, { limit: 'web' });
+  await using cluster = await project.start();
+  expect(cluster.notes).toEqual([
+    'Provisioning was repeated on the cached disks: after a boot, no machine connected to port 7000 of another.',
+  ]);
+});
+
 test('a command that works only once provisions each run from the image, and the cache remembers that', async () => {
   const command =
     "scp web.service web1:/run/systemd/system && ssh web1 -i missing 'mkdir /once && systemctl start web'";
