@@ -4,8 +4,8 @@ import type { Host } from '../../core/cluster/machine.ts';
 import type { StartChanges } from '../../core/cluster/service.ts';
 import { configFiles } from '../../core/model/copied-files.ts';
 import type { ServicePlan } from '../../core/model/topology.ts';
-import { withoutLabel } from '../docker/api/selinux.ts';
 import { ownSync, prefixed } from '../docker/api/own-sync.ts';
+import { withoutLabel } from '../docker/api/selinux.ts';
 import { TOOLS } from '../docker/api/tools.ts';
 import { cgroupParent } from '../docker/machines/cgroup-parent.ts';
 
