@@ -36,8 +36,6 @@ static void redirect_sync(const char *path) {
   int server = MUST(socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0));
   /* After a boot, the server may still be starting. */
   for (int tries = 3000; connect(server, (struct sockaddr *)&address, sizeof address) < 0; usleep(10000)) {
-    /* SELinux can forbid connections between containers. */
-    if (errno == EACCES) return;
     if (--tries == 0) err(126, "the disk of this machine is not mounted");
   }
   int listener = listen_for_sync();
