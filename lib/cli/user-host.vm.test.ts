@@ -1,5 +1,15 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Proof } from '../core/history/format/fault-events.ts';
+import { shellQuote } from '../core/text/shell-quote.ts';
+import {
+  unlisted,
+  unusedPatterns,
+} from '../platforms/ansible/machines/testing/survey/known-differences.ts';
+import {
+  differencesOf,
+  type Survey,
+  surveyScript,
+} from '../platforms/ansible/machines/testing/survey/survey.ts';
 import { faults } from '../scenario/faults/index.ts';
 import {
   helperScript,
@@ -10,6 +20,7 @@ import {
 // `npm run test:hosts`. Emulation is slow and uneven, so these tests assert proofs, and no times or verdicts.
 
 let vm: VirtualMachine;
+let server: Survey;
 
 async function must(...given: Parameters<VirtualMachine['run']>) {
   const { code, output } = await vm.run(given[0], `set -e\n${given[1]}`);
@@ -21,8 +32,15 @@ async function must(...given: Parameters<VirtualMachine['run']>) {
 const FIREWALL = `nft 'add table inet firewall; add chain inet firewall input { type filter hook input priority 0; policy drop; };
   add rule inet firewall input ct state established,related accept; add rule inet firewall input iif lo accept'`;
 
+/** The address of a machine, and the modules with sysctls that Docker and the survey's tasks load before one boots. */
+const AS_MACHINE = `modprobe --all nf_conntrack br_netfilter
+  ip address add 10.9.0.11/24 broadcast + dev eth0; ip link set eth0 up; ip route add default via 10.9.0.1`;
+
 beforeAll(async () => {
   vm = await startVirtualMachine();
+  // Until Docker is first used, it is a server that has just booted.
+  server = JSON.parse(await must('root', `${AS_MACHINE}\n${surveyScript()}`));
+  await must('root', 'rmmod virtio_net bonding');
   await must('root', FIREWALL);
   await must('user', 'blackstart prepare --load /opt/images.tar');
 });
@@ -92,14 +110,42 @@ test('doctor finds everything that faults need', async () => {
   expect(output).toContain('✔ socket-destroy');
 });
 
-test('a whole machine loses its power, and its unit is paused and limited', async () => {
+/** Resolves to the command that runs it. */
+async function installHelper(program: string): Promise<string> {
   const { install, run } = helperScript(
-    ['literal-guests', 'print-unit-faults'].map(
-      (name) => `lib/platforms/ansible/machines/testing/${name}.ts`,
-    ),
+    ['literal-guests', program].map((name) => `lib/platforms/ansible/machines/testing/${name}.ts`),
   );
-  await vm.load('host');
   await must('root', install);
+  return run;
+}
+
+describe('the survey of this server, and of a machine with the same files and kernel', () => {
+  let differences: readonly string[];
+  beforeAll(async () => {
+    const run = await installHelper('survey/run-in-machine');
+    await vm.makeOwnDisk();
+    const machine = await must('user', `${run} <<< ${shellQuote(surveyScript())}`);
+    differences = differencesOf(server, JSON.parse(machine));
+  });
+
+  test('nothing fails on the server, and Docker has since turned on what a machine could inherit', async () => {
+    expect(Object.entries(server).filter(([, value]) => value.startsWith('failed'))).toEqual([]);
+    expect(server['sysctl net.ipv4.ip_forward']).toBe('0');
+    expect(await must('root', 'sysctl -n net.ipv4.ip_forward')).toBe('1');
+  });
+
+  test('every difference is on the list', () => {
+    expect(unlisted(differences)).toEqual([]);
+  });
+
+  test('everything on the list is a difference', () => {
+    expect(unusedPatterns(differences)).toEqual([]);
+  });
+});
+
+test('a whole machine loses its power, and its unit is paused and limited', async () => {
+  const run = await installHelper('print-unit-faults');
+  await vm.load('host');
   expect((await must('user', run)).split('\n')).toEqual([
     'cgroups: cgroup2fs',
     'writable of the host:',

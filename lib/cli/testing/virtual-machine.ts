@@ -15,6 +15,7 @@ import { dirname, join } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { shellQuote } from '../../core/text/shell-quote.ts';
+import { startDiskHelper } from '../../platforms/ansible/machines/disk-helper.ts';
 import { helperRun } from '../../platforms/docker/api/labels.ts';
 import { withoutNetwork } from '../../platforms/docker/api/no-network.ts';
 import { removeRun } from '../../platforms/docker/cleanup/leftovers.ts';
@@ -28,6 +29,8 @@ import { setUp } from '../../platforms/docker/setup/set-up.ts';
 export interface VirtualMachine extends AsyncDisposable {
   /** Gives its Docker another built-in image. */
   load(image: string): Promise<void>;
+  /** Makes /share/m1.disk, for a whole machine, of the files that it had before its boot. Emulation would take 15 min. */
+  makeOwnDisk(): Promise<void>;
   /** Runs a script in the home folder of a user. `user` is in the group docker, and `outsider` is not. */
   run(
     user: 'root' | 'user' | 'outsider',
@@ -63,6 +66,16 @@ export async function startVirtualMachine(): Promise<VirtualMachine> {
       );
       const { code, output } = await vm.run('root', 'docker load --input /share/image.tar');
       if (code !== 0) throw new Error(output);
+    },
+    makeOwnDisk: async () => {
+      const machine = (await withImage('machine')).images.get('machine') ?? '';
+      await using helper = await startDiskHelper(
+        { docker, labels, imageOf: () => machine },
+        { Binds: [`${share}:/share`], Tmpfs: { '/mnt': '' } },
+      );
+      // As in `docker export`, /.dockerenv marks files that have never booted.
+      const files = 'tar -C / -c .dockerenv | cat /share/server.tar -';
+      await helper.run(['sh', '-c', `${files} | guest-disk make /share/m1.disk 1024`]);
     },
     run: async (user, script) => {
       jobs += 1;

@@ -11,6 +11,11 @@ RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends \
       systemd systemd-sysv dbus udev linux-image-amd64 initramfs-tools \
       docker.io docker-cli apparmor nftables iptables iproute2 procps kmod libatomic1 e2fsprogs \
+      linux-sysctl-defaults libpam-systemd openssh-server sudo acl python3 python3-apt iputils-ping netbase cron tzdata \
+      ansible-core busybox-static libcap2-bin \
+ && for daemon in ntpsec chrony systemd-timesyncd; do \
+      DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $daemon \
+      && dpkg --purge $daemon && (cd /srv && apt-get download $daemon) || exit; done \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt \
  && useradd --create-home --groups docker user \
  && useradd --create-home outsider \

@@ -18,7 +18,7 @@ export interface DiskHelper extends AsyncDisposable {
 const ENDS_WITHIN_MS = 1_800_000;
 
 export async function startDiskHelper(
-  { docker, imageOf, labels }: Building,
+  { docker, imageOf, labels }: Pick<Building, 'docker' | 'imageOf' | 'labels'>,
   settings: Docker.HostConfig,
 ): Promise<DiskHelper> {
   const container = await docker.createContainer({

@@ -65,6 +65,12 @@ test('each machine is a server of its own', async () => {
   expect(await sh(m1, 'ssh-keyscan -T 60 -t ed25519 m3')).toContain(lines[8]);
 });
 
+test('a command runs in a network namespace that the machine has made', async () => {
+  expect(await sh(m3, 'ip netns add own; ip netns exec own cat /sys/class/net/lo/operstate')).toBe(
+    'down',
+  );
+});
+
 test('a machine has no device, sysctl or cgroup of the host', async () => {
   expect(await sh(m1, LIST_DEVICES)).toBe('full net/tun null pts/ptmx random tty urandom zero');
   const writeBack = (key: string) =>
