@@ -124,6 +124,8 @@ describe('the survey of this server, and of a machine with the same files and ke
   beforeAll(async () => {
     const run = await installHelper('survey/run-in-machine');
     await vm.makeOwnDisk();
+    // `doctor` has loaded it, and it adds sysctls.
+    await must('root', 'modprobe --remove ip_vs');
     const machine = await must('user', `${run} <<< ${shellQuote(surveyScript())}`);
     differences = differencesOf(server, JSON.parse(machine));
   });
