@@ -28,6 +28,9 @@ export const ENTER = 'enter-guest';
 /** In a guest. It is linked statically, and is not on the guest's disk. */
 export const BUSYBOX = '/.blackstart/busybox';
 
+/** In a guest, until its next boot: the one-off units that provisioning has left active, and that have failed on its clone. */
+export const FAILED_ON_CLONE = '/run/blackstart/failed-on-clone';
+
 /** The name of a guest's container. */
 export const launcherName = (run: string, machine: string): string =>
   `${machineContainerName(run, machine)}.launcher`;

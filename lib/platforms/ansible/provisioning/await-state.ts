@@ -3,6 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
+import { BUSYBOX, FAILED_ON_CLONE } from '../machines/guest.ts';
 import { type Booted, inGuest } from './booted.ts';
 import { linksBetween } from './links.ts';
 import {
@@ -95,13 +96,35 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
     const [difference] = [...failed(latest), ...missing(latest)];
     if (difference !== undefined) return { difference, notes: [] };
   }
-  const failedJobs = each(({ oneOff }, now) => now.failed.filter((unit) => oneOff.includes(unit)));
-  return {
-    notes: failedJobs(latest).map(
-      (job) =>
-        `The one-off unit ${job} failed at the boot of the cached disks, so this run does not check it.`,
-    ),
-  };
+  return { notes: await markFailedJobs(booted, machines, latest) };
+}
+
+/** Leaves the one-off units that have failed to the health checks of the run, and returns a note on each. */
+async function markFailedJobs(
+  { guests }: Booted,
+  machines: readonly MachineState[],
+  latest: readonly Observed[],
+): Promise<readonly string[]> {
+  const notes: string[] = [];
+  for (const { machine, failed } of latest) {
+    const wanted = machines.find((one) => one.machine === machine);
+    const jobs = failed.filter((unit) => wanted?.oneOff.includes(unit));
+    if (jobs.length === 0) continue;
+    const guest = guests.find((one) => one.machine.name === machine);
+    await guest?.exec([
+      BUSYBOX,
+      'sh',
+      '-c',
+      `printf '%s\\n' "$@" > ${FAILED_ON_CLONE}`,
+      'sh',
+      ...jobs,
+    ]);
+    for (const job of jobs)
+      notes.push(
+        `The one-off unit ${job} on ${machine} failed at the boot of the cached disks. It is checked only if that machine boots again.`,
+      );
+  }
+  return notes;
 }
 
 type Missing = (all: readonly Observed[]) => readonly string[];

@@ -66,9 +66,9 @@ test('a playbook may reboot, and a copy of its project starts from the same disk
         systemctl enable web.socket
     - shell: |
         job='[Service]\\nType=oneshot\\nRemainAfterExit=yes\\nExecStart=/bin/mkdir /%%N'
-        printf "$job" > /etc/systemd/system/fails.service
+        printf "$job\\n[Install]\\nWantedBy=multi-user.target" > /etc/systemd/system/fails.service
         printf "[Unit]\\nConditionPathExists=!/done\\n$job" > /etc/systemd/system/done.service
-        systemctl start done fails
+        systemctl start done; systemctl enable --now fails
     - name: Tune
       ansible.posix.sysctl: { name: "{{ item.key }}", value: "{{ item.value }}" }
       with_dict: { vm.swappiness: ${readFileSync('/proc/sys/vm/swappiness', 'utf8').trim()}, net.ipv4.ip_nonlocal_bind: 1 }

@@ -10,7 +10,7 @@ import {
   checkContainerHealth,
   type InspectedContainer,
 } from '../../docker/machines/container-health.ts';
-import type { Guest } from '../machines/guest.ts';
+import { BUSYBOX, FAILED_ON_CLONE, type Guest } from '../machines/guest.ts';
 import type { InspectedMachine } from './inspector.ts';
 import { propertiesOf } from './relay.ts';
 import { unitsWithoutProcess } from './running.ts';
@@ -30,7 +30,11 @@ export async function machineHealthChecks(
 ): Promise<readonly HealthCheck[]> {
   const { systemd } = machine;
   const pathOf = (name: string): string => `${systemd.guest.machine.name}/${name}`;
-  const all = await allAfterSettled([unitChecks(systemd), containerChecks(machine, mask)]);
+  const all = await allAfterSettled([
+    unitChecks(systemd),
+    failedJobChecks(systemd),
+    containerChecks(machine, mask),
+  ]);
   return all.flat().map(({ name, needs, check }) => ({
     name: pathOf(name),
     needs: needs.map((unit) => pathOf(unit.name)),
@@ -45,6 +49,20 @@ const unitChecks = async ({ guest, units, ask }: Systemd): Promise<readonly Mach
     needs: units.filter((unit) => tiedTo.includes(unit.id)),
     check: async () => problemOf(await propertiesOf(ask, id)),
   }));
+
+/** These units were active after provisioning. Only a boot in the run may count against them, and not that of the clone. */
+async function failedJobChecks({ guest, ask }: Systemd): Promise<readonly MachineCheck[]> {
+  const marked = async (): Promise<readonly string[]> => {
+    const { exitCode, output } = await guest.exec([BUSYBOX, 'cat', FAILED_ON_CLONE]);
+    return exitCode === 0 ? output.trim().split('\n') : [];
+  };
+  return (await marked()).map((id) => ({
+    name: id.replace(/\.service$/, ''),
+    needs: [],
+    check: async () =>
+      (await marked()).includes(id) ? undefined : problemOf(await propertiesOf(ask, id)),
+  }));
+}
 
 function problemOf(unit: UnitProperties): HealthProblem | undefined {
   const { ActiveState: state, ConditionTimestampMonotonic: triedAt } = unit;
