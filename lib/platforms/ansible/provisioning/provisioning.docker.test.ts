@@ -130,6 +130,14 @@ test('a playbook may reboot, and a copy of its project starts from the same disk
     'short.yml',
     'site.yml',
   ]);
+  const [web1] = cluster.machines;
+  const job = (await web1?.healthChecks?.())?.find(({ name }) => name === 'web1/fails');
+  expect(await job?.check(0)).toBeUndefined();
+  await web1?.power?.cut();
+  await web1?.power?.restore();
+  await expect
+    .poll(() => job?.check(0), { timeout: 60_000, interval: 1_000 })
+    .toEqual({ problem: 'its unit has failed (exit-code)' });
 });
 
 const NEEDS_FILE = webTasks('ExecStartPre=/bin/cat /run/needed');
