@@ -51,6 +51,7 @@ import { load, messages, messagesIntact } from '../support/rabbitmq.ts';
 // them.
 
 const timing = { steadyMs: seconds(2), stabilityMs: seconds(2) };
+const untilServed = { until: 'served' } as const;
 
 const failover = predictRedisLoss();
 /** Longer than Sentinel may take, so a group that waits for the primary to return fails. */
@@ -70,7 +71,7 @@ export const redisPrimaryKilled = chaos('redis-primary-killed', {
 export const redisMachineKilled = chaos('redis-machine-killed', {
   ...redisPrimaryKilled,
   title: 'The primary of a Redis group is killed together with its sentinel',
-  schedule: [at(seconds(1), kill(replaced), machine(1))],
+  schedule: [at(seconds(1), kill(replaced), machine(1), untilServed)],
 });
 
 const hardened = { overlays: [fixtureFolder('profiles/hardened/redis')] };
@@ -107,7 +108,7 @@ const throughEdge = { topology: edge({ preempt: false }), workloads: [requests()
 export const edgeNginxKilled = chaos('edge-nginx-killed', {
   ...throughEdge,
   title: 'A backend of a load balancer is killed for 6 s',
-  schedule: [at(0, kill({ downFor: seconds(6) }), service('nginx', machine(3)))],
+  schedule: [at(0, kill({ downFor: seconds(6) }), service('nginx', machine(3)), untilServed)],
   expect: [within('backend-killed'), twoPrimaries.never],
 });
 
@@ -115,14 +116,16 @@ export const edgeNginxKilled = chaos('edge-nginx-killed', {
 export const edgeNginxHangs = chaos('edge-nginx-hangs', {
   ...throughEdge,
   title: 'A backend of a load balancer hangs for 9 s',
-  schedule: [at(0, pause({ lasts: seconds(9) }), service('nginx', machine(3)))],
+  schedule: [at(0, pause({ lasts: seconds(9) }), service('nginx', machine(3)), untilServed)],
   expect: [within('backend-hangs'), twoPrimaries.never],
 });
 
 export const edgeHaproxyKilled = chaos('edge-haproxy-killed', {
   ...throughEdge,
   title: 'HAProxy on the VRRP master is killed for 6 s',
-  schedule: [at(0, kill({ downFor: seconds(6) }), service('haproxy', role('primary')))],
+  schedule: [
+    at(0, kill({ downFor: seconds(6) }), service('haproxy', role('primary')), untilServed),
+  ],
   expect: [within('haproxy-killed'), twoPrimaries.never],
 });
 

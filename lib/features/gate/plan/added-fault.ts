@@ -66,10 +66,17 @@ function slowerIn(scenario: Scenario, time: PredictedTime, margin: Margin): read
     : [];
 }
 
-const scenarioFor = ({ scenario, time: { faultIndex, workload }, limitMs }: Slower): Scenario => ({
-  ...singleFaultScenario(scenario, faultIndex, limitMs),
-  expect: [{ measure: 'rto.all', atMost: limitMs, workload }],
-});
+function scenarioFor({ scenario, time: { faultIndex, workload }, limitMs }: Slower): Scenario {
+  const single = singleFaultScenario(scenario, faultIndex, limitMs);
+  return {
+    ...single,
+    // It is to show only the failover.
+    schedule: single.schedule.map((one) =>
+      one.target.order.order === 'together' ? { ...one, until: 'served' } : one,
+    ),
+    expect: [{ measure: 'rto.all', atMost: limitMs, workload }],
+  };
+}
 
 /** A scenario with only the fault at this index, which lasts clearly longer than `limitMs`. */
 export function singleFaultScenario(
