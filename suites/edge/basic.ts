@@ -142,11 +142,11 @@ const betweenMasters = rto.all.atMost(predictEdgeLoss('holder-silent').maxMs + s
 
 /**
  * Expected to fail, by split brain only. Each of these partitions gives two VRRP masters. Clients
- * are still served within the predicted time.
+ * are still served within the predicted time, because the master that stays announces the address again.
  */
 export const edgeSplitBrain = chaos('edge-split-brain', {
   title: 'The machines of a load balancer are partitioned from each other in four ways',
-  topology: edge(),
+  topology: edge({ overlays: [variant('reannounce')] }),
   workloads: [requests()],
   schedule: [
     at(0, partition({ lasts: seconds(7) }), role('primary')),

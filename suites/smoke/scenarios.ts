@@ -108,8 +108,10 @@ export const smokeRedis = chaos('smoke-redis', {
   timing,
 });
 
-export const edgeDatabase = fixtureFolder('variants/edge-database');
-const edgeFolders = { folders: [fixtureFolder('edge'), edgeDatabase] };
+export const edgeOverlays = ['database', 'reannounce'].map((name) =>
+  fixtureFolder(`variants/edge-${name}`),
+);
+const edgeFolders = { folders: [fixtureFolder('edge'), ...edgeOverlays] };
 const haproxyKilledMs = predictEdgeLoss('haproxy-killed', edgeFolders).maxMs;
 const masterSilentMs = predictEdgeLoss('holder-silent', edgeFolders).maxMs;
 /** A machine that goes silent takes its Galera node with it. */
@@ -131,7 +133,7 @@ export const smokeEdge = chaos('smoke-edge', {
   topology: together(
     { name: 'load-balancer', machine: 'edge' },
     galera({ clustercheck: 'yes', through: virtualIp }),
-    after(['galera'], edge({ preempt: false, overlays: [edgeDatabase] })),
+    after(['galera'], edge({ preempt: false, overlays: edgeOverlays })),
   ),
   workloads: [
     requests({ name: 'web', ratePerSecond: 50 }),

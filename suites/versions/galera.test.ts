@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { after, chaos, edge, galera, together } from '../../lib/index.ts';
-import { edgeDatabase, smokeEdge, virtualIp } from '../smoke/scenarios.ts';
+import { edgeOverlays, smokeEdge, virtualIp } from '../smoke/scenarios.ts';
 import { loggedBy } from '../support/logs.ts';
 import { passes, test } from '../support/scenario-test.ts';
 import { galeraNewest } from './newest.ts';
@@ -32,7 +32,7 @@ const edgeNewest = chaos('edge-newest', {
   topology: together(
     { name: 'load-balancer', machine: 'edge' },
     galera({ version: '11.8', clustercheck: 'yes', through: virtualIp }),
-    after(['galera'], edge({ version: '3.0', preempt: false, overlays: [edgeDatabase] })),
+    after(['galera'], edge({ version: '3.0', preempt: false, overlays: edgeOverlays })),
   ),
 });
 
