@@ -15,3 +15,6 @@ RUN export DEBIAN_FRONTEND=noninteractive \
  && rm -rf /etc/ssh/ssh_host_* /var/cache/apt/archives/*.deb /var/cache/apt/*.bin \
  && mkdir -p /usr/share/man/man1 /usr/share/man/man7
 # The package index stays, because a server has one and roles install without updating it.
+
+# Debian 13's installer adds these settings, such as rp_filter and promote_secondaries.
+RUN if [ $VERSION = 13 ]; then apt-get update && apt-get install -y --no-install-recommends linux-sysctl-defaults; fi
