@@ -22,6 +22,10 @@ export interface Provisioner {
   readonly vaultIdentities: readonly VaultIdentity[];
   /** The hosts that machines may reach while they are provisioned, besides their distribution's. */
   readonly packageSources: readonly string[];
+  /** Patterns for the images of this host's Docker that machines can pull. */
+  readonly containerImages: readonly string[];
+  /** The address of each DNS name besides those of the hosts. */
+  readonly names: Readonly<Record<string, string>>;
   /** The names of tasks that a container cannot do. */
   readonly mayFail: readonly string[];
 }

@@ -54,6 +54,23 @@ export const ansibleOptions = z.strictObject({
     .describe(
       'More hosts that machines may reach while they are provisioned. Default: only those of their distribution.',
     ),
+  containerImages: z
+    .array(
+      z.string().regex(/^([a-z\d][a-z\d.-]*(:\d{1,5})?\/)?[a-z\d*][a-z\d*._/-]*(:[\w*.-]+)?$/, {
+        error: 'expected the name of an image without a digest, such as registry.example.com/db/*',
+      }),
+    )
+    .readonly()
+    .exactOptional()
+    .describe(
+      'The images of this host’s Docker that machines can pull, such as registry.example.com/db/*. Default: no images.',
+    ),
+  names: z
+    .record(z.string(), z.string())
+    .exactOptional()
+    .describe(
+      'More DNS names for addresses of the run, such as { api.example.com: 10.0.0.100 }. Default: only those of the hosts.',
+    ),
   mayFail: texts
     .exactOptional()
     .describe(

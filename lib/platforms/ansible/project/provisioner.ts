@@ -73,6 +73,8 @@ export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = 
     vaultPasswordFile,
     vaultIdentities,
     packageSources,
+    containerImages: options.containerImages ?? [],
+    names: options.names ?? {},
     mayFail,
   };
   return { provisioner, trees, keys };
