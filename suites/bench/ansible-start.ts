@@ -35,7 +35,7 @@ export async function ansibleStarts(
   note('ansible-playbook alone');
   // Without its settings, Blackstart's plugin is off. This also makes the disk of the image, which all projects share.
   const command = `rm ${OWN}/settings.json; time -p ${commandOf(plan.provisioner).map(shellQuote).join(' ')}`;
-  const platform = { ...plan, provisioner: { ...plan.provisioner, command } };
+  const platform = { ...plan, provisioner: { ...plan.provisioner, commands: [command] } };
   const plain = await timed(1, async () => {
     await prepare({ ...topology, platform }, options);
     const [log = ''] = globSync(join(cache.path, '**/*.log'));

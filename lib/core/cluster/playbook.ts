@@ -4,8 +4,10 @@ import type { CommandResult } from './service.ts';
 export type RunPlaybook = (request: PlaybookRequest) => Promise<PlaybookResult>;
 
 export interface PlaybookRequest {
-  /** Relative to the project's folder. Undefined for what has provisioned the machines. */
+  /** Relative to the project's folder. Without it and `command`, the project's rollout runs. */
   readonly file: string | undefined;
+  /** A shell command for the controller, instead of a file. */
+  readonly command?: string | undefined;
   /** They follow the project's own arguments. */
   readonly arguments: readonly string[];
   /** Undefined for all machines. */

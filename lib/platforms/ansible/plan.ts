@@ -10,8 +10,10 @@ export interface Provisioner {
   /** The folder in which Ansible runs, and finds its ansible.cfg. */
   readonly workingFolder: string;
   readonly playbooks: readonly string[];
-  /** A shell command that runs instead of the playbooks. */
-  readonly command: string | undefined;
+  /** Shell commands that run instead of the playbooks. Each is a stage. */
+  readonly commands: readonly string[];
+  /** A shell command that applies the project to machines that are provisioned already. */
+  readonly rollout: string | undefined;
   readonly inventories: readonly string[];
   readonly limit: string | undefined;
   /** More arguments of ansible-playbook, such as `--skip-tags` and `-e`. */

@@ -84,9 +84,11 @@ test('only a target of some machines limits the playbook', async () => {
   };
   await verdictOf(recording);
   await verdictOf(recording, playbook({ file: 'fix.yml', arguments: ['-e', 'a b'] }), machine(2));
+  await verdictOf(recording, playbook({ command: 'tool recover' }));
   expect(requests).toMatchObject([
     { file: undefined, arguments: [], machines: undefined },
     { file: 'fix.yml', arguments: ['-e', 'a b'], machines: ['toy-2'] },
+    { command: 'tool recover', machines: undefined },
   ]);
 });
 

@@ -18,7 +18,12 @@ export function checkPlaybooks({
   const revisions = new Map<string, PlatformPlan>();
   const steps = [...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)];
   for (const { settings } of steps.filter(({ kind }) => kind === 'playbook')) {
-    const { file, revision } = settings;
+    const { file, command, revision } = settings;
+    if (file !== undefined && command !== undefined) {
+      throw new UsageError('playbook: expected a file or a command, found both', {
+        hint: 'Use one step for each.',
+      });
+    }
     const plan = typeof revision === 'string' ? planIn(revision, own) : own;
     if (typeof revision === 'string') revisions.set(revision, plan);
     const refusal = typeof file === 'string' ? plan.refusePlaybook?.(file) : undefined;

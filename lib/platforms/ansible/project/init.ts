@@ -61,7 +61,8 @@ export function writtenOptions(paths: readonly string[], flags: OwnOptions): Own
       throw new UsageError(message, { hint: HINT });
     }
     const value = /^[[{]/.test(text) ? collectionIn(key, text) : text;
-    written[key] = isList(key) ? [written[key] ?? [], value].flat() : value;
+    const isNextStage = key === 'command' && key in written;
+    written[key] = isList(key) || isNextStage ? [written[key] ?? [], value].flat() : value;
   }
   return written;
 }

@@ -19,10 +19,18 @@ export const ansibleOptions = z.strictObject({
     .exactOptional()
     .describe('The playbooks that provision the machines, in order. Default: `command` does.'),
   command: z
+    .union([z.string().min(1), texts])
+    .exactOptional()
+    .describe(
+      'A shell command that provisions the machines, or a list of them. The disks are kept after each. Default: `playbooks` do.',
+    ),
+  rollout: z
     .string()
     .min(1)
     .exactOptional()
-    .describe('A shell command that provisions the machines. Default: `playbooks` do.'),
+    .describe(
+      'A shell command that applies a change to running machines, in the gate and in the step `playbook`. Default: what has provisioned them.',
+    ),
   inventory: z
     .array(fileOrFolder)
     .readonly()

@@ -20,13 +20,14 @@ export interface FoundFiles extends Pick<ProjectFiles, 'trees' | 'keys'> {
  * @throws UsageError if the options do not fit together
  */
 export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = []): FoundFiles {
-  const { command, limit, packageSources = [], mayFail = [] } = options;
+  const { rollout, limit, packageSources = [], mayFail = [] } = options;
+  const commands = [options.command ?? []].flat();
   const absolute = (paths: readonly string[] = []) => paths.map((path) => resolve(path));
   const [folder = '', ...more] = absolute(options.folders);
   const [playbooks, inventories] = [absolute(options.playbooks), absolute(options.inventory)];
   const hint = `${WORDING.page} describes the settings.`;
-  if (playbooks.length > 0 === (command !== undefined)) {
-    const found = command === undefined ? 'neither' : 'both';
+  if (playbooks.length > 0 === commands.length > 0) {
+    const found = commands.length === 0 ? 'neither' : 'both';
     throw new UsageError(`expected playbooks or a command, found ${found}`, { hint });
   }
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
@@ -66,7 +67,8 @@ export function findFiles(options: ProjectOptions, sshKeys: readonly string[] = 
     emptyFolders,
     workingFolder: fromRoot(folder),
     playbooks: playbooks.map(fromRoot),
-    command,
+    commands,
+    rollout,
     inventories: inventories.map(fromRoot),
     limit,
     arguments: options.arguments ?? [],

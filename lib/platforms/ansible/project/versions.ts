@@ -11,7 +11,7 @@ import type { ProjectPlan } from './read.ts';
 
 export function fingerprintOf(plan: ProjectPlan): Fingerprint {
   const { provisioner, hosts, namespaces } = plan;
-  const { workingFolder, playbooks, inventories, command, limit, packageSources } = provisioner;
+  const { workingFolder, playbooks, inventories, commands, limit, packageSources } = provisioner;
   const near = (path: string) => `./${relative(workingFolder, path)}`;
   const interfacesOf = (machine: string) =>
     namespaces
@@ -23,7 +23,8 @@ export function fingerprintOf(plan: ProjectPlan): Fingerprint {
         options: {
           playbooks: playbooks.map(near),
           inventory: inventories.map(near),
-          command,
+          command: commands.length > 1 ? commands : commands[0],
+          rollout: provisioner.rollout,
           limit,
           arguments: provisioner.arguments,
           packageSources,

@@ -3,6 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import { maskerOf } from '../../../core/text/masker.ts';
+import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import { exec, startIn } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
@@ -85,7 +86,7 @@ async function follow(
     ['error', mask],
     ['what', mask],
   ]);
-  const activity = `running ${mask(provisioner.command ?? provisioner.playbooks.join(', '))}`;
+  const activity = `running ${mask([...provisioner.commands, ...provisioner.playbooks].join(', '))}`;
   progress(activity);
   const until = monotonicClock.now() + withinMs;
   const command = ['bash', '-c', RUN, 'bash', String(withinMs / 1_000), ...commandOf(provisioner)];
@@ -111,13 +112,17 @@ async function follow(
 }
 
 export function commandOf({
-  command,
+  commands,
   playbooks,
   inventories,
   limit,
   arguments: more,
 }: Provisioner): readonly string[] {
-  if (command !== undefined) return ['bash', '-c', command, 'bash', ...more];
+  if (commands.length > 0) {
+    // Each has a shell of its own, as when it runs as a stage.
+    const all = commands.map((one) => `bash -c ${shellQuote(one)} bash "$@"`);
+    return ['bash', '-c', all.join(' && '), 'bash', ...more];
+  }
   return [
     'ansible-playbook',
     ...playbooks.map(inProject),

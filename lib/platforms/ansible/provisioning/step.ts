@@ -50,6 +50,8 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
     const recaps = events.filter((one) => one.type === 'recap');
     const inRecaps = (list: 'hosts' | 'changed') =>
       recaps.length === 0 ? undefined : [...new Set(recaps.flatMap((one) => one[list]))];
+    // A step's own command may only call an API. A rollout that enters no machine has applied nothing.
+    const isIdle = request.command === undefined && !events.some(({ type }) => type === 'login');
     const read = [
       ...options.filesRead,
       ...outcome.filesRead,
@@ -65,7 +67,7 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
       failedTasks: events
         .filter((one) => one.type === 'failed')
         .map(({ task, host, error }) => ({ task, host, error })),
-      hosts: inRecaps('hosts'),
+      hosts: inRecaps('hosts') ?? (isIdle ? [] : undefined),
       changedHosts: inRecaps('changed'),
       filesRead: outcome.filesRead.length === 0 ? undefined : [...new Set(read)],
     };
@@ -83,11 +85,12 @@ const clientFiles = ({
     )
     .map((file) => relative(workingFolder, file));
 
-function requested(
+/** What a step runs: its playbook, its command, the project's rollout, or else all of provisioning. */
+export function requested(
   own: Provisioner,
-  { file, machines, arguments: more }: PlaybookRequest,
+  { file, command = own.rollout, machines, arguments: more }: PlaybookRequest,
 ): Provisioner {
-  if (file === undefined && own.command !== undefined && machines !== undefined) {
+  if (file === undefined && (command ?? own.commands[0]) !== undefined && machines !== undefined) {
     throw new UsageError(
       'expected a playbook for a step on some of the machines, found a command',
       { hint: 'Name a playbook in the step, or let it run on all machines.' },
@@ -95,7 +98,8 @@ function requested(
   }
   return {
     ...own,
-    ...(file !== undefined && { command: undefined, playbooks: [join(own.workingFolder, file)] }),
+    ...(command !== undefined && { commands: [command], playbooks: [] }),
+    ...(file !== undefined && { commands: [], playbooks: [join(own.workingFolder, file)] }),
     limit: machines?.join() ?? own.limit,
     arguments: [...own.arguments, ...more],
   };

@@ -10,7 +10,7 @@ import { formatMs } from '../../../core/text/duration.ts';
 import { fieldsOf } from './command.ts';
 import { activeStep, failed, nothingToHeal, type Outcome, withinSetting } from './step.ts';
 
-/** Runs a playbook of the user's project on the running machines. */
+/** Runs a playbook or a command of the user's project on the running machines. */
 export const playbook = recipe({
   word: 'playbook',
   options: z.strictObject({
@@ -19,7 +19,14 @@ export const playbook = recipe({
       .min(1)
       .exactOptional()
       .describe(
-        'A playbook of the project, relative to the folder in which Ansible runs. Default: what has provisioned the machines.',
+        'A playbook of the project, relative to the folder in which Ansible runs. Default: the project’s `rollout`, or else what has provisioned the machines.',
+      ),
+    command: z
+      .string()
+      .min(1)
+      .exactOptional()
+      .describe(
+        'A shell command that runs in Ansible’s container, such as a recovery. Default: `file` runs.',
       ),
     arguments: z
       .array(z.string())
@@ -51,6 +58,7 @@ export const playbook = recipe({
 
 const settingsSchema = z.strictObject({
   file: z.string().exactOptional(),
+  command: z.string().exactOptional(),
   arguments: z.string().exactOptional(),
   revision: z.string().exactOptional(),
   restarts: z.literal('none').exactOptional(),
@@ -81,6 +89,7 @@ async function play(context: FaultContext, settings: Settings): Promise<readonly
   const before = await runningIn(context);
   const result = await context.playbook({
     file: settings.file,
+    command: settings.command,
     arguments: argumentsOf(settings),
     // No target selects a machine without services.
     machines: others.every(({ services }) => services.length === 0) ? undefined : targets,
