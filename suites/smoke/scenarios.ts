@@ -113,6 +113,10 @@ export const edgeOverlays = ['database', 'reannounce'].map((name) =>
 );
 const edgeFolders = { folders: [fixtureFolder('edge'), ...edgeOverlays] };
 const haproxyKilledMs = predictEdgeLoss('haproxy-killed', edgeFolders).maxMs;
+const databaseProxyKilledMs = predictEdgeLoss('haproxy-killed', {
+  ...edgeFolders,
+  port: 3306,
+}).maxMs;
 const masterSilentMs = predictEdgeLoss('holder-silent', edgeFolders).maxMs;
 /** A machine that goes silent takes its Galera node with it. */
 const databaseSilentMs = Math.max(masterSilentMs, galeraSilentMs);
@@ -140,7 +144,11 @@ export const smokeEdge = chaos('smoke-edge', {
     set({ name: 'database', ratePerSecond: 50 }),
   ],
   schedule: [
-    at(seconds(1), kill({ downFor: beyond(haproxyKilledMs) }), service('haproxy', vrrpMaster)),
+    at(
+      seconds(1),
+      kill({ downFor: beyond(databaseProxyKilledMs) }),
+      service('haproxy', vrrpMaster),
+    ),
     afterRecovery(powerCycle({ offFor: beyond(databaseSilentMs) }), vrrpMaster),
     afterRecovery(
       partition({ lasts: beyond(databaseSilentMs), clients: 'with-others' }),
@@ -148,7 +156,8 @@ export const smokeEdge = chaos('smoke-edge', {
     ),
   ],
   expect: [
-    ofFault(1, rto.all.atMost(haproxyKilledMs)),
+    ofFault(1, ofWorkload('web', rto.all.atMost(haproxyKilledMs))),
+    ofFault(1, ofWorkload('database', rto.all.atMost(databaseProxyKilledMs))),
     ...[2, 3].flatMap((fault) => [
       ofFault(fault, ofWorkload('web', rto.all.atMost(masterSilentMs))),
       ofFault(fault, ofWorkload('database', rto.all.atMost(databaseSilentMs))),

@@ -25,6 +25,12 @@ test('in version 3 the skew time is a fraction of advert_int', () => {
   expect([detected?.knob, decided?.knob]).toEqual(['vrrp_script fall', 'advert_int and priority']);
 });
 
+test('a database client waits a second for a SYN that the former master has dropped', () => {
+  const folders = [fixtureFolder('edge'), fixtureFolder('variants/edge-database')];
+  expect(predict('haproxy-killed', { folders }).maxMs).toBe(2_407 + 550);
+  expect(predict('haproxy-killed', { folders, port: 3306 }).maxMs).toBe(2_407 + 1_250);
+});
+
 test('a clean stop takes the skew time, or the time of the backend checks', () => {
   expect(predict('holder-stopped')).toEqual({ minMs: 207, maxMs: 2_550 });
 });

@@ -34,7 +34,7 @@ export interface EdgePredictionOptions {
    * is true.
    */
   readonly preempt?: boolean;
-  /** The port of the proxy whose checks apply. The default is 80. */
+  /** The port of the proxy whose checks and clients apply. The default is 80. */
   readonly port?: number | undefined;
 }
 
@@ -44,8 +44,16 @@ const SECOND_PRIORITY = 150;
 /** VRRP reserves 255 for the address owner. */
 const MAX_PRIORITY = 254;
 
-/** A client retries an unanswered connection after 500 ms, with a back-off of 50 ms. */
-const CLIENT_MS = 550;
+const WEB_PORT = 80;
+
+/** A web client retries an unanswered connection after 500 ms, with a back-off of 50 ms. */
+const WEB_CLIENT_MS = 550;
+
+/**
+ * A former master drops a SYN for the virtual IP. The other clients wait 1 s, as the kernel does
+ * before it retransmits (RFC 6298, 2.1). Then they back off, and log in.
+ */
+const OTHER_CLIENT_MS = 1_250;
 
 /** The time for one run of a check script, or one advert. */
 const NOISE_MS = 100;
@@ -73,7 +81,8 @@ export function predictEdgeLoss(loss: EdgeLoss, options: EdgePredictionOptions =
   const chains = hasAddress(keepalived) ? chainsOf(loss, timers) : [[never('virtual_ipaddress')]];
   const longest =
     chains.toSorted((one, other) => totalMs(other, 'maxMs') - totalMs(one, 'maxMs'))[0] ?? [];
-  const parts = [...longest, part('clients back', 'connect timeout and back-off', 0, CLIENT_MS)];
+  const clientMs = (options.port ?? WEB_PORT) === WEB_PORT ? WEB_CLIENT_MS : OTHER_CLIENT_MS;
+  const parts = [...longest, part('clients back', 'connect timeout and back-off', 0, clientMs)];
   return {
     minMs: Math.max(...chains.map((chain) => totalMs(chain, 'minMs'))),
     maxMs: totalMs(parts, 'maxMs'),
