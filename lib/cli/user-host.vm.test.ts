@@ -159,6 +159,29 @@ test('a whole machine loses its power, and its unit is paused and limited', asyn
   expect(await must('root', 'docker ps --all --quiet; losetup --list')).toBe('');
 });
 
+test('a profile of the host confines a program in a machine, until the remedy of doctor unloads it', async () => {
+  const { install, run } = helperScript(
+    ['literal-guests', 'print-profile'].map(
+      (name) => `lib/platforms/ansible/machines/testing/${name}.ts`,
+    ),
+  );
+  await vm.load('host');
+  await must(
+    'root',
+    `${install}\necho '/usr/sbin/mysqld { /{usr,etc,proc}/** mr, }' | apparmor_parser --replace`,
+  );
+  const output = await must('user', 'blackstart doctor');
+  expect(output).toMatch(/! AppArmor .*: \/usr\/sbin\/mysqld, .*unix-chkpwd/);
+  expect(output).not.toMatch(/docker-default|runc/);
+  const remedy = /`(printf NAME .*)`/.exec(output)?.[1]?.replace('NAME', '/usr/sbin/mysqld');
+  expect((await must('root', `${run} '${remedy}'`)).split('\n')).toEqual([
+    '/usr/sbin/mysqld (enforce)',
+    'mysqld: /srv/table: Permission denied',
+    'unconfined',
+    'rows',
+  ]);
+});
+
 const [lasts, downFor, offFor] = ['3s', '1s', '2s'];
 
 const EVERY_FAULT = {
