@@ -6,7 +6,7 @@ import type { NetworkObserver } from '../cluster/network.ts';
 import type { RunPlaybook } from '../cluster/playbook.ts';
 import type { Inspector } from '../deployment/inspector.ts';
 import type { HarnessError } from '../errors/errors.ts';
-import type { CpuUse, Restart } from '../history/format/run-events.ts';
+import type { Confinement, CpuUse, Restart } from '../history/format/run-events.ts';
 import type { Journal } from './journal.ts';
 import type { Topology } from './topology.ts';
 
@@ -43,6 +43,10 @@ export interface Cluster extends AsyncDisposable {
   readonly inspector?: Inspector | undefined;
   /** What the report must say about the making of these machines. */
   readonly notes?: readonly string[] | undefined;
+  /** The services that run under an AppArmor profile of the host. */
+  readonly confined?: readonly Confinement[] | undefined;
+  /** The clock times so far at which a `sync` outside the machines has flushed their disks. */
+  readonly hostSyncs?: readonly number[] | undefined;
   /** The part `playbook`. */
   readonly playbook?: RunPlaybook | undefined;
   /** Records faults before they are injected. */

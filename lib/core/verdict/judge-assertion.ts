@@ -4,6 +4,7 @@ import type { Assertion } from '../history/format/assertion.ts';
 import { withLiveChanges } from '../history/live-changes.ts';
 import { formatMs } from '../text/duration.ts';
 import { bypassedNodes } from './bypassed-nodes.ts';
+import { confinementIn } from './confinement.ts';
 import { formatValue } from './format-value.ts';
 import { inconclusiveReasonsWithCause } from './inconclusive.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
@@ -29,6 +30,7 @@ export function judgeAssertion(
       ? found
       : [nothingFound(measure, assertion, history.events.of('injected').length > 0)];
   const bypassed = bypassedNodes(history);
+  const confinement = confinementIn(history);
   return findings.map((found) => {
     const withoutNodes = bypassed.get(found.subject.workload ?? '');
     if (withoutNodes !== undefined)
@@ -42,6 +44,14 @@ export function judgeAssertion(
     const stall = stallEffectOf(measure, found, history);
     const finding = withStallEffect(stall, found);
     const { verdict, because } = compareWithLimit(finding, assertion.atMost, measure, stall);
+    if (verdict === 'fail' && confinement !== undefined)
+      return {
+        assertion,
+        measure,
+        finding,
+        verdict: 'unknown',
+        because: `${because}, but ${confinement}`,
+      };
     const isInconclusive =
       verdict === 'fail' ? isExcused(found, reasons, history) : reasons.length > 0;
     const slow = stall.kind === 'doubtful' ? stall.because : undefined;
@@ -132,7 +142,9 @@ export function compareWithLimit(
         return { verdict: 'fail', because: `${found}, ${limit}${why}` };
       const because = finding.isHealedFirst
         ? `${found}, ${limit}${why}. Let the fault last longer than the limit, or limit longest-outage instead`
-        : `${found} when the recording ended; ${limit}`;
+        : finding.missing === undefined
+          ? `${found} when the recording ended; ${limit}`
+          : `${found}, ${limit}: ${finding.missing}`;
       return { verdict: 'unknown', because };
     }
     case 'known': {

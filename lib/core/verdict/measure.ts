@@ -52,6 +52,8 @@ export interface Censored extends FindingBase {
   readonly atLeast: number;
   /** Set for a failover time if clients were served again only after the fault had ended. */
   readonly isHealedFirst?: true;
+  /** Set for lost data: why more may be lost. */
+  readonly missing?: string;
   readonly resolution: number;
 }
 

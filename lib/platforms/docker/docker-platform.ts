@@ -37,7 +37,7 @@ export interface Building
 
 export type BuiltCluster = Pick<
   Cluster,
-  'machines' | 'clients' | 'inspector' | 'playbook' | 'notes'
+  'machines' | 'clients' | 'inspector' | 'playbook' | 'notes' | 'confined' | 'hostSyncs'
 >;
 export type BuildCluster = (
   building: Building,
@@ -62,7 +62,7 @@ export function dockerPlatform(
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(useRealTimePriority());
-      const { machines, clients, inspector, playbook, notes } = await build(
+      const { machines, clients, inspector, playbook, notes, confined, hostSyncs } = await build(
         topology,
         { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
         provisioning,
@@ -78,6 +78,8 @@ export function dockerPlatform(
         inspector,
         playbook,
         notes,
+        confined,
+        hostSyncs,
         journal: options.journal ?? noJournal,
         ...(keep !== 'no' && { isKept: true as const }),
         hasNeighbours: () => hasOtherRuns(docker, provisioning.run),
@@ -138,8 +140,11 @@ async function build(
     degrader: needs.has('link-quality') ? (options.degrader ?? 'wire') : 'none',
     onContainer: (id, name) => options.containers.set(id, name),
   };
-  const [built] = await allAfterSettled([options.buildCluster(building, cleanUp), diskStore]);
-  return built;
+  const [built, store] = await allAfterSettled([
+    options.buildCluster(building, cleanUp),
+    diskStore,
+  ]);
+  return { ...built, hostSyncs: store?.hostSyncs };
 }
 
 const keepsData = ({ machines }: Topology): boolean =>

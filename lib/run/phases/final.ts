@@ -22,9 +22,11 @@ export async function final(
   load: RunningLoad,
   recovery: Recovery,
 ): Promise<FinalResults> {
+  const hostSyncs = formed.cluster.hostSyncs?.map((time) => context.timeline.at(time)) ?? [];
   enterPhase(context, 'final', 'stopping the load', {
     down: [...recovery.down],
     unhealthy: [...recovery.unhealthy],
+    ...(hostSyncs.length > 0 && { hostSyncs }),
   });
   for (const generator of load.generators) await generator.stop();
   await formed.fencing?.restore();

@@ -94,10 +94,12 @@ function detailsOf(
     ...[whyNotPredicted(topology, system.name) ?? []].flat(),
   ]);
   notes.push(...(cluster.notes ?? []));
+  const { confined = [] } = cluster;
   return {
     addresses: Object.fromEntries(cluster.machines.map(({ name, address }) => [name, address])),
     ...(settings.length > 0 && { settings: [...settings] }),
     ...(setup.length > 0 && { setup: setup.map((results) => [...results]) }),
     ...(notes.length > 0 && { notes }),
+    ...(confined.length > 0 && { confined: [...confined] }),
   };
 }

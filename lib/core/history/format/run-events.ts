@@ -75,6 +75,13 @@ export const unhealthySchema = z.object({
     .describe('The services that it needs, and that are down, as machine/service.'),
 });
 
+const confinementSchema = z.object({
+  service: z.string().describe('As machine/service.'),
+  profile: z.string(),
+});
+
+export type Confinement = z.infer<typeof confinementSchema>;
+
 export const phase = z.object({
   t: time,
   type: z.literal('phase'),
@@ -97,6 +104,14 @@ export const phase = z.object({
     .describe(
       'In the steady phase: how the run differs from the real deployment, and what it cannot observe.',
     ),
+  confined: z
+    .array(confinementSchema)
+    .optional()
+    .describe('In the steady phase: the services that run under an AppArmor profile of the host.'),
+  hostSyncs: z
+    .array(time)
+    .optional()
+    .describe('In the final phase: when a sync outside the machines has flushed their disks.'),
   down: z
     .array(downSchema)
     .optional()

@@ -1,4 +1,5 @@
 import { bypassedNodes } from '../../../core/verdict/bypassed-nodes.ts';
+import { confinementIn } from '../../../core/verdict/confinement.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../../core/verdict/fault-reach.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
@@ -112,10 +113,11 @@ export const brokenTrial = (
 });
 
 /**
- * Describes what did not recover in time after a fault. Undefined if all recovered, or if a fault
- * or its healing is not proven.
+ * Describes what did not recover in time after a fault. Undefined if all recovered, if a fault
+ * or its healing is not proven, or if AppArmor may be the cause.
  */
 export function notRecoveredIn({ history, verdict }: Report): string | undefined {
+  if (confinementIn(history) !== undefined) return;
   const { events } = history;
   const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
   if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;

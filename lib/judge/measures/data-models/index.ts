@@ -3,6 +3,7 @@ import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import { block } from './block.ts';
 import { cache } from './cache.ts';
 import type { CheckName, Count, DataModelChecks } from './checks.ts';
+import { withHostSyncs } from './host-sync.ts';
 import { alerts, samples } from './monitoring.ts';
 import { objects } from './objects.ts';
 import { orders } from './orders.ts';
@@ -39,6 +40,7 @@ export function runCheck(
   return history.header.workloads.flatMap((workload) => {
     const account = dataModels.find(({ dataModel }) => dataModel === workload.vocabulary);
     const count = account?.answer(question, history, workload);
-    return count === undefined ? [] : [{ workload, count }];
+    if (count === undefined) return [];
+    return [{ workload, count: question === 'lost' ? withHostSyncs(count, history) : count }];
   });
 }

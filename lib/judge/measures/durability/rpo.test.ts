@@ -67,3 +67,25 @@ test('the verdict names the fault that ended a loss, and not a pause within it',
   const { because } = judge({ history, measures: [rpo], inconclusiveReasons: [], expect: [limit] });
   expect(because).toContain('fault 2');
 });
+
+test('under an AppArmor profile of the host, a failure is unknown and a pass stands', () => {
+  const confined = [{ service: 'a/mysql', profile: '/usr/sbin/mysqld' }];
+  const history = scriptedHistory({
+    entries: [entry('kill', 4, 6)],
+    losses: [span(2, 4)],
+    events: [{ t: 0, type: 'phase', phase: 'steady', confined }],
+    endMs: 10_000,
+  });
+  const within = (atMost: number) =>
+    judge({
+      history,
+      measures: [rpo],
+      inconclusiveReasons: [],
+      expect: [{ measure: 'rpo', atMost }],
+    });
+  expect(within(3_000).kind).toBe('pass');
+  expect(within(1_000)).toMatchObject({
+    kind: 'unknown',
+    because: expect.stringContaining('/usr/sbin/mysqld of this host confined a/mysql'),
+  });
+});

@@ -48,7 +48,7 @@ export const rpo: Measure = {
           if (missing === undefined)
             return { ...base, status: 'known', value, ...(notApplicable && { notApplicable }) };
           if (longest === undefined) return { ...base, status: 'unknown', reason: missing };
-          return { ...base, status: 'censored', atLeast: value };
+          return { ...base, status: 'censored', atLeast: value, missing };
         });
       },
     ),

@@ -42,6 +42,12 @@ export function addFiles(archive: Pack, copied: Copied, folder: string): void {
   }
 }
 
+/** What the files of a copy do not tell of its folders: that one is empty, or has an unusual mode. */
+export const notableFolders = (copied: Copied): readonly { name: string; mode: number }[] =>
+  copiedFolders(copied)
+    .map(({ name, mode }) => ({ name, mode: withoutUmask(mode, [0o775]) }))
+    .filter(({ name, mode }) => mode !== 0o755 || copied.emptyFolders.includes(name));
+
 const copiedFolders = ({
   root,
   files,

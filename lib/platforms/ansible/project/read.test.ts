@@ -1,3 +1,4 @@
+import { chmodSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { usersSystem } from '../../../core/model/topology.ts';
@@ -169,6 +170,24 @@ test('the gate and the shards see every changed file and option, and show no vau
   const partsOf = ({ platform, plan }: typeof old) => platform.shardParts(plan, async () => '');
   expect(await partsOf(same)).toEqual(await partsOf(old));
   expect(await partsOf(armOf(2))).not.toEqual(await partsOf(old));
+});
+
+test.for([
+  ['a new empty folder', 'files/new', mkdirSync],
+  ['the mode of a folder', 'files', (path: string) => chmodSync(path, 0o700)],
+] as const)('the gate runs for %s', ([, name, change]) => {
+  const [baseline = '', candidate = ''] = [1, 2].map(() => temporaryFolder({ 'files/key': '' }));
+  change(join(candidate, name));
+  const armIn = (folder: string) => ({
+    ...deploymentIn(topologyWith({ folders: [folder] })),
+    images: new Map(),
+  });
+  expect(
+    projectDifferences(armIn(baseline), armIn(candidate), { baseline, candidate }),
+  ).toMatchObject({
+    changesRuns: true,
+    differences: [{ setting: `folders.${name}` }],
+  });
 });
 
 test('machines need network rules whatever the faults, so an older kernel skips their runs', () => {

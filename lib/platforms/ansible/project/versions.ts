@@ -1,17 +1,19 @@
-import { relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { type IdentifyImage, OWN_IMAGE } from '../../../core/cluster/image-name.ts';
-import { changedKeys, describeKey } from '../../../core/deployment/changed-keys.ts';
+import { changedKeys, describeKey, withValueAt } from '../../../core/deployment/changed-keys.ts';
 import type { Compared, Fingerprint, Inputs, Version } from '../../../core/deployment/versions.ts';
 import { digest } from '../../../core/text/digest.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
 import { fileParts } from '../../../core/user-files/digests.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
-import { copiedFiles } from './copy.ts';
+import { isWithin } from '../../../core/user-files/paths.ts';
+import { copiedFiles, notableFolders } from './copy.ts';
 import type { ProjectPlan } from './read.ts';
 
 export function fingerprintOf(plan: ProjectPlan): Fingerprint {
   const { provisioner, hosts, namespaces } = plan;
-  const { workingFolder, playbooks, inventories, command, limit, packageSources } = provisioner;
+  const { root, workingFolder, playbooks, inventories, command, limit, packageSources } =
+    provisioner;
   const near = (path: string) => `./${relative(workingFolder, path)}`;
   const interfacesOf = (machine: string) =>
     namespaces
@@ -32,6 +34,11 @@ export function fingerprintOf(plan: ProjectPlan): Fingerprint {
       },
       hosts: Object.fromEntries(
         hosts.map(({ name, ...host }) => [name, { ...host, interfaces: interfacesOf(name) }]),
+      ),
+      folders: Object.fromEntries(
+        notableFolders(provisioner)
+          .filter(({ name }) => !isWithin(join(root, workingFolder), join(root, name)))
+          .map(({ name, mode }) => [relative(workingFolder, name), { mode: mode.toString(8) }]),
       ),
     },
     files: new Map(copiedFiles(provisioner).map(([name, file]) => [near(name), file])),
@@ -68,7 +75,8 @@ export async function shardParts(
 ): Promise<Readonly<Record<string, string>>> {
   const { project, files } = fingerprintOf(plan);
   const parts: Record<string, string> = {
-    'definition of the machines': digest(project),
+    // Two checkouts of one commit may differ in their folders.
+    'definition of the machines': digest(withValueAt(project, ['folders'], undefined)),
     ...fileParts([...files]),
   };
   for (const image of ownImagesOf(plan)) parts[`image ${image}`] = await identify(image);

@@ -9,6 +9,7 @@ import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/error
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import type { Guest } from '../machines/guest.ts';
 import { type ClientsOptions, startClients } from './clients.ts';
+import { confinedAmong } from './confinement.ts';
 import { allowHolds } from './drop-ins.ts';
 import { machineHealthChecks } from './health-checks.ts';
 import { type InspectedMachine, inspectUnits } from './inspector.ts';
@@ -57,8 +58,10 @@ export async function clusterOf(
     machines.flatMap(({ services }) => services),
     options,
   );
+  const named = plan.containers.map(({ machine, service }) => `${machine}/${service}`);
   return {
     machines,
+    confined: (await allAfterSettled(connected.map((one) => confinedAmong(named, one)))).flat(),
     clients: networks.clients,
     inspector: {
       ...inspectUnits(connected),

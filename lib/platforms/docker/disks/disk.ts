@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { withTimeout } from '../../../core/async/within.ts';
@@ -17,8 +16,8 @@ import { withoutNetwork } from '../api/no-network.ts';
 import { syncSocketOf } from '../api/own-sync.ts';
 import { unlessAlready } from '../api/refusals.ts';
 import { TOOLS } from '../api/tools.ts';
-import { readIfThere } from '../host/read-if-there.ts';
 import { aheadOfServices } from '../machines/cpu-shares.ts';
+import { flushesOf } from './host-syncs.ts';
 import type { DiskStore } from './store.ts';
 import { moveLayers } from './writable-layers.ts';
 
@@ -187,12 +186,6 @@ async function createMounter(
     }),
   });
 }
-
-/** The flush count: field 16 of block/stat in the kernel's documentation, since Linux 5.5. */
-const flushesOf = (device: string): string =>
-  readIfThere(`/sys/block/${basename(device)}/stat`)
-    ?.trim()
-    .split(/\s+/)[15] ?? '';
 
 /**
  * Creates a volume for each folder of the disk. The first service to use one fills it from its

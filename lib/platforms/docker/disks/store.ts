@@ -7,6 +7,7 @@ import type { Environment } from '../api/endpoint.ts';
 import { withoutNetwork } from '../api/no-network.ts';
 import { type Agent, startAgent } from '../machines/agent.ts';
 import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
+import { watchHostSyncs } from './host-syncs.ts';
 
 export interface DiskStoreOptions {
   readonly docker: Docker;
@@ -55,6 +56,8 @@ export interface StoredDisk {
 export interface DiskStore extends Disposable {
   readonly container: Docker.Container;
   readonly medium: DiskStoreMedium;
+  /** The clock times at which a `sync` outside the machines has flushed all disks. */
+  readonly hostSyncs: readonly number[];
   /** The image of a machine's disk, in that container. Its snapshot has the suffix `.cut`. */
   fileOf(machine: string): string;
   /** Makes room for larger disks than the usual ones. */
@@ -136,9 +139,11 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
   const own = await runInDiskStore(agent, ['rack', 'open', run, folder, String(DISK_STORE_MIB)]);
   const kind = disks === 'faulty' ? ['faulty'] : [];
   const fileOf = (machine: string): string => `/rack/blackstart-${run}~${machine}`;
+  const syncs = watchHostSyncs(await mountIdleDisk(agent, run));
   return {
     container,
     medium,
+    hostSyncs: syncs.times,
     fileOf,
     grow: async (byMiB) => {
       await runInDiskStore(agent, ['rack', 'grow', own, String(byMiB)]);
@@ -174,8 +179,18 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
         },
       };
     },
-    [Symbol.dispose]: () => agent[Symbol.dispose](),
+    [Symbol.dispose]: () => {
+      syncs[Symbol.dispose]();
+      agent[Symbol.dispose]();
+    },
   };
+}
+
+/** Returns its device. No machine can have its name, and the kernel does not fill its inode tables in the background. */
+async function mountIdleDisk(agent: Agent, run: string): Promise<string> {
+  const device = `/dev/loop${await runInDiskStore(agent, ['rack', 'attach', run, '+idle'])}`;
+  await runInDiskStore(agent, ['mount', '-t', 'ext4', '-o', 'noinit_itable', device, '/srv']);
+  return device;
 }
 
 const lossSchema = z.object({ heldSectors: z.int(), lostSectors: z.int() });
