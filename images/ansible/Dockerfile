@@ -20,12 +20,7 @@ RUN /tmp/conda/micromamba create --yes --no-pyc --root-prefix /tmp/conda/root --
  && ln -s /opt/ansible/bin/python3 /usr/bin/python3 \
  && rm -r /tmp/conda /opt/ansible/include
 
-# scp, sftp and rsync also run /usr/bin/ssh.
-RUN dpkg-divert --rename --divert /usr/lib/openssh/ssh /usr/bin/ssh
-COPY ssh /usr/bin/
-COPY await-login package-proxy /usr/local/bin/
-# Ansible loads it from here whatever ansible.cfg says.
-COPY blackstart.py /opt/ansible/lib/python3.13/site-packages/ansible/plugins/callback/
+COPY package-proxy /usr/local/bin/
 
 ENTRYPOINT ["tini", "--"]
 CMD ["sleep", "infinity"]

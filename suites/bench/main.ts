@@ -5,6 +5,7 @@ import { builtInPlatform } from '../../lib/platforms/built-in/platform.ts';
 import { IMAGES_FOLDER } from '../../lib/platforms/docker/images/built-in.ts';
 import { probeCapabilities } from '../../lib/platforms/docker/setup/capabilities.ts';
 import { type Ready, setUp } from '../../lib/platforms/docker/setup/set-up.ts';
+import { rolesReading } from './ansible-roles.ts';
 import { ansibleStarts } from './ansible-start.ts';
 import { calibrate } from './calibration/calibrate.ts';
 import { calibrationReport } from './calibration/report.ts';
@@ -22,6 +23,7 @@ import { mergeTime } from './shards/merge-time.ts';
 const USAGE = `npm run bench                 cpu, flush, calibration and logs, in a few minutes
 npm run bench -- ansible [blackstart.yaml]
                               provisioning compared with ansible-playbook, the boot, and a run's overhead
+npm run bench -- roles        reading a playbook with 5 and with 50 roles
 npm run bench -- calibration  the error of reported recovery times
 npm run bench -- compose      the start of a Compose project, compared with docker compose up --wait
 npm run bench -- flush        the cost of the simulated drive cache
@@ -46,6 +48,7 @@ const [part, ...chosen] = process.argv.slice(2);
 const benchmarks = new Map<string, () => Promise<string>>([
   ['gate', () => gateTimes(chosen, note)],
   ['ansible', () => ansibleStarts(note, chosen[0])],
+  ['roles', rolesReading],
   ['compose', () => composeStarts(note)],
   ['cpu', () => cpuReport({ chosen, note })],
   ['logs', logRanking],

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { packageFolder } from '../package-folder.ts';
@@ -54,10 +55,13 @@ export const file = z.codec(z.string().min(1).meta({ title: 'file' }), z.string(
   },
 });
 
-/** The same for a path that may be either. */
+/** The same for a path that may be either. It may begin with `~/`. */
 export const fileOrFolder = z.codec(z.string().min(1).meta({ title: 'path' }), z.string(), {
   decode: (written, { issues }) => {
-    const path = resolve(here(), written);
+    const path = resolve(
+      here(),
+      written.replace(/^~(?=\/)/, () => homedir()),
+    );
     if (!existsSync(path)) {
       const message = `expected a file or a folder, found '${written}': ${path} does not exist`;
       issues.push({ code: 'custom', input: written, message });

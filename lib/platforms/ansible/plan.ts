@@ -1,14 +1,24 @@
+import type { CopyOf } from '../../core/deployment/copy-of.ts';
 import type { DeploymentPlan } from '../../core/deployment/plan.ts';
 
 /** What provisions the machines. Paths are relative to `root`. */
 export interface Provisioner {
-  /** The absolute path of the folder that is copied into Ansible's container. */
+  /** The absolute path of the folder that is copied into Ansible's container. `sourceOf` finds its files. */
   readonly root: string;
+  /** Set for the baseline of a gate, whose `root` is that of the candidate. */
+  readonly copyOf?: CopyOf | undefined;
+  /** The folders of the project by other absolute paths that lead to them. */
+  readonly aliases: Readonly<Record<string, string>>;
+  /** Undefined for images/ansible. */
+  readonly controller: { readonly image: string } | BuiltController | undefined;
+  /** Its values may be secrets. */
+  readonly environment: Readonly<Record<string, string>>;
   /** The files of `root` that are copied. */
   readonly files: readonly string[];
   readonly emptyFolders: readonly string[];
   /** The folder in which Ansible runs, and finds its ansible.cfg. */
   readonly workingFolder: string;
+  /** One that is not among `files` is the name of a collection's playbook. */
   readonly playbooks: readonly string[];
   /** Shell commands that run instead of the playbooks. Each is a stage. */
   readonly commands: readonly string[];
@@ -30,6 +40,14 @@ export interface Provisioner {
   readonly names: Readonly<Record<string, string>>;
   /** The names of tasks that a container cannot do. */
   readonly mayFail: readonly string[];
+}
+
+export interface BuiltController {
+  readonly requirements: string;
+  /** That file, and the files and folders that it names. */
+  readonly sources: readonly string[];
+  readonly python?: string;
+  readonly virtualEnv?: string;
 }
 
 export interface VaultIdentity {

@@ -12,6 +12,7 @@ import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
 import { imageDigest } from '../docker/images/digest.ts';
 import { ensureOwnImage } from '../docker/images/own-image.ts';
 import { probeCapabilities, reasonToSkip } from '../docker/setup/capabilities.ts';
+import { controllerImage } from './controller/image.ts';
 import { startGuests } from './machines/start-guests.ts';
 import type { AnsiblePlan } from './plan.ts';
 import { answersFolder } from './project/answers.ts';
@@ -38,6 +39,12 @@ export async function prepare(
   for (const tag of tags) {
     await ensureOwnImage(tag, { ...options, builtInNames: IMAGE_NAMES });
     images.push(imageDigest(await options.docker.getImage(tag).inspect()));
+  }
+  if (plan.provisioner.controller !== undefined) {
+    const builtIn = options.images.get('ansible') ?? '';
+    const image = await controllerImage(plan.provisioner, { ...options, builtIn });
+    images.push(imageDigest(image));
+    tags.push(...image.RepoTags);
   }
   const entry = await cached(
     inputsDigest(plan, images),

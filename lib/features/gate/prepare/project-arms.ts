@@ -1,18 +1,21 @@
 import { existsSync, statSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { counterpart, type ProjectFolders } from '../../../core/deployment/versions.ts';
+import { type CopyOf, readingCopy } from '../../../core/deployment/copy-of.ts';
+import { counterpart, type ProjectFolders, rootsOf } from '../../../core/deployment/versions.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { changedTree } from '../../../core/user-files/changed-tree.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { checkOut } from '../../../deployment/revision.ts';
+import { deploymentTopology } from '../../../deployment/topology.ts';
 import { deploymentIn, deploymentOf } from '../../../platforms/index.ts';
 import { withTopologyOptions } from '../../../scenario/files/changed-scenario.ts';
 import { readScenarios } from '../../../scenario/files/read-scenario.ts';
 import { exercised } from '../diff/project/differences.ts';
 import { chosenAmong, modelOf } from './project-choice.ts';
 import {
+  isPresent,
   type KeptScenarios,
   keptScenarios,
   optionsOf,
@@ -57,7 +60,11 @@ export function projectArms(
   const checkout = isFolder ? undefined : checkOut(baseline, candidate, platform);
   const folder = checkout?.folder ?? resolve(baseline);
   const folders = { baseline: folder, candidate: resolve(candidate), checkout };
-  const own = ofBaseline(baseline, () => projectScenariosIn(folder));
+  const copyOf = checkout
+    ? ([checkout.copy, checkout.top] as const)
+    : rootsOf(folder, folders.candidate);
+  const read = <T>(act: () => T): T => ofBaseline(baseline, () => readingCopy.run(copyOf, act));
+  const own = read(() => projectScenariosIn(folder));
   ofBaseline(baseline, () => assertSamePlatform(own, candidates));
   const removed = own.filter(({ name }) => !candidates.some((one) => one.name === name));
   const known = [...candidates, ...removed];
@@ -68,7 +75,7 @@ export function projectArms(
       const model = modelOf(scenario, candidates);
       const { topology } =
         (model && (own.find(({ name }) => name === model.name) ?? own[0])) ??
-        ofBaseline(baseline, () => movedToBaseline(scenario, folders));
+        read(() => movedToBaseline(scenario, folders));
       return { baseline: { ...scenario, topology }, candidate: scenario };
     });
   const apart = arms.filter((one) => modelOf(one.candidate, candidates) === undefined);
@@ -85,13 +92,14 @@ export function projectArms(
   const edits = changedTree(join(folder, PROJECT_FILE), join(folders.candidate, PROJECT_FILE));
   const isUnused = apart.length === scenarios.length;
   const unused = { status: 'not judged', reason: 'no chosen scenario has its topology' } as const;
+  const marked = markerOf(copyOf);
   return {
     folders,
     baselines: [
       ...(own.length > 0 ? own : candidates.flatMap((one) => onBaseline(one, arms))),
       ...apart.map((one) => one.baseline),
-    ],
-    arms: [...arms, ...kept.arms],
+    ].map(marked),
+    arms: [...arms, ...kept.arms].map((one) => ({ ...one, baseline: marked(one.baseline) })),
     differences:
       kept.differences.length > 0
         ? kept.differences
@@ -99,6 +107,20 @@ export function projectArms(
             ...exercised({ file: PROJECT_FILE, change }),
             ...(isUnused && unused),
           })),
+  };
+}
+
+/** Each run reads its topology again, in another process. So a platform that needs to know gets an option. */
+function markerOf(copyOf: CopyOf): (scenario: Scenario) => Scenario {
+  const marked = new Map<Scenario['topology'], Scenario['topology']>();
+  return (scenario) => {
+    const { platform } = deploymentIn(scenario.topology);
+    if (!platform.pathOptions.includes('copyOf')) return scenario;
+    const topology =
+      marked.get(scenario.topology) ??
+      deploymentTopology(platform).recipe.make({ ...optionsOf(scenario), copyOf });
+    marked.set(scenario.topology, topology);
+    return { ...scenario, topology };
   };
 }
 
@@ -130,7 +152,7 @@ function movedToBaseline(
   const options = optionsOf(scenario);
   const pathsOf = (key: string) => pathsAt(options, key) ?? [];
   const moved = (paths: readonly string[]) =>
-    paths.map((path) => counterpart(path, from, baseline)).filter((path) => existsSync(path));
+    paths.map((path) => counterpart(path, from, baseline)).filter(isPresent);
   const [afterUp] = typeof options['afterUp'] === 'string' ? moved([options['afterUp']]) : [];
   if (moved(pathsOf(pathOptions[0])).length > 0)
     return withTopologyOptions(scenario, {

@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import {
@@ -126,6 +127,9 @@ export function optionsOf({ topology }: Scenario): Options {
 export const pathsAt = (options: Options, key: string): readonly string[] | undefined =>
   z.array(z.string()).optional().parse(options[key]);
 
+/** An entry that is no absolute path is a name, such as that of a collection's playbook. */
+export const isPresent = (path: string): boolean => !isAbsolute(path) || existsSync(path);
+
 /** The baseline's options with the candidate's files. A file that is gone is a change of the project. */
 function onCandidate(old: Scenario, now: Options, folders: ProjectFolders): Options {
   const before = optionsOf(old);
@@ -133,7 +137,7 @@ function onCandidate(old: Scenario, now: Options, folders: ProjectFolders): Opti
     const own = pathsAt(before, key)?.map((path) =>
       counterpart(path, folders.baseline, folders.candidate),
     );
-    return own === undefined ? [] : [[key, own.every(existsSync) ? own : now[key]]];
+    return own === undefined ? [] : [[key, own.every(isPresent) ? own : now[key]]];
   };
   const { afterUp } = before;
   const script =

@@ -14,7 +14,9 @@ import { homedir } from 'node:os';
 import { extname, join } from 'node:path';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
+import { linksOf, programFiles } from '../controller/contents.ts';
 import type { Provisioner } from '../plan.ts';
+import type { Question } from './container.ts';
 import { copyDigest } from './copy.ts';
 import type { Inventory } from './inventory.ts';
 import { type ErrorReply, errorOfReply } from './refusal.ts';
@@ -26,8 +28,6 @@ export const answersFolder = (): string =>
 
 const KEPT_ANSWERS = 50;
 
-type Reply = Inventory | ErrorReply;
-
 /** Each scenario of a file reads the project, also if Ansible rejects it. */
 const refusals = new Map<string, ErrorReply>();
 
@@ -36,10 +36,10 @@ const refusals = new Map<string, ErrorReply>();
  *
  * @throws UsageError if it rejects the project
  */
-export function inventoryOf(provisioner: Provisioner): Inventory {
-  const path = join(answersFolder(), `${keyOf(provisioner)}.json`);
+export function inventoryOf(provisioner: Provisioner, wanted?: string): Inventory {
+  const path = join(answersFolder(), `${keyOf({ provisioner, wanted })}.json`);
   if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
-  const reply = refusals.get(path) ?? ask(provisioner);
+  const reply = refusals.get(path) ?? ask<Inventory>('inventory', { provisioner, wanted });
   if ('code' in reply) {
     const error = errorOfReply(reply);
     if (error instanceof UsageError) refusals.set(path, reply);
@@ -49,24 +49,37 @@ export function inventoryOf(provisioner: Provisioner): Inventory {
   return reply;
 }
 
-function keyOf(provisioner: Provisioner): string {
-  const { workingFolder, playbooks, inventories, limit } = provisioner;
-  const texts = [
-    join(import.meta.dirname, 'inventory.py'),
-    join(IMAGES_FOLDER, 'ansible', 'Dockerfile'),
-    ...vaultFiles(provisioner),
-  ].map((path) => readFileSync(path, 'latin1'));
-  const options = [workingFolder, playbooks, inventories, limit, provisioner.arguments];
-  return createHash('sha256')
-    .update(JSON.stringify([texts, options, copyDigest(provisioner)]))
-    .digest('hex');
+function keyOf({ provisioner, wanted }: Question): string {
+  const { workingFolder, playbooks, commands, inventories, limit, environment } = provisioner;
+  const texts = [join(IMAGES_FOLDER, 'ansible', 'Dockerfile'), ...vaultFiles(provisioner)].map(
+    (path) => readFileSync(path, 'latin1'),
+  );
+  const all = [
+    [texts, programFiles(), provisioner.controller, imageId(provisioner)],
+    [workingFolder, playbooks, commands, inventories, limit, provisioner.arguments, environment],
+    // A command that misses an absolute path still has an answer.
+    [copyDigest(provisioner), commands.length > 0 && linksOf(provisioner), wanted],
+  ];
+  return createHash('sha256').update(JSON.stringify(all)).digest('hex');
+}
+
+const imageIds = new Map<string, { readonly id: string }>();
+
+/** The tag of an execution environment may have moved. */
+function imageId(provisioner: Provisioner): string | undefined {
+  const { controller } = provisioner;
+  if (controller === undefined || !('image' in controller)) return undefined;
+  const reply = imageIds.get(controller.image) ?? ask<{ id: string }>('image', { provisioner });
+  if ('code' in reply) throw errorOfReply(reply);
+  imageIds.set(controller.image, reply);
+  return reply.id;
 }
 
 /** A topology is built synchronously, and Docker's client is not. The child limits its own waits. */
-function ask(provisioner: Provisioner): Reply {
+function ask<Reply>(what: 'inventory' | 'image', question: Question): Reply | ErrorReply {
   const main = join(import.meta.dirname, `ask-main${extname(import.meta.filename)}`);
-  const { status, signal, stdout } = spawnSync(process.execPath, [main], {
-    input: JSON.stringify(provisioner),
+  const { status, signal, stdout } = spawnSync(process.execPath, [main, what], {
+    input: JSON.stringify(question),
     stdio: ['pipe', 'pipe', 'inherit'],
     encoding: 'utf8',
     maxBuffer: 2 ** 28,

@@ -1,8 +1,9 @@
-// The child process of answers.ts. It reads a provisioner, and prints its inventory or an error.
+// The child process of answers.ts. It reads a question, and prints the inventory, the image's id or an error.
 
 import { text } from 'node:stream/consumers';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import { setUp } from '../../docker/setup/set-up.ts';
+import { controllerImage } from '../controller/image.ts';
 import { askInContainer } from './container.ts';
 import { replyOfError } from './refusal.ts';
 
@@ -14,11 +15,14 @@ function progress(activity: string): void {
 }
 
 try {
-  const provisioner = JSON.parse(await text(process.stdin));
+  const question = JSON.parse(await text(process.stdin));
   const { env } = process;
   const ready = await setUp({ images: ['ansible'], folder: IMAGES_FOLDER, env, progress });
-  const image = ready.images.get('ansible') ?? '';
-  console.log(JSON.stringify(await askInContainer(ready.docker, image, provisioner)));
+  const [docker, builtIn] = [ready.docker, ready.images.get('ansible') ?? ''];
+  const image = await controllerImage(question.provisioner, { docker, builtIn, env, progress });
+  const reply =
+    process.argv[2] === 'image' ? { id: image.Id } : await askInContainer(docker, image, question);
+  console.log(JSON.stringify(reply));
 } catch (error) {
   console.log(JSON.stringify(replyOfError(error)));
 }

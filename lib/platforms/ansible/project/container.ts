@@ -1,50 +1,60 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import type Docker from 'dockerode';
-import { type Pack, pack } from 'tar-stream';
-import { HarnessError } from '../../../core/errors/errors.ts';
+import { pack } from 'tar-stream';
+import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { exec } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
+import {
+  addContents,
+  containerOptions,
+  inProject,
+  OWN,
+  PROJECT,
+  playbookArguments,
+  program,
+} from '../controller/contents.ts';
+import { PAGE } from '../controller/remedy.ts';
 import type { Provisioner } from '../plan.ts';
-import { addFiles } from './copy.ts';
 import { type Inventory, MAX_HOSTS } from './inventory.ts';
 import { type Refused, refusalError } from './refusal.ts';
-import { addVaultFiles, vaultFiles, vaultVariables } from './vault.ts';
+import { vaultFiles } from './vault.ts';
 
-const ROOT = '/project';
+export interface Question {
+  readonly provisioner: Provisioner;
+  /** Asks for only this variable, also in the plays whose hosts are known only when they run. */
+  readonly wanted?: string | undefined;
+}
+
 const LIMIT_SECONDS = 600;
 const LIFE_SECONDS = LIMIT_SECONDS + 60;
 /** The exit code of `timeout` when the time is up. */
 const TIMED_OUT = 124;
+const LACKS_PROGRAMS = 69;
+
+const ASK = `for one in bash python3 ssh ssh-keygen getent sed tail timeout; do command -v $one > /dev/null || lacks="$lacks $one"; done
+[ -z "$lacks" ] || { echo $lacks; exit ${LACKS_PROGRAMS}; }
+${program('container')} for_reading && ANSIBLE_CACHE_PLUGIN=memory timeout -k 5 ${LIMIT_SECONDS} ${program('ask')}`;
 
 /**
- * Runs inventory.py on a copy of a project. Inventory scripts, plugins and lookups are the user's programs, so
- * the container has no network, mounts or capabilities. It removes itself, even if this process is killed.
+ * Runs ask.py on a copy of a project. Commands, inventory scripts, plugins and lookups are the user's programs, so
+ * the container has no network and no mounts. It removes itself, even if this process is killed.
  */
 export async function askInContainer(
   docker: Docker,
-  image: string,
-  provisioner: Provisioner,
+  image: Docker.ImageInspectInfo,
+  question: Question,
 ): Promise<Inventory> {
-  const folder = join(ROOT, provisioner.workingFolder);
+  const { provisioner } = question;
   const container = await docker.createContainer({
-    Image: image,
-    Cmd: ['sleep', String(LIFE_SECONDS)],
-    WorkingDir: folder,
+    ...containerOptions(provisioner, image, LIFE_SECONDS),
     Labels: helperRun('inventory').labels,
-    Env: [
-      `PWD=${folder}`,
-      'ANSIBLE_INVENTORY_UNPARSED_FAILED=true',
-      'ANSIBLE_ASK_VAULT_PASS=false',
-      'ANSIBLE_CACHE_PLUGIN=memory',
-      ...vaultVariables(provisioner, '/ask'),
-    ],
     HostConfig: {
       NetworkMode: 'none',
       AutoRemove: true,
       CapDrop: ['ALL'],
+      // In RHEL, not even root's own folders are writable without it.
+      CapAdd: ['DAC_OVERRIDE'],
       SecurityOpt: ['no-new-privileges'],
       Memory: 2 ** 31,
       PidsLimit: 512,
@@ -52,52 +62,56 @@ export async function askInContainer(
   });
   try {
     await container.start();
-    await container.putArchive(Readable.from(archiveOf(provisioner)), { path: '/' });
-    const command = `timeout -k 5 ${LIMIT_SECONDS} python3 /ask/inventory.py /ask/question /ask/answer`;
-    const { exitCode, output } = await exec(docker, container, command.split(' '), {
+    const archive = pack();
+    addContents(archive, provisioner, { image, question: forProgram(question) });
+    archive.finalize();
+    await container.putArchive(Readable.from(archive), { path: '/' });
+    const { exitCode, output } = await exec(docker, container, ['sh', '-c', ASK], {
       withinMs: LIFE_SECONDS * 1_000,
     });
     if (exitCode !== 0) throw noAnswer(exitCode, output);
     const answer: { inventory: Inventory } | { refusal: Refused } = JSON.parse(
-      (await exec(docker, container, ['cat', '/ask/answer'])).output,
+      (await exec(docker, container, ['cat', `${OWN}/answer`])).output,
     );
-    if ('refusal' in answer) throw refusalError(answer.refusal, vaultFiles(provisioner));
-    return answer.inventory;
+    if ('inventory' in answer) return answer.inventory;
+    const { variables = [] } = answer.refusal;
+    throw refusalError(
+      { ...answer.refusal, variables: [...variables, ...Object.entries(provisioner.environment)] },
+      vaultFiles(provisioner),
+    );
   } finally {
-    await container.remove({ force: true });
+    await container.remove({ force: true, v: true });
   }
 }
 
-function archiveOf(provisioner: Provisioner): Pack {
-  const { playbooks, inventories, limit } = provisioner;
-  const question = {
-    root: ROOT,
+function forProgram({ provisioner, wanted }: Question): object {
+  const { commands, inventories, limit, arguments: more } = provisioner;
+  return {
+    root: PROJECT,
     maxHosts: MAX_HOSTS,
-    playbooks: playbooks.map((path) => join(ROOT, path)),
+    wanted,
+    stages: commands.map((one) => ['bash', '-c', one, 'bash', ...more]),
+    playbooks: playbookArguments(provisioner),
+    hasInventory: inventories.length > 0,
     arguments: [
-      ...inventories.map((path) => `--inventory=${join(ROOT, path)}`),
-      ...(limit === undefined ? [] : [`--limit=${limit}`]),
-      ...provisioner.arguments,
+      ...inventories.map((path) => `--inventory=${inProject(path)}`),
+      ...(limit === undefined || commands.length > 0 ? [] : [`--limit=${limit}`]),
+      ...more,
     ],
   };
-  const archive = pack();
-  addFiles(archive, provisioner, ROOT);
-  archive.entry({ name: '/ask/question' }, JSON.stringify(question));
-  archive.entry(
-    { name: '/ask/inventory.py' },
-    readFileSync(join(import.meta.dirname, 'inventory.py')),
-  );
-  addVaultFiles(archive, provisioner, '/ask');
-  archive.finalize();
-  return archive;
 }
 
 function noAnswer(exitCode: number, output: string): HarnessError {
+  if (exitCode === LACKS_PROGRAMS) {
+    return new UsageError(`controller: expected an image with these programs: ${output.trim()}`, {
+      hint: `Install them in the image (${PAGE}).`,
+    });
+  }
   const why =
     exitCode === TIMED_OUT
       ? `it did not end within ${LIMIT_SECONDS} s`
       : withoutSecrets(output.trim().split('\n').at(-1) || `exit code ${exitCode}`).text;
   return new HarnessError('INVENTORY', `Ansible could not read the project: ${why}`, {
-    hint: 'Check ansible.cfg, and that no inventory script or lookup waits for a network.',
+    hint: 'Choose fewer hosts with `limit`, and check that no inventory script or lookup waits for a network.',
   });
 }

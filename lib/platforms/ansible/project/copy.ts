@@ -6,16 +6,14 @@ import type { InputFile } from '../../../core/user-files/digests.ts';
 import { contentsDigest, type MountedFile } from '../../../core/user-files/mounted-files.ts';
 import { foldersAbove } from '../../../core/user-files/paths.ts';
 import type { Provisioner } from '../plan.ts';
+import { sourceOf } from './layout.ts';
 
-type Copied = Pick<Provisioner, 'root' | 'files' | 'emptyFolders'>;
+type Copied = Pick<Provisioner, 'root' | 'copyOf' | 'files' | 'emptyFolders'>;
 
 /** The files of a copy by their names. Only a link to a folder above itself is still a link. */
-export const copiedFiles = ({
-  root,
-  files,
-}: Pick<Copied, 'root' | 'files'>): readonly InputFile[] =>
-  files.map((name) => {
-    const path = join(root, name);
+export const copiedFiles = (copied: Omit<Copied, 'emptyFolders'>): readonly InputFile[] =>
+  copied.files.map((name) => {
+    const path = sourceOf(copied, name);
     const stats = statSync(path);
     const file = { path, stats: stats.isDirectory() ? lstatSync(path) : stats };
     // Two checkouts may differ in their umask.
@@ -52,10 +50,11 @@ const copiedFolders = ({
   root,
   files,
   emptyFolders,
+  copyOf,
 }: Copied): readonly { name: string; mode: number }[] =>
   [...foldersAbove([...files, ...emptyFolders]), ...emptyFolders].map((name) => ({
     name,
-    mode: modeOf({ stats: statSync(join(root, name)) }),
+    mode: modeOf({ stats: statSync(sourceOf({ root, copyOf }, name)) }),
   }));
 
 /**

@@ -39,8 +39,7 @@ export function projectFiles(
   leftOut: readonly string[],
 ): ProjectFiles {
   const given = [workingFolder, ...others.filter((path) => existsSync(path))];
-  let root = workingFolder;
-  while (!given.every((path) => isWithin(path, root))) root = dirname(root);
+  const root = commonFolder(given);
   const unwanted = new Set(leftOut.map((path) => realPlace(path)));
   const files = new Set<string>();
   const emptyFolders = new Set<string>();
@@ -65,7 +64,7 @@ export function projectFiles(
     if (isLink && above.includes(real)) return add(path, 0);
     if (stats.isFile() && isUsersKey(relative(root, path), real)) keys.add(path);
     if (keys.has(path) || !(stats.isFile() || stats.isDirectory())) return [];
-    const names = stats.isFile() ? [] : readdirSync(path).filter((name) => !LOCAL.test(name));
+    const names = stats.isFile() ? [] : namesIn(path);
     if (parent !== undefined && names.some((name) => MARKER.test(name))) return [];
     if (isLink) links.push(path);
     if (stats.isFile()) return add(path, stats.size);
@@ -86,6 +85,21 @@ export function projectFiles(
     keys: fromRoot(keys),
     trees: [...new Set([...trees, ...links])],
   };
+}
+
+/** The lowest folder that holds all these paths. The first one is a folder. */
+export function commonFolder(paths: readonly string[]): string {
+  let [root = '/'] = paths;
+  while (!paths.every((path) => isWithin(path, root))) root = dirname(root);
+  return root;
+}
+
+/** Half of the files of an installed collection are its tests. */
+function namesIn(folder: string): readonly string[] {
+  const names = readdirSync(folder).filter((name) => !LOCAL.test(name));
+  return names.includes('MANIFEST.json') && folder.includes('/ansible_collections/')
+    ? names.filter((name) => !/^(tests|docs|changelogs|releasenotes)$/.test(name))
+    : names;
 }
 
 /** A key among the files of a role is one that it installs. A key in the format PEM may be for TLS. */

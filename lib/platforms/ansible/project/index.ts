@@ -9,7 +9,7 @@ export const ansibleDeployment: DeploymentPlatform<ProjectOptions, ProjectPlan> 
   name: 'ansible',
   wording: WORDING,
   options: ansibleOptions,
-  pathOptions: ['folders', 'playbooks', 'inventory'],
+  pathOptions: ['folders', 'playbooks', 'inventory', 'copyOf'],
   sharesUnrecorded: true,
   read: readProject,
   init: ansibleInit,

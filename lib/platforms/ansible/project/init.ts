@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
 import { inline } from '../../../core/deployment/line.ts';
@@ -7,6 +7,9 @@ import type { OwnOptions, PlatformInit } from '../../../core/deployment/platform
 import { UsageError } from '../../../core/errors/errors.ts';
 import { suggestion } from '../../../core/text/suggest.ts';
 import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
+import { isWithin } from '../../../core/user-files/paths.ts';
+import { isCollectionPlaybook } from '../controller/options.ts';
+import { withOwnAnsible } from '../controller/propose.ts';
 import { ansibleOptions, type ProjectOptions } from './options.ts';
 import { readProject } from './read.ts';
 import { WORDING } from './wording.ts';
@@ -16,10 +19,13 @@ export const ansibleInit: PlatformInit = {
     '-i, --inventory <path>': 'an Ansible inventory (default: that of ansible.cfg)',
     '--set <key=value>': `a setting for a playbook, such as limit=db (${WORDING.page})`,
   },
-  owns: (paths, { inventory, set }) => (inventory ?? set) !== undefined || paths.some(isPlaybook),
+  owns: (paths, { inventory, set }) =>
+    (inventory ?? set) !== undefined ||
+    paths.some((one) => isPlaybook(one) || isCollectionPlaybook(one)),
   servicesKey: 'units',
   propose: (paths, flags) => {
-    const written = writtenOptions(paths, flags);
+    const given = writtenOptions(paths, flags);
+    const written = withOwnAnsible(given, parsed(given));
     const options = parsed(written);
     return {
       options,
@@ -42,13 +48,14 @@ const HINT = `${WORDING.page} lists the settings. For example: --set limit=db --
 
 /** The options as blackstart.yaml will have them. */
 export function writtenOptions(paths: readonly string[], flags: OwnOptions): OwnOptions {
-  const near = (path: string) => relative('.', resolve(path)) || '.';
+  const near = (path: string) =>
+    isAbsolute(path) && !isWithin(path, resolve()) ? path : relative('.', resolve(path)) || '.';
   const inventory = repeated.parse(flags['inventory']).map(near);
   const playbooks = paths.map(near);
   const beside = dirname(playbooks[0] ?? '.');
   const isElsewhere =
     !existsSync('ansible.cfg') &&
-    (beside.startsWith('..') || existsSync(join(beside, 'ansible.cfg')));
+    (!isWithin(resolve(beside), resolve()) || existsSync(join(beside, 'ansible.cfg')));
   const written: Record<string, unknown> = {
     ...(isElsewhere && { folders: [beside] }),
     ...(playbooks.length > 0 && { playbooks }),
@@ -61,6 +68,8 @@ export function writtenOptions(paths: readonly string[], flags: OwnOptions): Own
       throw new UsageError(message, { hint: HINT });
     }
     const value = /^[[{]/.test(text) ? collectionIn(key, text) : text;
+    // Ansible runs in the first folder, which only a list may replace.
+    if (key === 'folders' && /^[/~]/.test(text)) written[key] ??= ['.'];
     const isNextStage = key === 'command' && key in written;
     written[key] = isList(key) || isNextStage ? [written[key] ?? [], value].flat() : value;
   }

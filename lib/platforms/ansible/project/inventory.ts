@@ -10,12 +10,14 @@ export interface InventoryHost {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-/** What inventory.py prints. */
+/** What ask.py reports. */
 export interface Inventory {
   /** Those within the limit, without the control node. */
   readonly hosts: readonly InventoryHost[];
   /** The inventories that Ansible ignores because it cannot parse them, each with its error. */
   readonly unread: readonly string[];
+  /** Why a command, or one of its playbooks, could not be read to its end. */
+  readonly gaps: readonly string[];
   /** The same hosts by group. */
   readonly groups: Readonly<Record<string, readonly string[]>>;
   /** The vault passwords, and every value that they decrypt. */
@@ -24,7 +26,7 @@ export interface Inventory {
   readonly addresses: readonly string[];
   /** The SSH keys that the inventory names. */
   readonly keys: readonly string[];
-  /** The values that a later play or role has replaced. They may be passwords too. */
+  /** Other values, such as those of another play or role. They may be passwords too. */
   readonly replaced: readonly (readonly [path: string, value: string])[];
 }
 

@@ -1,5 +1,6 @@
 import { z } from 'zod';
-import { file, fileOrFolder } from '../../../core/schema/folder.ts';
+import { fileOrFolder } from '../../../core/schema/folder.ts';
+import { controllerOptions, playbook } from '../controller/options.ts';
 import { IMAGE_NAMES } from './images.ts';
 
 const texts = z.array(z.string().min(1)).readonly();
@@ -11,13 +12,15 @@ export const ansibleOptions = z.strictObject({
     .readonly()
     .prefault(['.'])
     .describe(
-      'The folders of which Ansible gets a copy. It runs in the first. Default: the folder of this file.',
+      'The folders of which Ansible gets a copy, at their own paths. It runs in the first. Default: the folder of this file.',
     ),
   playbooks: z
-    .array(file)
+    .array(playbook)
     .readonly()
     .exactOptional()
-    .describe('The playbooks that provision the machines, in order. Default: `command` does.'),
+    .describe(
+      'The playbooks that provision the machines, in order: files, or names such as site.ha.deploy. Default: `command` does.',
+    ),
   command: z
     .union([z.string().min(1), texts])
     .exactOptional()
@@ -31,6 +34,7 @@ export const ansibleOptions = z.strictObject({
     .describe(
       'A shell command that applies a change to running machines, in the gate and in the step `playbook`. Default: what has provisioned them.',
     ),
+  ...controllerOptions,
   inventory: z
     .array(fileOrFolder)
     .readonly()

@@ -4,16 +4,17 @@ import { allParts, type PlatformParts } from '../../../core/cluster/parts.ts';
 import type { PlatformPlan, Refusal } from '../../../core/cluster/platform-plan.ts';
 import type { UserProject } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { shortList } from '../../../core/text/short-list.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
+import { isCollectionPlaybook } from '../controller/options.ts';
 import { ENTER, launcherName } from '../machines/guest.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
 import { inventoryOf } from './answers.ts';
 import { clientFolder, clientsIn, placeClients } from './clients.ts';
 import { copiedFiles } from './copy.ts';
 import { planHosts } from './hosts.ts';
-import type { Inventory } from './inventory.ts';
+import { sourceOf } from './layout.ts';
 import { planNetwork } from './network.ts';
+import { readingNotes } from './notes.ts';
 import type { ProjectOptions } from './options.ts';
 import { placeUnits } from './placement.ts';
 import { findFiles } from './provisioner.ts';
@@ -29,14 +30,14 @@ export interface ProjectPlan extends AnsiblePlan {
 /** @throws UsageError if the project cannot become machines */
 export function readProject(
   options: ProjectOptions,
-  ask: (provisioner: Provisioner) => Inventory = inventoryOf,
+  ask: typeof inventoryOf = inventoryOf,
 ): UserProject {
   const found = findFiles(options);
   const inventory = ask(found.provisioner);
   const { provisioner, trees, keys } =
     inventory.keys.length === 0 ? found : findFiles(options, inventory.keys);
   const hosts = planHosts(inventory.hosts, options);
-  const folder = join(provisioner.root, provisioner.workingFolder);
+  const folder = sourceOf(provisioner, provisioner.workingFolder);
   const { units = [], image } = options;
   const files = copiedFiles(provisioner).map(([, file]) => file);
   const builtIn = hosts.map((one) => one.image).filter((one) => !one.startsWith(OWN_IMAGE));
@@ -47,7 +48,9 @@ export function readProject(
     settings: { ...settingsOf(provisioner), ...(image !== undefined && { image }) },
     services: [],
     files,
-    variable: (path, own) => variableOf(inventory, path, own),
+    variable: (path, own) =>
+      variableOf(inventory, path, own) ??
+      variableOf(ask(found.provisioner, path.split('.')[0]), path, own),
     secret: () => undefined,
     searched: () => ({
       variables: loginVariables(inventory),
@@ -60,7 +63,7 @@ export function readProject(
       definitions: [],
       others: [],
     }),
-    secrets: (credentials) => secretsOf(inventory, credentials),
+    secrets: (credentials) => secretsOf(inventory, credentials, provisioner.environment),
     // A name without a unit may be the address in `through`.
     place: ({ named, clients }) => [
       ...placeUnits(inventory, [...named.filter((name) => name.includes('/')), ...units]),
@@ -95,11 +98,8 @@ export function readProject(
         startsServices: true,
         isRouted: true,
         refusePlaybook: (file) => refusePlaybook(file, provisioner),
-        source: { ...provisioner, files: undefined, emptyFolders: undefined, hosts },
-        notes: [
-          ...inventory.unread.map((why) => `Ansible ignores the inventory ${plan.mask(why)}`),
-          ...(keys.length === 0 ? [] : [`Ansible does not get your SSH keys: ${shortList(keys)}`]),
-        ],
+        source: { ...storedPart(provisioner), hosts },
+        notes: readingNotes(inventory, { provisioner, keys }).map((note) => plan.mask(note)),
         provisioner,
         hosts,
         clientFolders,
@@ -109,6 +109,11 @@ export function readProject(
   };
 }
 
+const storedPart = ({ files: _, emptyFolders: __, environment, ...rest }: Provisioner): object => ({
+  ...rest,
+  environment: Object.keys(environment),
+});
+
 /** The tests of a role have users of their own. */
 const isOwnTask = (path: string): boolean =>
   /\.(ya?ml|j2)$/.test(path) && !/\/(tests?|molecule)\//.test(path);
@@ -117,7 +122,9 @@ const isOwnTask = (path: string): boolean =>
 function settingsOf(provisioner: Provisioner): Readonly<Record<string, string>> {
   const { workingFolder, playbooks, inventories, limit = '' } = provisioner;
   const listOf = (paths: readonly string[]) =>
-    paths.map((path) => relative(workingFolder, path)).join(', ');
+    paths
+      .map((path) => (isCollectionPlaybook(path) ? path : relative(workingFolder, path)))
+      .join(', ');
   const all = { playbooks: listOf(playbooks), inventory: listOf(inventories), limit };
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== ''));
 }
@@ -126,7 +133,7 @@ const refusePlaybook = (
   file: string,
   { files, workingFolder }: Provisioner,
 ): Refusal | undefined =>
-  files.includes(join(workingFolder, file))
+  files.includes(join(workingFolder, file)) || isCollectionPlaybook(file)
     ? undefined
     : {
         message: `expected a playbook among the files of the project, found '${file}'`,

@@ -1,29 +1,30 @@
 import { ProjectRejectedError } from '../../../core/deployment/project.ts';
 import { type HarnessError, receivedError, UsageError } from '../../../core/errors/errors.ts';
 import { describeError } from '../../../core/text/describe-error.ts';
-import { maskable, maskerOf } from '../../../core/text/masker.ts';
+import { maskerOf } from '../../../core/text/masker.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
+import { controllerRemedy, PAGE } from '../controller/remedy.ts';
 import { MAX_HOSTS } from './inventory.ts';
+import { type MaybeSecret, secretsAmong } from './variables.ts';
 import { WORDING } from './wording.ts';
 
-/** Why inventory.py has no answer. */
-export interface Refused {
-  readonly kind: 'invalid' | 'arguments' | 'empty' | 'limit' | 'plays' | 'size';
+/** Why ask.py has no answer. */
+export interface Refused extends MaybeSecret {
+  readonly kind: 'invalid' | 'arguments' | 'empty' | 'limit' | 'plays' | 'size' | 'command';
   readonly text: string;
-  readonly vaulted: readonly string[];
 }
 
 export const FEWER_HOSTS = 'Choose the hosts of one cluster with `limit`.';
 
 export function refusalError(
-  { kind, text, vaulted }: Refused,
+  { kind, text, ...values }: Refused,
   vaultFiles: readonly string[],
 ): UsageError {
-  const said = shortLine(maskerOf(maskable(vaulted))(text).replaceAll(/\s+/g, ' '), 600);
+  const said = shortLine(maskerOf(secretsAmong(values))(text).replaceAll(/\s+/g, ' '), 600);
   switch (kind) {
     case 'size':
       return new UsageError(`expected an inventory of at most ${MAX_HOSTS} hosts, found ${text}`, {
-        hint: FEWER_HOSTS,
+        hint: `${FEWER_HOSTS} If some are containers on the others, see docs/ansible-machines.md#containers-in-a-machine.`,
       });
     case 'limit':
       return new UsageError(`expected a limit that matches a host or a group, found '${text}'`, {
@@ -41,6 +42,10 @@ export function refusalError(
       return new UsageError(`expected arguments of ansible-playbook: ${said}`, {
         hint: 'Write each word as an entry of the list: [--skip-tags, sysctl].',
       });
+    case 'command':
+      return new UsageError(`expected Ansible to start and report its inventory, but ${said}`, {
+        hint: `A command first runs without a network, with only \`folders\`, \`environment\` and the programs of \`controller\`. Add what it misses (for init: --set folders=/etc/site), or name the inventory with -i. See ${PAGE}.`,
+      });
     case 'invalid':
       // The gate must not blame a change for a password that this host lacks.
       return /vault secrets|undecryptable|Decryption failed|vault password/i.test(text)
@@ -50,7 +55,9 @@ export function refusalError(
                 ? `Check the password in ${vaultFiles.join(', ')}.`
                 : 'Name its file in `vaultPasswordFile`, or in ANSIBLE_VAULT_PASSWORD_FILE.',
           })
-        : new ProjectRejectedError(`Ansible rejects the project: ${said}`, { hint: hintFor(text) });
+        : new ProjectRejectedError(`Ansible rejects the project: ${said}`, {
+            hint: controllerRemedy(text) ?? hintFor(text),
+          });
   }
 }
 
@@ -59,9 +66,9 @@ function hintFor(text: string): string {
     return 'That file is a list, as a playbook is. Check that the playbook and the inventory are not swapped.';
   if (/not a valid attribute for a Play/.test(text))
     return 'A playbook is a list of plays, each with `hosts`. Tasks belong below `tasks`.';
-  if (/not found|couldn't resolve|could not find|unable to retrieve/i.test(text))
-    return `Ansible has only a copy of the project. Install roles and collections into it, such as with \`ansible-galaxy role install -r requirements.yml -p roles\`; see ${WORDING.page}#files.`;
-  return 'Fix that file. Ansible reads it without a network, and without the variables of your shell.';
+  if (/not (be )?found|couldn't resolve|could not find|unable to retrieve/i.test(text))
+    return `Ansible has only a copy of the project. Install roles and collections into it, such as with \`ansible-galaxy role install -r requirements.yml -p roles\`, or add their place to \`folders\`; see ${WORDING.page}#files. If they need another version of Ansible, set \`controller\`.`;
+  return 'Fix that file. Ansible reads it without a network, and has only the variables in `environment` and the files in `folders`.';
 }
 
 /** An error of the process that asks Ansible, as plain data. */

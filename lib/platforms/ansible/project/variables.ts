@@ -1,7 +1,7 @@
 import { isSecretName, maskable } from '../../../core/text/masker.ts';
 import type { Inventory } from './inventory.ts';
 
-type Variable = readonly [path: string, value: string];
+export type Variable = readonly [path: string, value: string];
 
 /** The value that the hosts of these units have, or else any other host. */
 export function variableOf(
@@ -33,14 +33,20 @@ export const likelyUsers = (inventory: Inventory, texts: readonly string[]): rea
 export const secretsOf = (
   inventory: Inventory,
   credentials: readonly string[],
+  environment: Readonly<Record<string, string>> = {},
 ): readonly string[] =>
-  maskable([
-    ...credentials,
-    ...inventory.vaulted,
-    ...[...variablesIn(inventory), ...inventory.replaced]
-      .filter(isPassword)
-      .map(([, value]) => value),
-  ]);
+  secretsAmong({
+    vaulted: [...credentials, ...inventory.vaulted],
+    variables: [...variablesIn(inventory), ...inventory.replaced, ...Object.entries(environment)],
+  });
+
+export interface MaybeSecret {
+  readonly vaulted: readonly string[];
+  readonly variables?: readonly Variable[];
+}
+
+export const secretsAmong = ({ vaulted, variables = [] }: MaybeSecret): readonly string[] =>
+  maskable([...vaulted, ...variables.filter(isPassword).map(([, value]) => value)]);
 
 const variablesIn = ({ hosts }: Inventory): readonly Variable[] =>
   hosts.flatMap(({ variables }) => Object.entries(variables));

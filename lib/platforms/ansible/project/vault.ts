@@ -19,13 +19,13 @@ export function addVaultFiles(archive: Pack, vault: Vault, folder: string): void
 }
 
 /** The environment that leads Ansible to these copies. */
-export function vaultVariables(vault: Vault, folder: string): readonly string[] {
+export function vaultVariables(vault: Vault, folder: string): Readonly<Record<string, string>> {
   const { vaultPasswordFile: single, vaultIdentities } = vault;
   const list = vaultIdentities.map(({ prefix, file }) => prefix + copyOf(file, vault, folder));
-  return [
-    ...(single ? [`ANSIBLE_VAULT_PASSWORD_FILE=${copyOf(single, vault, folder)}`] : []),
-    ...(list.length > 0 ? [`ANSIBLE_VAULT_IDENTITY_LIST=${list.join()}`] : []),
-  ];
+  return {
+    ...(single && { ANSIBLE_VAULT_PASSWORD_FILE: copyOf(single, vault, folder) }),
+    ...(list.length > 0 && { ANSIBLE_VAULT_IDENTITY_LIST: list.join() }),
+  };
 }
 
 /** It keeps its name, because Ansible passes the label to a script named `*-client`. */

@@ -23,11 +23,19 @@ export function fingerprintOf(plan: ProjectPlan): Fingerprint {
     project: {
       provisioning: {
         options: {
-          playbooks: playbooks.map(near),
+          playbooks: playbooks.map((one) => (provisioner.files.includes(one) ? near(one) : one)),
           inventory: inventories.map(near),
           command: commands.length > 1 ? commands : commands[0],
           rollout: provisioner.rollout,
           limit,
+          controller: provisioner.controller && {
+            ...provisioner.controller,
+            ...('sources' in provisioner.controller && {
+              requirements: near(provisioner.controller.requirements),
+              sources: undefined,
+            }),
+          },
+          environment: provisioner.environment,
           arguments: provisioner.arguments,
           packageSources,
           mayFail: provisioner.mayFail,
@@ -84,7 +92,9 @@ export async function shardParts(
   return parts;
 }
 
-const ownImagesOf = ({ hosts }: ProjectPlan): readonly string[] =>
-  [...new Set(hosts.map(({ image }) => image))]
+const ownImagesOf = ({ hosts, provisioner: { controller } }: ProjectPlan): readonly string[] => [
+  ...[...new Set(hosts.map(({ image }) => image))]
     .filter((image) => image.startsWith(OWN_IMAGE))
-    .map((image) => image.slice(OWN_IMAGE.length));
+    .map((image) => image.slice(OWN_IMAGE.length)),
+  ...(controller && 'image' in controller ? [controller.image] : []),
+];

@@ -5,14 +5,19 @@ import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
 import { CA_BUNDLE, trustedCertificates } from '../../docker/images/build-network.ts';
 import { cgroupParent } from '../../docker/machines/cgroup-parent.ts';
+import {
+  addContents,
+  containerOptions,
+  inProject,
+  OWN,
+  PROGRAMS,
+  program,
+} from '../controller/contents.ts';
+import { controllerImage, installedFiles } from '../controller/image.ts';
 import { type AnsiblePlan, CONTROLLER, type Provisioner } from '../plan.ts';
-import { addFiles } from '../project/copy.ts';
-import { addVaultFiles, vaultVariables } from '../project/vault.ts';
 import { type Booted, inContainer } from './booted.ts';
 
-/** The folder that the programs of images/ansible share with Blackstart. */
-export const OWN = '/run/blackstart';
-const PROJECT = '/project';
+export { inProject, OWN };
 
 export interface ControllerOptions {
   readonly provisioner: Provisioner;
@@ -32,53 +37,19 @@ export interface Controller {
   filesRead(): Promise<string[]>;
 }
 
-/** They win over ansible.cfg. There is no terminal for a prompt, and the log has one format. */
-const SETTINGS = {
-  ANSIBLE_ASK_PASS: 'false',
-  ANSIBLE_ASK_VAULT_PASS: 'false',
-  ANSIBLE_BECOME_ASK_PASS: 'false',
-  ANSIBLE_SSH_PASSWORD_MECHANISM: 'disable',
-  ANSIBLE_TRANSPORT: 'ssh',
-  ANSIBLE_SSH_EXECUTABLE: 'ssh',
-  ANSIBLE_PIPELINING: 'true',
-  ANSIBLE_TIMEOUT: '60',
-  ANSIBLE_STDOUT_CALLBACK: 'default',
-  ANSIBLE_CALLBACK_RESULT_FORMAT: 'json',
-  ANSIBLE_FORCE_COLOR: 'false',
-  SSL_CERT_FILE: CA_BUNDLE,
-  REQUESTS_CA_BUNDLE: CA_BUNDLE,
-  USER: 'root',
-};
-
-/** The kernel renews such an old access time at the first read, also with `relatime`. */
-const SET_UP = `find ${PROJECT} -type f -exec touch -a -d @0 {} +
-cd ${OWN}; touch started events; ssh-keygen -q -t ed25519 -N '' -C blackstart -f key; cat key.pub
-[ ! -e written ] || tar -xf written -C / --anchored --no-wildcards -X newer`;
-
-const PACK_WRITTEN = String.raw`cd /; find . -xdev \( -path ./run -o -path ./opt/ansible -o -name __pycache__ -o -path ./root/.ansible/tmp -o -name 'ansible-local-*' \) -prune \
-  -o \( -type f -o -type l \) -cnewer ${OWN}/started ! -path ./etc/hosts ! -path ./etc/resolv.conf -print0 | tar -c --null -T -`;
-
 export async function startController(
   booted: Booted,
   options: ControllerOptions,
   cleanUp: AsyncDisposableStack,
 ): Promise<Controller> {
   const { docker, networks, labels, imageOf } = booted;
-  const { workingFolder, inventories } = options.provisioner;
+  const { provisioner } = options;
   const namespace = networks.namespaces.find(({ planned }) => planned.id === CONTROLLER);
   if (namespace === undefined) throw new RangeError('the plan has no namespace for Ansible');
-  const variables = {
-    ...SETTINGS,
-    ...(inventories.length > 0 && { ANSIBLE_INVENTORY: inventories.map(inProject).join() }),
-  };
+  const image = await controllerImage(provisioner, { ...booted, builtIn: imageOf('ansible') });
   const container = await docker.createContainer({
-    Image: imageOf('ansible'),
+    ...containerOptions(provisioner, image),
     Labels: { ...labels },
-    WorkingDir: inProject(workingFolder),
-    Env: [
-      ...Object.entries(variables).map((entry) => entry.join('=')),
-      ...vaultVariables(options.provisioner, OWN),
-    ],
     HostConfig: {
       NetworkMode: `container:${namespace.name}`,
       CpuShares: options.cpuShares,
@@ -86,50 +57,40 @@ export async function startController(
     },
   });
   cleanUp.defer(() => container.remove({ force: true, v: true }));
-  await container.putArchive(await archiveOf(booted, options), { path: '/' });
+  await container.putArchive(await archiveOf(booted, options, image), { path: '/' });
   await container.start();
   booted.onContainer(container.id, `${namespace.planned.machine}/ansible`);
-  const key = await inContainer(docker, container, { purpose: 'set up Ansible', script: SET_UP });
+  const run = (action: string, purpose: string): Promise<Buffer> =>
+    inContainer(docker, container, { purpose, script: `${program('container')} ${action}` });
   return {
     container,
-    publicKey: String(key).trim(),
+    publicKey: String(await run('for_running', 'set up Ansible')).trim(),
     filesRead: async () => {
-      const found = await inContainer(docker, container, {
-        purpose: 'list the files that Ansible read',
-        script: `find ${PROJECT} -type f -newerat @1 ! -cnewer ${OWN}/started -print0`,
-      });
-      return String(found)
-        .split('\0')
-        .slice(0, -1)
-        .map((path) => posix.relative(inProject(workingFolder), path));
+      const found = await run('files_read', 'list the files that Ansible read');
+      const read = String(found).split('\0').slice(0, -1);
+      const installed = read.length === 0 ? [] : installedFiles(provisioner).map(inProject);
+      return [...new Set([...read, ...installed])].map((path) =>
+        posix.relative(inProject(provisioner.workingFolder), path),
+      );
     },
-    written: () =>
-      inContainer(docker, container, {
-        purpose: 'keep the files that Ansible wrote',
-        script: PACK_WRITTEN,
-      }),
+    written: () => run('written', 'keep the files that Ansible wrote'),
   };
 }
-
-/** The path of a project's file in the container. */
-export const inProject = (path: string): string => posix.join(PROJECT, path);
 
 function archiveOf(
   { plan, env }: Booted,
   { provisioner, written, newer = [] }: ControllerOptions,
+  image: Docker.ImageInspectInfo,
 ): Promise<Buffer> {
-  const { mayFail } = provisioner;
   const archive = pack();
-  addFiles(archive, provisioner, PROJECT);
-  const own = {
-    'settings.json': JSON.stringify({ mayFail, hostSysctls: hostSysctls() }),
-    ssh_config: sshConfig(plan),
-    newer: newer.map((file) => `.${inProject(file)}\n`).join(''),
-    written,
-  };
-  for (const [name, content] of Object.entries(own))
+  addContents(archive, provisioner, {
+    image,
+    mayFail: provisioner.mayFail,
+    hostSysctls: hostSysctls(),
+    newer: newer.map(inProject),
+  });
+  for (const [name, content] of Object.entries({ ssh_config: sshConfig(plan), written }))
     if (content !== undefined) archive.entry({ name: `${OWN}/${name}`, mode: 0o600 }, content);
-  addVaultFiles(archive, provisioner, OWN);
   archive.entry({ name: CA_BUNDLE }, trustedCertificates(env));
   archive.finalize();
   return buffer(archive);
@@ -145,5 +106,5 @@ function sshConfig({ hosts, namespaces }: AnsiblePlan): string {
       ?.interfaces.flatMap(({ address, names }) => [address, ...names]);
     return `Host ${[name, ...(aliases ?? [])].join(' ')}\n  User "${user}"\n  Port ${sshPort}\n`;
   });
-  return `${entries.join('')}Match exec "await-login '%h' '%r' %p"\n  ControlMaster auto\n  ControlPersist 60\n`;
+  return `${entries.join('')}Match exec "${PROGRAMS}/bin/await-login '%h' '%r' %p"\n  ControlMaster auto\n  ControlPersist 60\n`;
 }

@@ -18,7 +18,7 @@ export function inputsDigest(
   return digest([
     FORMAT,
     copyDigest(provisioner),
-    { ...options, rollout: undefined },
+    { ...options, rollout: undefined, copyOf: undefined },
     hosts,
     images,
     networks.map(({ name, prefixLength, mtu }) => [name, prefixLength, mtu]),

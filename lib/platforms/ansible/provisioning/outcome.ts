@@ -3,11 +3,12 @@ import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { distinct } from '../../../core/lists.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { shortList } from '../../../core/text/short-list.ts';
+import { controllerRemedy } from '../controller/remedy.ts';
 import type { ProxyRequest } from './proxy.ts';
 
 const place = { task: z.string(), host: z.string() };
 
-/** What blackstart.py and await-login of images/ansible report. */
+/** What the hook and await-login of controller/programs report. */
 const eventSchema = z.discriminatedUnion('type', [
   z.object({
     type: z.literal('login'),
@@ -15,6 +16,11 @@ const eventSchema = z.discriminatedUnion('type', [
     user: z.string(),
     port: z.int(),
     marker: z.string(),
+  }),
+  z.object({
+    type: z.literal('secrets'),
+    variables: z.array(z.tuple([z.string(), z.string()])),
+    vaulted: z.array(z.string()),
   }),
   z.object({ type: z.literal('task'), task: z.string() }),
   z.object({ type: z.literal('failed'), ...place, error: z.string() }),
@@ -77,7 +83,8 @@ export function failureOf(outcome: Outcome): HarnessError {
   const hostsWith = (wanted: ProxyRequest['outcome']) =>
     requests.filter((one) => one.outcome === wanted).map(({ host }) => host);
   const isNamed = (host: string): boolean => cause.includes(host.replace(/:.*/, ''));
-  const remedy = installation(cause) ?? definition(cause) ?? confinement(cause);
+  const remedy =
+    installation(cause) ?? controllerRemedy(cause) ?? definition(cause) ?? confinement(cause);
   if (remedy !== undefined) return new UsageError(message, { hint: `${remedy} ${log}` });
   const down = requests.find(
     ({ outcome: how, host }) =>

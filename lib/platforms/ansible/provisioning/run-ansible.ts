@@ -2,11 +2,11 @@ import { createInterface } from 'node:readline';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
-import { maskerOf } from '../../../core/text/masker.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import { exec, startIn } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
+import { playbookArguments } from '../controller/contents.ts';
 import type { Provisioner } from '../plan.ts';
 import { type Booted, inContainer } from './booted.ts';
 import { keepLog } from './cache.ts';
@@ -19,9 +19,9 @@ import {
   startController,
 } from './controller.ts';
 import { allowLogin } from './login.ts';
+import { type Masks, masksOf } from './masks.ts';
 import { type AnsibleEvent, type Outcome, parseEvent } from './outcome.ts';
 import { openProxy } from './proxy.ts';
-import { taskMasker } from './task-names.ts';
 
 export interface AnsibleOptions extends ControllerOptions {
   readonly secrets: readonly string[];
@@ -31,15 +31,6 @@ export interface AnsibleOptions extends ControllerOptions {
 /** The output goes to a file, so that a process that stays behind keeps no stream open. */
 const RUN = `timeout -k 2 "$@" < /dev/null >> ${OWN}/log 2>&1 &
 tail -n +1 -s 0.1 -f --pid $! ${OWN}/events; wait $!`;
-const PROMPTS = [
-  '-k',
-  '-K',
-  '-J',
-  '--ask-pass',
-  '--ask-become-pass',
-  '--ask-vault-pass',
-  '--ask-vault-password',
-];
 
 /** Runs the playbooks or the command. Ansible's container and the package proxy exist only for this time. */
 export async function runAnsible(
@@ -48,14 +39,15 @@ export async function runAnsible(
 ): Promise<Outcome & { readonly written: Buffer; readonly filesRead: string[] }> {
   const { docker, run, env } = booted;
   const { provisioner, secrets } = options;
-  const mask = maskerOf(secrets);
+  const masks = masksOf(secrets, provisioner);
+  const mask = masks.text;
   await using cleanUp = new AsyncDisposableStack();
   const [controller, requestsSoFar] = await allAfterSettled([
     startController(booted, options, cleanUp),
     openProxy(booted, provisioner.packageSources, cleanUp),
     lendCertificates(booted, cleanUp),
   ]);
-  const { exitCode, events } = await follow(booted, controller, options);
+  const { exitCode, events } = await follow(booted, controller, options, masks);
   const [log, unmasked, written, filesRead] = await allAfterSettled([
     inContainer(docker, controller.container, {
       purpose: "read Ansible's log",
@@ -77,12 +69,12 @@ export async function runAnsible(
 async function follow(
   booted: Booted,
   controller: Controller,
-  { provisioner, secrets, withinMs }: AnsibleOptions,
+  { provisioner, withinMs }: AnsibleOptions,
+  { text: mask, task, learn }: Masks,
 ): Promise<Pick<Outcome, 'exitCode' | 'events'>> {
   const { docker, progress, signal } = booted;
-  const mask = maskerOf(secrets);
   const masks = new Map([
-    ['task', taskMasker(secrets, provisioner)],
+    ['task', task],
     ['error', mask],
     ['what', mask],
   ]);
@@ -96,7 +88,8 @@ async function follow(
   const logins: Promise<unknown>[] = [];
   for await (const line of createInterface({ input, signal })) {
     const event = parseEvent(line, masks);
-    events.push(event);
+    if (event.type === 'secrets') learn(event);
+    else events.push(event);
     if (event.type === 'task') progress(activity, event.task);
     // If this fails, so does the task that logs in.
     if (event.type === 'login')
@@ -111,13 +104,8 @@ async function follow(
   };
 }
 
-export function commandOf({
-  commands,
-  playbooks,
-  inventories,
-  limit,
-  arguments: more,
-}: Provisioner): readonly string[] {
+export function commandOf(provisioner: Provisioner): readonly string[] {
+  const { commands, inventories, limit, arguments: more } = provisioner;
   if (commands.length > 0) {
     // Each has a shell of its own, as when it runs as a stage.
     const all = commands.map((one) => `bash -c ${shellQuote(one)} bash "$@"`);
@@ -125,10 +113,10 @@ export function commandOf({
   }
   return [
     'ansible-playbook',
-    ...playbooks.map(inProject),
+    ...playbookArguments(provisioner),
     ...inventories.map((one) => `--inventory=${inProject(one)}`),
     ...(limit === undefined ? [] : [`--limit=${limit}`]),
-    ...more.filter((one) => !PROMPTS.includes(one)),
+    ...more,
   ];
 }
 

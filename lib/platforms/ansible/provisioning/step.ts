@@ -5,8 +5,11 @@ import type { Progress } from '../../../core/async/progress.ts';
 import { beginWait } from '../../../core/async/waits.ts';
 import type { PlaybookRequest, RunPlaybook } from '../../../core/cluster/playbook.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { isWithin } from '../../../core/user-files/paths.ts';
 import { serviceShares } from '../../docker/machines/cpu-shares.ts';
+import { isCollectionPlaybook } from '../controller/options.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
+import { sourceOf } from '../project/layout.ts';
 import type { Booted } from './booted.ts';
 import { failureOf, notesOn } from './outcome.ts';
 import { runAnsible } from './run-ansible.ts';
@@ -75,40 +78,32 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
 }
 
 /** Docker reads these, to build the user's own clients. */
-const clientFiles = ({
-  clientFolders,
-  provisioner: { root, files, workingFolder },
-}: AnsiblePlan): readonly string[] =>
-  files
+const clientFiles = ({ clientFolders, provisioner }: AnsiblePlan): readonly string[] =>
+  provisioner.files
     .filter((file) =>
-      clientFolders.values().some((folder) => join(root, file).startsWith(join(folder, '/'))),
+      clientFolders.values().some((one) => isWithin(sourceOf(provisioner, file), one)),
     )
-    .map((file) => relative(workingFolder, file));
+    .map((file) => relative(provisioner.workingFolder, file));
 
 /** What a step runs: its playbook, its command, the project's rollout, or else all of provisioning. */
 export function requested(
   own: Provisioner,
   { file, command = own.rollout, machines, arguments: more }: PlaybookRequest,
 ): Provisioner {
-  if (file === undefined && (command ?? own.commands[0]) !== undefined && machines !== undefined) {
-    throw new UsageError(
-      'expected a playbook for a step on some of the machines, found a command',
-      { hint: 'Name a playbook in the step, or let it run on all machines.' },
-    );
-  }
+  const named = (one: string) => (isCollectionPlaybook(one) ? one : join(own.workingFolder, one));
   return {
     ...own,
     ...(command !== undefined && { commands: [command], playbooks: [] }),
-    ...(file !== undefined && { commands: [], playbooks: [join(own.workingFolder, file)] }),
+    ...(file !== undefined && { commands: [], playbooks: [named(file)] }),
     limit: machines?.join() ?? own.limit,
     arguments: [...own.arguments, ...more],
   };
 }
 
 function changedFiles(before: Provisioner, after: Provisioner): readonly string[] {
-  const read = ({ root }: Provisioner, file: string): Buffer =>
-    statSync(join(root, file), { throwIfNoEntry: false })?.isFile()
-      ? readFileSync(join(root, file))
+  const read = (version: Provisioner, file: string): Buffer =>
+    statSync(sourceOf(version, file), { throwIfNoEntry: false })?.isFile()
+      ? readFileSync(sourceOf(version, file))
       : Buffer.of();
   return after.files.filter((file) => !read(before, file).equals(read(after, file)));
 }

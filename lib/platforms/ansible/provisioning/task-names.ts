@@ -10,7 +10,7 @@ import { copiedFiles } from '../project/copy.ts';
  */
 export function taskMasker(
   secrets: readonly string[],
-  project: Pick<Provisioner, 'root' | 'files'>,
+  project: Pick<Provisioner, 'root' | 'copyOf' | 'files'>,
 ): (task: string) => string {
   const [all, distinctive] = [maskerOf(secrets), maskerOf(secrets.filter(isDistinctive))];
   let names: ReadonlySet<string> | undefined;

@@ -9,6 +9,7 @@ export const hostAt = (
 export const inventoryWith = (given: Partial<Inventory>): Inventory => ({
   hosts: [],
   unread: [],
+  gaps: [],
   groups: {},
   vaulted: [],
   addresses: [],

@@ -1,0 +1,44 @@
+import { resolve } from 'node:path';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import type { Provisioner } from '../plan.ts';
+import { pathFrom } from '../project/config.ts';
+
+type Variables = Provisioner['environment'];
+
+/**
+ * The values for the setting `environment`.
+ *
+ * @throws UsageError if the shell lacks one, because another deployment might be tested without it
+ */
+export function environmentOf(entries: readonly string[] = []): Variables {
+  const config = process.env['ANSIBLE_CONFIG'];
+  const pairs = entries.map((entry) => {
+    const [name = '', value = process.env[name]] = entry.split(/=(.*)/s);
+    if (value !== undefined) return [name, value];
+    throw new UsageError(`environment: expected the variable ${name} in this shell, found none`, {
+      hint: `Export it, or write ${name}=value.`,
+    });
+  });
+  return {
+    ...(config && { ANSIBLE_CONFIG: pathFrom(resolve(), config) }),
+    ...Object.fromEntries(pairs),
+  };
+}
+
+/** These change only the output or the login, or reach Ansible in another way. */
+const WITHOUT_EFFECT =
+  /COLOR|COW|CALLBACK|LOG_PATH|HOST_KEY|PRIVATE_KEY|_SSH_|PIPELINING|GALAXY|VAULT_PASSWORD_FILE/;
+
+/** The names of Ansible's settings in this shell. */
+export const settingsOfShell = (): readonly string[] =>
+  Object.keys(process.env).filter((name) => /^ANSIBLE_/.test(name) && !WITHOUT_EFFECT.test(name));
+
+export function environmentNotes(environment: Variables): readonly string[] {
+  const left = settingsOfShell().filter((name) => !(name in environment));
+  return left.length === 0
+    ? []
+    : [
+        `Ansible does not get ${shortList(left)} of your shell, which \`environment\` does not name`,
+      ];
+}

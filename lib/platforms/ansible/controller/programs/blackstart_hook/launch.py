@@ -1,0 +1,53 @@
+"""What each Ansible gets, whatever arguments a command gives it: no prompts, the limit, and the program ssh."""
+
+from .common import LOCALHOST, SETTINGS, around
+
+# Only the program ssh has the key of the run, and asks for the account.
+OTHER_SSH = [
+    "smart",
+    "libssh",
+    "ansible.netcommon.libssh",
+    *(prefix + name for prefix in ("", "ansible.builtin.", "ansible.legacy.") for name in ("paramiko", "paramiko_ssh")),
+]
+
+
+def use_ssh_program(module):
+    module.connection_loader.aliases.update(dict.fromkeys(OTHER_SSH, "ssh"))
+
+
+def adapt(module):
+    @around(module.CLI, "post_process_args")
+    def without_prompts(process, cli, options):
+        for prompt in ("ask_pass", "become_ask_pass", "ask_vault_pass"):
+            setattr(options, prompt, False)
+        return process(cli, options)
+
+    @around(module.CLI, "get_host_list")
+    def with_limit(get_host_list, inventory, *args, **kwargs):
+        hosts = get_host_list(inventory, *args, **kwargs)
+        if SETTINGS.get("limit"):
+            apply_limit(inventory)
+        return hosts
+
+    if "question" in SETTINGS:
+        from .errors import watch_command
+
+        watch_command(module.CLI)
+
+
+def apply_limit(inventory):
+    """Unlike --limit, this adds to the command's own limit, and keeps its plays for the control node."""
+    own = inventory._subset
+    inventory.subset(SETTINGS["limit"])
+    inside = inventory._evaluate_patterns(inventory._subset)
+    inventory._subset = own
+    outside = {
+        name
+        for name, host in inventory.hosts.items()
+        if host not in inside and name not in LOCALHOST and host.vars.get("ansible_connection") != "local"
+    }
+
+    @around(inventory, "get_hosts")
+    def within_limit(get_hosts, pattern="all", ignore_limits=False, *args, **kwargs):
+        hosts = get_hosts(pattern, ignore_limits, *args, **kwargs)
+        return [host for host in hosts if ignore_limits or host.name not in outside]

@@ -1,0 +1,110 @@
+"""Reports a playbook's progress as JSON lines, and lets it continue after tasks that a container cannot do."""
+import re
+
+from .common import SETTINGS, around, emit
+
+SYSCTL_ERROR = re.compile(r'(?<!Failed to reload )sysctl: .*')
+DENIED_KEY = re.compile(r'permission denied on key "([^"]+)"|setting key "([^"]+)".*: (?:Operation not permitted|Read-only)')
+MISSING_KEY = re.compile(r'cannot stat /proc/sys/(\S+): No such file')
+OF_MODULES = ('net/bridge/', 'net/ipv4/vs/')
+ONE_COMMAND = re.compile(r'(?:\S*/)?([\w-]+)[^;&|`$\n]*')
+NO_RIGHT = re.compile(r'Operation not permitted|Not superuser')
+
+
+def error_of(result):
+    items = [one for one in result.get('results') or [] if isinstance(one, dict) and one.get('failed')]
+    if items:
+        return error_of(items[0])
+    texts = [str(result.get(key) or '').strip() for key in ('censored', 'msg', 'reason', 'stderr', 'module_stderr')]
+    return '\n'.join(dict.fromkeys(filter(None, texts))) or str(result.get('stdout') or 'failed')
+
+
+def host_key(error):
+    """The key in an error of sysctl, if only the host or a kernel module has it. A misspelt key exists nowhere."""
+    if denied := DENIED_KEY.search(error):
+        return denied[1] or denied[2]
+    missing = MISSING_KEY.search(error)
+    if missing and (missing[1] in SETTINGS['hostSysctls'] or missing[1].startswith(OF_MODULES)):
+        return missing[1].replace('/', '.')
+    return None
+
+
+def impossible_part(task, result):
+    """What a container cannot do, if that is all that went wrong. A script could have done more after it."""
+    program = task.action.split('.')[-1]
+    if program in ('command', 'shell'):
+        words = result.get('cmd') or ''
+        command = ONE_COMMAND.fullmatch((words if isinstance(words, str) else ' '.join(words)).strip())
+        program = command and command[1]
+    if program == 'sysctl':
+        keys = [host_key(error) for error in SYSCTL_ERROR.findall(error_of(result))]
+        name = str(task.args.get('name'))
+        # Without a reload, the module only writes its file.
+        if not result.get('failed') and not result.get('skipped') and re.fullmatch(r'vm\.\w+', name):
+            keys = [name]
+        if keys and all(keys):
+            return 'kernel settings' if task.no_log else ', '.join(dict.fromkeys(keys))
+    if not result.get('failed'):
+        return None
+    if program == 'modprobe' and ('rc' in result or re.search(r'executable|/modules', error_of(result))):
+        return 'kernel modules'
+    if program in ('swapon', 'swapoff') and NO_RIGHT.search(error_of(result)):
+        return 'swap'
+    if program == 'hwclock' or program == 'date' and NO_RIGHT.search(error_of(result)):
+        return 'the clock'
+    return None
+
+
+def tolerate(module):
+    @around(module.TaskExecutor, '_execute')
+    def tolerant(execute, executor, *args, **kwargs):
+        def may_fail():
+            return {executor._task.name, executor._task.get_name()} & set(SETTINGS['mayFail'])
+
+        try:
+            result = execute(executor, *args, **kwargs)
+        except module.AnsibleError as error:
+            # From core 2.19 on, such an error is a result.
+            if not may_fail():
+                raise
+            result = {'failed': True, 'msg': str(error)}
+        task = executor._task
+        what = impossible_part(task, result)
+        place = {'task': task.get_name(), 'host': executor._host.name}
+        if what:
+            emit('impossible', what=what, **place)
+        elif result.get('failed') and may_fail():
+            emit('allowed', error='hidden by no_log' if task.no_log else error_of(result), **place)
+        else:
+            return result
+        result.pop('exception', None)
+        result.pop('failed_when_result', None)
+        return {**result, 'failed': False, **({'rc': 0} if 'rc' in result else {})}
+
+
+def report(module):
+    last_failures = {}
+
+    @around(module.TaskQueueManager, 'send_callback')
+    def reporting(send, manager, name, *args, **kwargs):
+        if name in ('v2_playbook_on_task_start', 'v2_playbook_on_handler_task_start') and not args[0].implicit:
+            emit('task', task=args[0].get_name())
+        if name in ('v2_runner_on_failed', 'v2_runner_on_unreachable') and not kwargs.get('ignore_errors'):
+            host, result = censored(args[0])
+            last_failures.pop(host.name, None)
+            last_failures[host.name] = {'task': args[0].task_name, 'error': error_of(result)}
+        # Only now is it known which failures were rescued.
+        if name == 'v2_playbook_on_stats':
+            stats = args[0]
+            for host, failure in last_failures.items():
+                if stats.failures.get(host) or stats.dark.get(host):
+                    emit('failed', host=host, **failure)
+            emit('recap', hosts=list(stats.processed), changed=list(stats.changed))
+        return send(manager, name, *args, **kwargs)
+
+
+def censored(result):
+    """The host and the result as a callback gets them, without what no_log hides. Core 2.19 has renamed both."""
+    if hasattr(result, 'as_callback_task_result'):
+        return result.host, result.as_callback_task_result().result
+    return result._host, result.clean_copy()._result
