@@ -9,11 +9,13 @@ import {
   type PlannedContainer,
   replicasNamed,
 } from '../core/deployment/plan.ts';
+import type { UserProject } from '../core/deployment/project.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
 import type { TlsOptions } from '../protocols/options.ts';
 import type { EndpointOf, Server } from '../protocols/servers.ts';
 
-export type Addressed = Pick<CommonPlan, 'containers' | 'namespaces' | 'wording'>;
+export type Addressed = Pick<CommonPlan, 'containers' | 'namespaces' | 'wording'> &
+  Pick<UserProject, 'names'>;
 
 /**
  * The containers of these services as servers.
@@ -74,13 +76,15 @@ function serverOf(
 
 /**
  * The servers behind `host:port`: the containers of a service, or a virtual IP. A virtual IP may be
- * given by a name from /etc/hosts.
+ * given by a name from DNS or /etc/hosts.
  */
 export function entriesOf(plan: Addressed, through: string): readonly Server[] {
   const [host = '', port = ''] = through.split(':');
-  const address = isIPv4(host)
-    ? host
-    : plan.namespaces.flatMap(({ hosts }) => hosts).find(([name]) => name === host)?.[1];
+  const names = [
+    ...Object.entries(plan.names ?? {}),
+    ...plan.namespaces.flatMap(({ hosts }) => hosts),
+  ];
+  const address = isIPv4(host) ? host : names.find(([name]) => name === host)?.[1];
   if (address === undefined || plan.containers.some((one) => aliasesOf(one).includes(host))) {
     return replicasNamed(plan.containers, host, plan.wording.hints.unknownService).map((one) =>
       serverOf(plan, one, Number(port)),

@@ -40,7 +40,7 @@ export function planProject(
   seen: readonly string[] = [],
 ): PlannedProject {
   const { startWithin = START_WITHIN_MS, afterUp, operatorStarts = [] } = options;
-  const { folder, wording } = read;
+  const { folder, wording, names = {} } = read;
   const clients = Object.values(options.systems).flatMap((one) =>
     one.protocol === 'client' ? one.client : [],
   );
@@ -56,7 +56,7 @@ export function planProject(
   };
   const systems = Object.entries(options.systems).map(([name, own]) =>
     naming(name, () => {
-      const servers = serversOfSystem({ containers: placed, namespaces, wording }, own);
+      const servers = serversOfSystem({ containers: placed, namespaces, wording, names }, own);
       const stray = servers.entries.find(
         ({ address }) => !subnets.some((subnet) => isHostIn(subnet, address)),
       );

@@ -33,6 +33,8 @@ export interface PlannedNamespace {
   readonly dnsSearch: readonly string[];
   readonly dnsOptions: readonly string[];
   readonly sysctls: Readonly<Record<string, string>>;
+  /** Set if its name server also answers others, at its first address. */
+  readonly sharesResolver?: true;
 }
 
 /** The private networks of a deployment, with its own addresses. */

@@ -36,6 +36,8 @@ export interface UserProject extends Pick<DeploymentPlan, 'folder' | 'wording'> 
   place(
     services: Readonly<Record<'clients' | 'named', readonly string[]>>,
   ): readonly PlacedContainer[];
+  /** The address of each DNS name that belongs to no container, such as that of a virtual IP. */
+  readonly names?: Readonly<Record<string, string>>;
   /** Gives them their addresses and names. */
   connect(placed: readonly PlacedContainer[]): Pick<DeploymentPlan, 'networks' | 'namespaces'>;
   /** Adds what the platform needs to start it. */

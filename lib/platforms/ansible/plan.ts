@@ -68,6 +68,15 @@ export interface PlannedHost {
   readonly sshPort: number;
 }
 
+/** What leads to production if it is looked up outside a run. */
+export interface OwnHosts {
+  /** Those of the machines, and the virtual IPs. */
+  readonly addresses: readonly string[];
+  readonly virtualIps: readonly string[];
+  /** The values of variables such as `api_fqdn`. Only hints use them. */
+  readonly likelyNames: readonly string[];
+}
+
 /**
  * A user's inventory as machines. Each of its `containers` on a machine is a systemd unit: `service`
  * is its name without `.service`, and `id` is `machine/service`.
@@ -76,6 +85,7 @@ export interface AnsiblePlan extends DeploymentPlan {
   readonly name: 'ansible';
   readonly provisioner: Provisioner;
   readonly hosts: readonly PlannedHost[];
+  readonly own: OwnHosts;
   /** The absolute folder of each own client's Dockerfile, by its service. Each is among `images`. */
   readonly clientFolders: ReadonlyMap<string, string>;
 }

@@ -23,6 +23,7 @@ import { readEntry, readStart, writeEntry, writeStart } from './provisioning/ent
 import { provision } from './provisioning/provision.ts';
 import { noteOn, restore, UnusableClones } from './provisioning/restore.ts';
 import { playbookPart } from './provisioning/step.ts';
+import { hostImages } from './surroundings/host-images.ts';
 import { clusterOf } from './units/cluster.ts';
 
 /** Provisions the machines of a user's inventory, unless the cache has their disks. */
@@ -46,6 +47,7 @@ export async function prepare(
     images.push(imageDigest(image));
     tags.push(...image.RepoTags);
   }
+  images.push(...[...(await hostImages(options.docker, plan.provisioner.containerImages))].flat());
   const entry = await cached(
     inputsDigest(plan, images),
     (to) => provisionInto(to, topology, options),

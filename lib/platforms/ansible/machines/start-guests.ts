@@ -9,6 +9,7 @@ import {
   startPrivateNetworks,
 } from '../../docker/private-network/networks.ts';
 import type { AnsiblePlan, PlannedHost } from '../plan.ts';
+import { type Surroundings, startSurroundings } from '../surroundings/start.ts';
 import { bootGuest } from './boot-guest.ts';
 import type { Guest } from './guest.ts';
 import type { BootUnits } from './launcher.ts';
@@ -32,6 +33,7 @@ export interface GuestsOptions extends Building {
 
 export interface Guests {
   readonly networks: PrivateNetworks;
+  readonly surroundings: Surroundings;
   /** In the order of the plan's hosts. */
   readonly guests: readonly Guest[];
   /** Copies the disks into a folder, with all that was written so far. The machines keep running. */
@@ -58,6 +60,7 @@ export async function startGuests(
     ),
     createDisks(options),
   ]);
+  const surroundings = await startSurroundings({ ...options, networks }, cleanUp);
   options.signal?.throwIfAborted();
   const guests = await allAfterSettled(
     disks.map(({ host, disk }) =>
@@ -76,6 +79,7 @@ export async function startGuests(
   );
   return {
     networks,
+    surroundings,
     guests,
     save: async (to) => {
       await snapshotTogether(

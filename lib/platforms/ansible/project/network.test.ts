@@ -5,7 +5,7 @@ import { planNetwork } from './network.ts';
 import { hostAt } from './testing/literal-inventory.ts';
 
 const interfacesOf = (hosts: readonly InventoryHost[], networks = {}): readonly string[] =>
-  planNetwork({ hosts, addresses: [] }, networks)
+  planNetwork({ hosts, addresses: [] }, { networks })
     .namespaces.slice(0, -1)
     .flatMap(({ interfaces }) => interfaces)
     .map(({ device, address, network }) => `${device} ${address} ${network}`);

@@ -7,19 +7,27 @@ import type {
   PlannedNamespace,
 } from '../../../core/cluster/network-plan.ts';
 import { CONTROLLER } from '../plan.ts';
+import { registriesOf, sourceOf } from '../surroundings/sources.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
+import type { ProjectOptions } from './options.ts';
 import { addressVariables, type MachineSubnet, networkError, subnetsFor } from './subnets.ts';
+
+type NetworkOptions = Pick<
+  ProjectOptions,
+  'networks' | 'names' | 'packageSources' | 'containerImages'
+>;
 
 /** The offsets in a subnet from which free addresses are searched. */
 const FIRST = { helper: 1, host: 11 };
 
 /** Gives each host its address and its names. Nothing else gets an address that the project mentions. */
 export function planNetwork(
-  { hosts, addresses }: Pick<Inventory, 'hosts' | 'addresses'>,
-  listed: Readonly<Record<string, string>> = {},
+  { hosts, addresses: inFiles }: Pick<Inventory, 'hosts' | 'addresses'>,
+  options: NetworkOptions = {},
   clients: readonly string[] = [],
 ): Omit<NetworkPlan, 'reachable'> {
-  const subnets = subnetsFor(hosts, listed);
+  const subnets = subnetsFor(hosts, options.networks ?? {}, Object.values(options.names ?? {}));
+  const addresses = [...new Set([...inFiles, ...mentionedIn(options)])];
   const taken = new Set([...addresses, ...hosts.map(({ host }) => host)]);
   const freeIn = (subnet: MachineSubnet, from: number): string => {
     for (let step = 0; step < sizeOf(subnet); step += 1) {
@@ -79,10 +87,20 @@ export function planNetwork(
         interfaceIn({ ...subnet, device: `eth${index}` }, freeIn(subnet, FIRST.helper)),
       ),
       hosts: [[id.replace('.', '-'), '127.0.1.1']],
+      ...(id === CONTROLLER && { sharesResolver: true }),
     }),
   );
   return { networks, namespaces: [...machines, ...helpers] };
 }
+
+const mentionedIn = ({
+  names = {},
+  packageSources = [],
+  containerImages = [],
+}: NetworkOptions): readonly string[] => [
+  ...Object.values(names),
+  ...[...packageSources.map(sourceOf), ...registriesOf(containerImages)].map(({ host }) => host),
+];
 
 const interfaceIn = (
   { name, device }: MachineSubnet,

@@ -8,6 +8,7 @@ import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { isCollectionPlaybook } from '../controller/options.ts';
 import { ENTER, launcherName } from '../machines/guest.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
+import { checkSurroundings } from '../surroundings/check.ts';
 import { inventoryOf } from './answers.ts';
 import { clientFolder, clientsIn, placeClients } from './clients.ts';
 import { copiedFiles } from './copy.ts';
@@ -69,10 +70,11 @@ export function readProject(
       ...placeUnits(inventory, [...named.filter((name) => name.includes('/')), ...units]),
       ...placeClients(clients),
     ],
+    names: provisioner.names,
     connect: (placed) =>
       planNetwork(
         inventory,
-        options.networks,
+        options,
         clientsIn(placed).map(({ id }) => id),
       ),
     complete: (plan): ProjectPlan => {
@@ -81,6 +83,7 @@ export function readProject(
           hint: 'Add another playbook to `playbooks`, or run the script in `command`.',
         });
       }
+      const { own, notes } = checkSurroundings(provisioner, inventory.hosts, plan);
       const clientFolders = new Map(
         clientsIn(plan.containers).map(({ service }) => [
           service,
@@ -99,9 +102,12 @@ export function readProject(
         isRouted: true,
         refusePlaybook: (file) => refusePlaybook(file, provisioner),
         source: { ...storedPart(provisioner), hosts },
-        notes: readingNotes(inventory, { provisioner, keys }).map((note) => plan.mask(note)),
+        notes: [...notes, ...readingNotes(inventory, { provisioner, keys })].map((note) =>
+          plan.mask(note),
+        ),
         provisioner,
         hosts,
+        own,
         clientFolders,
         trees,
       };

@@ -26,12 +26,11 @@ const VIRTUAL_IP = /(^|[._])(vips?|virtual_?(ip|address)\w*|floating_ips?)([._]|
 export function subnetsFor(
   hosts: readonly InventoryHost[],
   networks: Readonly<Record<string, string>>,
+  named: readonly string[],
 ): readonly MachineSubnet[] {
   const listed = Object.entries(networks).map(([text, device]) => subnetOf(text, device));
   const isUnlisted = (address: string) => !listed.some((one) => isHostIn(one, address));
-  const virtual = hosts
-    .flatMap(addressVariables)
-    .flatMap(([path, address]) => (VIRTUAL_IP.test(path) && isUnlisted(address) ? address : []));
+  const virtual = [...virtualIpsOf(hosts), ...named.filter(isUnicast)].filter(isUnlisted);
   const fixed = hosts.map(({ host }) => host).filter((host) => isIPv4(host));
   const seeds =
     fixed.length + listed.length > 0 ? fixed.filter(isUnlisted) : [virtual[0] ?? USUAL_ADDRESS];
@@ -55,6 +54,15 @@ export function subnetsFor(
     `expected networks that overlap no other and not 198.18.0.0/15, found ${wrong.name}`,
   );
 }
+
+/** The values of the variables that are named like a virtual IP. */
+export const virtualIpsOf = (
+  hosts: readonly InventoryHost[],
+  counts: (path: string) => boolean = () => true,
+): readonly string[] =>
+  hosts
+    .flatMap(addressVariables)
+    .flatMap(([path, address]) => (VIRTUAL_IP.test(path) && counts(path) ? address : []));
 
 /** The variables whose value begins with an address that a machine can have. */
 export const addressVariables = ({

@@ -38,6 +38,8 @@ export function fingerprintOf(plan: ProjectPlan): Fingerprint {
           environment: provisioner.environment,
           arguments: provisioner.arguments,
           packageSources,
+          containerImages: provisioner.containerImages,
+          names: provisioner.names,
           mayFail: provisioner.mayFail,
         },
       },

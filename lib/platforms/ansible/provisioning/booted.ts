@@ -10,12 +10,14 @@ import type { Building } from '../../docker/docker-platform.ts';
 import type { PrivateNetworks } from '../../docker/private-network/networks.ts';
 import { ENTER, type Guest } from '../machines/guest.ts';
 import type { AnsiblePlan } from '../plan.ts';
+import type { Surroundings } from '../surroundings/start.ts';
 
 /** The booted machines of a run. */
 export interface Booted extends Building {
   readonly env: Environment;
   readonly plan: AnsiblePlan;
   readonly networks: PrivateNetworks;
+  readonly surroundings: Surroundings;
   readonly guests: readonly Guest[];
 }
 

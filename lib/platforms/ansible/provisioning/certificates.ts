@@ -38,3 +38,23 @@ export async function lendCertificates(
   cleanUp.defer(() => onAll(REMOVE, ''));
   await onAll(ADD, [BEGIN, ...own, END, ''].join('\n'));
 }
+
+/** Docker and Podman read the first file at each pull. For Docker Hub, Docker reads only the second, and only once. */
+const TRUST = `mkdir -p "/etc/docker/certs.d/$1" /etc/ssl/certs
+set -- "/etc/docker/certs.d/$1/blackstart.crt" "/etc/ssl/certs/blackstart-$1.pem"
+[ -s "$1" ] || { tee "$1" > "$2"; sync "$@"; }`;
+
+/** Makes the machines trust the run's registries. That stays on their disks. */
+export async function trustRegistries(
+  { docker, guests }: Booted,
+  certificates: Readonly<Record<string, string>>,
+): Promise<void> {
+  // As above, Ansible reports a machine without power.
+  await Promise.allSettled(
+    Object.entries(certificates).flatMap(([name, input]) =>
+      guests.map((guest) =>
+        inGuest(docker, guest, { purpose: 'trust a registry', script: TRUST, args: [name], input }),
+      ),
+    ),
+  );
+}

@@ -1,6 +1,7 @@
 import { chmodSync, globSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import type Docker from 'dockerode';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { silent } from '../../../core/async/progress.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { deploymentTopology } from '../../../deployment/topology.ts';
@@ -87,12 +88,29 @@ test('a playbook logs in to another distribution, reaches only its machines and 
       'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=test -addext subjectAltName=DNS:a.vendor.test,DNS:dl.rockylinux.org,DNS:dl.fedoraproject.org -keyout /key -out /crt 2> /dev/null; cat /crt',
     ),
   });
+  // The DNS of this host has the real server under a listed domain.
+  const create = docker.createContainer.bind(docker);
+  const withDns = (options: Docker.ContainerCreateOptions) =>
+    create(
+      options.Volumes?.['/handover'] === undefined
+        ? options
+        : {
+            ...options,
+            HostConfig: {
+              ...options.HostConfig,
+              ExtraHosts: [`api.vendor.test:${production.address}`],
+            },
+          },
+    );
+  vi.spyOn(docker, 'createContainer').mockImplementation(withDns);
+  const inSubnet = `${production.address?.replace(/\d+$/, '200')}:8000`;
   const curl = (url: string) => `curl -sS -m 5 ${url}`;
   const forbidden = [
     `${source.address}:8001`,
     `${unselected.address}:8000`,
     `${production.address}:8000`,
     'unlisted.test',
+    'api.vendor.test',
     'a.vendor.test:8001',
   ];
   const folder = temporaryFolder({
@@ -117,7 +135,7 @@ test('a playbook logs in to another distribution, reaches only its machines and 
       register: offered
       failed_when: offered.results | length != ${Object.keys(REPOSITORIES).length}
     - get_url: { url: "{{ item }}", dest: /srv/file, force: true }
-      loop: ['http://${source.address}:8000/direct', 'https://a.vendor.test/tls']
+      loop: ['http://${source.address}:8000/direct', 'http://${inSubnet}/near', 'https://a.vendor.test/tls']
     - command: /usr/lib/apt/apt-helper download-file http://deb.debian.org/debian/pool /tmp/pool
     - command: ${curl('https://a.vendor.test/controller')}
       delegate_to: localhost
@@ -150,7 +168,12 @@ test('a playbook logs in to another distribution, reaches only its machines and 
     limit: 'web1',
     image: await standInImage(ready),
     vaultPasswordFile: join(outside, 'password'),
-    packageSources: [`${source.address}:8000`, '*.vendor.test'],
+    packageSources: [
+      `${source.address}:8000`,
+      '*.vendor.test',
+      inSubnet,
+      `${production.address}:8000`,
+    ],
     mayFail: ['Greet'],
   });
   await expect(
@@ -178,7 +201,7 @@ test('a playbook logs in to another distribution, reaches only its machines and 
   expect
     .soft(step?.failedTasks)
     .toEqual([{ task: 'Download', host: 'web1', error: expect.stringContaining('says ***') }]);
-  expect.soft(step?.output).toContain(`packageSources: [unlisted.test, ${source.address}:8001]`);
+  expect.soft(step?.output).toContain(`not allowed to reach unlisted.test, ${source.address}:8001`);
 
   const inMachine = (script: string) =>
     cluster.machines[0]?.services[0]?.exec(['sh', '-c', script]);
@@ -187,6 +210,7 @@ test('a playbook logs in to another distribution, reaches only its machines and 
     .toBe('600\nempty\nkey\n');
   expect.soft((await inMachine(curl('localhost:8080/file')))?.output).toBe('ok');
   expect.soft((await inMachine(curl(`${source.address}:8000/late`)))?.exitCode).toBe(7);
+  expect.soft((await inMachine(curl(`${inSubnet}/late`)))?.exitCode).toBe(7);
   expect.soft((await inMachine(curl('a.vendor.test/late')))?.exitCode).toBe(6);
   expect.soft((await inMachine('grep -Rl blackstart /etc/ssl /usr/local/share'))?.output).toBe('');
 
@@ -200,6 +224,7 @@ test('a playbook logs in to another distribution, reaches only its machines and 
         'port 3128',
         '/control',
         '/direct',
+        `http://${inSubnet}/near`,
         ...['a.vendor.test', 'dl.rockylinux.org', 'dl.fedoraproject.org'].map(
           (host) => `${host}:443 Basic ${btoa('me:pw')}`,
         ),

@@ -22,7 +22,9 @@ test('a refused host is named although the error does not name it', () => {
   expect(message).toBe(
     "the task 'Install' failed on db1, db2: Failed to update apt cache; the machines were not allowed to reach repo.test",
   );
-  expect(hint).toContain('packageSources: [repo.test]');
+  // It may be the deployment's own API.
+  expect(hint).toMatch(/`names`.*`packageSources`/);
+  expect(hint).not.toContain('repo.test');
 });
 
 test('a listed source that is down is no mistake in the playbook', () => {

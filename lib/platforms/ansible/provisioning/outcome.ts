@@ -4,6 +4,7 @@ import { distinct } from '../../../core/lists.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { controllerRemedy } from '../controller/remedy.ts';
+import { remedyForPull, remedyForRefused } from '../surroundings/remedy.ts';
 import type { ProxyRequest } from './proxy.ts';
 
 const place = { task: z.string(), host: z.string() };
@@ -84,7 +85,11 @@ export function failureOf(outcome: Outcome): HarnessError {
     requests.filter((one) => one.outcome === wanted).map(({ host }) => host);
   const isNamed = (host: string): boolean => cause.includes(host.replace(/:.*/, ''));
   const remedy =
-    installation(cause) ?? controllerRemedy(cause) ?? definition(cause) ?? confinement(cause);
+    installation(cause) ??
+    controllerRemedy(cause) ??
+    definition(cause) ??
+    confinement(cause) ??
+    remedyForPull(cause);
   if (remedy !== undefined) return new UsageError(message, { hint: `${remedy} ${log}` });
   const down = requests.find(
     ({ outcome: how, host }) =>
@@ -106,7 +111,7 @@ export function failureOf(outcome: Outcome): HarnessError {
     return new UsageError(
       `${message}; the machines were not allowed to reach ${shortList(likely)}`,
       {
-        hint: `If that is the cause, and no production system, add \`packageSources: [${likely.slice(0, 8).join(', ')}]\` (for init: --set). ${log}`,
+        hint: `${remedyForRefused(requests.filter(({ host }) => likely.includes(host)))} ${log}`,
       },
     );
   }

@@ -8,12 +8,17 @@ import { HarnessError } from '../../../core/errors/errors.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import { startIn } from '../../docker/api/exec.ts';
 import { debianMirror, proxyVariables } from '../../docker/images/build-network.ts';
+import { PROXY_RESOLVER, STAND_INS, sourceOf, WEB_PORTS } from '../surroundings/sources.ts';
+import type { Offered, SurroundingSettings } from '../surroundings/start.ts';
 import type { Booted } from './booted.ts';
+import { trustRegistries } from './certificates.ts';
 
 const requestSchema = z.object({
   outcome: z.enum(['reached', 'refused', 'unreachable']),
   host: z.string(),
   error: z.string(),
+  /** See `Refused`. */
+  own: z.array(z.string()).readonly().optional(),
 });
 
 /** An attempt to reach a host outside the run. `host` is written as in `packageSources`. */
@@ -32,9 +37,6 @@ const DISTRIBUTIONS = [
   'dl.fedoraproject.org',
   'codecs.fedoraproject.org',
 ];
-const WEB_PORTS = [80, 443];
-/** The former prefix of 6to4 relays, which no inventory uses. */
-const STAND_INS = '192.88.99';
 const STARTS_WITHIN_MS = 60_000;
 const TABLE = 'ip packages';
 const CONFINED = { CapDrop: ['ALL'], SecurityOpt: ['no-new-privileges'] };
@@ -45,14 +47,16 @@ const CONFINED = { CapDrop: ['ALL'], SecurityOpt: ['no-new-privileges'] };
  */
 export async function openProxy(
   booted: Booted,
-  listed: readonly string[],
+  settings: SurroundingSettings,
   cleanUp: AsyncDisposableStack,
 ): Promise<() => Promise<readonly ProxyRequest[]>> {
-  const { docker, env, labels, imageOf, networks } = booted;
+  const { docker, env, labels, imageOf, networks, plan, surroundings } = booted;
+  const offered = await surroundings.offer(settings);
+  await trustRegistries(booted, offered.certificates);
   const mirror = debianMirror(env) ?? '';
-  const sources = [...DISTRIBUTIONS, ...(mirror ? [new URL(mirror).host] : []), ...listed].map(
-    sourceOf,
-  );
+  const sources = [...DISTRIBUTIONS, ...(mirror ? [new URL(mirror).host] : [])]
+    .map(sourceOf)
+    .concat(offered.sources);
   const outside = await docker.createContainer({
     Image: imageOf('ansible'),
     Labels: { ...labels },
@@ -68,9 +72,15 @@ export async function openProxy(
   const [output = stream, errors] = demultiplex(docker, stream);
   errors?.resume();
   const lines = createInterface({ input: output });
-  stream.write(
-    `${JSON.stringify({ sources, mirror, standIns: STAND_INS, proxies: proxyVariables(env) })}\n`,
-  );
+  const configuration = {
+    sources,
+    mirror,
+    standIns: STAND_INS,
+    placed: Object.fromEntries(offered.registries.map(({ host, address }) => [host, address])),
+    own: offered.own,
+    proxies: proxyVariables(env),
+  };
+  stream.write(`${JSON.stringify(configuration)}\n`);
   await withTimeout(
     monotonicClock,
     once(lines, 'line'),
@@ -81,14 +91,22 @@ export async function openProxy(
   lines.on('line', (line) => logged.add(line));
 
   const { agent } = networks.networkSwitch;
-  await agent.nft(redirection(booted, sources, await listenInSwitch(booted, outside.id)));
+  await agent.nft(
+    redirection(booted, { ...offered, sources }, await listenInSwitch(booted, outside.id)),
+  );
   cleanUp.defer(async () => void (await agent.nft(`delete table ${TABLE}`)));
   cleanUp.defer(() => networks.nameServers.forward(undefined));
-  await networks.nameServers.forward(`${STAND_INS}.254`);
+  await networks.nameServers.forward(PROXY_RESOLVER);
   return async () => {
     const { output: set } = await agent.exec(`nft list set ${TABLE} refused`.split(' '));
     return [
-      ...[...logged].map((line) => requestSchema.parse(JSON.parse(line))),
+      ...[...logged]
+        .map((line) => requestSchema.parse(JSON.parse(line)))
+        .map((one) =>
+          plan.own.likelyNames.includes(sourceOf(one.host).host)
+            ? { own: plan.own.virtualIps, ...one }
+            : one,
+        ),
       ...[...set.matchAll(/([\d.]{7,}) \. (\d+)/g)].map(
         ([, address = '', port]): ProxyRequest => ({
           outcome: 'refused',
@@ -98,16 +116,6 @@ export async function openProxy(
       ),
     ];
   };
-}
-
-interface Source {
-  readonly host: string;
-  readonly ports: readonly number[];
-}
-
-function sourceOf(text: string): Source {
-  const [host = '', port] = text.toLowerCase().split(':');
-  return { host, ports: port === undefined ? WEB_PORTS : [Number(port)] };
 }
 
 /** Returns the proxy's TCP port and UDP port. */
@@ -148,21 +156,22 @@ async function listenInSwitch(
 /** All other packets for the outside are rejected as always. Their destinations are recorded. */
 function redirection(
   { plan }: Booted,
-  sources: readonly Source[],
+  { sources, registries }: Offered,
   [tcp, udp]: readonly string[],
 ): string {
+  const to = (address: string, ports: readonly number[]): string =>
+    `ip daddr ${address} tcp dport { ${ports.join()} }`;
   const rules = [
     'iifname != "net*" return',
+    ...registries.map(({ address, ports }) => `${to(address, ports)} return`),
+    ...sources
+      .filter(({ host }) => isIPv4(host))
+      .map(({ host, ports }) => `${to(host, ports)} redirect to :${tcp}`),
     ...plan.networks.map(
       ({ gateway, prefixLength }) => `ip daddr ${gateway}/${prefixLength} return`,
     ),
     `udp dport 53 redirect to :${udp}`,
     `ip daddr ${STAND_INS}.0/24 ip protocol tcp redirect to :${tcp}`,
-    ...sources
-      .filter(({ host }) => isIPv4(host))
-      .map(
-        ({ host, ports }) => `ip daddr ${host} tcp dport { ${ports.join()} } redirect to :${tcp}`,
-      ),
     'add @refused { ip daddr . tcp dport }',
   ];
   return [

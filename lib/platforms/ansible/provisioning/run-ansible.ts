@@ -44,7 +44,7 @@ export async function runAnsible(
   await using cleanUp = new AsyncDisposableStack();
   const [controller, requestsSoFar] = await allAfterSettled([
     startController(booted, options, cleanUp),
-    openProxy(booted, provisioner.packageSources, cleanUp),
+    openProxy(booted, provisioner, cleanUp),
     lendCertificates(booted, cleanUp),
   ]);
   const { exitCode, events } = await follow(booted, controller, options, masks);

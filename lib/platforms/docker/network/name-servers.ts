@@ -21,6 +21,8 @@ export interface Resolver {
   /** The helper container that owns the namespace. */
   readonly container: Docker.Container;
   readonly agent: Agent;
+  /** Another address on which it answers. */
+  readonly sharedAt?: string | undefined;
   /** The names that can be resolved there now. */
   readonly records: () => readonly NameRecord[];
 }
@@ -35,6 +37,8 @@ export interface NameServers {
   forget(container: Docker.Container): Promise<void>;
   /** Makes all servers answer with the current records. */
   refresh(): Promise<void>;
+  /** Adds or changes names that belong to no machine. No fault affects them. */
+  add(names: readonly (readonly [name: string, address: string])[]): Promise<void>;
   /** Passes all other names on to this server. With `undefined`, they do not exist again. */
   forward(server: string | undefined): Promise<void>;
   namesOf(machine: string): MachineNames;
@@ -53,13 +57,18 @@ export function nameServers(options: NameServersOptions): NameServers {
   const { docker, address } = options;
   const resolvers = new Map<string, Resolver & { files: string }>();
   const failures = new Map<string, { readonly machine: string; readonly failure: DnsFailure }>();
+  const added = new Map<string, NameRecord>();
   let upstream: string | undefined;
   const inTurn = serialQueue();
   const filesFor = ({ records }: Resolver): readonly string[] =>
-    filesOf(records(), new Map([...failures.values()].map((one) => [one.machine, one.failure])), {
-      ...options,
-      upstream,
-    });
+    filesOf(
+      [...records(), ...added.values()],
+      new Map([...failures.values()].map((one) => [one.machine, one.failure])),
+      {
+        ...options,
+        upstream,
+      },
+    );
   const refresh = (): Promise<void> =>
     inTurn(async () => {
       await allAfterSettled(
@@ -73,13 +82,17 @@ export function nameServers(options: NameServersOptions): NameServers {
     });
   return {
     refresh,
+    add: (names) => {
+      for (const [name, at] of names) added.set(name, { machine: '', names: [name], address: at });
+      return refresh();
+    },
     forward: (server) => {
       upstream = server;
       return refresh();
     },
     start: async (resolver) => {
       const files = filesFor(resolver);
-      await runScript(docker, resolver, [`${WRITE}; ${startScript(options)}`, ...files]);
+      await runScript(docker, resolver, [`${WRITE}; ${startScript(options, resolver)}`, ...files]);
       resolvers.set(resolver.container.id, { ...resolver, files: files.join() });
     },
     forget: ({ id }) =>
@@ -143,12 +156,13 @@ function filesOf(
 const WRITE = 'echo "$0" > /run/dns.hosts; echo "$1" > /run/dns.servers';
 const RELOAD = 'kill -HUP $(cat /run/dns.pid)';
 
-function startScript({ address, ttlSeconds }: NameServersOptions): string {
+function startScript({ address, ttlSeconds }: NameServersOptions, { sharedAt }: Resolver): string {
+  const shared = sharedAt === undefined ? '' : ` --listen-address=${sharedAt}`;
   const dnsmasq = `dnsmasq --conf-file=/dev/null --user=root --log-facility=/dev/null --no-resolv --no-hosts --cache-size=0 --bind-interfaces --listen-address=${address}`;
   return [
     `${dnsmasq} --pid-file= --port=${REFUSING_PORT}`,
     // With the default limit on open queries, a server that hangs would soon refuse.
-    `${dnsmasq} --pid-file=/run/dns.pid --local=/#/ --local-ttl=${ttlSeconds} --dns-forward-max=10000 --addn-hosts=/run/dns.hosts --servers-file=/run/dns.servers`,
+    `${dnsmasq}${shared} --pid-file=/run/dns.pid --local=/#/ --local-ttl=${ttlSeconds} --dns-forward-max=10000 --addn-hosts=/run/dns.hosts --servers-file=/run/dns.servers`,
     `grep -qx 'nameserver ${address}' /etc/resolv.conf || echo 'nameserver ${address}' > /etc/resolv.conf`,
   ].join('; ');
 }

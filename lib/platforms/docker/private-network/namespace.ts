@@ -140,6 +140,13 @@ async function startOwner(options: NamespaceOptions): Promise<Agent> {
     ]);
   }
   const records = () => book.recordsFor(planned.id);
-  await nameServers.start({ machine, container: docker.getContainer(name), agent, records });
+  const sharedAt = planned.sharesResolver && interfaces[0]?.address;
+  await nameServers.start({
+    machine,
+    container: docker.getContainer(name),
+    agent,
+    records,
+    sharedAt,
+  });
   return agent;
 }

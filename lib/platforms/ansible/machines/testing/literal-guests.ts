@@ -3,7 +3,7 @@ import type { Topology } from '../../../../core/model/topology.ts';
 import { helperRun } from '../../../docker/api/labels.ts';
 import { removeRun } from '../../../docker/cleanup/leftovers.ts';
 import { startDiskStore } from '../../../docker/disks/store.ts';
-import type { AnsiblePlan } from '../../plan.ts';
+import type { AnsiblePlan, Provisioner } from '../../plan.ts';
 import { type Guests, type GuestsOptions, startGuests } from '../start-guests.ts';
 
 export interface LiteralOptions
@@ -60,7 +60,10 @@ function planOf({ addresses, image = 'host', diskMiB = 8_192 }: LiteralOptions):
     network: address.replace(/\d+$/, '1'),
   }));
   const networks = [...new Set(machines.map(({ network }) => network))];
+  const provisioner: Partial<Provisioner> = { names: {}, containerImages: [], packageSources: [] };
   const plan: Partial<AnsiblePlan> = {
+    provisioner: provisioner as Provisioner,
+    own: { addresses, virtualIps: [], likelyNames: [] },
     mask: (text) => text,
     startWithinMs: 300_000,
     isRouted: true,

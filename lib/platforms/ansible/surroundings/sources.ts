@@ -1,0 +1,46 @@
+/** A host outside the deployment. In `packageSources`, its name may begin with `*.`. */
+export interface Source {
+  readonly host: string;
+  readonly ports: readonly number[];
+}
+
+export const WEB_PORTS: readonly number[] = [80, 443];
+
+/** The /24 with the addresses that such names have in a run. It was that of 6to4 relays, so no inventory uses it. */
+export const STAND_INS = '192.88.99';
+
+/** The name server of the package proxy. */
+export const PROXY_RESOLVER = `${STAND_INS}.254`;
+
+/** Parses `host` or `host:port`. */
+export function sourceOf(text: string): Source {
+  const [host = '', port] = text.toLowerCase().split(':');
+  return { host, ports: port === undefined ? WEB_PORTS : [Number(port)] };
+}
+
+/** A registry, with the name that it has in the names of images. */
+export interface Registry extends Source {
+  readonly name: string;
+}
+
+export const registriesOf = (images: readonly string[]): readonly Registry[] =>
+  [...new Set(images.map((image) => fullName(image).replace(/\/.*/, '')))].map((name) => ({
+    name,
+    ...sourceOf(name === 'docker.io' ? 'registry-1.docker.io' : name),
+  }));
+
+/** The name of an image with its registry, by Docker's rules. */
+export function fullName(image: string): string {
+  const hasRegistry = /^([^/*]*[.:][^/*]*|localhost)\//.test(image);
+  return (hasRegistry ? image : `docker.io/${image}`).replace(
+    /^docker\.io\/(?=[^/]+$)/,
+    '$&library/',
+  );
+}
+
+/** Whether an entry of `containerImages` means this tagged image. Without a tag, it means all tags. */
+export function isImageOf(pattern: string, image: string): boolean {
+  const tagged = /:[^/]+$/.test(pattern) ? pattern : `${pattern}:*`;
+  const source = fullName(tagged).replaceAll('.', '\\.').replaceAll('*', '.*');
+  return new RegExp(`^${source}$`).test(fullName(image));
+}
