@@ -18,6 +18,7 @@ import { type Findings, type FoundCluster, monitorsOf } from '../findings.ts';
 import { candidatesIn } from './candidates.ts';
 import { type ConfigureOptions, configure } from './configure.ts';
 import { type Group, groupsOf } from './groups.ts';
+import { withoutHealthChecks } from './health-ports.ts';
 import { acceptedLogins, accessTo, type LoginSearch } from './logins.ts';
 import type { Listener, RunningProject } from './project.ts';
 import { serversBehind, traceRoutes } from './routes.ts';
@@ -60,7 +61,7 @@ export async function discover(
   const routes = await traceRoutes({ ...search, listeners, logins }, state.links);
   const options = { ...search, listeners, logins, routes, reasons: await exitsIn(project) };
 
-  const all = groupsOf({ ...state, listeners }, options);
+  const all = await withoutHealthChecks(groupsOf({ ...state, listeners }, options), options);
   // Many products have a status page, which says nothing about their data.
   const main = all.filter((one) => !isStateless(one) || one.nodes.length + one.entries.length > 1);
   const groups = main.length > 0 || guesses.some(({ kind }) => kind === 'database') ? main : all;
