@@ -3,6 +3,7 @@ import { totalmem } from 'node:os';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { shortList } from '../../../core/text/short-list.ts';
 import { CONTROLLER, type PlannedHost } from '../plan.ts';
 import { MACHINE_IMAGES } from './images.ts';
 import type { InventoryHost } from './inventory.ts';
@@ -19,6 +20,7 @@ export function planHosts(
   { image = 'debian-12', diskSize = '8GiB' }: Pick<ProjectOptions, 'image' | 'diskSize'>,
   memoryMiB = Math.floor(totalmem() / 2 ** 20),
 ): readonly PlannedHost[] {
+  refuseNested(hosts);
   if (hosts.length * MACHINE_MIB > memoryMiB) {
     throw new UsageError(
       `expected an inventory of at most ${Math.floor(memoryMiB / MACHINE_MIB)} hosts, found ${hosts.length}: each needs ${MACHINE_MIB} MiB of memory, and this host has ${memoryMiB} MiB`,
@@ -40,6 +42,23 @@ export function planHosts(
       sshPort: host.port,
     };
   });
+}
+
+/** As a machine of its own, a container would survive the power cut of its host. */
+function refuseNested(hosts: readonly InventoryHost[]): void {
+  const nested = hosts.flatMap(({ name, host, variables }) => {
+    const { physical_host: outer, container_name: container = outer } = variables;
+    if (!outer || outer === name || outer === host) return [];
+    const isNested = container !== outer || hosts.some((one) => one.name === outer);
+    return isNested ? `${name} in ${outer}` : [];
+  });
+  if (nested.length === 0) return;
+  throw new UsageError(
+    `expected hosts that are servers, found containers with a physical_host: ${shortList(nested)}`,
+    {
+      hint: 'Install their services on the hosts themselves. In OpenStack-Ansible, give each host `no_containers: true`, in a copy of its folder without openstack_inventory.json. See docs/ansible-machines.md#containers-in-a-machine.',
+    },
+  );
 }
 
 const NAME = /^[a-z\d][\w-]{0,62}(\.[\w-]{1,63})*$/i;

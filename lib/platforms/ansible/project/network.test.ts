@@ -67,7 +67,17 @@ test.for([
   ['found 127.0.0.1', [hostAt('a', '127.0.0.1')]],
   ['found fd00::1', [hostAt('a', 'fd00::1')]],
   ['found docker', [{ ...hostAt('a'), connection: 'docker' }]],
+  ['physical_host: c in a', [hostAt('a'), hostAt('b'), hostAt('c', 'c', { physical_host: 'a' })]],
+  ['physical_host: c in x', [hostAt('c', 'c', { physical_host: 'x', container_name: 'c' })]],
   ['uses this name', [hostAt('clients')]],
 ] as const)('hosts that cannot be machines are refused: %s', ([message, hosts]) => {
   expect(() => planHosts(hosts, {}, 1_024)).toThrow(message);
+});
+
+test('a host on metal is a machine, and so is a guest of a hypervisor outside the inventory', () => {
+  const hosts = [
+    hostAt('a', 'a', { physical_host: 'a', container_name: 'a' }),
+    hostAt('b', 'b', { physical_host: 'esx1' }),
+  ];
+  expect(planHosts(hosts, {}, 1_024)).toHaveLength(2);
 });
