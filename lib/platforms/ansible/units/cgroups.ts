@@ -136,7 +136,10 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
     await setProperties(wanted);
   };
   const write = async (path: string, value: string | number): Promise<void> => {
-    const before = (await ask('read', path)).trim();
+    const originals = systemd.originalLimits();
+    const original = originals.get(path) ?? ask('read', path);
+    originals.set(path, original);
+    const before = (await original).trim();
     // A kernel without swap accounting lacks some files.
     if (before === '') return;
     await ask('write', path, String(value)).catch((cause: unknown) => {
@@ -146,7 +149,10 @@ export function unitLimits(placed: PlacedUnit): ServiceLimits {
         cause,
       });
     });
-    undo().push(() => ask('write', path, before));
+    undo().push(async () => {
+      await ask('write', path, before);
+      originals.delete(path);
+    });
   };
   const limitCpu = ({ version, path }: Cgroup, cpus: number): Promise<void> => {
     const quota = Math.round(cpus * PERIOD_US);

@@ -10,10 +10,14 @@ import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import type { Guest } from '../machines/guest.ts';
 import { type ClientsOptions, startClients } from './clients.ts';
 import { confinedAmong } from './confinement.ts';
+import { asEngine, containerService } from './container-service.ts';
+import { chooseContainers } from './containers.ts';
 import { allowHolds } from './drop-ins.ts';
 import { machineHealthChecks } from './health-checks.ts';
 import { type InspectedMachine, inspectUnits } from './inspector.ts';
+import { followLogFiles } from './log-files.ts';
 import { processFinder } from './processes.ts';
+import { DOCKER } from './running.ts';
 import { unitService } from './service.ts';
 import { connectSystemd } from './systemd.ts';
 
@@ -38,16 +42,14 @@ export async function clusterOf(
     const planned = plan.containers
       .filter(({ machine }) => machine === name)
       .map(({ service }) => service);
-    const systemd = cleanUp.use(
-      await connectSystemd({
-        ...options,
-        guest,
-        planned,
-        running: running.get(name) ?? [],
-        mask: plan.mask,
-      }),
-    );
-    return { systemd, processesOf: processFinder(systemd) };
+    const own = { ...options, guest, planned, running: running.get(name) ?? [], mask: plan.mask };
+    const systemd = cleanUp.use(await connectSystemd(own));
+    const units = { systemd, processesOf: processFinder(systemd) };
+    // `init` names no service, and must see all that can be one.
+    const unnamed = plan.containers.length === 0 ? 'all' : 'none';
+    const machine = { ...units, containers: await chooseContainers(units, { ...own, unnamed }) };
+    cleanUp.use(await followLogFiles({ ...own, machine }));
+    return machine;
   };
   const [connected, startClient] = await allAfterSettled([
     allAfterSettled(guests.map(connect)),
@@ -75,25 +77,12 @@ export async function clusterOf(
   };
 }
 
-function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptions): Machine {
-  const { systemd, processesOf } = connected;
+function machineOf(connected: InspectedMachine, options: ClusterOptions): Machine {
+  const { plan } = options;
+  const { systemd } = connected;
   const { machine } = systemd.guest;
   const { power, clock } = machine;
-  const planned = topology.machines.find(({ name }) => name === machine.name)?.services ?? [];
-  const holdsAllowed = systemd.perBoot(() => allowHolds(systemd));
-  const services = systemd.units.map((unit) => {
-    const { system = OTHERS, port = 0 } = planned.find(({ name }) => name === unit.name) ?? {};
-    return unitService({
-      systemd,
-      unit,
-      holdsAllowed,
-      system,
-      port: port || undefined,
-      mask: plan.mask,
-      hasOperator: plan.operatorStarts?.includes(`${machine.name}/${unit.name}`) === true,
-      processes: () => processesOf(unit),
-    });
-  });
+  const services = servicesOf(connected, options);
   return {
     ...machine,
     services,
@@ -115,6 +104,32 @@ function machineOf(connected: InspectedMachine, { plan, topology }: ClusterOptio
       },
     },
   };
+}
+
+function servicesOf(
+  { systemd, processesOf, containers }: InspectedMachine,
+  { plan, topology }: ClusterOptions,
+): readonly Service[] {
+  const { name: machine } = systemd.guest.machine;
+  const planned = topology.machines.find(({ name }) => name === machine)?.services ?? [];
+  const holdsAllowed = systemd.perBoot(() => allowHolds(systemd));
+  const optionsFor = (service: string) => {
+    const { system = OTHERS, port = 0 } = planned.find(({ name }) => name === service) ?? {};
+    const hasOperator = plan.operatorStarts?.includes(`${machine}/${service}`) === true;
+    return { systemd, system, port: port || undefined, mask: plan.mask, hasOperator };
+  };
+  return systemd.units.flatMap((unit) => {
+    const processes = () => processesOf(unit);
+    const service = unitService({ ...optionsFor(unit.name), unit, holdsAllowed, processes });
+    if (unit.id !== DOCKER) return service;
+    const engine = asEngine(service);
+    return [
+      engine,
+      ...containers.map((container) =>
+        containerService({ ...optionsFor(container.name), unit, engine, container }),
+      ),
+    ];
+  });
 }
 
 /** The proof would be true of `date` even if no program of a unit had loaded the library. */

@@ -19,7 +19,7 @@ import { type UnitProperties, whyNotStarted } from './unit-state.ts';
 
 interface MachineCheck {
   readonly name: string;
-  readonly needs: readonly Unit[];
+  readonly needs: readonly Pick<Unit, 'name'>[];
   readonly check: CheckHealth;
 }
 
@@ -94,13 +94,13 @@ const SHARED_MS = 400;
 const TIMED_OUT = 124;
 
 async function containerChecks(
-  { systemd: { guest, units }, processesOf }: InspectedMachine,
+  { systemd: { guest, units }, processesOf, containers }: InspectedMachine,
   mask: (text: string) => string,
 ): Promise<readonly MachineCheck[]> {
   let latest = inspectAll(guest);
   const running = [...(await latest)].filter(([, { State }]) => State.Status === 'running');
   if (running.length === 0) return [];
-  const covered = await allAfterSettled(units.map(processesOf));
+  const covered = await allAfterSettled(units.map((unit) => processesOf(unit)));
   let validUntil = monotonicClock.now() + SHARED_MS;
   const inspected = (): typeof latest => {
     if (monotonicClock.now() < validUntil) return latest;
@@ -119,7 +119,10 @@ async function containerChecks(
     };
   return running.map(([name, before]) => ({
     name,
-    needs: units.filter((_, index) => covered[index]?.containers.some((one) => one.name === name)),
+    needs: [
+      ...units.filter((_, index) => covered[index]?.containers.some((one) => one.name === name)),
+      ...containers.filter((one) => one.name === name),
+    ],
     check: async (notBefore) => {
       const now = (await inspected()).get(name);
       // One that removes itself is a job, or belongs to a unit that may give it another name.

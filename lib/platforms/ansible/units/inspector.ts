@@ -6,12 +6,14 @@ import {
   SOCKETS,
   trace,
 } from '../../docker/private-network/inspector.ts';
+import type { LoneContainer } from './containers.ts';
 import { type InnerContainer, type ProcessesOf, pidsOf } from './processes.ts';
 import type { Systemd } from './systemd.ts';
 
 export interface InspectedMachine {
   readonly systemd: Systemd;
   readonly processesOf: ProcessesOf;
+  readonly containers: readonly LoneContainer[];
 }
 
 /** Asks the kernel about the sockets of each unit. Traffic is traced for the whole machine of a unit. */
@@ -29,20 +31,22 @@ export const inspectUnits = (
 async function viewsOf({
   systemd: { guest, units, ask },
   processesOf,
+  containers: lone,
 }: InspectedMachine): Promise<readonly ContainerView[]> {
   const addresses = await addressesAt(guest.agent);
   const sockets = (await guest.agent.exec([...SOCKETS, '--extended'])).output.split('\n');
-  const running = await allAfterSettled(
-    units
+  const running = await allAfterSettled([
+    ...lone.map(async ({ name, tracker }) => ({ name, ...(await tracker.processes()) })),
+    ...units
       .filter(({ tracker }) => tracker.state().running)
-      .map(async (unit) => ({ unit, ...(await processesOf(unit)) })),
-  );
+      .map(async (unit) => ({ name: unit.name, ...(await processesOf(unit)) })),
+  ]);
   // Docker's own unit covers all containers. It gets the ports that no other unit has.
   const isEngine = ({ own }: (typeof running)[number]): number =>
     Number(own.some(({ name }) => name === 'dockerd'));
   const taken = new Set<string>();
   const views: ContainerView[] = [];
-  for (const { unit, all, containers } of running.toSorted(
+  for (const { name: service, all, containers } of running.toSorted(
     (one, other) => isEngine(one) - isEngine(other),
   )) {
     const files = new Set(
@@ -54,7 +58,7 @@ async function viewsOf({
     ].filter((row) => !taken.has(row));
     for (const row of rows) taken.add(row);
     views.push({
-      id: `${guest.machine.name}/${unit.name}`,
+      id: `${guest.machine.name}/${service}`,
       declaredPorts: [],
       isSleeping: false,
       ...parseSockets(rows.join('\n'), addresses),

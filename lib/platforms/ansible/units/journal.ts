@@ -72,7 +72,10 @@ const OF_HARNESS = [
   /^dbus-daemon: .*Failed to set fd limit/,
 ];
 
-/** See systemd.journal-fields(7). Ansible logs the arguments of each task, which may be secret. */
+/** Ansible logs the arguments of each task, which may be secret. */
+export const OF_ANSIBLE = /(^| )ansible-\S+ Invoked with /;
+
+/** See systemd.journal-fields(7). */
 export function entryOf(
   fields: Readonly<Record<string, unknown>>,
   mask: (text: string) => string,
@@ -83,7 +86,7 @@ export function entryOf(
     return Array.isArray(value) ? Buffer.from(value).toString() : String(value);
   };
   const program = text('SYSLOG_IDENTIFIER');
-  if (/(^| )ansible-\S+ Invoked with /.test(`${program} ${text('MESSAGE')}`)) return undefined;
+  if (OF_ANSIBLE.test(`${program} ${text('MESSAGE')}`)) return undefined;
   if (OF_HARNESS.some((one) => one.test(`${program}: ${text('MESSAGE')}`))) return undefined;
   const ofSystemd =
     text('UNIT_RESULT') !== ''
@@ -106,9 +109,11 @@ export function entryOf(
   };
 }
 
+type LogEntry = Omit<JournalEntry, 'unit' | 'program'>;
+
 /** The end of a unit's log, as far as it explains a failure. */
 export interface UnitLog {
-  add(entry: JournalEntry): void;
+  add(entry: LogEntry): void;
   /** The output of one start, and systemd's first warning about it. The later ones are consequences. */
   lastLines(of: 'last start' | 'last failure'): readonly string[];
   exitCode(): number | undefined;
@@ -119,7 +124,7 @@ export interface UnitLog {
 interface Start {
   readonly invocation: string;
   lines: readonly string[];
-  warning?: JournalEntry;
+  warning?: LogEntry;
 }
 
 const LAST_LINES = 99;

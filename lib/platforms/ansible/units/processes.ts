@@ -2,6 +2,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { type Worker, workerOf } from '../../../core/cluster/workers.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import type { Ask, Process } from './relay.ts';
+import { DOCKER } from './running.ts';
 import type { Systemd, Unit } from './systemd.ts';
 
 /** The processes that do the work of a unit. */
@@ -24,7 +25,8 @@ export interface InnerContainer {
   readonly ports: string;
 }
 
-export type ProcessesOf = (unit: Unit) => Promise<UnitProcesses>;
+/** `among` saves a listing of the machine's processes. */
+export type ProcessesOf = (unit: Unit, among?: readonly Process[]) => Promise<UnitProcesses>;
 
 const ENGINE = /^(dockerd|docker|docker-compose|podman|conmon)$/;
 
@@ -57,11 +59,11 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
     if (!ids.isSubsetOf(cache.ids)) [cache.ids, cache.list] = [ids, askEngine()];
     return cache.list;
   };
-  return async ({ id, tracker }) => {
-    const processes = await ask('processes');
+  return async ({ id, tracker }, among) => {
+    const processes = among ?? (await ask('processes'));
     const isMain = ({ pid }: Process): number => Number(pid === tracker.properties().MainPID);
     const own = processes
-      .filter((one) => cgroupOf(one, 'name=systemd').path.split('/').includes(id))
+      .filter((one) => isInUnit(one, id))
       .toSorted((one, other) => isMain(other) - isMain(one));
     const commands = await allAfterSettled(
       own
@@ -79,6 +81,33 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
       workers: contained.length > 0 ? contained : own,
     };
   };
+}
+
+export interface CoveredContainer extends InnerContainer {
+  readonly unit: Unit;
+  /** Whether that unit runs only this container. */
+  readonly isAlone: boolean;
+}
+
+/** The containers of a machine with the units that cover them, the narrowest unit first. */
+export async function coverage({
+  systemd: { units, ask },
+  processesOf,
+}: {
+  readonly systemd: Systemd;
+  readonly processesOf: ProcessesOf;
+}): Promise<readonly CoveredContainer[]> {
+  const processes = await ask('processes');
+  const all = await allAfterSettled(
+    units.map(async (unit) => {
+      const { containers } = await processesOf(unit, processes);
+      const isAlone = unit.id !== DOCKER && containers.length === 1;
+      return containers.map((one) => ({ ...one, unit, isAlone }));
+    }),
+  );
+  const width = ({ unit, isAlone }: CoveredContainer): number =>
+    Number(!isAlone) + Number(unit.id === DOCKER);
+  return all.flat().toSorted((one, other) => width(one) - width(other));
 }
 
 /** A command that names no container, such as `dockerd` or `docker compose up`, covers all. */
@@ -135,7 +164,10 @@ export function innerPort(
   return undefined;
 }
 
-const containerOf = ({ cgroups }: Process): string | undefined =>
+export const isInUnit = (one: Process, id: string): boolean =>
+  cgroupOf(one, 'name=systemd').path.split('/').includes(id);
+
+export const containerOf = ({ cgroups }: Process): string | undefined =>
   /^\d+:[^:]*:(?!\/\.\.).*\/(?:docker[/-]|libpod-)([\da-f]{64})/m.exec(cgroups)?.[1];
 
 export const processesIn = (

@@ -37,26 +37,32 @@ interface Verbs {
   watch(path: string): unknown;
 }
 
-export type Ask = <Verb extends keyof Verbs>(
+type Functions<Own> = Record<keyof Own, (...args: never) => unknown>;
+
+export type Ask<Own extends Functions<Own> = Verbs> = <Verb extends keyof Own>(
   verb: Verb,
-  ...args: Parameters<Verbs[Verb]>
-) => Promise<ReturnType<Verbs[Verb]>>;
+  ...args: Parameters<Own[Verb]>
+) => Promise<ReturnType<Own[Verb]>>;
 
 /** A resident process in one boot of a machine. */
-export interface Relay extends Disposable {
-  readonly ask: Ask;
+export interface Relay<Own extends Functions<Own> = Verbs> extends Disposable {
+  readonly ask: Ask<Own>;
   /** Resolves to the error with which later requests are rejected. */
   readonly ended: Promise<HarnessError>;
 }
 
 const ANSWERS_WITHIN_MS = 120_000;
 
-export async function startRelay(
+export async function startRelay<Own extends Functions<Own> = Verbs>(
   docker: Docker,
   { container, machine }: Guest,
-  onChange: (path: string, properties: Partial<UnitProperties>) => void,
-): Promise<Relay> {
-  const command = ['python3', '-Ic', readFileSync(join(import.meta.dirname, 'relay.py'), 'utf8')];
+  program: 'relay.py' | 'open-files.py',
+  onChange?: (path: string, properties: Partial<UnitProperties>) => void,
+): Promise<Relay<Own>> {
+  const texts = ['in-machine.py', program].map((file) =>
+    readFileSync(join(import.meta.dirname, file), 'utf8'),
+  );
+  const command = ['python3', '-Ic', texts.join('')];
   const { stream } = await startIn(docker.getContainer(container), command, monotonicClock, {
     input: 'open',
   });
@@ -70,7 +76,7 @@ export async function startRelay(
     createInterface({ input }).on('line', (line) => {
       const message = index === 0 ? objectIn(line) : undefined;
       if (message === undefined) lastError = line;
-      else if ('path' in message) onChange(String(message['path']), message['properties'] ?? {});
+      else if ('path' in message) onChange?.(String(message['path']), message['properties'] ?? {});
       else open.get(Number(message['id']))?.(message);
     });
   }
@@ -96,7 +102,7 @@ export async function startRelay(
       `${what} on ${machine.name}`,
     ).finally(() => open.delete(id));
   };
-  return { ask: ask as Ask, ended, [Symbol.dispose]: () => stream.destroy() };
+  return { ask: ask as Ask<Own>, ended, [Symbol.dispose]: () => stream.destroy() };
 }
 
 /** Undefined for a line that is no JSON, such as one that a power cut has truncated. */

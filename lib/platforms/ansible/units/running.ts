@@ -71,6 +71,8 @@ async function activeUnits(
     .map((block) => (key) => new RegExp(`^${key}=(.*)$`, 'm').exec(block)?.[1] ?? '');
 }
 
+export const DOCKER = 'docker.service';
+
 export interface WantedUnits {
   /** The names in the plan, which may be aliases. */
   readonly planned: readonly string[];
@@ -94,18 +96,12 @@ export interface ChosenUnit {
  * @throws UsageError if a planned unit does not exist, or was not running after provisioning
  */
 export async function chooseUnits(
-  { machine }: Guest,
+  guest: Guest,
   ask: Ask,
   { planned, running }: WantedUnits,
 ): Promise<readonly ChosenUnit[]> {
   const chosen = new Map<string, ChosenUnit>();
-  const refusal = (name: string, why: string): UsageError =>
-    new UsageError(
-      `${machine.name}: expected a running unit ${name}, but ${why}; provisioning has left running: ${running.join(', ') || 'no unit'}`,
-      {
-        hint: 'Correct the name in `nodes`, `through` or `units`, or name only hosts that have this unit.',
-      },
-    );
+  const refusal = (name: string, why: string): UsageError => noSuchUnit(guest, name, why, running);
   for (const name of new Set([...planned, ...running])) {
     if (!/^[\w:.\\-]+(@[\w:.\\@-]+)?$/.test(name))
       throw refusal(name, 'that is no name of a unit or an instance');
@@ -116,6 +112,8 @@ export async function chooseUnits(
     if (same !== undefined && planned.includes(name))
       throw refusal(name, `it is the same unit as ${same.name}`);
     if (!running.some((one) => `${one}.service` === id)) {
+      // It may be a container: see containers.ts.
+      if (load === 'not-found' && running.includes('docker')) continue;
       if (load === 'not-found') throw refusal(name, 'it does not exist');
       if (state === 'exited') throw refusal(name, 'it has no process of its own');
       if (state === 'dead' && properties.Job[0] === 0 && triggers.length === 0)
@@ -130,3 +128,16 @@ export async function chooseUnits(
   };
   return [...chosen.keys()].flatMap(ordered);
 }
+
+export const noSuchUnit = (
+  { machine }: Guest,
+  name: string,
+  why: string,
+  running: readonly string[],
+): UsageError =>
+  new UsageError(
+    `${machine.name}: expected a running unit ${name}, but ${why}; provisioning has left running: ${running.join(', ') || 'no unit'}`,
+    {
+      hint: 'Correct the name in `nodes`, `through` or `units`, or name only hosts that have this unit.',
+    },
+  );

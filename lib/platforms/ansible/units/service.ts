@@ -1,4 +1,4 @@
-import type { Service, ServiceState } from '../../../core/cluster/service.ts';
+import type { Service, ServiceState, Supervisor } from '../../../core/cluster/service.ts';
 import { runUserCommand } from '../../docker/api/user-command.ts';
 import { reach } from '../../docker/network/tcp.ts';
 import { ENTER } from '../machines/guest.ts';
@@ -23,9 +23,8 @@ const AS_USER = 'name=$(id -nu -- "$0") || exit 126; exec runuser -u "$name" -- 
 
 /** A systemd unit as a service. */
 export function unitService(options: UnitServiceOptions): Service {
-  const { systemd, unit, processes, holdsAllowed, system, port, mask } = options;
-  const { docker, guest, ask } = systemd;
-  const { name, tracker, log } = unit;
+  const { systemd, unit, processes, holdsAllowed } = options;
+  const { tracker, log } = unit;
   const freezer = unitFreezer(options);
   const control = unitControl({ ...options, thaw: freezer.resume });
   /** Adds what systemd does not know about the unit itself. */
@@ -60,26 +59,20 @@ export function unitService(options: UnitServiceOptions): Service {
       facts: { container: 'running' },
     };
   };
+  const { supervisor, ...parts } = processParts(options);
   return {
-    name,
-    system,
-    port,
-    machine: guest.machine.name,
+    ...parts,
     freezer,
     limits: unitLimits(options),
     start: () => control.start(),
     startWith: control.start,
     stop: control.stop,
     kill: control.kill,
-    restartPolicy: { hasOperator: options.hasOperator },
     supervisor: {
+      ...supervisor,
       name: 'systemd',
       beforeFault: control.beforeFault,
       heal: control.heal,
-      workers: async () => describeWorkers(await processes(), port, ask),
-      kill: async (pids) => void (await ask('kill', pids)),
-      pidsOf: async (program) =>
-        pidsOf((await processes()).all.filter((one) => one.name === program)),
     },
     state: async () => {
       const reported = (): ServiceState => {
@@ -104,6 +97,42 @@ export function unitService(options: UnitServiceOptions): Service {
       );
       return log.lastLines('last failure');
     },
+    watchDeath: async () => {
+      // These are slow at first, and would delay the end that follows.
+      if (systemd.isUp()) await Promise.all([holdsAllowed(), processes()]);
+      return { seen: async () => tracker.endedAt(), [Symbol.asyncDispose]: async () => undefined };
+    },
+  };
+}
+
+interface ProcessParts
+  extends Omit<Service, 'start' | 'stop' | 'kill' | 'state' | 'lastLines' | 'supervisor'> {
+  readonly supervisor: Pick<Supervisor, 'workers' | 'kill' | 'pidsOf'>;
+}
+
+/** The parts of a service that do not depend on what starts its processes. */
+export function processParts(options: Omit<UnitServiceOptions, 'holdsAllowed'>): ProcessParts {
+  const {
+    systemd,
+    unit: { name },
+    processes,
+    system,
+    port,
+    mask,
+  } = options;
+  const { docker, guest, ask } = systemd;
+  return {
+    name,
+    system,
+    port,
+    machine: guest.machine.name,
+    restartPolicy: { hasOperator: options.hasOperator },
+    supervisor: {
+      workers: async () => describeWorkers(await processes(), port, ask),
+      kill: async (pids) => void (await ask('kill', pids)),
+      pidsOf: async (program) =>
+        pidsOf((await processes()).all.filter((one) => one.name === program)),
+    },
     // Our shell would prefer its built-in programs, which clock skew does not affect.
     exec: async (command) =>
       guest.exec([...(await inCgroups(options)), '/usr/bin/env', ...command]),
@@ -125,10 +154,5 @@ export function unitService(options: UnitServiceOptions): Service {
       return reach({ address: guest.machine.address, port: wanted }, { withinMs: REACH_WITHIN_MS });
     },
     hasProcess: async (pid) => systemd.isUp() && pidsOf(await ask('processes')).includes(pid),
-    watchDeath: async () => {
-      // These are slow at first, and would delay the end that follows.
-      if (systemd.isUp()) await Promise.all([holdsAllowed(), processes()]);
-      return { seen: async () => tracker.endedAt(), [Symbol.asyncDispose]: async () => undefined };
-    },
   };
 }

@@ -6,7 +6,7 @@ import type { Guest } from '../machines/guest.ts';
 import { followContainers } from './container-restarts.ts';
 import { followJournal, JOURNAL, type JournalEntry, type UnitLog, unitLog } from './journal.ts';
 import { type Ask, propertiesOf, type Relay, startRelay } from './relay.ts';
-import { type ChosenUnit, chooseUnits, type WantedUnits } from './running.ts';
+import { type ChosenUnit, chooseUnits, DOCKER, type WantedUnits } from './running.ts';
 import { trackUnit, type UnitTracker } from './unit-state.ts';
 
 /** A unit that is a service of the run. */
@@ -27,6 +27,8 @@ export interface Systemd extends Disposable {
   isUp(): boolean;
   /** Throws if the states of the units are no longer reported. */
   assertConnected(): void;
+  /** The texts of cgroup files before a fault, by path. Docker's unit and another service may limit the same container. */
+  originalLimits(): Map<string, Promise<string>>;
   /** Returns the getter of a value that is made anew in each boot. */
   perBoot<T>(make: () => T): () => T;
 }
@@ -51,7 +53,7 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
   };
   const connect = async (): Promise<Relay> => {
     const own = streams;
-    const started = await startRelay(docker, guest, (path, changed) => {
+    const started = await startRelay(docker, guest, 'relay.py', (path, changed) => {
       if (power !== 'off' && !own.disposed)
         units.find((one) => one.path === path)?.tracker.onChange(changed);
     });
@@ -78,8 +80,7 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
   const follow = async (): Promise<void> => {
     await allAfterSettled(units.map(({ path }) => relay.ask('watch', path)));
     streams.use(await followJournal(docker, guest, mask, onEntry));
-    if (units.some(({ id }) => id === 'docker.service'))
-      streams.use(await followContainers(options));
+    if (units.some(({ id }) => id === DOCKER)) streams.use(await followContainers(options));
   };
   let relay = await connect();
   units = await allAfterSettled(
@@ -113,6 +114,13 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
       await follow();
     },
   });
+  const perBoot = <T>(make: () => T) => {
+    let made: { readonly relay: Relay; readonly value: T } | undefined;
+    return () => {
+      if (made?.relay !== relay) made = { relay, value: make() };
+      return made.value;
+    };
+  };
   return {
     docker,
     guest,
@@ -122,13 +130,8 @@ export async function connectSystemd(options: SystemdOptions): Promise<Systemd> 
     assertConnected: () => {
       if (lost !== undefined) throw lost;
     },
-    perBoot: <T>(make: () => T) => {
-      let made: { readonly relay: Relay; readonly value: T } | undefined;
-      return () => {
-        if (made?.relay !== relay) made = { relay, value: make() };
-        return made.value;
-      };
-    },
+    perBoot,
+    originalLimits: perBoot(() => new Map()),
     [Symbol.dispose]: () => streams.dispose(),
   };
 }

@@ -55,7 +55,7 @@ export interface UnitTracker {
 }
 
 /** As Docker records a container that was running when its host lost power. */
-const LOST = 255;
+export const LOST = 255;
 
 /** `code` is CLD_EXITED or a kind of signal, as in waitid(2). */
 export const exitCodeOf = (code: number, status: number): number =>
