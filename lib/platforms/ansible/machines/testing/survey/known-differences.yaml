@@ -154,8 +154,8 @@
 
 - topic: DNS
   what: >-
-    The resolver is at 127.0.0.11. A server of yours cannot bind port 53 on all addresses, and only containers with host
-    networking can use the resolver.
+    The resolver is at 127.0.0.11. A server of yours cannot bind port 53 on all addresses. Queries for a server outside
+    the run get the same answers.
   why: There, no network fault affects it.
   lines:
     - 'fact dns\.nameservers: absent → 127\.0\.0\.11'
