@@ -33,8 +33,8 @@ export async function ansibleStarts(
   const options = { ...(await setUpFor([topology], surroundings)), ...surroundings };
 
   note('ansible-playbook alone');
-  // Without its settings, Blackstart's plugin is off. This also makes the disk of the image, which all projects share.
-  const command = `rm ${OWN}/settings.json; time -p ${commandOf(plan.provisioner).map(shellQuote).join(' ')}`;
+  // Without its settings, Blackstart's hook is off. This also makes the disk of the image, which all projects share.
+  const command = `mv ${OWN}/settings.json /run; time -p ${commandOf(plan.provisioner).map(shellQuote).join(' ')} && mv /run/settings.json ${OWN}`;
   const platform = { ...plan, provisioner: { ...plan.provisioner, commands: [command] } };
   const plain = await timed(1, async () => {
     await prepare({ ...topology, platform }, options);

@@ -53,7 +53,6 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
   const pipelines = ci === undefined ? [] : [pipelineFor(ci)];
   // A file that the user has edited is kept if only the pipeline is asked for.
   const keepsFile = ci !== undefined && force !== true && existsSync(PROJECT_FILE);
-  const read = keepsFile ? undefined : propose(given, flags);
   const paths = [...(keepsFile ? [] : [PROJECT_FILE]), ...pipelines.map(({ path }) => path)];
   const taken = paths.filter((path) => force !== true && existsSync(path));
   if (taken.length > 0) {
@@ -64,6 +63,7 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
       },
     );
   }
+  const read = keepsFile ? undefined : propose(given, flags);
   const own = read && projectFileFor(read, await find(read, flags));
   const files = [
     ...(own === undefined ? [] : [{ path: PROJECT_FILE, text: own.text }]),

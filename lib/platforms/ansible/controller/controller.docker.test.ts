@@ -35,7 +35,7 @@ const SITE = `
     - { name: Load, command: modprobe blackstart_test }
     - { name: Tune, debug: { msg: "{{ undefined_here }}" } }
     - name: Log in
-      shell: echo $WAY {{ 'core' | shout }} {{ ansible_version.minor }} {{ db_password }} {{ hostvars.localhost.late_password }} >&2; false`;
+      shell: echo $WAY {{ 'core' | shout }} {{ ansible_version.minor }} {{ hash_suffix }} {{ hostvars.localhost.late_password }} >&2; false`;
 
 test('the Ansible that a wrapper starts in an execution environment is as good as a playbook', async () => {
   const name = join(import.meta.dirname, 'testing/execution-environment');
@@ -44,7 +44,7 @@ test('the Ansible that a wrapper starts in an execution environment is as good a
   const ready = await setUp({ images, folder: IMAGES_FOLDER, ...common });
   const config = temporaryFolder({
     hosts: '[control]\nm1 ansible_password=not-this-1\n[compute]\nc1',
-    'passwords.yml': 'db_password: made-up-Zq81xw',
+    'passwords.yml': 'hash_suffix: made-up-Zq81xw',
   });
   const folder = temporaryFolder({
     ...FILTER,

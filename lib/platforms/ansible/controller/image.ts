@@ -85,7 +85,7 @@ RUN ${program('container')} link && mkdir -p ${folder} && cd ${folder} \\
  && ${PROGRAMS}/bin/install-requirements ${prefix} ${VIRTUAL_ENV} ${shellQuote(inProject(requirements))} \\
  && rm -r ${PROJECT} ${PROGRAMS} ${OWN}
 ENV VIRTUAL_ENV=${VIRTUAL_ENV} PATH=${VIRTUAL_ENV}/bin:$PATH`;
-  // Each project has a repository, so that its next image replaces only its own.
+  // A new image replaces only the older ones from the same paths.
   const repository = `blackstart-own/controller-${digest([python, dirname(requirements), sources])}`;
   const tag = `${repository}:${digest([builtIn, steps, copyDigest(copied)])}`;
   if (await inUse(docker, tag)) return tag;

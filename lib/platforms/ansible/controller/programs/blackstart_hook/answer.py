@@ -10,7 +10,7 @@ from ansible.errors import AnsibleError
 from . import FOLDER
 from .common import LOCALHOST, SETTINGS, emit, leaves
 from .errors import Refusal, explain, unread, vaulted
-from .passwords import variables_in
+from .passwords import of_secret_files, variables_in
 from .variables import Variables, compile_once, templar_for
 
 QUESTION = SETTINGS["question"]
@@ -62,6 +62,7 @@ def answer(executor, playbooks):
         gaps=gaps,
         groups=inventory.get_groups_dict(),
         vaulted=vaulted,
+        secrets=list(of_secret_files()),
         everyone=[str(host.vars.get("ansible_host", name)) for name, host in inventory.hosts.items()],
     )
     return 0

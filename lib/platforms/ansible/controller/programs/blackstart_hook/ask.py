@@ -34,21 +34,23 @@ def ask():
     refusals = [one for one in of_type("refusal", of_stages) if one["kind"] != "empty"]
     direct = run_directly() if QUESTION["arguments"] or not answers else []
     listed = of_type("answer", direct)
-    # Those that a command may have been given, if its Ansible was not reached.
+    # The variables that a command may give to an Ansible that was not reached.
+    is_incomplete = refusals or QUESTION["stages"] and not answers
     plain = [
         pair
         for path, text in texts.items()
-        if refusals and path.endswith((".yml", ".yaml")) and "/ansible_collections/" not in path
+        if is_incomplete and path.endswith((".yml", ".yaml")) and "/ansible_collections/" not in path
         for pair in PLAIN_VARIABLE.findall(text)
         if not is_template(pair[1])
     ]
     if not answers and not listed:
-        return {"refusal": {**[*refusals, *of_type("refusal", direct)][0], "variables": plain}}
+        first = (direct if QUESTION["hasInventory"] else refusals or direct)[0]
+        return {"refusal": {**first, "variables": plain}}
     inventory = merged([*listed, *answers], listed if listed and QUESTION["hasInventory"] else [*listed, *answers])
     if len(inventory["hosts"]) > QUESTION["maxHosts"]:
         return {"refusal": {"kind": "size", "text": str(len(inventory["hosts"])), "vaulted": []}}
     inventory["addresses"] = sorted(set(ADDRESS.findall("\n".join([*texts.values(), *inventory["addresses"]]))))
-    inventory["gaps"] += [one["text"] for one in refusals]
+    inventory["gaps"] += [one["text"] for one in refusals if one["kind"] not in ("size", "limit")]
     inventory["replaced"] += plain
     return {"inventory": inventory}
 
@@ -111,6 +113,7 @@ def merged(answers, with_machines):
         replaced.update(seen - variables.items())
         hosts.append({**host, "variables": {**variables, **in_vault, **variables}})
     for answer in answers:
+        replaced.update(map(tuple, answer["secrets"]))
         for group, members in answer["groups"].items():
             groups[group] = [name for name in names if name in members or name in groups.get(group, ())]
 

@@ -10,6 +10,9 @@ OTHER_SSH = [
     *(prefix + name for prefix in ("", "ansible.builtin.", "ansible.legacy.") for name in ("paramiko", "paramiko_ssh")),
 ]
 
+# The hosts of the inventory that the limit leaves out, with their addresses.
+outside = {}
+
 
 def use_ssh_program(module):
     module.connection_loader.aliases.update(dict.fromkeys(OTHER_SSH, "ssh"))
@@ -41,11 +44,11 @@ def apply_limit(inventory):
     inventory.subset(SETTINGS["limit"])
     inside = inventory._evaluate_patterns(inventory._subset)
     inventory._subset = own
-    outside = {
-        name
+    outside.update(
+        (name, str(host.vars.get("ansible_host", name)))
         for name, host in inventory.hosts.items()
         if host not in inside and name not in LOCALHOST and host.vars.get("ansible_connection") != "local"
-    }
+    )
 
     @around(inventory, "get_hosts")
     def within_limit(get_hosts, pattern="all", ignore_limits=False, *args, **kwargs):

@@ -1,6 +1,7 @@
 """Reports the variables that may be secret before a task can print them. variables.ts decides which ones are."""
 
 import contextlib
+import os
 import re
 from collections.abc import Mapping
 
@@ -18,10 +19,11 @@ def report(module):
     @around(module.VariableManager, "get_vars")
     def of_variables(get_vars, *args, **kwargs):
         scope = get_vars(*args, **kwargs)
-        found = set()
+        found = set() if examined else set(of_secret_files())
+        of_host = examined.setdefault(scope.get("inventory_hostname"), {})
         for name, raw in scope.items():
-            if examined.get(name) is not raw:
-                examined[name] = raw
+            if of_host.get(name) is not raw:
+                of_host[name] = raw
                 # Ansible fails only if a task uses what it cannot decrypt.
                 with contextlib.suppress(AnsibleError):
                     found.update([] if MAGIC.match(str(name)) else candidates(name, raw))
@@ -36,8 +38,20 @@ def report(module):
         if result[0] not in reported:
             reported.add(result[0])
             plain = result[0].decode(errors="replace")
-            emit("secrets", variables=[], vaulted=list(variables_in(plain).values()) or [plain])
+            values = list(variables_in(plain).values()) if "\n" in plain else []
+            emit("secrets", variables=[], vaulted=values or [plain])
         return result
+
+
+def of_secret_files():
+    """The long values of a file such as `-e @passwords.yml`, whatever their names."""
+    from ansible import context
+
+    for given in context.CLIARGS.get("extra_vars") or ():
+        if re.match(r"@.*(password|secret)[^/]*$", given) and os.path.isfile(given[1:]):
+            with open(given[1:], errors="replace") as file:
+                pairs = variables_in(file.read()).items()
+            yield from ((f"secrets.{path}", value) for path, value in pairs if re.fullmatch(r"[\w+/=-]{12,}", value))
 
 
 def candidates(name, raw):
@@ -46,10 +60,10 @@ def candidates(name, raw):
 
 def variables_in(text):
     """By their paths. Empty unless the text is a file of variables."""
-    from ansible.errors import AnsibleError
     from ansible.parsing.dataloader import DataLoader
 
-    with contextlib.suppress(AnsibleError):
+    # It may be any text, and YAML has errors of many types.
+    with contextlib.suppress(Exception):
         data = DataLoader().load(text)
         if isinstance(data, Mapping):
             return dict(pair for name, value in data.items() for pair in leaves(str(name), value))

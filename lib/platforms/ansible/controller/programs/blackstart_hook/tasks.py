@@ -2,6 +2,7 @@
 import re
 
 from .common import SETTINGS, around, emit
+from .launch import outside
 
 SYSCTL_ERROR = re.compile(r'(?<!Failed to reload )sysctl: .*')
 DENIED_KEY = re.compile(r'permission denied on key "([^"]+)"|setting key "([^"]+)".*: (?:Operation not permitted|Read-only)')
@@ -12,7 +13,7 @@ NO_RIGHT = re.compile(r'Operation not permitted|Not superuser')
 
 
 def error_of(result):
-    items = [one for one in result.get('results') or [] if isinstance(one, dict) and one.get('failed')]
+    items = [one for one in result.get('results') or [] if isinstance(one, dict) and (one.get('failed') or one.get('unreachable'))]
     if items:
         return error_of(items[0])
     texts = [str(result.get(key) or '').strip() for key in ('censored', 'msg', 'reason', 'stderr', 'module_stderr')]
@@ -92,7 +93,7 @@ def report(module):
         if name in ('v2_runner_on_failed', 'v2_runner_on_unreachable') and not kwargs.get('ignore_errors'):
             host, result = censored(args[0])
             last_failures.pop(host.name, None)
-            last_failures[host.name] = {'task': args[0].task_name, 'error': error_of(result)}
+            last_failures[host.name] = {'task': args[0].task_name, 'error': with_limit(error_of(result))}
         # Only now is it known which failures were rescued.
         if name == 'v2_playbook_on_stats':
             stats = args[0]
@@ -101,6 +102,12 @@ def report(module):
                     emit('failed', host=host, **failure)
             emit('recap', hosts=list(stats.processed), changed=list(stats.changed))
         return send(manager, name, *args, **kwargs)
+
+
+def with_limit(error):
+    """A task may be delegated to any host, as for its facts. remedy.ts knows these words."""
+    tried = re.findall(r'(?:resolve hostname|connect to host) ([\w.-]+)', error)
+    return error + ''.join(f' ({name} is outside the limit)' for name, address in outside.items() if address in tried)
 
 
 def censored(result):
