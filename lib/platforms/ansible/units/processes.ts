@@ -71,7 +71,9 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
         .map(async ({ pid }) => (await ask('read', `/proc/${pid}/cmdline`)).split('\0')),
     );
     const containers =
-      commands.length === 0 ? [] : wrappedBy(commands, await containersAmong(processes));
+      commands.length === 0
+        ? lxcContainerOf(id)
+        : wrappedBy(commands, await containersAmong(processes));
     const contained = processesIn(containers, processes).filter((one) => !own.includes(one));
     return {
       own,
@@ -164,11 +166,29 @@ export function innerPort(
   return undefined;
 }
 
-export const isInUnit = (one: Process, id: string): boolean =>
-  cgroupOf(one, 'name=systemd').path.split('/').includes(id);
+/** That of LXC's own unit `lxc@NAME`. */
+function lxcContainerOf(unit: string): readonly InnerContainer[] {
+  const name = /^lxc@(.+)\.service$/.exec(unit)?.[1];
+  return name === undefined ? [] : [{ id: name, name, ports: '' }];
+}
 
-export const containerOf = ({ cgroups }: Process): string | undefined =>
-  /^\d+:[^:]*:(?!\/\.\.).*\/(?:docker[/-]|libpod-)([\da-f]{64})/m.exec(cgroups)?.[1];
+/** A container may have a systemd of its own, with units of the same names. */
+export function isInUnit(one: Process, id: string): boolean {
+  const [outside = ''] = cgroupOf(one, 'name=systemd').path.split(CONTAINER, 1);
+  // lxc-start leaves the cgroup of its unit.
+  return outside
+    .replace(/\/lxc\.monitor\.([^/]+)/, '/lxc@$1.service')
+    .split('/')
+    .includes(id);
+}
+
+const CONTAINER = /\/(?:docker[/-]|libpod-)([\da-f]{64})|\/lxc\.payload\.([^/\n]+)/;
+
+/** The id of the outermost one. A cgroup outside the machine's own begins with `/..`. */
+export function containerOf({ cgroups }: Process): string | undefined {
+  const [, id, name] = CONTAINER.exec(cgroups.replaceAll(/:\/\.\..*/g, '')) ?? [];
+  return id ?? name;
+}
 
 export const processesIn = (
   containers: readonly InnerContainer[],

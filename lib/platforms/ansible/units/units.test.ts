@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { entryOf, unitLog } from './journal.ts';
-import { cgroupOf, innerPort, wrappedBy } from './processes.ts';
+import { cgroupOf, containerOf, innerPort, isInUnit, wrappedBy } from './processes.ts';
 import { runningUnits } from './running.ts';
 import { trackUnit, type UnitProperties } from './unit-state.ts';
 
@@ -141,4 +141,14 @@ test('units that end by themselves, and those of the operating system, are no se
   expect(await runningUnits({ exec: async () => ({ exitCode: 0, output }) })).toEqual([
     'postgresql@15-main',
   ]);
+});
+
+test.for([
+  ['/system.slice/db.service', 'db.service', true, undefined],
+  ['/lxc.payload.c1/system.slice/db.service', 'db.service', false, 'c1'],
+  ['/lxc.monitor.c1', 'lxc@c1.service', true, undefined],
+  ['/../lxc.payload.host', 'db.service', false, undefined],
+] as const)('whether a process in %s belongs to %s: %s', ([path, unit, belongs, container]) => {
+  const one = { pid: 2, name: 'db', cgroups: `0::${path}\n` };
+  expect([isInUnit(one, unit), containerOf(one)]).toEqual([belongs, container]);
 });
