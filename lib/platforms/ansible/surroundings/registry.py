@@ -1,6 +1,6 @@
 """A read-only registry for the images of the Docker host, with and without TLS. See registry.ts.
 
-Its argument is the settings, as JSON. It prints the certificates, and then the id of each image that it needs.
+Its argument is the settings, as JSON. It prints the certificates, and then the name of each image that it needs.
 The answer is a JSON line: null once `docker save` of that image is unpacked in /images/new, or else the error.
 https://github.com/opencontainers/distribution-spec/blob/main/spec.md#pull
 """
@@ -50,31 +50,38 @@ def certify(host):
     return certificate.decode(), context
 
 
-def manifest_of(image):
-    if image not in manifests:
+def manifest_of(name):
+    if name not in manifests:
         with exporting:
-            if image not in manifests:
-                manifests[image] = export(image)
-    return manifests[image]
+            if name not in manifests:
+                export(name)
+    return manifests[name]
 
 
-def export(image):
+def export(name):
     NEW.mkdir()
     try:
-        print(image, flush=True)
+        print(name, flush=True)
         if error := json.loads(sys.stdin.readline()):
             raise OSError(error)
-        saved = json.loads((NEW / 'manifest.json').read_text())[0]
-        unpacked = json.loads((NEW / saved['Config']).read_text())['rootfs']['diff_ids']
-        (NEW / 'served').write_text(json.dumps({
-            'schemaVersion': 2,
-            'mediaType': MANIFEST,
-            'config': keep(NEW / saved['Config'], TYPE + 'container.image.v1+json'),
-            'layers': [keep_layer(NEW / path, digest) for path, digest in zip(saved['Layers'], unpacked)],
-        }))
-        return keep(NEW / 'served', MANIFEST)['digest']
+        for saved in json.loads((NEW / 'manifest.json').read_text()):
+            names = [hub + tag for tag in saved['RepoTags'] for hub in ('', 'docker.io/', 'docker.io/library/')]
+            manifests.update(dict.fromkeys(names, keep_image(saved)))
     finally:
         shutil.rmtree(NEW)
+
+
+def keep_image(saved):
+    config, manifest = NEW / saved['Config'], NEW / 'served'
+    unpacked = json.loads(config.read_text())['rootfs']['diff_ids']
+    manifest.unlink(missing_ok=True)
+    manifest.write_text(json.dumps({
+        'schemaVersion': 2,
+        'mediaType': MANIFEST,
+        'config': keep(config, TYPE + 'container.image.v1+json'),
+        'layers': [keep_layer(NEW / path, digest) for path, digest in zip(saved['Layers'], unpacked)],
+    }))
+    return keep(manifest, MANIFEST)['digest']
 
 
 def keep_layer(path, unpacked):
@@ -106,7 +113,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         name = f"{self.server.registry}/{repository}{'@' if is_digest else ':'}{reference}"
         if name in settings['images']:
             try:
-                reference = manifest_of(settings['images'][name])
+                reference = manifest_of(name)
             except OSError as error:
                 return self.refuse(500, 'UNKNOWN', f"this host's Docker cannot export {name}: {error}")
         elif not (is_digest and (BLOBS / reference).exists()):

@@ -65,7 +65,7 @@ export async function startSurroundings(
         .map((one) => [one.host, one.address] as const),
     ]);
     if (wanted.length > patterns.length) {
-      const images = await hostImages(docker, wanted);
+      const images = [...(await hostImages(docker, wanted)).keys()];
       await serving.disposeAsync();
       serving = new AsyncDisposableStack();
       const registry = { ...options, networkOf: container.id, registries, images };

@@ -10,6 +10,14 @@ export async function saveImages(
   tags: readonly string[],
   path: string,
 ): Promise<void> {
+  await pipeline(await exportImages(docker, tags), createWriteStream(path));
+}
+
+/** The content of such a file. */
+export function exportImages(
+  docker: Docker,
+  tags: readonly string[],
+): Promise<NodeJS.ReadableStream> {
   const query = tags.map((tag) => `names=${encodeURIComponent(tag)}`).join('&');
   const { promise, resolve, reject } = Promise.withResolvers<NodeJS.ReadableStream>();
   docker.modem.dial(
@@ -22,7 +30,7 @@ export async function saveImages(
     (error: unknown, stream: unknown) =>
       error ? reject(error) : resolve(stream as NodeJS.ReadableStream),
   );
-  await pipeline(await promise, createWriteStream(path));
+  return promise;
 }
 
 /**
