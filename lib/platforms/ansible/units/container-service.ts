@@ -70,7 +70,9 @@ export function containerService(options: Options): Service {
         ? { ...state, facts: { ...state.facts, container: 'paused' } }
         : state;
     },
-    lastLines: async () => log.lastLines('last start'),
+    // The lines from before a power cut do not explain why it was not started.
+    lastLines: async () =>
+      (await tracker.state()).notRestarted === undefined ? log.lastLines('last start') : [],
     watchDeath: async () => watchDeath(tracker),
   };
 }

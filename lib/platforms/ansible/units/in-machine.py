@@ -37,7 +37,7 @@ def process(pid):
     # A process keeps its sockets until its last thread has ended.
     if rest[0] == "Z" and len(os.listdir(f"/proc/{pid}/task")) == 1:
         raise ProcessLookupError
-    return {"pid": pid, "name": name, "cgroups": read(f"/proc/{pid}/cgroup")}
+    return {"pid": pid, "parent": int(rest.split()[1]), "name": name, "cgroups": read(f"/proc/{pid}/cgroup")}
 
 
 def emit(**message):

@@ -62,8 +62,9 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
   return async ({ id, tracker }, among) => {
     const processes = among ?? (await ask('processes'));
     const isMain = ({ pid }: Process): number => Number(pid === tracker.properties().MainPID);
+    // lxc-start leaves the cgroup of its unit.
     const own = processes
-      .filter((one) => isInUnit(one, id))
+      .filter((one) => isInUnit(one, id) || (isMain(one) && one.name === 'lxc-start'))
       .toSorted((one, other) => isMain(other) - isMain(one));
     const commands = await allAfterSettled(
       own
@@ -72,7 +73,7 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
     );
     const containers =
       commands.length === 0
-        ? lxcContainerOf(id)
+        ? startedBy(own, processes)
         : wrappedBy(commands, await containersAmong(processes));
     const contained = processesIn(containers, processes).filter((one) => !own.includes(one));
     return {
@@ -166,20 +167,17 @@ export function innerPort(
   return undefined;
 }
 
-/** That of LXC's own unit `lxc@NAME`. */
-function lxcContainerOf(unit: string): readonly InnerContainer[] {
-  const name = /^lxc@(.+)\.service$/.exec(unit)?.[1];
-  return name === undefined ? [] : [{ id: name, name, ports: '' }];
-}
+/** The containers whose first process is a child of one of these, as with LXC. */
+const startedBy = (own: readonly Process[], all: readonly Process[]): readonly InnerContainer[] =>
+  all
+    .filter(({ parent }) => own.some(({ pid, name }) => pid === parent && name === 'lxc-start'))
+    .flatMap((one) => containerOf(one) ?? [])
+    .map((id) => ({ id, name: id, ports: '' }));
 
 /** A container may have a systemd of its own, with units of the same names. */
 export function isInUnit(one: Process, id: string): boolean {
   const [outside = ''] = cgroupOf(one, 'name=systemd').path.split(CONTAINER, 1);
-  // lxc-start leaves the cgroup of its unit.
-  return outside
-    .replace(/\/lxc\.monitor\.([^/]+)/, '/lxc@$1.service')
-    .split('/')
-    .includes(id);
+  return outside.split('/').includes(id);
 }
 
 const CONTAINER = /\/(?:docker[/-]|libpod-)([\da-f]{64})|\/lxc\.payload\.([^/\n]+)/;

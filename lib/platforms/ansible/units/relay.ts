@@ -13,6 +13,7 @@ import type { UnitProperties } from './unit-state.ts';
 /** A live process, with its pid in the machine. */
 export interface Process {
   readonly pid: number;
+  readonly parent: number;
   readonly name: string;
   /** The text of /proc/<pid>/cgroup. */
   readonly cgroups: string;

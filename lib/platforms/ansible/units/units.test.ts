@@ -121,7 +121,7 @@ test.for([
 });
 
 test('a controller is in its own hierarchy on cgroup v1, and in the only one on v2', () => {
-  const of = (cgroups: string) => cgroupOf({ pid: 1, name: '', cgroups }, 'cpu');
+  const of = (cgroups: string) => cgroupOf({ pid: 1, parent: 0, name: '', cgroups }, 'cpu');
   expect(of('3:cpuset:/\n2:cpu,cpuacct:/a\n0::/b\n')).toEqual({
     version: 1,
     path: '/sys/fs/cgroup/cpu/a',
@@ -146,9 +146,8 @@ test('units that end by themselves, and those of the operating system, are no se
 test.for([
   ['/system.slice/db.service', 'db.service', true, undefined],
   ['/lxc.payload.c1/system.slice/db.service', 'db.service', false, 'c1'],
-  ['/lxc.monitor.c1', 'lxc@c1.service', true, undefined],
   ['/../lxc.payload.host', 'db.service', false, undefined],
 ] as const)('whether a process in %s belongs to %s: %s', ([path, unit, belongs, container]) => {
-  const one = { pid: 2, name: 'db', cgroups: `0::${path}\n` };
+  const one = { pid: 2, parent: 1, name: 'db', cgroups: `0::${path}\n` };
   expect([isInUnit(one, unit), containerOf(one)]).toEqual([belongs, container]);
 });
