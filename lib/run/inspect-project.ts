@@ -10,7 +10,7 @@ import { deploymentTopology } from '../deployment/topology.ts';
 import { helperRun } from '../platforms/docker/api/labels.ts';
 import { type PrepareOptions, prepareRun } from './prepare-run.ts';
 
-export interface InspectOptions extends Pick<PrepareOptions, 'confirm' | 'signal'> {
+export interface InspectOptions extends Pick<PrepareOptions, 'confirm' | 'signal' | 'continues'> {
   readonly progress: Progress;
   readonly script: PlannedScript | undefined;
 }

@@ -61,6 +61,8 @@ export interface PrepareOptions {
    * skips the run.
    */
   readonly offer?: ReadonlySet<Capability> | undefined;
+  /** Goes on from the disks of a failed provisioning, if there are any. */
+  readonly continues?: true | undefined;
 }
 
 /** A run that is ready to start. Nothing has been started or recorded yet. */
@@ -97,6 +99,7 @@ export async function prepareRun(
     confirm,
     signal,
     offer,
+    continues,
   }: PrepareOptions = {},
 ): Promise<PreparedRun> {
   const scenario = configured(wanted, { config, profile, versions });
@@ -115,7 +118,7 @@ export async function prepareRun(
   if (skipped === undefined) await warnOfCpuShortage(scenario.topology, note);
   const { ready = helpers, platform } = skipped
     ? {}
-    : await prepareProducts(scenario, surroundings);
+    : await prepareProducts(scenario, { ...surroundings, continues });
   return {
     wanted: withVersions(wanted, versions),
     scenario,
@@ -168,7 +171,7 @@ async function prepareHost(topology: Topology, surroundings: Surroundings): Prom
 
 async function prepareProducts(
   scenario: Scenario,
-  surroundings: Surroundings,
+  surroundings: Surroundings & Pick<PrepareOptions, 'continues'>,
 ): Promise<Partial<Pick<PreparedRun, 'ready' | 'platform'>>> {
   const { topology } = scenario;
   const built = await setUpFor([topology], surroundings);

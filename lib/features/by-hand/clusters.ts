@@ -24,6 +24,7 @@ const clusterSpecSchema = z.object({
   seed: z.int(),
   config: z.record(z.string(), z.string()),
   profile: z.string().optional(),
+  continues: z.literal(true).optional(),
   reports: z.string(),
   /** An attached Compose project, used instead of the document. */
   project: attachedProjectSchema.optional(),

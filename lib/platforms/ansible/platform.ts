@@ -1,30 +1,27 @@
 import { rmSync } from 'node:fs';
 import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
-import { codeOf, HarnessError } from '../../core/errors/errors.ts';
+import { codeOf } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import { digest } from '../../core/text/digest.ts';
 import type { Environment } from '../docker/api/endpoint.ts';
-import { helperRun } from '../docker/api/labels.ts';
-import { diskStoreMedium } from '../docker/disks/store.ts';
-import { type BuildCluster, type Building, dockerPlatform } from '../docker/docker-platform.ts';
+import { type BuildCluster, dockerPlatform } from '../docker/docker-platform.ts';
 import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
 import { imageDigest } from '../docker/images/digest.ts';
 import { ensureOwnImage } from '../docker/images/own-image.ts';
-import { probeCapabilities, reasonToSkip } from '../docker/setup/capabilities.ts';
 import { controllerImage } from './controller/image.ts';
-import { startGuests } from './machines/start-guests.ts';
 import type { AnsiblePlan } from './plan.ts';
 import { answersFolder } from './project/answers.ts';
 import { IMAGE_NAMES } from './project/images.ts';
-import { cached, clearCache, removeUnfinished } from './provisioning/cache.ts';
-import { inputsDigest } from './provisioning/digest.ts';
-import { readEntry, readStart, writeEntry, writeStart } from './provisioning/entry.ts';
-import { provision } from './provisioning/provision.ts';
+import { clearCache, removeUnfinished } from './provisioning/cache.ts';
+import { readEntry, readStart, writeStart } from './provisioning/entry.ts';
 import { noteOn, restore, UnusableClones } from './provisioning/restore.ts';
 import { playbookPart } from './provisioning/step.ts';
+import { install } from './stages/install.ts';
+import { boot } from './stages/machines.ts';
 import { hostImages } from './surroundings/host-images.ts';
 import { clusterOf } from './units/cluster.ts';
+
+export { failedMachines } from './stages/failed-disks.ts';
 
 /** Provisions the machines of a user's inventory, unless the cache has their disks. */
 export async function prepare(
@@ -48,11 +45,12 @@ export async function prepare(
     tags.push(...image.RepoTags);
   }
   images.push(...[...(await hostImages(options.docker, plan.provisioner.containerImages))].flat());
-  const entry = await cached(
-    inputsDigest(plan, images),
-    (to) => provisionInto(to, topology, options),
-    options,
-  );
+  const entry = await install({
+    ...options,
+    plan,
+    imageDigests: images,
+    needs: topology.needs ?? [],
+  });
   return {
     tags,
     open: (how) => {
@@ -77,51 +75,13 @@ export function clean(env: Environment, { cache }: { readonly cache: 'keep' | 'c
   rmSync(answersFolder(), { recursive: true, force: true });
 }
 
-async function provisionInto(
-  folder: string,
-  topology: Topology,
-  options: PrepareOptions,
-): Promise<void> {
-  const { docker, images, env, progress, signal } = options;
-  // The gate, `prepare` and `up` come here without the check that skips a run.
-  const offered = await probeCapabilities(docker, images.get('machine') ?? '', {
-    without: env['BLACKSTART_WITHOUT'],
-  });
-  const lack = reasonToSkip(new Set(topology.needs), offered);
-  if (lack !== undefined) throw new HarnessError('CAPABILITY', lack.message, { hint: lack.hint });
-  const platform = dockerPlatform(
-    { ...options, keep: 'no', diskStore: diskStoreMedium(env), subnet: env['BLACKSTART_SUBNET'] },
-    async (building, cleanUp) => {
-      const booted = await boot(building, { env }, cleanUp);
-      writeEntry(folder, await provision(booted));
-      progress('saving the provisioned disks');
-      await booted.save(folder);
-      return { machines: [], clients: booted.networks.clients };
-    },
-  );
-  const { run } = helperRun('provision');
-  await using _ = await platform.provision(topology, {
-    run,
-    progress,
-    signal,
-    needs: new Set(['disks']),
-    onLog: () => undefined,
-  });
-}
-
 const clusterFrom =
   (entry: string, { env, revisions }: PrepareOptions): BuildCluster =>
   async (building, cleanUp) => {
     const [saved, known] = [readEntry(entry), readStart(entry)];
-    const clones = {
-      from: entry,
-      firstBoot: new Map(saved.state.machines.map((one) => [one.machine, one])),
-    };
-    const booted = await boot(
-      building,
-      { env, ...(known.way !== 'image' && clones) },
-      cleanUp,
-    ).catch((error: unknown) => {
+    const plan = ansiblePlan(building.topology.platform);
+    const from = known.way === 'image' ? undefined : entry;
+    const booted = await boot(building, { env, plan, from }, cleanUp).catch((error: unknown) => {
       const hangs = known.way !== 'image' && codeOf(error) === 'TIMEOUT';
       throw hangs ? new UnusableClones(['their boot did not end']) : error;
     });
@@ -137,27 +97,6 @@ const clusterFrom =
       }),
     };
   };
-
-interface BootOptions extends Pick<Parameters<typeof startGuests>[0], 'from' | 'firstBoot'> {
-  readonly env: Environment;
-}
-
-async function boot(
-  building: Building,
-  { env, ...clones }: BootOptions,
-  cleanUp: AsyncDisposableStack,
-) {
-  const common = { ...building, env, plan: ansiblePlan(building.topology.platform) };
-  const started = await startGuests(
-    {
-      ...common,
-      ...clones,
-      cachedRoot: (key, make) => cached(`root-${digest(key)}`, make, common),
-    },
-    cleanUp,
-  );
-  return { ...common, ...started };
-}
 
 export function ansiblePlan(plan: PlatformPlan | undefined): AnsiblePlan {
   if (plan?.name !== 'ansible') throw new RangeError('expected the plan of an inventory');

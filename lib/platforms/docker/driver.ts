@@ -16,6 +16,20 @@ export interface PlatformDriver {
   heal?(record: unknown, options: HealOptions): Promise<Healed>;
   /** Removes what dead processes left in its cache, or all of it that is not in use. */
   clean?(env: SetUpOptions['env'], options: { readonly cache: 'keep' | 'clear' }): void;
+  /** The machines whose provisioning has failed last in this folder, if it has kept their disks. */
+  failedMachines?(folder: string, env: SetUpOptions['env']): FailedMachines | undefined;
+}
+
+export interface FailedMachines {
+  readonly names: readonly string[];
+  /** The folders of images/ that `enter` needs. */
+  readonly images: readonly string[];
+  /** Boots them all, lets `act` run commands on one, and then saves their disks again. */
+  enter(
+    machine: string,
+    options: PrepareOptions,
+    act: (place: ReturnType<NonNullable<PlatformPlan['shellOf']>>) => Promise<void>,
+  ): Promise<void>;
 }
 
 export interface PrepareOptions
@@ -25,6 +39,10 @@ export interface PrepareOptions
   readonly upgrades?: readonly string[];
   /** The other revisions of the project whose playbooks the steps run. They are plans of this platform. */
   readonly revisions?: ReadonlyMap<string, PlatformPlan>;
+  /** Set by `--continue`. Without it, the disks of a failed provisioning are never used. */
+  readonly continues?: true | undefined;
+  /** Set if a failure of provisioning is a verdict. It must then happen on new machines, whose disks are not kept. */
+  readonly isJudged?: true;
 }
 
 export interface PreparedPlatform {

@@ -9,6 +9,7 @@ import {
 } from '../../../platforms/docker/api/container-names.ts';
 import { runShell } from '../../../platforms/docker/api/shell.ts';
 import { connect } from '../../connect-docker.ts';
+import { enterFailed, failedMachinesHere } from './failed-machines.ts';
 import { type ClusterFlags, nameOption } from './name-option.ts';
 
 const SHELL = ['sh', '-c', 'command -v bash >/dev/null && exec bash || exec sh'];
@@ -24,26 +25,29 @@ export function shellCommand(exit: (code: number) => void): Command {
     .addOption(nameOption())
     .addHelpText('after', EXAMPLES)
     .action(async (text: string, command: readonly string[], { name }: ClusterFlags) => {
-      const cluster = runningCluster(name, process.env);
-      const { container, enter = [] } = placeOf(text, cluster);
-      const { docker } = await connect();
-      exit(
-        await withProcessStreams((streams) =>
-          runShell(
-            docker.getContainer(container),
-            [enter, commandOrShell(command)].flat(),
-            streams,
+      const open = async ({ container, enter }: Place): Promise<void> => {
+        const { docker } = await connect();
+        const words = [enter ?? [], commandOrShell(command)].flat();
+        exit(
+          await withProcessStreams((streams) =>
+            runShell(docker.getContainer(container), words, streams),
           ),
-        ),
-      );
+        );
+      };
+      const failed = name === undefined ? await failedMachinesHere() : undefined;
+      await (failed === undefined
+        ? open(placeOf(text, runningCluster(name, process.env)))
+        : enterFailed(failed, text, open));
     });
 }
 
+interface Place {
+  readonly container: string;
+  readonly enter?: string;
+}
+
 /** The container of a service, or that of a whole machine with the program that enters it. */
-function placeOf(
-  text: string,
-  cluster: Cluster,
-): { readonly container: string; readonly enter?: string } {
+function placeOf(text: string, cluster: Cluster): Place {
   const topology = topologyOf(cluster.spec);
   const { platform, machines } = topology;
   if (platform?.shellOf !== undefined) {
@@ -92,4 +96,6 @@ async function withProcessStreams(
 const EXAMPLES = `
 Examples:
   blackstart shell galera-1
-  blackstart shell redis-2/redis -- redis-cli info replication`;
+  blackstart shell redis-2/redis -- redis-cli info replication
+
+If no cluster is up, it opens a machine whose provisioning has failed (docs/ansible-stages.md).`;

@@ -4,10 +4,11 @@ import { imagesOf } from '../../../core/model/topology.ts';
 import { planCluster } from '../../../features/by-hand/bring-up.ts';
 import { settingsIn } from '../../../features/by-hand/fault-arguments.ts';
 import { configOption, profileOption } from '../../options/config.ts';
+import { type ContinueFlags, continueOption } from '../../options/continue.ts';
 import { wholeNumber } from '../../options/numbers.ts';
 import { startCluster } from './start-cluster.ts';
 
-interface UpFlags {
+interface UpFlags extends ContinueFlags {
   readonly name?: string;
   readonly config: Configs;
   readonly profile?: string;
@@ -29,6 +30,7 @@ export function upCommand(): Command {
     .option('--name <name>', 'cluster name for other commands (default: the topology’s name)')
     .addOption(configOption())
     .addOption(profileOption())
+    .addOption(continueOption())
     .option('--no-load', 'run no load until `blackstart load start`')
     .option('--skewable-clock', 'allow the clock-skew fault; some products do not start with this')
     .option('--seed <number>', 'seed for random targets such as `one` and `minority`', wholeNumber)
@@ -48,7 +50,10 @@ export function upCommand(): Command {
         load: flags.load ? 'usual' : 'none',
         clock: flags.skewableClock === true ? 'skewable' : 'plain',
       });
-      const { steady, detail } = await startCluster(asked, imagesOf(scenario.topology));
+      const { steady, detail } = await startCluster(
+        { ...asked, continues: flags.continue },
+        imagesOf(scenario.topology),
+      );
       const machines = scenario.topology.machines.map((machine) => machine.name);
       if (json === true) {
         console.log(JSON.stringify({ name: asked.name, machines, steady, detail }, null, 2));

@@ -2,21 +2,21 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { MARK } from '../../../core/deployment/line.ts';
-import type { PlannedScript } from '../../../core/deployment/plan.ts';
 import type { OwnOptions } from '../../../core/deployment/platform.ts';
-import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { codeOf, HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { findInFiles } from '../../../deployment/init/files/clusters.ts';
 import type { Findings, Proposed } from '../../../deployment/init/findings.ts';
 import { projectFileFor } from '../../../deployment/init/project-file.ts';
 import { planScript } from '../../../deployment/script.ts';
 import { deploymentPlatforms } from '../../../platforms/index.ts';
-import { inspectProject } from '../../../run/inspect-project.ts';
+import { type InspectOptions, inspectProject } from '../../../run/inspect-project.ts';
 import { onInterruption } from '../../interruption.ts';
+import { type ContinueFlags, continueOption } from '../../options/continue.ts';
 import { showActivity } from '../../terminal/activity.ts';
 import { PIPELINES, pipelineFor } from './pipeline.ts';
 
-interface InitFlags extends OwnOptions {
+interface InitFlags extends OwnOptions, ContinueFlags {
   readonly ci?: keyof typeof PIPELINES;
   readonly force?: true;
   readonly start: boolean;
@@ -43,6 +43,7 @@ export function initCommand(): Command {
         Object.keys(PIPELINES),
       ),
     )
+    .addOption(continueOption())
     .option('--force', 'replace files that exist')
     .addHelpText('after', EXAMPLES)
     .action(init);
@@ -87,7 +88,7 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
       ...(own?.found ?? []),
       `wrote ${paths.join(' and ')}${own === undefined ? '' : '; the limits in its scenarios are proposals'}`,
       ...marked,
-      `  next: ${marked.length > 0 ? 'check those lines, then ' : ''}blackstart run`,
+      `  next: ${marked.length > 0 ? 'check those lines, then ' : ''}blackstart run${flags.continue ? ' --continue' : ''}`,
     ].join('\n'),
   );
 }
@@ -111,9 +112,14 @@ function propose(given: readonly string[], flags: InitFlags): Proposed {
 }
 
 /** Asks the running project, or else reads its files and says why. */
-async function find(read: Proposed, { start, afterUp }: InitFlags): Promise<Findings> {
+async function find(
+  read: Proposed,
+  { start, afterUp, continue: continues }: InitFlags,
+): Promise<Findings> {
   const script = afterUp === undefined ? undefined : planScript(resolve(afterUp), read.project);
-  const asked = start ? await inspect(read, script) : 'the project was not started (--no-start)';
+  const asked = start
+    ? await inspect(read, { script, continues })
+    : 'the project was not started (--no-start)';
   if (typeof asked === 'string')
     console.log(`${asked}\ninit has only read the files, so check what it has guessed.`);
   const findings = typeof asked === 'string' ? findInFiles(read.project) : asked;
@@ -124,14 +130,16 @@ async function find(read: Proposed, { start, afterUp }: InitFlags): Promise<Find
 /** Resolves to the reason if the project cannot be started, and its files allow a guess. */
 async function inspect(
   read: Proposed,
-  script: PlannedScript | undefined,
+  how: Pick<InspectOptions, 'script' | 'continues'>,
 ): Promise<Findings | string> {
   using interruption = onInterruption();
   using activity = showActivity();
   const { signal } = interruption;
   try {
-    return await inspectProject(read, { ...activity, signal, script });
+    return await inspectProject(read, { ...activity, ...how, signal });
   } catch (error) {
+    // That error may name a log.
+    if (codeOf(error) === 'INTERRUPTED') throw error;
     signal.throwIfAborted();
     if (!(error instanceof HarnessError) || read.platform.init.servicesKey !== undefined)
       throw error;

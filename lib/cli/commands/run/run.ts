@@ -22,6 +22,7 @@ import {
 } from '../../../run/selection/with-versions.ts';
 import { onInterruption } from '../../interruption.ts';
 import { configOption, profileOption } from '../../options/config.ts';
+import { type ContinueFlags, continueOption } from '../../options/continue.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
 import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
 import { choicesOf, withVersionOptions } from '../../options/versions.ts';
@@ -30,7 +31,7 @@ import { askExplicitly } from '../../terminal/prompt.ts';
 import { type ShownTrial, showTrial } from '../../terminal/show-trial.ts';
 import { type DryRunFlags, dryRun } from './dry-run.ts';
 
-interface RunFlags extends DryRunFlags, ShardFlags {
+interface RunFlags extends DryRunFlags, ShardFlags, ContinueFlags {
   readonly trials: number;
   readonly keep?: true;
   readonly dryRun?: true;
@@ -54,6 +55,7 @@ export function runCommand(exit: (code: number) => void): Command {
     )
     .addOption(configOption())
     .addOption(profileOption())
+    .addOption(continueOption().conflicts(['on', 'shard']))
     .option('--keep', 'leave the containers running until `blackstart clean`')
     .option('--suites <folder>', 'look up scenario names in the TypeScript files of this folder')
     .option('--reports <folder>', 'write the reports into this folder', 'reports')
@@ -140,6 +142,7 @@ function trialRunner(flags: RunFlags): TrialRunner {
         confirm,
         watch,
         signal,
+        continues: flags.continue,
         versions: choicesOf(flags),
         seed: seed === undefined ? undefined : seed + place.trial - 1,
         keep: keep === true ? 'yes' : 'no',

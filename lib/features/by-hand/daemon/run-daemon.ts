@@ -104,10 +104,10 @@ function startSession(
       progress: broadcast,
       signal: AbortSignal.any([interruption, calledOff.signal]),
     };
-    const { config, profile, seed, reports } = spec;
+    const { config, profile, seed, reports, continues } = spec;
     const prepared = await prepareRun(
       { ...scenario, workloads },
-      { ...common, config, profile, offer },
+      { ...common, config, profile, offer, continues },
     );
     const recorded = await recordRun(prepared, {
       ...common,

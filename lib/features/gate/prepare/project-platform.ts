@@ -15,7 +15,7 @@ export async function prepareVersion(
 ): Promise<PreparedPlatform> {
   const surroundings = { env: process.env, progress, confirm, signal };
   const ready = await setUpFor([topology], surroundings);
-  return preparePlatform(topology, { ...surroundings, ...ready });
+  return preparePlatform(topology, { ...surroundings, ...ready, isJudged: true });
 }
 
 /** `baseline` is its name in messages. */

@@ -1,4 +1,4 @@
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { freemem } from 'node:os';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
@@ -105,13 +105,22 @@ export async function loadSaved(from: string, options: DisksOptions): Promise<vo
 }
 
 /** Copies the last snapshot of each disk out of the disk store. */
-export async function saveSnapshots(to: string, options: DisksOptions): Promise<void> {
+export async function saveSnapshots(
+  to: string,
+  options: DisksOptions,
+  onTaken?: () => void,
+): Promise<void> {
   const { store, hosts } = options;
   await using helper = await besideStore(`${to}:/place`, options);
+  // A machine that reboots during the copy would go back to a snapshot with the usual name.
+  const suffix = randomUUID();
+  const taken = (host: PlannedHost): string => `${storedFile(store, host)}.${suffix}`;
   await allAfterSettled(
-    hosts.map((host) =>
-      helper.run(['guest-disk', 'save', `${storedFile(store, host)}.cut`, savedFile(host)]),
-    ),
+    hosts.map((host) => helper.run(['mv', `${storedFile(store, host)}.cut`, taken(host)])),
+  );
+  onTaken?.();
+  await allAfterSettled(
+    hosts.map((host) => helper.run(['guest-disk', 'save', taken(host), savedFile(host)])),
   );
 }
 

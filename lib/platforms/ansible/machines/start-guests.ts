@@ -36,8 +36,11 @@ export interface Guests {
   readonly surroundings: Surroundings;
   /** In the order of the plan's hosts. */
   readonly guests: readonly Guest[];
-  /** Copies the disks into a folder, with all that was written so far. The machines keep running. */
-  save(to: string): Promise<void>;
+  /**
+   * Copies the disks into a folder, with all that was written so far. The machines keep running.
+   * From `onTaken` on, nothing that they do affects the copy.
+   */
+  save(to: string, onTaken?: () => void): Promise<void>;
 }
 
 /** Boots the hosts of a plan. It resolves when systemd answers on each, before their units have started. */
@@ -81,12 +84,12 @@ export async function startGuests(
     networks,
     surroundings,
     guests,
-    save: async (to) => {
+    save: async (to, onTaken) => {
       await snapshotTogether(
         guests,
         disks.map(({ disk }) => disk),
       );
-      await saveSnapshots(to, await withStore(options));
+      await saveSnapshots(to, await withStore(options), onTaken);
     },
   };
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { lstatSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { Pack } from 'tar-stream';
+import { digest } from '../../../core/text/digest.ts';
 import type { InputFile } from '../../../core/user-files/digests.ts';
 import { contentsDigest, type MountedFile } from '../../../core/user-files/mounted-files.ts';
 import { foldersAbove } from '../../../core/user-files/paths.ts';
@@ -28,6 +29,13 @@ export function copyDigest(copied: Copied): string {
     .update(JSON.stringify([all, copiedFolders(copied)]))
     .digest('hex');
 }
+
+/** The same for what a program sees without reading a file: names, modes, and which files are empty. */
+export const layoutDigest = (copied: Copied): string =>
+  digest([
+    copiedFiles(copied).map(([name, file]) => [name, modeOf(file), file.stats.size === 0]),
+    copiedFolders(copied),
+  ]);
 
 /** Adds the copy to an archive, below a folder. */
 export function addFiles(archive: Pack, copied: Copied, folder: string): void {

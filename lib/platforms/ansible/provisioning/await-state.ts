@@ -34,7 +34,7 @@ export const awaitStarts = (booted: Booted): Promise<readonly Observed[]> =>
   );
 
 /** The state that provisioning has left. The sysctls of `fresh` machines depend on the host, and are left out. */
-export async function recordState(booted: Booted, fresh: readonly Observed[]): Promise<State> {
+export async function recordState(booted: Booted, fresh: readonly MachineState[]): Promise<State> {
   const before = await awaitStarts(booted);
   await monotonicClock.sleep(LASTING_MS, booted.signal);
   const machines = (await observe(booted, ['--all'])).map((one, index) => ({

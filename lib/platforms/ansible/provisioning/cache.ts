@@ -9,7 +9,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Progress } from '../../../core/async/progress.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
@@ -71,6 +71,21 @@ export async function cached(
   return entry;
 }
 
+export const isCached = (key: string, env: Environment): boolean =>
+  existsSync(join(folderOf(env, 'machines'), key));
+
+/** The folders of all complete entries. One may be removed at any time before `use`. */
+export function entries(env: Environment): readonly string[] {
+  const root = folderOf(env, 'machines');
+  return namesIn(root).flatMap((name) => (name.endsWith(UNFINISHED) ? [] : join(root, name)));
+}
+
+/** Removes an entry, unless another process uses it. */
+export function forget(entry: string): void {
+  remove(join(entry, USER + encodeURIComponent(thisProcess())));
+  removeUnused(entry);
+}
+
 /** Removes the logs, and all disks that no running process uses. */
 export function clearCache(env: Environment): void {
   trim(folderOf(env, 'machines'), -1);
@@ -115,7 +130,7 @@ function limitBytes(env: Environment): number {
 }
 
 /** Marks an entry as used by this process. Returns false if it does not exist. */
-function use(entry: string): boolean {
+export function use(entry: string): boolean {
   try {
     writeFileSync(join(entry, USER + encodeURIComponent(thisProcess())), '', { mode: 0o600 });
     for (const name of usersOf(entry)) if (!isRunningUser(entry, name)) remove(join(entry, name));
@@ -138,12 +153,16 @@ function trim(root: string, limit: number): void {
       continue;
     }
     for (const file of namesIn(entry)) total += (statOf(join(entry, file))?.blocks ?? 0) * 512;
-    if (total <= limit || usersOf(entry).some((user) => isRunningUser(entry, user))) continue;
-    // No process may find an entry that is half removed.
-    const removed = join(root, `removed.${encodeURIComponent(thisProcess())}${UNFINISHED}`);
-    if (existsSync(entry)) renameSync(entry, removed);
-    remove(removed);
+    if (total > limit) removeUnused(entry);
   }
+}
+
+function removeUnused(entry: string): void {
+  if (usersOf(entry).some((user) => isRunningUser(entry, user))) return;
+  // No process may find an entry that is half removed.
+  const removed = join(dirname(entry), `removed.${encodeURIComponent(thisProcess())}${UNFINISHED}`);
+  if (existsSync(entry)) renameSync(entry, removed);
+  remove(removed);
 }
 
 const makerOf = (name: string): string =>

@@ -10,14 +10,17 @@ const FORMAT = 2;
  * The digest of all that decides the provisioned disks. The project's place, its systems and its
  * scenarios do not. `images` identifies those of the machines and of Blackstart's helpers.
  */
-export function inputsDigest(
+export const inputsDigest = (plan: AnsiblePlan, images: readonly string[]): string =>
+  digest([copyDigest(plan.provisioner), settingsDigest(plan, images)]);
+
+/** The same without the contents of the files. */
+export function settingsDigest(
   { provisioner, hosts, networks, namespaces }: AnsiblePlan,
   images: readonly string[],
 ): string {
   const { root: _, vaultPasswordFile: __, vaultIdentities: ___, ...options } = provisioner;
   return digest([
     FORMAT,
-    copyDigest(provisioner),
     { ...options, rollout: undefined, copyOf: undefined },
     hosts,
     images,

@@ -15,8 +15,8 @@ export type Start = z.infer<typeof startSchema>;
 
 /** Writes the files of a cache entry, other than its disks. */
 export function writeEntry(folder: string, { written, ...result }: Provisioned): void {
-  write(folder, 'result.json', JSON.stringify(result));
-  write(folder, 'written.tar', written);
+  writeFile(folder, 'result.json', JSON.stringify(result));
+  writeFile(folder, 'written.tar', written);
   writeStart(folder, { way: 'boot', reasons: [] });
 }
 
@@ -26,14 +26,14 @@ export const readEntry = (folder: string): Provisioned => ({
 });
 
 export const writeStart = (folder: string, start: Start): void =>
-  write(folder, 'start.json', JSON.stringify(start));
+  writeFile(folder, 'start.json', JSON.stringify(start));
 export const readStart = (folder: string): Start =>
   startSchema.parse(readJson(folder, 'start.json'));
 
-const readJson = (folder: string, name: string): unknown =>
+export const readJson = (folder: string, name: string): unknown =>
   JSON.parse(readFileSync(join(folder, name), 'utf8'));
 
-function write(folder: string, name: string, content: string | Buffer): void {
+export function writeFile(folder: string, name: string, content: string | Buffer): void {
   const unfinished = join(folder, `${name}.${process.pid}`);
   writeFileSync(unfinished, content, { mode: 0o600, flush: true });
   renameSync(unfinished, join(folder, name));

@@ -52,7 +52,35 @@ test('mayFail is not advised for an undefined variable', () => {
     events: [{ type: 'failed', task: 'Write', host: 'db1', error }],
   });
   expect(hint).toMatch(/^Correct the name of the variable/);
-  expect(failureOf(failed).hint).toContain('mayFail');
+});
+
+const failedWith = (error: string): Outcome => ({
+  ...failed,
+  events: [{ type: 'failed', task: 'Do', host: 'db1', error }],
+});
+
+test.for([
+  ['cannot create /sys/kernel/mm/transparent_hugepage/enabled: Permission denied', true],
+  ['Failed to set time: Operation not permitted', true],
+  ['Destination /etc/default/grub does not exist !', true],
+  ['Timeout when waiting for 127.0.0.1:5000', false],
+  ['ssh: connect to host 10.0.0.3 port 22: No route to host', false],
+  ["No package matching 'mariadb-sever' is available", false],
+  ['Could not find or access /project/dev/my.cnf', false],
+] as const)('for "%s", mayFail is advised: %s', ([error, isAdvised]) => {
+  expect(failureOf(failedWith(error)).hint.includes('mayFail')).toBe(isAdvised);
+});
+
+test('a journal is shown, and leads to mayFail only if the task has started that unit', () => {
+  const failedUnits = [
+    { machine: 'db1', unit: 'auditd.service', lines: ['Operation not permitted'] },
+  ];
+  const waiting = failureOf({ ...failedWith('Timeout'), failedUnits });
+  expect(waiting.message).toMatch(/auditd.service has failed on db1.*\n +Operation not permitted$/);
+  expect(waiting.hint).not.toContain('mayFail');
+  expect(failureOf({ ...failedWith('Job for auditd.service failed'), failedUnits }).hint).toContain(
+    'mayFail',
+  );
 });
 
 test.for(['{"user":"CORP\\deploy"}', '{"type":"CORP"}'])(

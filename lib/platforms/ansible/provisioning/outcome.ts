@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { HarnessError, receivedError, UsageError } from '../../../core/errors/errors.ts';
 import { distinct } from '../../../core/lists.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { shortList } from '../../../core/text/short-list.ts';
@@ -58,7 +58,18 @@ export interface Outcome {
   readonly events: readonly AnsibleEvent[];
   readonly requests: readonly ProxyRequest[];
   readonly logFile: string;
+  readonly failedUnits?: readonly FailedUnit[];
 }
+
+export interface FailedUnit {
+  readonly machine: string;
+  readonly unit: string;
+  /** The end of its journal. */
+  readonly lines: readonly string[];
+}
+
+export const hasLoggedIn = ({ events }: Outcome): boolean =>
+  events.some(({ type }) => type === 'login');
 
 const PAGE = 'docs/ansible-provisioning.md';
 const LONGEST_ERROR = 600;
@@ -78,7 +89,16 @@ export function notesOn({ events }: Outcome): readonly string[] {
 
 /** The one message for a failure. It is a UsageError, unless a listed package source did not answer. */
 export function failureOf(outcome: Outcome): HarnessError {
-  const { requests, logFile } = outcome;
+  const { code, message, hint } = withRemedy(outcome);
+  const journals = (outcome.failedUnits ?? []).flatMap(({ machine, unit, lines }) => [
+    `  ${unit} has failed on ${machine}. Its journal:`,
+    ...lines.map((line) => `    ${line}`),
+  ]);
+  return receivedError({ code, hint, message: [message, ...journals].join('\n') });
+}
+
+function withRemedy(outcome: Outcome): HarnessError {
+  const { requests, logFile, failedUnits = [] } = outcome;
   const { message, cause } = describe(outcome);
   const log = `The whole log: ${logFile}`;
   const hostsWith = (wanted: ProxyRequest['outcome']) =>
@@ -106,7 +126,12 @@ export function failureOf(outcome: Outcome): HarnessError {
   }
   // Not every error names its host: apt's often does not.
   const refused = distinct(hostsWith('refused').filter((host) => host.includes('.')));
-  const likely = refused.some(isNamed) ? refused.filter(isNamed) : refused;
+  // To tolerate the wait for a server that has failed is no remedy. So only a unit that the error names counts.
+  const ofUnits = failedUnits.flatMap(({ unit, lines }) => (cause.includes(unit) ? lines : []));
+  const needsKernel =
+    outcome.events.some(({ type }) => type === 'failed') &&
+    [cause, ...ofUnits].some((text) => OF_KERNEL.test(text));
+  const likely = refused.some(isNamed) || needsKernel ? refused.filter(isNamed) : refused;
   if (likely.length > 0) {
     return new UsageError(
       `${message}; the machines were not allowed to reach ${shortList(likely)}`,
@@ -115,13 +140,16 @@ export function failureOf(outcome: Outcome): HarnessError {
       },
     );
   }
-  const hasTask = outcome.events.some(({ type }) => type === 'failed');
   return new UsageError(message, {
-    hint: hasTask
+    hint: needsKernel
       ? `If a container cannot do this task, name it in \`mayFail\` (${PAGE}). ${log}`
       : log,
   });
 }
+
+/** What programs say if they need the kernel, a device or the boot loader. */
+const OF_KERNEL =
+  /Operation not (permitted|supported)|Read-only file system|No such device|Unknown device type|(?<![\w/])\/(sys|proc|boot|(usr\/)?lib\/modules|dev(?!\/(null|std|tcp|shm)))\/|\b(modprobe|udevadm|grub2?|selinux|setenforce|apparmor(_parser)?|auditctl|swapon|hwclock|losetup|device-mapper)\b|mount.*permission denied|permission denied on key/i;
 
 function describe({ events, output, exitCode }: Outcome): { message: string; cause: string } {
   const failed = events.filter((one) => one.type === 'failed');

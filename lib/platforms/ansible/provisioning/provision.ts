@@ -5,8 +5,9 @@ import { runningUnits } from '../units/running.ts';
 import { awaitStarts, recordState, stateSchema } from './await-state.ts';
 import type { Booted } from './booted.ts';
 import { bypassMirrorLists } from './mirror-lists.ts';
-import { failureOf, notesOn } from './outcome.ts';
+import { failureOf, hasLoggedIn, notesOn, type Outcome } from './outcome.ts';
 import { runAnsible } from './run-ansible.ts';
+import type { MachineState } from './state.ts';
 
 export const resultSchema = z.object({
   state: stateSchema,
@@ -23,13 +24,32 @@ export interface Provisioned extends z.infer<typeof resultSchema> {
   readonly written: Buffer;
 }
 
-const ENDS_WITHIN_MS = 4 * 3_600_000;
+export const ENDS_WITHIN_MS = 4 * 3_600_000;
 
-/** Provisions machines that have booted from their image. */
+/** Provisions machines that have booted from their image, and keeps no stage. */
 export async function provision(booted: Booted): Promise<Provisioned> {
+  const fresh = await setUpMachines(booted);
+  const outcome = await runProvisioner(booted, undefined);
+  const { written, filesRead } = outcome;
+  return {
+    ...(await recordMachines(booted, fresh)),
+    notes: [...notesOn(outcome)],
+    written,
+    filesRead,
+  };
+}
+
+/** Makes new machines ready for Ansible, and returns their state. */
+export async function setUpMachines(booted: Booted): Promise<readonly MachineState[]> {
   const fresh = await awaitStarts(booted);
   await bypassMirrorLists(booted);
-  const outcome = await runProvisioner(booted, undefined);
+  return fresh;
+}
+
+export async function recordMachines(
+  booted: Booted,
+  fresh: readonly MachineState[],
+): Promise<Pick<Provisioned, 'state' | 'running'>> {
   const state = await recordState(booted, fresh);
   const running = await allAfterSettled(
     booted.guests.map(
@@ -41,8 +61,7 @@ export async function provision(booted: Booted): Promise<Provisioned> {
       ],
     ),
   );
-  const { written, filesRead } = outcome;
-  return { state, running, notes: [...notesOn(outcome)], written, filesRead };
+  return { state, running };
 }
 
 /** @throws UsageError if a task fails, or if no play has a host */
@@ -58,8 +77,12 @@ export async function runProvisioner(
     withinMs: ENDS_WITHIN_MS,
   });
   if (outcome.exitCode !== 0) throw failureOf(outcome);
-  if (outcome.events.some(({ type }) => type === 'login')) return outcome;
-  throw new UsageError('expected provisioning to log in to a machine, but it ended without that', {
+  if (hasLoggedIn(outcome)) return outcome;
+  throw noLoginError(outcome);
+}
+
+export function noLoginError(outcome: Outcome): UsageError {
+  return new UsageError('expected provisioning to log in to a machine, but it ended without that', {
     hint: `Compare the \`hosts\` of the plays with the inventory. The whole log: ${outcome.logFile}`,
   });
 }

@@ -191,16 +191,3 @@ test('a command that works only once provisions each run from the image, and the
     expect(project.runs()).toBe(runs);
   }
 });
-
-test('a failure names the task that was neither ignored nor rescued, and the log', async () => {
-  const site = playbookOf(`
-    - { fail: { msg: ignored }, ignore_errors: true }
-    - { block: [{ fail: { msg: rescued } }], rescue: [{ debug: {} }] }
-    - { name: Read it, command: cat /missing }`);
-  const error = await prepared({ 'site.yml': site }).catch((thrown) => thrown);
-  expect(error.message).toMatch(
-    /^the task 'Read it' failed on web1: .*\/missing: No such file or directory$/,
-  );
-  expect(error.code).toBe('USAGE');
-  expect(readFileSync(error.hint.split('log: ')[1], 'utf8')).toContain('PLAY RECAP');
-});

@@ -41,7 +41,9 @@ export async function restore(
   // systemd refuses to start a unit that has just failed too often.
   await allAfterSettled(booted.guests.map((guest) => guest.exec(['systemctl', 'reset-failed'])));
   const { written } = await runProvisioner(booted, saved.written).catch((error: unknown) => {
-    throw error instanceof UsageError ? unusable(shortLine(error.message)) : error;
+    throw error instanceof UsageError
+      ? unusable(shortLine(error.message.replace(/\n.*/s, '')))
+      : error;
   });
   const { difference, notes } = await awaitState(booted, saved.state);
   if (difference !== undefined) throw unusable(difference);

@@ -1,7 +1,7 @@
 import { createInterface } from 'node:readline';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
-import { messageOf } from '../../../core/errors/errors.ts';
+import { codeOf, HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import { exec, startIn } from '../../docker/api/exec.ts';
@@ -18,10 +18,12 @@ import {
   OWN,
   startController,
 } from './controller.ts';
+import { failedUnits } from './failed-units.ts';
 import { allowLogin } from './login.ts';
 import { type Masks, masksOf } from './masks.ts';
 import { type AnsibleEvent, type Outcome, parseEvent } from './outcome.ts';
 import { openProxy } from './proxy.ts';
+import { untouchedFiles } from './untouched-files.ts';
 
 export interface AnsibleOptions extends ControllerOptions {
   readonly secrets: readonly string[];
@@ -36,7 +38,9 @@ tail -n +1 -s 0.1 -f --pid $! ${OWN}/events; wait $!`;
 export async function runAnsible(
   booted: Booted,
   options: AnsibleOptions,
-): Promise<Outcome & { readonly written: Buffer; readonly filesRead: string[] }> {
+): Promise<
+  Outcome & { readonly written: Buffer; readonly filesRead: string[]; readonly untouched: string[] }
+> {
   const { docker, run, env } = booted;
   const { provisioner, secrets } = options;
   const masks = masksOf(secrets, provisioner);
@@ -47,23 +51,48 @@ export async function runAnsible(
     openProxy(booted, provisioner, cleanUp),
     lendCertificates(booted, cleanUp),
   ]);
-  const { exitCode, events } = await follow(booted, controller, options, masks);
-  const [log, unmasked, written, filesRead] = await allAfterSettled([
-    inContainer(docker, controller.container, {
-      purpose: "read Ansible's log",
-      script: `cat ${OWN}/log`,
-    }),
+  const readLog = async (): Promise<string> =>
+    mask(
+      String(
+        await inContainer(docker, controller.container, {
+          purpose: "read Ansible's log",
+          script: `touch ${OWN}/log; cat ${OWN}/log`,
+        }),
+      ),
+    );
+  const startedAt = monotonicClock.now();
+  const { exitCode, events } = await follow(booted, controller, options, masks).catch(
+    async (error: unknown) => {
+      if (codeOf(error) !== 'INTERRUPTED') throw error;
+      const hint = `Ansible's log so far: ${keepLog(helperRun(run).run, await readLog(), env)}`;
+      throw new HarnessError('INTERRUPTED', messageOf(error), { hint });
+    },
+  );
+  const lastMs = monotonicClock.now() - startedAt;
+  const units = exitCode === 0 ? [] : await failedUnits(booted, { events, lastMs, mask });
+  const [output, unmasked, written, filesRead, untouched] = await allAfterSettled([
+    readLog(),
     requestsSoFar(),
     controller.written(),
     controller.filesRead(),
+    untouchedFiles(docker, controller.container, provisioner),
   ]);
-  const output = mask(String(log));
   const requests = unmasked.map((one) => ({ ...one, host: mask(one.host) }));
   const lines = requests.map(({ outcome, host, error }) =>
     `package proxy: ${outcome} ${host} ${error}`.trim(),
   );
   const logFile = keepLog(helperRun(run).run, [output, ...lines, ''].join('\n'), env);
-  return { exitCode, output, events, requests, logFile, written, filesRead };
+  return {
+    exitCode,
+    output,
+    events,
+    requests,
+    logFile,
+    written,
+    filesRead,
+    untouched,
+    failedUnits: units,
+  };
 }
 
 async function follow(

@@ -11,7 +11,7 @@ import { isCollectionPlaybook } from '../controller/options.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
 import { sourceOf } from '../project/layout.ts';
 import type { Booted } from './booted.ts';
-import { failureOf, notesOn } from './outcome.ts';
+import { failureOf, hasLoggedIn, notesOn } from './outcome.ts';
 import { runAnsible } from './run-ansible.ts';
 
 export interface StepOptions {
@@ -54,7 +54,7 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
     const inRecaps = (list: 'hosts' | 'changed') =>
       recaps.length === 0 ? undefined : [...new Set(recaps.flatMap((one) => one[list]))];
     // A step's own command may only call an API. A rollout that enters no machine has applied nothing.
-    const isIdle = request.command === undefined && !events.some(({ type }) => type === 'login');
+    const isIdle = request.command === undefined && !hasLoggedIn(outcome);
     const read = [
       ...options.filesRead,
       ...outcome.filesRead,

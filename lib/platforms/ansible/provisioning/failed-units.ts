@@ -1,0 +1,61 @@
+import { shortLine } from '../../../core/text/short-line.ts';
+import { type Booted, inGuest } from './booted.ts';
+import type { AnsibleEvent, FailedUnit } from './outcome.ts';
+
+const [UNITS, LINES] = [3, 15];
+/** SD_MESSAGE_UNIT_FAILURE_RESULT of sd-messages.h: "Failed with result". */
+const HAS_FAILED = 'd9b373ed55a64feb8242e02dbe79a49c';
+
+/** A unit with `Restart=` is rarely in the state `failed`, so the journal is asked. The latest failure is first. */
+const PRINT = String.raw`timeout 10 journalctl --sync || true
+journalctl -q --boot=0 --since="-$1s" -o export --output-fields=UNIT MESSAGE_ID=${HAS_FAILED} | sed -n 's/^UNIT=//p' | tac |
+while read -r unit; do
+  case " $seen " in *" $unit "*) continue; esac; seen="$seen $unit"
+  if systemctl -q is-active -- "$unit" && ! systemctl show -p NRestarts -- "$unit" | grep -q '=[1-9]'; then continue; fi
+  printf '\0%s\n' "$unit"
+  journalctl -q --boot=0 -n 200 -o cat --unit "$unit"
+done`;
+
+interface FailedUnitsOptions {
+  readonly events: readonly AnsibleEvent[];
+  /** The time for which Ansible has run. */
+  readonly lastMs: number;
+  readonly mask: (text: string) => string;
+}
+
+/** The units that failed while Ansible ran, and have not recovered. Each is shown for one machine. */
+export async function failedUnits(
+  { docker, guests }: Booted,
+  { events, lastMs, mask }: FailedUnitsOptions,
+): Promise<readonly FailedUnit[]> {
+  const args = [String(Math.ceil(lastMs / 1_000) + 1)];
+  // A fault may have taken the power of a machine.
+  const answers = await Promise.allSettled(
+    guests.map(async (guest) => {
+      const text = await inGuest(docker, guest, {
+        purpose: 'read the journal',
+        script: PRINT,
+        args,
+      });
+      return text
+        .split('\0')
+        .slice(1)
+        .map((one) => unitIn(mask(one), guest.machine.name));
+    }),
+  );
+  const hasFailedTask = ({ machine }: FailedUnit): number =>
+    Number(events.some((one) => one.type === 'failed' && one.host === machine));
+  return answers
+    .flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
+    .toSorted((one, other) => hasFailedTask(other) - hasFailedTask(one))
+    .filter((one, _, all) => one === all.find(({ unit }) => unit === one.unit))
+    .slice(0, UNITS);
+}
+
+/** A unit that keeps restarting repeats its lines, with other times and counters. */
+function unitIn(text: string, machine: string): FailedUnit {
+  const [unit = '', ...all] = text.split('\n').filter((line) => line.trim() !== '');
+  const shapes = all.map((line) => line.replaceAll(/\d+/g, ''));
+  const lines = all.filter((_, index) => shapes.lastIndexOf(shapes[index] ?? '') === index);
+  return { machine, unit, lines: lines.slice(-LINES).map((line) => shortLine(line, 300)) };
+}

@@ -1,0 +1,89 @@
+import { codeOf, HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import type { Topology } from '../../../core/model/topology.ts';
+import { probeCapabilities, reasonToSkip } from '../../docker/setup/capabilities.ts';
+import { cached, isCached } from '../provisioning/cache.ts';
+import { inputsDigest } from '../provisioning/digest.ts';
+import { writeStart } from '../provisioning/entry.ts';
+import { UnusableClones } from '../provisioning/restore.ts';
+import {
+  forgetDisks,
+  isAfterFailure,
+  isFinished,
+  latestStage,
+  projectKey,
+  replaceDisks,
+  toContinue,
+} from './checkpoint.ts';
+import { assertNoShell } from './failed-disks.ts';
+import { inputsOf } from './inputs.ts';
+import { withMachines } from './machines.ts';
+import { runStages, type StagesOptions } from './run-stages.ts';
+
+type InstallOptions = Omit<StagesOptions, 'inputs' | 'origin'> & Pick<Topology, 'needs'>;
+type WithInputs = InstallOptions & Pick<StagesOptions, 'inputs'>;
+
+/** The cache entry with the provisioned disks of a plan. Only the stages that the cache lacks are run. */
+export async function install(options: InstallOptions): Promise<string> {
+  const { plan, imageDigests, env, progress, continues } = options;
+  const [key, project] = [inputsDigest(plan, imageDigests), projectKey(plan)];
+  const inputs = inputsOf(plan, imageDigests);
+  if (continues && !isCached(key, env)) {
+    const origin = toContinue(project, inputs, env);
+    if (origin === undefined)
+      progress('found no failed provisioning of these machines to continue');
+    else if (isFinished(origin, inputs)) return origin.folder;
+    else {
+      assertNoShell(origin);
+      const make = (to: string) => provisionInto(to, { ...options, inputs, origin });
+      const entry = await replaceDisks({ kind: 'continued', project }, make, options);
+      forgetDisks({ kind: 'failed', project }, env);
+      return entry;
+    }
+  }
+  return cached(
+    key,
+    async (to) => {
+      await fromLatestStage(to, { ...options, inputs });
+      if (options.isJudged) return;
+      for (const kind of ['failed', 'continued'] as const) forgetDisks({ kind, project }, env);
+    },
+    options,
+  );
+}
+
+async function fromLatestStage(to: string, options: WithInputs): Promise<void> {
+  const { inputs, env, progress, isJudged } = options;
+  const origin = latestStage(inputs, env);
+  try {
+    await provisionInto(to, { ...options, origin });
+  } catch (error) {
+    if (origin === undefined) throw error;
+    if (error instanceof UnusableClones) {
+      progress(`the disks of stage ${origin.stages.length} cannot be used: ${error.message}`);
+      writeStart(origin.folder, error.start);
+      return fromLatestStage(to, options);
+    }
+    if (!isJudged || !(error instanceof UsageError)) throw error;
+    // The boot between two stages is Blackstart's, so a failure after it proves nothing about the project.
+    progress('a stage has failed on kept disks; running all stages on new machines');
+    await provisionInto(to, { ...options, origin: undefined });
+  }
+}
+
+async function provisionInto(to: string, options: InstallOptions & StagesOptions): Promise<void> {
+  const { docker, images, env, needs, origin } = options;
+  // The gate, `prepare` and `up` come here without the check that skips a run.
+  const offered = await probeCapabilities(docker, images.get('machine') ?? '', {
+    without: env['BLACKSTART_WITHOUT'],
+  });
+  const lack = reasonToSkip(new Set(needs), offered);
+  if (lack !== undefined) throw new HarnessError('CAPABILITY', lack.message, { hint: lack.hint });
+  let hasBooted = false;
+  await withMachines({ ...options, from: origin?.folder }, (machines) => {
+    hasBooted = true;
+    return runStages(machines, to, options);
+  }).catch((error: unknown) => {
+    const hangs = origin && !isAfterFailure(origin) && !hasBooted && codeOf(error) === 'TIMEOUT';
+    throw hangs ? new UnusableClones(['their boot did not end']) : error;
+  });
+}
