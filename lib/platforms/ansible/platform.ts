@@ -3,6 +3,7 @@ import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
 import { codeOf } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import { maskerOf } from '../../core/text/masker.ts';
 import type { Environment } from '../docker/api/endpoint.ts';
 import { type BuildCluster, dockerPlatform } from '../docker/docker-platform.ts';
 import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
@@ -79,7 +80,7 @@ const clusterFrom =
   (entry: string, { env, revisions }: PrepareOptions): BuildCluster =>
   async (building, cleanUp) => {
     const [saved, known] = [readEntry(entry), readStart(entry)];
-    const plan = ansiblePlan(building.topology.platform);
+    const plan = withSecrets(ansiblePlan(building.topology.platform), saved.secrets);
     const from = known.way === 'image' ? undefined : entry;
     const booted = await boot(building, { env, plan, from }, cleanUp).catch((error: unknown) => {
       const hangs = known.way !== 'image' && codeOf(error) === 'TIMEOUT';
@@ -97,6 +98,12 @@ const clusterFrom =
       }),
     };
   };
+
+/** A server may log a password that provisioning has generated. */
+function withSecrets(plan: AnsiblePlan, learned: readonly string[]): AnsiblePlan {
+  const secrets = [...plan.secrets, ...learned];
+  return { ...plan, secrets, mask: maskerOf(secrets) };
+}
 
 export function ansiblePlan(plan: PlatformPlan | undefined): AnsiblePlan {
   if (plan?.name !== 'ansible') throw new RangeError('expected the plan of an inventory');

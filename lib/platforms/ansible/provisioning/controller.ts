@@ -35,6 +35,8 @@ export interface Controller {
   written(): Promise<Buffer>;
   /** The files of the copy that any program has read, relative to the working folder. Empty with `noatime`. */
   filesRead(): Promise<string[]>;
+  /** Those of the provisioner's `files` that, for certain, no program has read or changed. */
+  untouched(): Promise<string[]>;
 }
 
 export async function startController(
@@ -72,6 +74,11 @@ export async function startController(
       return [...new Set([...read, ...installed])].map((path) =>
         posix.relative(inProject(provisioner.workingFolder), path),
       );
+    },
+    untouched: async () => {
+      const found = await run('untouched', 'list the files that Ansible did not read');
+      const paths = new Set(String(found).split('\0'));
+      return provisioner.files.filter((file) => paths.has(inProject(file)));
     },
     written: () => run('written', 'keep the files that Ansible wrote'),
   };

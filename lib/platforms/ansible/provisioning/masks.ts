@@ -8,6 +8,7 @@ export interface Masks {
   readonly text: (text: string) => string;
   readonly task: (name: string) => string;
   learn(values: MaybeSecret): void;
+  learned(): string[];
 }
 
 export function masksOf(known: readonly string[], provisioner: Provisioner): Masks {
@@ -20,6 +21,7 @@ export function masksOf(known: readonly string[], provisioner: Provisioner): Mas
   return {
     text: (text) => current.text(text),
     task: (name) => current.task(name),
+    learned: () => [...secrets.difference(new Set(known))],
     learn: (values) => {
       const added = secretsAmong(values).filter((one) => !secrets.has(one));
       for (const one of added) secrets.add(one);

@@ -16,6 +16,8 @@ export const resultSchema = z.object({
   notes: z.array(z.string()),
   /** See `Controller`. */
   filesRead: z.array(z.string()),
+  /** See `AnsibleResult`. */
+  secrets: z.array(z.string()),
 });
 
 /** What provisioning has left besides the disks. */
@@ -30,12 +32,13 @@ export const ENDS_WITHIN_MS = 4 * 3_600_000;
 export async function provision(booted: Booted): Promise<Provisioned> {
   const fresh = await setUpMachines(booted);
   const outcome = await runProvisioner(booted, undefined);
-  const { written, filesRead } = outcome;
+  const { written, filesRead, secrets } = outcome;
   return {
     ...(await recordMachines(booted, fresh)),
     notes: [...notesOn(outcome)],
     written,
     filesRead,
+    secrets,
   };
 }
 

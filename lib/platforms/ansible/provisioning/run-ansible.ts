@@ -23,11 +23,19 @@ import { allowLogin } from './login.ts';
 import { type Masks, masksOf } from './masks.ts';
 import { type AnsibleEvent, type Outcome, parseEvent } from './outcome.ts';
 import { openProxy } from './proxy.ts';
-import { untouchedFiles } from './untouched-files.ts';
 
 export interface AnsibleOptions extends ControllerOptions {
   readonly secrets: readonly string[];
   readonly withinMs: number;
+}
+
+/** See `Controller` for the files. */
+export interface AnsibleResult extends Outcome {
+  readonly written: Buffer;
+  readonly filesRead: string[];
+  readonly untouched: string[];
+  /** Those that only the running Ansible has reported. */
+  readonly secrets: string[];
 }
 
 /** The output goes to a file, so that a process that stays behind keeps no stream open. */
@@ -35,13 +43,8 @@ const RUN = `timeout -k 2 "$@" < /dev/null >> ${OWN}/log 2>&1 &
 tail -n +1 -s 0.1 -f --pid $! ${OWN}/events; wait $!`;
 
 /** Runs the playbooks or the command. Ansible's container and the package proxy exist only for this time. */
-export async function runAnsible(
-  booted: Booted,
-  options: AnsibleOptions,
-): Promise<
-  Outcome & { readonly written: Buffer; readonly filesRead: string[]; readonly untouched: string[] }
-> {
-  const { docker, run, env } = booted;
+export async function runAnsible(booted: Booted, options: AnsibleOptions): Promise<AnsibleResult> {
+  const { run, env } = booted;
   const { provisioner, secrets } = options;
   const masks = masksOf(secrets, provisioner);
   const mask = masks.text;
@@ -51,31 +54,22 @@ export async function runAnsible(
     openProxy(booted, provisioner, cleanUp),
     lendCertificates(booted, cleanUp),
   ]);
-  const readLog = async (): Promise<string> =>
-    mask(
-      String(
-        await inContainer(docker, controller.container, {
-          purpose: "read Ansible's log",
-          script: `touch ${OWN}/log; cat ${OWN}/log`,
-        }),
-      ),
-    );
   const startedAt = monotonicClock.now();
   const { exitCode, events } = await follow(booted, controller, options, masks).catch(
     async (error: unknown) => {
       if (codeOf(error) !== 'INTERRUPTED') throw error;
-      const hint = `Ansible's log so far: ${keepLog(helperRun(run).run, await readLog(), env)}`;
+      const hint = `Ansible's log so far: ${await keepLogSoFar(booted, controller, masks)}`;
       throw new HarnessError('INTERRUPTED', messageOf(error), { hint });
     },
   );
   const lastMs = monotonicClock.now() - startedAt;
   const units = exitCode === 0 ? [] : await failedUnits(booted, { events, lastMs, mask });
   const [output, unmasked, written, filesRead, untouched] = await allAfterSettled([
-    readLog(),
+    readOwn(booted, controller, 'log').then(mask),
     requestsSoFar(),
     controller.written(),
     controller.filesRead(),
-    untouchedFiles(docker, controller.container, provisioner),
+    controller.untouched(),
   ]);
   const requests = unmasked.map((one) => ({ ...one, host: mask(one.host) }));
   const lines = requests.map(({ outcome, host, error }) =>
@@ -92,7 +86,32 @@ export async function runAnsible(
     filesRead,
     untouched,
     failedUnits: units,
+    secrets: masks.learned(),
   };
+}
+
+const readOwn = async (
+  { docker }: Booted,
+  { container }: Controller,
+  file: 'log' | 'events',
+): Promise<string> =>
+  String(
+    await inContainer(docker, container, {
+      purpose: `read Ansible's ${file}`,
+      script: `touch ${OWN}/${file}; cat ${OWN}/${file}`,
+    }),
+  );
+
+/** Ansible still runs. It may have reported more secrets, and be in the middle of a line. */
+async function keepLogSoFar(booted: Booted, controller: Controller, masks: Masks): Promise<string> {
+  const linesOf = async (file: 'log' | 'events') =>
+    (await readOwn(booted, controller, file)).split('\n').slice(0, -1);
+  const log = await linesOf('log');
+  for (const line of await linesOf('events')) {
+    const event = parseEvent(line, new Map());
+    if (event.type === 'secrets') masks.learn(event);
+  }
+  return keepLog(helperRun(booted.run).run, masks.text([...log, ''].join('\n')), booted.env);
 }
 
 async function follow(

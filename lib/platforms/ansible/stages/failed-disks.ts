@@ -46,7 +46,10 @@ export async function keepFailed(
 ): Promise<void> {
   const failed = { ...checkpoint, kind: 'failed' } as const;
   const provisioner = { ...machines.plan.provisioner, environment: {} };
-  const stored: StoredPlan = { plan: { ...machines.plan, provisioner, secrets: [], source: {} }, cwd };
+  const stored: StoredPlan = {
+    plan: { ...machines.plan, provisioner, secrets: [], source: {} },
+    cwd,
+  };
   machines.progress('keeping the disks of the failed provisioning');
   await replaceDisks(
     failed,

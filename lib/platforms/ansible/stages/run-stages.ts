@@ -18,7 +18,7 @@ import {
   setUpMachines,
 } from '../provisioning/provision.ts';
 import { UnusableClones } from '../provisioning/restore.ts';
-import { runAnsible } from '../provisioning/run-ansible.ts';
+import { type AnsibleResult, runAnsible } from '../provisioning/run-ansible.ts';
 import {
   type Checkpoint,
   isAfterFailure,
@@ -48,7 +48,7 @@ export interface StagesOptions extends PrepareOptions {
 }
 
 /** How far provisioning has come. */
-interface Reached extends Checkpoint, Pick<Provisioned, 'written'> {}
+interface Reached extends Checkpoint, Pick<Provisioned, 'written' | 'secrets'> {}
 
 /** A unit may keep restarting until a later stage has configured it. */
 const SETTLES_WITHIN_MS = 5_000;
@@ -68,12 +68,14 @@ export async function runStages(
     const copied = inputsOf(plan, imageDigests);
     const outcome = await runAnsible(machines, {
       provisioner,
-      secrets: plan.secrets,
+      secrets: [...plan.secrets, ...reached.secrets],
       written: index === 0 && origin === undefined ? undefined : reached.written,
       newer,
       withinMs: ENDS_WITHIN_MS,
     });
-    [reached, newer] = [{ ...reached, written: outcome.written }, []];
+    const secrets = [...reached.secrets, ...outcome.secrets];
+    reached = { ...reached, secrets, written: outcome.written };
+    newer = [];
     if (outcome.exitCode !== 0) throw await failure(machines, { reached, outcome }, options);
     const stage = stageOf(outcome, copied, index);
     if (stage.digest !== stageDigest(inputs, index, stage)) throw changedError(inputs, copied);
@@ -100,11 +102,12 @@ async function begin(
       stages: [],
       byHand: [],
       fresh: await setUpMachines(machines),
+      secrets: [],
       written: Buffer.of(),
     };
-  const { state, written } = readEntry(origin.folder);
+  const { state, written, secrets } = readEntry(origin.folder);
   const stages = unchangedStages(origin.stages, inputs);
-  const reached = { ...origin, ...own, stages, written };
+  const reached = { ...origin, ...own, stages, written, secrets };
   if (isAfterFailure(origin)) {
     await awaitFailedState(machines, state);
     // systemd refuses to start a unit that has just failed too often.
@@ -141,16 +144,19 @@ async function keepStage(
   await Promise.race([taken.promise, copying]);
   // Provisioning does not need the copy, and its own result matters more.
   const copied = copying.catch((error: unknown) =>
-    machines.progress(`warning: the disks of stage ${stages.length} could not be kept: ${messageOf(error)}`),
+    machines.progress(
+      `warning: the disks of stage ${stages.length} could not be kept: ${messageOf(error)}`,
+    ),
   );
   return { [Symbol.asyncDispose]: async () => void (await copied) };
 }
 
 const resultOf = async (
   machines: Machines,
-  { fresh, stages, written }: Reached,
+  { fresh, stages, written, secrets }: Reached,
 ): Promise<Provisioned> => ({
   ...(await recordMachines(machines, fresh)),
+  secrets,
   written,
   notes: [...distinct(stages.flatMap(({ notes }) => notes))],
   filesRead: [...distinct(stages.flatMap(({ filesRead }) => filesRead))],
@@ -187,11 +193,7 @@ async function failure(
   return receivedError({ code, message: place + message, hint: lines.join('\n        ') });
 }
 
-function stageOf(
-  outcome: Awaited<ReturnType<typeof runAnsible>>,
-  inputs: Inputs,
-  index: number,
-): Stage {
+function stageOf(outcome: AnsibleResult, inputs: Inputs, index: number): Stage {
   const usage = usageOf(outcome);
   return {
     ...usage,

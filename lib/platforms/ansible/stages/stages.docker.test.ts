@@ -14,7 +14,7 @@ import { optionsFor, startPrepared } from '../testing/provisioned.ts';
 import { playbookOf, TINY_PROJECT } from '../testing/tiny-project.ts';
 
 const SECRET = 'Xq7-kept-out-of-logs';
-const [FIRST, SECOND] = ['sh first.sh', 'ansible-playbook -l web1 site.yml'];
+const [FIRST, SECOND] = ['sh first.sh', 'ansible-playbook site.yml'];
 const FILES = {
   ...TINY_PROJECT,
   'group_vars/all.yml': `api_password: ${SECRET}`,

@@ -127,6 +127,19 @@ def files_read():
             sys.stdout.buffer.write(os.fsencode(entry) + b"\0")
 
 
+def untouched():
+    """Prints the files that no program has read or changed. With noatime, that is known of none."""
+    with open(f"{FOLDER}/key.pub") as probe:
+        os.utime(probe.name, (0, 0))
+        probe.read()
+    if os.stat(probe.name).st_atime == 0:
+        return
+    started = os.stat(f"{FOLDER}/started").st_mtime_ns
+    for entry in entries(PROJECT):
+        if entry.is_file(follow_symlinks=False) and entry.stat().st_atime == 0 and entry.stat().st_ctime_ns <= started:
+            sys.stdout.buffer.write(os.fsencode(entry) + b"\0")
+
+
 def entries(folder):
     with contextlib.suppress(FileNotFoundError):
         for entry in list(os.scandir(folder)):
