@@ -1,5 +1,6 @@
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import { shortLine } from '../../../core/text/short-line.ts';
 import type { PreparedPlatform } from '../../../platforms/docker/driver.ts';
 import { preparePlatform } from '../../../platforms/index.ts';
 import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
@@ -18,6 +19,8 @@ export async function prepareVersion(
   return preparePlatform(topology, { ...surroundings, ...ready, isJudged: true });
 }
 
+const LONGEST_FAILURE = 1_500;
+
 /** `baseline` is its name in messages. */
 export const provisionerOf =
   (arms: readonly ScenarioArms[], baseline: string): Provision =>
@@ -30,6 +33,7 @@ export const provisionerOf =
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       if (arm === 'baseline') throw baselineError(baseline, error);
-      return error.message;
+      // A verdict is one line, and the message may end with a journal.
+      return shortLine(error.message.replaceAll(/\s*\n\s*/g, ' | '), LONGEST_FAILURE);
     }
   };
