@@ -66,7 +66,7 @@ export interface PrepareOptions {
 }
 
 /** A run that is ready to start. Nothing has been started or recorded yet. */
-export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'versions'> {
+export interface PreparedRun extends Pick<PrepareOptions, 'profile' | 'versions' | 'continues'> {
   readonly config: Configs;
   /** The scenario as it was requested. */
   readonly wanted: Scenario;
@@ -125,6 +125,7 @@ export async function prepareRun(
     config,
     profile,
     versions,
+    continues,
     ready,
     medium,
     needs,

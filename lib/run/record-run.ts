@@ -106,7 +106,7 @@ export async function recordRun(
     },
     predicted: predictRecoveries(scenario),
     replay: replay?.(folder),
-    moreFlags: versionFlags(prepared.versions),
+    moreFlags: [...versionFlags(prepared.versions), ...(prepared.continues ? ['--continue'] : [])],
     startedAt: now.getTime(),
   });
   await using file = createHistoryFile(join(folder, 'history.jsonl'), header);

@@ -38,3 +38,7 @@ test('a scenario from a file is identified by the file', () => {
   const { replay } = headerOf({ ...scenario, file: "it's mine/a b.yaml" }, run);
   expect(parseReplay(replay)).toEqual({ scenario: "it's mine/a b.yaml", config: {} });
 });
+
+test('a run on repaired disks is repeated on them', () => {
+  expect(parseReplay('blackstart run blackout --seed 7 --continue').continues).toBe(true);
+});

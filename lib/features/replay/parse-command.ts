@@ -6,6 +6,7 @@ export interface RunArguments {
   readonly scenario: string;
   readonly suites?: string;
   readonly profile?: string;
+  readonly continues?: true;
   readonly config: Configs;
 }
 
@@ -21,6 +22,7 @@ export function parseReplay(line: string): RunArguments {
     scenario,
     ...(suites === undefined ? {} : { suites }),
     ...(profile === undefined ? {} : { profile }),
+    ...(rest.includes('--continue') && { continues: true }),
     config: Object.fromEntries(configs),
   };
 }

@@ -86,12 +86,13 @@ async function replay(
   const place = { scenario: 1, scenarios: 1, trial: 1, trials: 1 };
   await using trial = showTrial(scenario, { place, as: live ? 'live' : 'plain' });
   const { progress, confirm, watch } = trial;
-  const { suites, config, profile } = asked;
+  const { suites, config, profile, continues } = asked;
   const { report, folder } = await runScenario(scenario, {
     seed,
     suites,
     config,
     profile,
+    continues,
     reports,
     progress,
     confirm,
