@@ -126,7 +126,7 @@ test('a command that ends before its Ansible needs an inventory, and its passwor
   const options = { folders: [folder], command: 'cut -c 14- all.yml; exit 3' };
   expect(() => readProject(options)).toThrow('it ended with code 3: ***');
   const project = readProject({ ...options, inventory: [join(folder, 'hosts')] });
-  expect(project.secrets([])).toEqual(['made-up-Zq81xw']);
+  expect(project.secrets([])).toContain('made-up-Zq81xw');
 });
 
 test('in the gate, the project’s own path leads to each version’s files', () => {

@@ -20,6 +20,8 @@ try {
   const ready = await setUp({ images: ['ansible'], folder: IMAGES_FOLDER, env, progress });
   const [docker, builtIn] = [ready.docker, ready.images.get('ansible') ?? ''];
   const image = await controllerImage(question.provisioner, { docker, builtIn, env, progress });
+  if (process.argv[2] !== 'image' && question.provisioner.commands.length > 0)
+    progress('reading the inventory and the variables of the command');
   const reply =
     process.argv[2] === 'image' ? { id: image.Id } : await askInContainer(docker, image, question);
   console.log(JSON.stringify(reply));

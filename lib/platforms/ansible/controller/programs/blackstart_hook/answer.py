@@ -34,6 +34,9 @@ def answer(executor, playbooks):
     from ansible.vars.hostvars import HostVars
 
     loader, inventory, manager = executor._loader, executor._inventory, executor._variable_manager
+    # Ansible would continue with the hosts above a syntax error.
+    if unread and not inventory._inventory.processed_sources:
+        raise Refusal("invalid", "; ".join(unread))
     HostVars(inventory=inventory, variable_manager=manager, loader=loader)
     compile_once()
     in_vault = open_vaults(loader)
