@@ -126,6 +126,8 @@ export interface Supervisor {
   pidsOf(program: string): Promise<readonly number[]>;
   /** The processes that do its work. */
   workers(): Promise<readonly Worker[]>;
+  /** The start of a command for `run` that finds the server's own tools. Empty unless it is in a container. */
+  toolPrefix?(): Promise<readonly string[]>;
   /** Sends SIGKILL to some of them, and does not keep the service down. */
   kill(pids: readonly number[]): Promise<void>;
 }

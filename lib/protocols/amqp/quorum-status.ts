@@ -84,8 +84,11 @@ export async function statusFromCommand({
 const COMMAND_WITHIN_MS = 30_000;
 
 /** A command must not be a process of a unit that a fault may target, and only `exec` is safe beside a container's pause. */
-export const execBeside = (
+export async function execBeside(
   service: Service,
   argv: readonly string[],
-): Promise<Pick<ExecResult, 'output'>> =>
-  service.supervisor ? service.run({ argv }, { withinMs: COMMAND_WITHIN_MS }) : service.exec(argv);
+): Promise<Pick<ExecResult, 'output'>> {
+  if (service.supervisor === undefined) return service.exec(argv);
+  const prefix = (await service.supervisor.toolPrefix?.()) ?? [];
+  return service.run({ argv: [...prefix, ...argv] }, { withinMs: COMMAND_WITHIN_MS });
+}

@@ -1,5 +1,5 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import { type Worker, workerOf } from '../../../core/cluster/workers.ts';
+import { serverAmong, type Worker, workerOf } from '../../../core/cluster/workers.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import type { Ask, Process } from './relay.ts';
 import { DOCKER } from './running.ts';
@@ -28,6 +28,7 @@ export interface InnerContainer {
 /** `among` saves a listing of the machine's processes. */
 export type ProcessesOf = (unit: Unit, among?: readonly Process[]) => Promise<UnitProcesses>;
 
+const CLIENT = '"$(command -v docker || echo podman)"';
 const ENGINE = /^(dockerd|docker|docker-compose|podman|conmon)$/;
 
 export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
@@ -36,8 +37,7 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
     list: Promise.resolve<readonly InnerContainer[]>([]),
   }));
   const askEngine = async (): Promise<readonly InnerContainer[]> => {
-    const script =
-      'exec "$(command -v docker || echo podman)" ps --all --no-trunc --format "{{.ID}} {{.Names}} {{.Ports}}"';
+    const script = `exec ${CLIENT} ps --all --no-trunc --format "{{.ID}} {{.Names}} {{.Ports}}"`;
     const { exitCode, output } = await guest.exec(['sh', '-c', script]);
     if (exitCode === 0)
       return [...output.matchAll(/^(\w{64}) (\S+) ?(.*)$/gm)].map(
@@ -154,6 +154,17 @@ export async function describeWorkers(
     return worker === undefined ? [] : [{ ...worker, container }];
   };
   return (await allAfterSettled(workers.map(describe))).flat();
+}
+
+/** The start of a command that runs its arguments in the container of a unit's server, if Docker or Podman has one. */
+export async function intoContainer(
+  processes: UnitProcesses,
+  port: number | undefined,
+  ask: Ask,
+): Promise<readonly string[]> {
+  if (processes.contained.length === 0) return [];
+  const id = serverAmong(await describeWorkers(processes, port, ask))[0]?.container ?? '';
+  return /^[\da-f]{64}$/.test(id) ? ['sh', '-c', `exec ${CLIENT} exec "$@"`, 'sh', id] : [];
 }
 
 /** The port in a container to which a port of its machine leads. With host networking, Docker lists none. */

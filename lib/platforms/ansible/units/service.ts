@@ -4,7 +4,7 @@ import { reach } from '../../docker/network/tcp.ts';
 import { ENTER } from '../machines/guest.ts';
 import { inCgroups, unitFreezer, unitLimits } from './cgroups.ts';
 import { type ControlOptions, unitControl } from './control.ts';
-import { describeWorkers, pidsOf } from './processes.ts';
+import { describeWorkers, intoContainer, pidsOf } from './processes.ts';
 import { comesTrue } from './systemd.ts';
 
 export interface UnitServiceOptions
@@ -107,7 +107,7 @@ export function unitService(options: UnitServiceOptions): Service {
 
 interface ProcessParts
   extends Omit<Service, 'start' | 'stop' | 'kill' | 'state' | 'lastLines' | 'supervisor'> {
-  readonly supervisor: Pick<Supervisor, 'workers' | 'kill' | 'pidsOf'>;
+  readonly supervisor: Pick<Supervisor, 'workers' | 'toolPrefix' | 'kill' | 'pidsOf'>;
 }
 
 /** The parts of a service that do not depend on what starts its processes. */
@@ -129,6 +129,7 @@ export function processParts(options: Omit<UnitServiceOptions, 'holdsAllowed'>):
     restartPolicy: { hasOperator: options.hasOperator },
     supervisor: {
       workers: async () => describeWorkers(await processes(), port, ask),
+      toolPrefix: async () => intoContainer(await processes(), port, ask),
       kill: async (pids) => void (await ask('kill', pids)),
       pidsOf: async (program) =>
         pidsOf((await processes()).all.filter((one) => one.name === program)),

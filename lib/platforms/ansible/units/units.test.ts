@@ -1,7 +1,15 @@
 import { expect, test } from 'vitest';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { entryOf, unitLog } from './journal.ts';
-import { cgroupOf, containerOf, innerPort, isInUnit, wrappedBy } from './processes.ts';
+import {
+  cgroupOf,
+  containerOf,
+  innerPort,
+  intoContainer,
+  isInUnit,
+  wrappedBy,
+} from './processes.ts';
+import type { Ask } from './relay.ts';
 import { runningUnits } from './running.ts';
 import { trackUnit, type UnitProperties } from './unit-state.ts';
 
@@ -150,4 +158,13 @@ test.for([
 ] as const)('whether a process in %s belongs to %s: %s', ([path, unit, belongs, container]) => {
   const one = { pid: 2, parent: 1, name: 'db', cgroups: `0::${path}\n` };
   expect([isInUnit(one, unit), containerOf(one)]).toEqual([belongs, container]);
+});
+
+test('the tools of a server in a container run in that container', async () => {
+  const id = 'a'.repeat(64);
+  const all = [{ pid: 2, parent: 1, name: 'beam.smp', cgroups: `0::/docker/${id}\n` }];
+  const ask = (async (verb: string) => (verb === 'files' ? [] : '2 (beam.smp) S 1')) as Ask;
+  const processes = { own: [], containers: [], contained: all, all, workers: all };
+  expect((await intoContainer(processes, 5672, ask)).at(-1)).toBe(id);
+  expect(await intoContainer({ ...processes, contained: [] }, 5672, ask)).toEqual([]);
 });
