@@ -10,7 +10,7 @@ export interface ProjectFiles {
   /** From `root`, through links. A folder among them is a link to a folder above itself. */
   readonly files: readonly string[];
   readonly emptyFolders: readonly string[];
-  /** The same files as few absolute paths, and each link. */
+  /** The same files as few absolute paths, and each link that leads out of them. */
   readonly trees: readonly string[];
   /** The SSH keys that are left out, from `root`. */
   readonly keys: readonly string[];
@@ -76,6 +76,7 @@ export function projectFiles(
     return isWhole && path !== workingFolder ? [path] : parts;
   };
   const trees = readable(() => given.flatMap((path) => visit(path, [])));
+  const leavesTrees = (link: string) => !trees.some((tree) => isWithin(realpathSync(link), tree));
   const fromRoot = (paths: ReadonlySet<string>) =>
     [...paths].map((path) => relative(root, path)).toSorted();
   return {
@@ -83,7 +84,7 @@ export function projectFiles(
     files: fromRoot(files),
     emptyFolders: fromRoot(emptyFolders),
     keys: fromRoot(keys),
-    trees: [...new Set([...trees, ...links])],
+    trees: [...new Set([...trees, ...links.filter(leavesTrees)])],
   };
 }
 
