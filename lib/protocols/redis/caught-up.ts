@@ -48,7 +48,7 @@ async function primaryAbove(own: Facts, machine: Machine, access: Access): Promi
     asked.add(`${host}:${port}`);
     const source = await access.connectPrimary(
       machine,
-      { host, port: Number(port) },
+      { host, port: Number(port), id: info['master_replid'] },
       ANSWER_WITHIN_MS,
     );
     info = await infoOf(source);

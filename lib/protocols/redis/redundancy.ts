@@ -11,17 +11,22 @@ export function redisRedundancy(observations: ReadonlyMap<string, Observation>):
   const primaries = seen.filter(([, { role }]) => role === 'primary').map(([name]) => name);
   const [primary = 'none'] = primaries;
   const sentinels = all.filter(([, { state }]) => state['sentinel'] !== undefined);
+  const { members = [], state: ofPrimary = {} } = observations.get(primary) ?? {};
+  const sourceOf = ({ id, of }: Observation['state']): string =>
+    id !== undefined && id === ofPrimary['id'] ? primary : String(of);
+  // The primary may know its replicas by other addresses than we do.
+  const hearsAll = Number(ofPrimary['replicas']) === seen.length - 1;
   // Sentinel knows only the direct replicas of a primary, so a chain is whole only without it.
   const sources = new Set([primary]);
   for (const source of sentinels.length === 0 ? sources : [])
-    for (const [name, { state }] of seen) if (state['of'] === source) sources.add(name);
+    for (const [name, { state }] of seen) if (sourceOf(state) === source) sources.add(name);
   const problemOf = (name: string, { role, state }: Observation): string | undefined => {
     if (role !== 'replica') return 'accepts no writes';
     if (state['link'] === 'sync') return `has not finished copying the data of ${state['of']}`;
     if (state['link'] !== 'up') return `has no link to ${state['of']}`;
-    if (!sources.has(String(state['of']))) return `follows ${state['of']}`;
+    if (!sources.has(sourceOf(state))) return `follows ${state['of']}`;
     if (state['lags']) return `lags behind ${state['of']}`;
-    const isHeard = state['of'] !== primary || observations.get(primary)?.members.includes(name);
+    const isHeard = sourceOf(state) !== primary || members.includes(name) || hearsAll;
     return isHeard ? undefined : `is not among the replicas of ${primary}`;
   };
   const others = seen.filter(([, { role }]) => role !== 'primary');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { lagTracker } from '../lag.ts';
 import type { Facts } from './info.ts';
+import { redisRedundancy } from './redundancy.ts';
 import { observationOf } from './server-status.ts';
 
 const a = { name: 'a', address: '198.18.0.1' };
@@ -91,4 +92,32 @@ test('a replica whose link is up lags if its offset stays behind that of its pri
     retriesWithinMs: 61_000,
     state: { lags: true },
   });
+});
+
+test.for([
+  ['with the ID of the primary', 'f00d', 140, true],
+  ['with another ID', 'beef', 140, false],
+  ['that stay behind', 'f00d', 90, false],
+] as const)('replicas on addresses that no node is known by, %s', ([, id, offset, full]) => {
+  let now = 0;
+  const tracker = lagTracker({ now: () => now });
+  const slave1 = 'ip=10.1.0.3,port=6379,state=online,offset=140,lag=0';
+  const replica = {
+    role: 'slave',
+    master_host: '10.1.0.100',
+    master_link_status: 'up',
+    master_replid: id,
+    slave_repl_offset: String(offset),
+  };
+  const poll = () =>
+    [a, b, c].map((host) => {
+      const info = host === a ? { ...healthy, slave1, master_replid: 'f00d' } : replica;
+      return [
+        host.name,
+        observationOf({ info, replicasWanted: 0 }, host, [a, b, c], tracker),
+      ] as const;
+    });
+  poll();
+  now = 3_000;
+  expect(redisRedundancy(new Map(poll())).full).toBe(full);
 });

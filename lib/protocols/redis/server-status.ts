@@ -14,6 +14,9 @@ const MEMBER_LAG_SECONDS = 2;
 /** A replica without a link tries to connect this often. */
 const RETRY_MS = 1_000;
 
+/** Every poll is recorded, so it has only the start of a replication ID. */
+const ID_LENGTH = 8;
+
 /** The status that a server reports. */
 export interface ServerStatus {
   readonly info: Facts;
@@ -73,10 +76,13 @@ export function observationOf(
     hasReplicas(info, replicasWanted);
   const primary = master && acknowledges;
   tracker.wrote(machine.name, Number(info['master_repl_offset']));
+  // A replica may follow a second address or a virtual IP. It then has the replication ID of its primary.
+  const id = info['master_replid']?.slice(0, ID_LENGTH);
+  if (master && id !== undefined) tracker.wrote(id, Number(info['master_repl_offset']));
+  const source = hostAt(info['master_host'], all)?.name ?? id ?? '';
   const isLinked = info['master_link_status'] === 'up';
   const received = Number(info['slave_repl_offset']);
-  const lags =
-    isLinked && tracker.lags(machine.name, nameAt(info['master_host'], all), { received });
+  const lags = isLinked && tracker.lags(machine.name, source, { received });
   const isBehind = !master && (lags || !isLinked);
   return {
     reachable: true,
@@ -85,9 +91,11 @@ export function observationOf(
     ...((isBehind || info['loading'] === '1') && { catchingUp: progressIn(info) }),
     ...(isBehind &&
       timeoutSeconds !== undefined && { retriesWithinMs: 1_000 * timeoutSeconds + RETRY_MS }),
-    state: master
-      ? primaryState(info, heard.length)
-      : { ...replicaState(info, all), ...(lags && { lags }) },
+    state: {
+      ...(master ? primaryState(info, heard.length) : replicaState(info, all)),
+      ...(lags && { lags }),
+      ...(id !== undefined && (master || source === id) && { id }),
+    },
   };
 }
 

@@ -19,10 +19,10 @@ export interface RedisAccess {
   ): Client;
   /** Connects to the server on a machine. */
   connect(machine: Machine, withinMs: number): Promise<Connection>;
-  /** Connects to the primary that the server on a machine names. */
+  /** Connects to the primary that the server on a machine names. `id` is their replication ID. */
   connectPrimary(
     machine: Machine,
-    primary: { readonly host: string; readonly port: number },
+    primary: { readonly host: string; readonly port: number; readonly id?: string | undefined },
     withinMs: number,
   ): Promise<Connection>;
 }

@@ -4,7 +4,7 @@ import type { DataModel, Observation, Watcher } from '../../core/model/system.ts
 import { connectorOf, type Driver } from '../connector.ts';
 import { openFailoverClient } from '../failover-client.ts';
 import { type LagTracker, lagTracker } from '../lag.ts';
-import type { Members, ProtocolSystem } from '../members.ts';
+import { CONNECT_WITHIN_MS, type Members, type ProtocolSystem } from '../members.ts';
 import { allUp, pollOver } from '../polling.ts';
 import { firstOf, rotated, type Server, serverAt, serverOn } from '../servers.ts';
 import { type Connection, orDestroy } from './connection.ts';
@@ -14,7 +14,7 @@ import type { RedisOptions } from './options.ts';
 import { NO_SERVER, redisRedundancy } from './redundancy.ts';
 import { redisRegister } from './register.ts';
 import { fetchSentinelStatus, isUp, listOf, sentinelFacts } from './sentinel-status.ts';
-import { fetchServerStatus, observationOf } from './server-status.ts';
+import { fetchInfo, fetchServerStatus, observationOf } from './server-status.ts';
 import { BACK_OFF_MS, type RedisAccess, SILENT_MS, sessionOn } from './session.ts';
 import { redisSet } from './set.ts';
 
@@ -118,9 +118,29 @@ function redisAccess(
         },
       }),
     connect: (machine, withinMs) => connect(serverOn(nodes, machine), machine, withinMs),
-    connectPrimary: async (machine, { host }, withinMs) =>
-      connect(nodeAt(nodes, host), machine, withinMs),
+    connectPrimary: async (machine, { host, id }, withinMs) => {
+      const open = (node: Server): Promise<Connection> => connect(node, machine, withinMs);
+      const node = serverAt(nodes, host) ?? (await primaryWith(id, nodes, open));
+      return open(node ?? nodeAt(nodes, host));
+    },
   };
+}
+
+/** The primary that has a replication ID, for a replica that follows its second address or a virtual IP. */
+async function primaryWith(
+  id: string | undefined,
+  nodes: readonly Server[],
+  open: (node: Server) => Promise<Connection>,
+): Promise<Server | undefined> {
+  const answers = await Promise.allSettled(
+    nodes.map(async (node) => {
+      const connection = await open(node);
+      const info = await orDestroy(connection, CONNECT_WITHIN_MS, () => fetchInfo(connection));
+      connection.destroy();
+      return info['role'] === 'master' && info['master_replid'] === id;
+    }),
+  );
+  return nodes[answers.findIndex((one) => one.status === 'fulfilled' && one.value)];
 }
 
 /** The node with a name or address that a server announces. Any other is refused. */
