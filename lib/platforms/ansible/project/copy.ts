@@ -63,11 +63,14 @@ const copiedFolders = ({
  * ansible.cfg, and MariaDB its files.
  */
 const modeOf = ({ stats }: Pick<MountedFile, 'stats'>): number =>
-  withoutUmask(stats.mode & 0o777, [0o666, 0o777]);
+  withoutUmask(stats.mode & 0o7777, [0o666, 0o777]);
+
+/** New folders inherit it. */
+const SETGID = 0o2000;
 
 /** 644 or 755 instead of the modes that new files get from another umask than 022. */
 const withoutUmask = (mode: number, ofNewFiles: readonly number[]): number =>
-  ofNewFiles.includes(mode) ? mode & 0o755 : mode;
+  ofNewFiles.includes(mode & ~SETGID) ? mode & ~0o22 : mode;
 
 function wayUp(link: string): string {
   let folder = dirname(link);

@@ -175,6 +175,7 @@ test('the gate and the shards see every changed file and option, and show no vau
 test.for([
   ['a new empty folder', 'files/new', mkdirSync],
   ['the mode of a folder', 'files', (path: string) => chmodSync(path, 0o700)],
+  ['the setgid bit of a folder', 'files', (path: string) => chmodSync(path, 0o2755)],
 ] as const)('the gate runs for %s', ([, name, change]) => {
   const [baseline = '', candidate = ''] = [1, 2].map(() => temporaryFolder({ 'files/key': '' }));
   change(join(candidate, name));
