@@ -118,6 +118,31 @@ test.for([
   expect(await Promise.all([m2, m3].map(afterCut))).toEqual(['', 'written']);
 });
 
+test('a boot applies the options of /dev/shm in /etc/fstab', async () => {
+  await sh(m2, 'echo tmpfs /dev/shm tmpfs nosuid,noexec 0 0 >> /etc/fstab; sync');
+  await parts(m2).power.cut();
+  await parts(m2).power.restore();
+  expect(await sh(m2, 'findmnt /dev/shm')).toContain('noexec');
+});
+
+test('a link comes up again with its static routes and IPv6 addresses', async () => {
+  await sh(
+    m2,
+    `ip address add fd00:9::2/64 dev eth0; ip route add fd00:8::/64 via fd00:9::1
+    ip route add 10.7.0.1 dev eth0; ip route add default via 10.7.0.1 table 100
+    ip route add 10.6.0.0/24 nexthop via 10.7.0.1 nexthop via 10.9.0.11`,
+  );
+  const show = "ip route show table all | grep -v 'table local' | sed 's/ linkdown//' | sort";
+  const before = await sh(m2, show);
+  const { network } = m2.machine;
+  await network?.impose('flap', { kind: 'link-down' });
+  expect(await sh(m2, show)).toBe('');
+  await network?.lift('flap');
+  await expect.poll(() => sh(m2, show), { timeout: 20_000 }).toBe(before);
+  await parts(m2).power.cut();
+  await parts(m2).power.restore();
+});
+
 test('a reboot from inside keeps all files, and nothing else', async () => {
   const [before, id] = [await sh(m1, VOLATILE), await sh(m1, BOOT_ID)];
   const openShell = m1.exec(['sleep', 'infinity']);

@@ -11,8 +11,8 @@ export interface LinkControl {
 
 export function linkControl(agent: Agent, devices: readonly string[]): LinkControl {
   const faults = new Set<string>();
-  /** The kernel deletes the routes of an interface that goes down, and restores only those of its subnet. */
-  let routes: readonly string[] = [];
+  /** The kernel deletes the routes and IPv6 addresses of an interface that goes down. */
+  let configured: readonly string[] = [];
   const ip = (text: string): Promise<string> => runOrThrow(agent, ['ip', ...text.split(/\s+/)]);
   const setAll = async (state: 'up' | 'down'): Promise<Instant> => {
     const from = monotonicClock.now();
@@ -21,21 +21,28 @@ export function linkControl(agent: Agent, devices: readonly string[]): LinkContr
   };
   return {
     down: async (fault) => {
-      if (faults.size === 0)
-        routes = (await ip('-4 route show')).split('\n').filter((line) => line.includes(' via '));
-      faults.add(fault);
-      return setAll('down');
-    },
-    up: async (fault) => {
-      faults.delete(fault);
-      if (faults.size > 0) return { at: monotonicClock.now(), uncertaintyMs: 0 };
-      const instant = await setAll('up');
-      for (const route of routes) await ip(`route replace ${route.trim()}`);
-      return instant;
-    },
-    isUp: async () => {
-      const up = await ip('-o link show up');
-      return devices.some((device) => new RegExp(`^\\d+: ${device}[@:]`, 'm').test(up));
-    },
-  };
+      if (faults.size === 0) configured = await staticConfiguration(ip);
+
+/**
+ * The commands of `ip` that make the static routes and IPv6 addresses. The kernel and routing daemons restore their own
+ * routes. So does keepalived with its virtual IPs, which have the flag `nodad`.
+ */
+async function staticConfiguration(
+  ip: (text: string) => Promise<string>,
+): Promise<readonly string[]> {
+  const addresses = await ip('-6 -o address show scope global permanent');
+  const commands = [...addresses.matchAll(/^\d+: (\S+) +inet6 (\S+)(?!\S|.* nodad)/gm)].map(
+    ([, device, address]) => `-6 address replace ${address} dev ${device}`,
+  );
+  for (const family of ['-4', '-6']) {
+    const routes = (await ip(`${family} -o route show table all`))
+      .split('\n')
+      .filter((line) => / dev /.test(line) && !/ proto (?!static|dhcp)| expires /.test(line))
+      .map((line) => `${family} route replace ${line.replaceAll(/\\| linkdown/g, '').trim()}`);
+    // A gateway may need one of the other routes.
+    commands.push(...routes.toSorted((one, other) => hasGateway(one) - hasGateway(other)));
+  }
+  return commands;
 }
+
+const hasGateway = (route: string): number => Number(route.includes(' via '));

@@ -84,7 +84,11 @@ export async function injectAndHeal(
   const id = `${run}_${index}${step === undefined ? '' : `_${step}`}`;
   const random = seededRandom(seed, `blow ${index} ${step ?? 0}`);
   const scope = scopeOf(fault, target);
-  const found = contextOf(target, chosen, { ...options, id, random });
+  const found = contextOf({ ...target, affects: fault.affects }, chosen, {
+    ...options,
+    id,
+    random,
+  });
   const all =
     scope.service === undefined
       ? { ...found, services: found.machines.flatMap(({ services }) => services) }
@@ -279,7 +283,7 @@ const alreadyDownProof = (service: Service): Proof => ({
 
 /** The context of a fault. A chosen machine that lacks the targeted service is not a target. */
 function contextOf(
-  { service }: Target,
+  { service, affects }: Pick<Target, 'service'> & Pick<CheckedFault['fault'], 'affects'>,
   chosen: readonly string[],
   {
     id,
@@ -293,8 +297,10 @@ function contextOf(
 ): FaultContext {
   const servicesOn = (machine: Machine) =>
     machine.services.filter(({ name }) => service === undefined || name === service);
+  // A router may run no service at all.
+  const isWhole = affects === 'machines' && service === undefined;
   const isTarget = (machine: Machine) =>
-    chosen.includes(machine.name) && servicesOn(machine).length > 0;
+    chosen.includes(machine.name) && (isWhole || servicesOn(machine).length > 0);
   const machines = cluster.machines.filter(isTarget);
   return {
     id,
