@@ -23,6 +23,8 @@ test('the sentinel of a replaced machine is a new voter, and the others still co
     topology: redisSentinel(),
     workloads: [set({ on: 'redis', ratePerSecond: 10 })],
     schedule: [
+      // With its old disk, it is the same voter at another address.
+      afterRecovery(replace({ offFor: 1_000, address: 'new', disk: 'moved' }), machine(3)),
       afterRecovery(replace({ offFor: 1_000, address: 'new' }), machine(3)),
       ask(2, 'info', 'sentinel'),
       ask(3, 'info', 'sentinel'),

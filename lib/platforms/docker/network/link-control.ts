@@ -12,7 +12,7 @@ export interface LinkControl {
 export function linkControl(agent: Agent, devices: readonly string[]): LinkControl {
   const faults = new Set<string>();
   /** The kernel deletes the routes and IPv6 addresses of an interface that goes down. */
-  let configured: readonly string[] = [];
+  const lost: string[] = [];
   const ip = (text: string): Promise<string> => runOrThrow(agent, ['ip', ...text.split(/\s+/)]);
   const setAll = async (state: 'up' | 'down'): Promise<Instant> => {
     const from = monotonicClock.now();
@@ -21,7 +21,26 @@ export function linkControl(agent: Agent, devices: readonly string[]): LinkContr
   };
   return {
     down: async (fault) => {
-      if (faults.size === 0) configured = await staticConfiguration(ip);
+      const before = await staticConfiguration(ip);
+      faults.add(fault);
+      const instant = await setAll('down');
+      const kept = await staticConfiguration(ip);
+      lost.push(...before.filter((command) => !kept.includes(command)));
+      return instant;
+    },
+    up: async (fault) => {
+      faults.delete(fault);
+      if (faults.size > 0) return { at: monotonicClock.now(), uncertaintyMs: 0 };
+      const instant = await setAll('up');
+      for (const command of lost.splice(0)) await ip(command);
+      return instant;
+    },
+    isUp: async () => {
+      const up = await ip('-o link show up');
+      return devices.some((device) => new RegExp(`^\\d+: ${device}[@:]`, 'm').test(up));
+    },
+  };
+}
 
 /**
  * The commands of `ip` that make the static routes and IPv6 addresses. The kernel and routing daemons restore their own
