@@ -160,23 +160,21 @@ test('a whole machine loses its power, and its unit is paused and limited', asyn
 });
 
 test('a profile of the host confines a program in a machine, until the remedy of doctor unloads it', async () => {
-  const { install, run } = helperScript(
-    ['literal-guests', 'print-profile'].map(
-      (name) => `lib/platforms/ansible/machines/testing/${name}.ts`,
-    ),
-  );
+  const run = await installHelper('print-profile');
   await vm.load('host');
   await must(
     'root',
-    `${install}\necho '/usr/sbin/mysqld { /{usr,etc,proc}/** mr, }' | apparmor_parser --replace`,
+    "echo '/usr/sbin/mysqld { /{usr,etc,proc}/** mr, }' | apparmor_parser --replace",
   );
   const output = await must('user', 'blackstart doctor');
-  expect(output).toMatch(/! AppArmor .*: \/usr\/sbin\/mysqld, .*unix-chkpwd/);
-  expect(output).not.toMatch(/docker-default|runc/);
+  // Debian's unix-chkpwd only complains, and docker-default attaches to no path.
+  expect(output).toMatch(/! AppArmor .*: \/usr\/sbin\/mysqld$/m);
   const remedy = /`(printf NAME .*)`/.exec(output)?.[1]?.replace('NAME', '/usr/sbin/mysqld');
   expect((await must('root', `${run} '${remedy}'`)).split('\n')).toEqual([
+    'unconfined',
     '/usr/sbin/mysqld (enforce)',
     'mysqld: /srv/table: Permission denied',
+    'unconfined',
     'unconfined',
     'rows',
   ]);

@@ -1,4 +1,4 @@
-// A program for `npm run test:hosts`. It prints the AppArmor profile of /usr/sbin/mysqld in a machine, and
+// A program for `npm run test:hosts`. It prints the AppArmor profiles of systemd and /usr/sbin/mysqld in a machine, and
 // what that program can read. Then it does so again, after the command in its argument has run on the host.
 
 import { execSync } from 'node:child_process';
@@ -16,7 +16,7 @@ const ready = await setUp({
 await using cleanUp = new AsyncDisposableStack();
 const { guests } = await literalGuests({ ...ready, addresses: ['10.9.0.11'] }, cleanUp);
 const SCRIPT =
-  'cp /bin/cat /usr/sbin/mysqld; echo rows > /srv/table; mysqld /proc/self/attr/current /srv/table 2>&1 | cat';
+  'cp /bin/cat /usr/sbin/mysqld; echo rows > /srv/table; cat /proc/1/attr/current; mysqld /proc/self/attr/current /srv/table 2>&1 | cat';
 const print = async () => console.log((await guests[0]?.exec(['sh', '-c', SCRIPT]))?.output.trim());
 
 await print();
