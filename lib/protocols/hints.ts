@@ -7,6 +7,8 @@ export interface Hints {
   readonly commands?: { readonly client: RegExp; readonly server: RegExp };
   /** The option of a server that has its password. */
   readonly passwordOption?: string;
+  /** The words with which the product's variables begin, besides the name of the protocol. */
+  readonly variablePrefixes?: readonly string[];
   /** The usual ports of proxies that are made for this protocol. */
   readonly proxyPorts?: readonly number[];
   /** Matches the configuration of a server that is only a proxy. */

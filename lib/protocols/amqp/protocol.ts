@@ -34,6 +34,7 @@ export const amqp = {
   hints: {
     commands: { client: /\brabbitmq(ctl|admin)/, server: /rabbitmq-server/ },
     passwordOption: 'default_pass',
+    variablePrefixes: ['rabbit'],
     guess: guessAmqp,
   },
   discovery: {

@@ -39,6 +39,7 @@ export const mysql = {
     commands: { client: /\b(mysqlsh|(?<!=)(mysql|mariadb) +-)/, server: /mysqld|mariadbd/ },
     // Those of ProxySQL, MaxScale and MySQL Router.
     proxyPorts: [6033, 4006, 6446],
+    variablePrefixes: ['mariadb', 'galera', 'database', 'db'],
     guess: ({ nodes, through }) => {
       const { port, lines } = portInFiles(nodes, SQL_PORT);
       return { lines: [...lines, ...through(port), ...mysqlLogin(nodes)] };

@@ -39,6 +39,7 @@ export const postgresql = {
     },
     // Those of PgBouncer and Pgpool.
     proxyPorts: [6432, 9999],
+    variablePrefixes: ['postgres', 'patroni', 'pg', 'database', 'db'],
     guess: ({ nodes, through }) => {
       const { port, lines } = portInFiles(nodes, PORT, { flag: /(?:--|-c ?)port=(\d+)/ });
       return { lines: [...lines, ...through(port), ...loginIn(nodes)] };

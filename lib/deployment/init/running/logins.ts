@@ -5,7 +5,7 @@ import type { Members, ProtocolSystem } from '../../../protocols/members.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import { lookUp } from '../../credentials.ts';
 import { endpoints } from '../../directory.ts';
-import type { Candidates } from './candidates.ts';
+import type { Candidate, Candidates } from './candidates.ts';
 import type { Listener, RunningProject } from './project.ts';
 
 export interface LoginSearch extends RunningProject {
@@ -53,7 +53,7 @@ const MOST = { user: 10, password: 25, vhost: 3, database: 3 };
 /** The logins to try. That of a web server is only a virtual host. */
 export function loginsFor(servers: readonly Listener[], candidates: Candidates): readonly Login[] {
   const valuesOf = (key: keyof Candidates) =>
-    [...new Set(nearestFirst(candidates[key], servers).map(({ value }) => value))].slice(
+    [...new Set(likelyFirst(candidates, key, servers).map(({ value }) => value))].slice(
       0,
       MOST[key],
     );
@@ -65,13 +65,33 @@ export function loginsFor(servers: readonly Listener[], candidates: Candidates):
   });
 }
 
-const nearestFirst = (
-  all: Candidates['user'],
+/** Those of the servers' own services come first. If not all can be tried, those of their product follow. */
+function likelyFirst(
+  candidates: Candidates,
+  key: keyof Candidates,
   servers: readonly Listener[],
-): Candidates['user'] => [
-  ...all.filter(({ service }) => servers.some((one) => one.service === service)),
-  ...all,
-];
+): readonly Candidate[] {
+  const all = candidates[key];
+  const areTooMany = new Set(all.map(({ value }) => value)).size > MOST[key];
+  return [
+    ...all.filter(({ service }) => servers.some((one) => one.service === service)),
+    ...(areTooMany ? namedAfterProduct(all, firstOf(servers)) : []),
+    ...all,
+  ];
+}
+
+/** The shortest name comes first, as `rabbitmq_user` before `rabbitmq_monitoring_user`. */
+function namedAfterProduct(
+  all: readonly Candidate[],
+  { protocol }: Listener,
+): readonly Candidate[] {
+  const prefixes = [protocol.name, ...(protocol.hints.variablePrefixes ?? [])];
+  const nameOf = ({ reference }: Candidate): string =>
+    typeof reference === 'string' ? reference.toLowerCase() : '';
+  return all
+    .filter((one) => prefixes.some((prefix) => nameOf(one).startsWith(`$${prefix}`)))
+    .toSorted((one, other) => nameOf(one).length - nameOf(other).length);
+}
 
 /** A login as lines with references. Undefined if no reference leads to its password from these servers. */
 export function loginLines(
@@ -84,7 +104,7 @@ export function loginLines(
   const lines = (['user', 'password', 'vhost', 'database'] as const).flatMap((key) => {
     const wanted = login[key];
     if (wanted === undefined) return [];
-    const found = nearestFirst(candidates[key], servers)
+    const found = likelyFirst(candidates, key, servers)
       .filter(
         ({ service = '' }) => key === 'password' || !hasOwnVariables || services.includes(service),
       )
