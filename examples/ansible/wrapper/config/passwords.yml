@@ -1,0 +1,1 @@
+store_password: public-Example-7Kq2
