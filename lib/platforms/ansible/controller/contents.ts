@@ -39,6 +39,8 @@ const SETTINGS = {
   ANSIBLE_FORCE_COLOR: 'false',
   // The user's cache has the facts of the real hosts.
   ANSIBLE_CACHE_PLUGIN_CONNECTION: '/var/cache/ansible-facts',
+  // Docker mounts /etc/hosts, so a task cannot replace it. Modules on the machines do not get this variable.
+  ANSIBLE_UNSAFE_WRITES: 'true',
   SSL_CERT_FILE: CA_BUNDLE,
   REQUESTS_CA_BUNDLE: CA_BUNDLE,
   USER: 'root',

@@ -29,6 +29,7 @@ class Connection(ssh.Connection):
 
 const SITE = `
 - { hosts: localhost, gather_facts: false, tasks: [set_fact: { late_password: "{{ 'w7' * 5 }}" }] }
+- { hosts: localhost, gather_facts: false, tasks: [lineinfile: { path: /etc/hosts, line: 10.0.0.9 api }] }
 - hosts: all
   gather_facts: false
   tasks:
