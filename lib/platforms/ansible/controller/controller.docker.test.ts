@@ -34,6 +34,8 @@ const SITE = `
   gather_facts: false
   tasks:
     - { name: Load, command: modprobe blackstart_test }
+    - shell: echo net.netfilter.nf_conntrack_max=262144 > /etc/sysctl.conf
+    - { name: Reload, command: sysctl -p /etc/sysctl.conf, register: reload, failed_when: reload.stderr != '' }
     - { name: Tune, debug: { msg: "{{ undefined_here }}" } }
     - name: Log in
       shell: echo $WAY {{ 'core' | shout }} {{ ansible_version.minor }} {{ hash_suffix }} {{ hostvars.localhost.late_password }} >&2; false`;

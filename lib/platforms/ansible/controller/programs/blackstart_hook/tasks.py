@@ -1,11 +1,14 @@
 """Reports a playbook's progress as JSON lines, and lets it continue after tasks that a container cannot do."""
 import re
+import stat
+from pathlib import Path
 
 from .common import SETTINGS, around, emit
 from .launch import outside
 
 SYSCTL_ERROR = re.compile(r'(?<!Failed to reload )sysctl: .*')
 DENIED_KEY = re.compile(r'permission denied on key "([^"]+)"|setting key "([^"]+)".*: (?:Operation not permitted|Read-only)')
+NETWORK_KEY = re.compile(r'setting key "(net\.[^"]+)"')
 MISSING_KEY = re.compile(r'cannot stat /proc/sys/(\S+): No such file')
 OF_MODULES = ('net/bridge/', 'net/ipv4/vs/')
 ONE_COMMAND = re.compile(r'(?:\S*/)?([\w-]+)[^;&|`$\n]*')
@@ -24,10 +27,18 @@ def host_key(error):
     """The key in an error of sysctl, if only the host or a kernel module has it. A misspelt key exists nowhere."""
     if denied := DENIED_KEY.search(error):
         return denied[1] or denied[2]
+    if (unset := NETWORK_KEY.search(error)) and is_read_only(unset[1]):
+        return unset[1]
     missing = MISSING_KEY.search(error)
     if missing and (missing[1] in SETTINGS['hostSysctls'] or missing[1].startswith(OF_MODULES)):
         return missing[1].replace('/', '.')
     return None
+
+
+def is_read_only(key):
+    """sysctl may call such a key an invalid argument. The controller has its own network, as a machine has, so it sees the same mode."""
+    path = Path('/proc/sys', *key.split('.'))
+    return path.exists() and not path.stat().st_mode & stat.S_IWUSR
 
 
 def impossible_part(task, result):
