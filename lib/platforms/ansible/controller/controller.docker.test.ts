@@ -29,10 +29,13 @@ class Connection(ssh.Connection):
 
 const SITE = `
 - { hosts: localhost, gather_facts: false, tasks: [set_fact: { late_password: "{{ 'w7' * 5 }}" }] }
+- { hosts: localhost, gather_facts: false, tasks: [lineinfile: { path: /etc/hosts, line: 10.0.0.9 api }] }
 - hosts: all
   gather_facts: false
   tasks:
     - { name: Load, command: modprobe blackstart_test }
+    - shell: echo net.netfilter.nf_conntrack_max=262144 > /etc/sysctl.conf
+    - { name: Reload, command: sysctl -p /etc/sysctl.conf, register: reload, failed_when: reload.stderr != '' }
     - { name: Tune, debug: { msg: "{{ undefined_here }}" } }
     - name: Log in
       shell: echo $WAY {{ 'core' | shout }} {{ ansible_version.minor }} {{ hash_suffix }} {{ hostvars.localhost.late_password }} >&2; false`;
