@@ -1,4 +1,4 @@
-import { codeOf, HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { codeOf, HarnessError } from '../../../core/errors/errors.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { probeCapabilities, reasonToSkip } from '../../docker/setup/capabilities.ts';
 import { cached, isCached } from '../provisioning/cache.ts';
@@ -53,20 +53,15 @@ export async function install(options: InstallOptions): Promise<string> {
 
 async function fromLatestStage(to: string, options: WithInputs): Promise<void> {
   const { inputs, env, progress, isJudged } = options;
-  const origin = latestStage(inputs, env);
+  // Kept disks are booted. That boot is Blackstart's, and could cause or hide the failure of the next stage.
+  const origin = isJudged ? undefined : latestStage(inputs, env);
   try {
     await provisionInto(to, { ...options, origin });
   } catch (error) {
-    if (origin === undefined) throw error;
-    if (error instanceof UnusableClones) {
-      progress(`the disks of stage ${origin.stages.length} cannot be used: ${error.message}`);
-      writeStart(origin.folder, error.start);
-      return fromLatestStage(to, options);
-    }
-    if (!isJudged || !(error instanceof UsageError)) throw error;
-    // The boot between two stages is Blackstart's, so a failure after it proves nothing about the project.
-    progress('a stage has failed on kept disks; running all stages on new machines');
-    await provisionInto(to, { ...options, origin: undefined });
+    if (origin === undefined || !(error instanceof UnusableClones)) throw error;
+    progress(`the disks of stage ${origin.stages.length} cannot be used: ${error.message}`);
+    writeStart(origin.folder, error.start);
+    await fromLatestStage(to, options);
   }
 }
 
