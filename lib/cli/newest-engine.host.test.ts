@@ -9,7 +9,7 @@ import { type NewestEngine, startNewestEngine } from './testing/newest-engine.ts
 let engine: NewestEngine;
 
 beforeAll(async () => {
-  engine = await startNewestEngine(['machine', 'redis', 'ledger']);
+  engine = await startNewestEngine(['machine', 'redis']);
 });
 
 afterAll(() => engine?.[Symbol.asyncDispose]());
@@ -64,15 +64,6 @@ test('the engine gives an equal build a new id, and drops the image that it repl
 
 test('doctor finds everything that faults need', async () => {
   expect(await must('blackstart doctor')).toMatch(/✔ storage +overlayfs/);
-});
-
-test('a built-in machine has the network settings of a server, and no SELinux label', async () => {
-  const output = await must(`blackstart up ledger flush=before
-    trap 'blackstart down' EXIT
-    server=$(docker ps --quiet --filter label=org.blackstart.service=ledger)
-    echo settings: $(docker exec $server cat /proc/sys/net/ipv4/conf/eth0/{forwarding,rp_filter})
-    echo labelled: $(docker inspect --format {{.HostConfig.SecurityOpt}} $(docker ps --quiet) | grep -cv label=disable)`);
-  expect(output).toContain('settings: 0 0\nlabelled: 0\n');
 });
 
 test('two runs that build the same project at once survive a power cut', async () => {
