@@ -1,5 +1,6 @@
 import { codeOf, HarnessError } from '../../../core/errors/errors.ts';
 import type { Topology } from '../../../core/model/topology.ts';
+import { digest } from '../../../core/text/digest.ts';
 import { probeCapabilities, reasonToSkip } from '../../docker/setup/capabilities.ts';
 import { cached, isCached } from '../provisioning/cache.ts';
 import { inputsDigest } from '../provisioning/digest.ts';
@@ -25,8 +26,16 @@ type WithInputs = InstallOptions & Pick<StagesOptions, 'inputs'>;
 /** The cache entry with the provisioned disks of a plan. Only the stages that the cache lacks are run. */
 export async function install(options: InstallOptions): Promise<string> {
   const { plan, imageDigests, env, progress, continues } = options;
-  const [key, project] = [inputsDigest(plan, imageDigests), projectKey(plan)];
+  const [ofNewMachines, project] = [inputsDigest(plan, imageDigests), projectKey(plan)];
   const inputs = inputsOf(plan, imageDigests);
+  // The disks of a kept stage are booted, which could cause or hide the failure of the next stage.
+  // So what is made from them has a key of its own, and the gate does not use it.
+  const ofKeptStage = digest([ofNewMachines, 'from a kept stage']);
+  const usesKeptStage =
+    !options.isJudged &&
+    !isCached(ofNewMachines, env) &&
+    (isCached(ofKeptStage, env) || latestStage(inputs, env) !== undefined);
+  const key = usesKeptStage ? ofKeptStage : ofNewMachines;
   if (continues && !isCached(key, env)) {
     const origin = toContinue(project, inputs, env);
     if (origin === undefined)
@@ -43,7 +52,8 @@ export async function install(options: InstallOptions): Promise<string> {
   return cached(
     key,
     async (to) => {
-      await fromLatestStage(to, { ...options, inputs });
+      if (usesKeptStage) await fromLatestStage(to, { ...options, inputs });
+      else await provisionInto(to, { ...options, inputs, origin: undefined });
       if (options.isJudged) return;
       for (const kind of ['failed', 'continued'] as const) forgetDisks({ kind, project }, env);
     },
@@ -52,9 +62,8 @@ export async function install(options: InstallOptions): Promise<string> {
 }
 
 async function fromLatestStage(to: string, options: WithInputs): Promise<void> {
-  const { inputs, env, progress, isJudged } = options;
-  // Kept disks are booted. That boot is Blackstart's, and could cause or hide the failure of the next stage.
-  const origin = isJudged ? undefined : latestStage(inputs, env);
+  const { inputs, env, progress } = options;
+  const origin = latestStage(inputs, env);
   try {
     await provisionInto(to, { ...options, origin });
   } catch (error) {

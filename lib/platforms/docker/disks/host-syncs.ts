@@ -17,7 +17,7 @@ export interface HostSyncs extends Disposable {
 
 /**
  * Notices each sync(2) outside the machines, which flushes all their disks. `device` has a mounted
- * ext4 that nobody uses, so nothing else flushes it: see ext4_sync_fs in fs/ext4/super.c.
+ * ext4 that no program uses, so nothing else flushes it: see ext4_sync_fs in fs/ext4/super.c.
  */
 export function watchHostSyncs(device: string): HostSyncs {
   const times: number[] = [];
