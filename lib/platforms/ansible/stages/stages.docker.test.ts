@@ -89,5 +89,12 @@ test('a failed stage can be repaired by hand, and only --continue uses that repa
   const interrupted = await prepare(topology, options).catch((thrown) => thrown);
   expect(interrupted.code).toBe('INTERRUPTED');
   expect(logOf(interrupted)).toContain('so far ***');
-  expect(ran).toEqual([FIRST, SECOND, SECOND, SECOND]);
+  expect(ran.splice(0)).toEqual([FIRST, SECOND, SECOND, SECOND]);
+
+  // A run goes on from the kept stage. The gate does not take its disks.
+  writeFileSync(join(folder, 'site.yml'), playbookOf('\n    - raw: test -e /first'));
+  const { signal } = new AbortController();
+  const made = await prepare(topology, { ...options, signal }).then(() => ran.splice(0));
+  await prepare(topology, { ...options, signal, isJudged: true });
+  expect([made, ran]).toEqual([[SECOND], [FIRST, SECOND]]);
 });
