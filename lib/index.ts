@@ -110,6 +110,7 @@ export { stop } from './scenario/faults/process/stop.ts';
 export { clockSkew } from './scenario/faults/resources/clock-skew.ts';
 export { cpuStarve } from './scenario/faults/resources/cpu-starve.ts';
 export { memorySqueeze } from './scenario/faults/resources/memory-squeeze.ts';
+export { apply } from './scenario/faults/steps/apply.ts';
 export { exec } from './scenario/faults/steps/exec.ts';
 export { join } from './scenario/faults/steps/join.ts';
 export { load } from './scenario/faults/steps/load.ts';

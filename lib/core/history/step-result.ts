@@ -8,6 +8,8 @@ const connections = z.object({
 
 export type OpenedConnections = z.infer<typeof connections>;
 
+const names = z.array(z.string()).optional();
+
 /** What a step did in one service, or on one machine. */
 export const stepResultSchema = z.object({
   machine: z.string().describe('The machine on which it ran.'),
@@ -20,8 +22,26 @@ export const stepResultSchema = z.object({
   restarted: z
     .array(z.string())
     .optional()
-    .describe('For a playbook: the services that were restarted or stopped while it ran.'),
-  changed: z.boolean().optional().describe('For a playbook: whether a task reported a change.'),
+    .describe(
+      'For a playbook or `apply`: the services that were restarted or stopped while it ran.',
+    ),
+  changed: z
+    .boolean()
+    .optional()
+    .describe(
+      'For a playbook or `apply`: whether a task reported a change, or a container or a mounted file changed.',
+    ),
+  recreated: names.describe('For `apply` on Compose: the services that got a new container.'),
+  added: names.describe('For `apply` on Compose: the services that only the revision has.'),
+  removed: names.describe('For `apply` on Compose: the services that the revision lacks.'),
+  newStorage: names.describe('For `apply` on Compose: the writable mounts that lost their files.'),
+  unnamedStorage: names.describe(
+    'For `apply` on Compose: the mounts that became anonymous volumes, which `down` discards.',
+  ),
+  notApplied: z
+    .literal(true)
+    .optional()
+    .describe('For `apply`: it failed because a run cannot apply this revision.'),
   filesRead: z
     .array(z.string())
     .readonly()

@@ -13,6 +13,7 @@ import {
   type Targets,
 } from '../cluster/parts.ts';
 import type { RunPlaybook } from '../cluster/playbook.ts';
+import type { ApplyRevision, Revisions } from '../cluster/revision.ts';
 import type { BringIn, Roster } from '../cluster/roster.ts';
 import type { Service, ServiceState } from '../cluster/service.ts';
 import type { Proof } from '../history/format/fault-events.ts';
@@ -68,6 +69,9 @@ export interface FaultContext<N extends Need = never> extends HealContext<N> {
   readonly writeData?: WriteData | undefined;
   /** Set if the platform has the part `playbook`. */
   readonly playbook?: RunPlaybook | undefined;
+  /** The part `apply`, unless a playbook does that. */
+  readonly apply?: ApplyRevision | undefined;
+  readonly revisions?: Revisions | undefined;
   /** Undefined before the load has started. */
   readonly changeLoad?: ((change: LoadChange) => Promise<BegunChange>) | undefined;
   /** These two are set if it has the part `members`. */

@@ -4,6 +4,7 @@ import type { Capability } from '../cluster/capability.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
 import type { RunPlaybook } from '../cluster/playbook.ts';
+import type { ApplyRevision, Revisions } from '../cluster/revision.ts';
 import type { BringIn } from '../cluster/roster.ts';
 import type { Inspector } from '../deployment/inspector.ts';
 import type { HarnessError } from '../errors/errors.ts';
@@ -50,6 +51,9 @@ export interface Cluster extends AsyncDisposable {
   readonly hostSyncs?: readonly number[] | undefined;
   /** The part `playbook`. */
   readonly playbook?: RunPlaybook | undefined;
+  /** The part `apply`, unless a playbook does that. */
+  readonly apply?: ApplyRevision | undefined;
+  readonly revisions?: Revisions | undefined;
   /** The part `members`. */
   readonly bringIn?: BringIn | undefined;
   /** Records faults before they are injected. */

@@ -15,6 +15,7 @@ const STEP_KINDS: readonly string[] = [
   'move-disk',
   'upgrade',
   'playbook',
+  'apply',
   'join',
   'retire',
 ];

@@ -37,7 +37,15 @@ export interface Building
 
 export type BuiltCluster = Pick<
   Cluster,
-  'machines' | 'clients' | 'inspector' | 'playbook' | 'bringIn' | 'notes' | 'confined' | 'hostSyncs'
+  | 'machines'
+  | 'clients'
+  | 'inspector'
+  | 'playbook'
+  | 'apply'
+  | 'bringIn'
+  | 'notes'
+  | 'confined'
+  | 'hostSyncs'
 >;
 export type BuildCluster = (
   building: Building,
@@ -62,7 +70,7 @@ export function dockerPlatform(
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(useRealTimePriority());
-      const { machines, clients, inspector, playbook, bringIn, notes, confined, hostSyncs } =
+      const { machines, clients, inspector, playbook, apply, bringIn, notes, confined, hostSyncs } =
         await build(
           topology,
           { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
@@ -78,6 +86,7 @@ export function dockerPlatform(
         clients,
         inspector,
         playbook,
+        apply,
         bringIn,
         notes,
         confined,

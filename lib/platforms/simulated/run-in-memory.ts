@@ -67,7 +67,10 @@ export interface MemoryRunOptions {
   };
 }
 
-const WITH_PLAYBOOKS: PlatformPlan = { name: 'toy', parts: { has: [...allParts, 'playbook'] } };
+const WITH_PLAYBOOKS: PlatformPlan = {
+  name: 'toy',
+  parts: { has: [...allParts, 'playbook', 'apply'] },
+};
 
 const electionLimit = seconds(2);
 

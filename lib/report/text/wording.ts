@@ -51,6 +51,7 @@ const faults: Readonly<Record<string, FaultPhrases>> = {
   'start-service': { noun: 'start', done: passive('started') },
   'stop-service': { noun: 'stop', done: passive('stopped') },
   upgrade: { noun: 'upgrade', done: (names) => `An upgrade ran on ${listed(names)}` },
+  apply: { noun: 'release', done: (names) => `A revision was applied to ${listed(names)}` },
   playbook: { noun: 'playbook', done: (names) => `A playbook ran on ${listed(names)}` },
   write: { noun: 'write', done: (names) => `A write of ${listed(names)} began` },
   join: { noun: 'join', done: passive('brought in') },

@@ -17,7 +17,9 @@ export function checkPlaybooks({
   const own = platformPlanOf(topology);
   const revisions = new Map<string, PlatformPlan>();
   const steps = [...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)];
-  for (const { settings } of steps.filter(({ kind }) => kind === 'playbook' || kind === 'join')) {
+  for (const { settings } of steps.filter(({ kind }) =>
+    ['playbook', 'apply', 'join'].includes(kind),
+  )) {
     const { file, command, revision } = settings;
     if (file !== undefined && command !== undefined) {
       throw new UsageError('playbook: expected a file or a command, found both', {

@@ -24,6 +24,7 @@ import { stopFault } from './process/stop.ts';
 import { clockSkewFault } from './resources/clock-skew.ts';
 import { cpuStarveFault } from './resources/cpu-starve.ts';
 import { memorySqueezeFault } from './resources/memory-squeeze.ts';
+import { applyStep } from './steps/apply.ts';
 import { execStep } from './steps/exec.ts';
 import { joinStep } from './steps/join.ts';
 import { loadStep } from './steps/load.ts';
@@ -76,6 +77,7 @@ export const steps: readonly AnyFault[] = [
   moveDiskStep,
   upgradeStep,
   playbookStep,
+  applyStep,
   joinStep,
   retireStep,
 ];

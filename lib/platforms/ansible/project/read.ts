@@ -149,7 +149,7 @@ const refusePlaybook = (
       };
 
 const unitParts: PlatformParts = {
-  has: [...allParts.filter((part) => part !== 'upgrade'), 'playbook', 'members'],
+  has: [...allParts.filter((part) => part !== 'upgrade'), 'playbook', 'apply', 'members'],
   reasons: { upgrade: 'a systemd unit has no image to replace' },
   remedy: 'Run your upgrade with the step `playbook`.',
 };

@@ -41,6 +41,7 @@ test('the scenarios have every fault, and every step that acts on units', () => 
     ({ kind }) => !new RegExp(`(fault|step): ({ )?${kind}[: ]`).test(SCENARIOS),
   );
   expect(missing.map(({ kind }) => kind).toSorted()).toEqual([
+    'apply',
     'join',
     'load',
     'playbook',

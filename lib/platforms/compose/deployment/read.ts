@@ -88,7 +88,7 @@ export function userProject(
       return {
         ...plan,
         name: 'compose',
-        parts: { has: [...allParts, 'members'] },
+        parts: { has: [...allParts, 'apply', 'members'] },
         images: [],
         startsServices: true,
         refuseUpgrade: (step) => refuseUpgrade(step, plan.containers),

@@ -333,6 +333,8 @@ function contextOf(
     clients: cluster.clients,
     changeLoad,
     playbook: cluster.playbook,
+    apply: cluster.apply,
+    revisions: cluster.revisions,
     writeData,
     bringIn: cluster.bringIn,
     roster,

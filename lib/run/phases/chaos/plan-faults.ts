@@ -46,7 +46,7 @@ export function planFaults(
   const changesMembers = [
     ...setup.map(({ step }) => step),
     ...schedule.map(({ fault }) => fault),
-  ].some(({ kind }) => kind === 'join' || kind === 'retire');
+  ].some(({ kind }) => ['join', 'retire', 'apply'].includes(kind));
   return schedule.map((injection, index) => {
     const { target } = injection;
     const whom = planTargets(target, topology, chosen.get(injection) ?? [], isOrdered);

@@ -47,7 +47,7 @@ export const joinStep = fault({
   heal: nothingToHeal,
 });
 
-const NEVER_STARTED: ServiceState = {
+export const NEVER_STARTED: ServiceState = {
   running: false,
   pid: 0,
   exitCode: undefined,

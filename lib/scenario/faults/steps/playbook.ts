@@ -40,7 +40,7 @@ export const playbookOptions = z.strictObject({
   revision: file
     .exactOptional()
     .describe(
-      'The blackstart.yaml of another revision of the project, whose files are used. Default: the files of the topology.',
+      'The blackstart.yaml of another revision of the project, whose files are used. Default: those that `apply` has applied last, or else those of the topology.',
     ),
   restarts: z
     .enum(['any', 'none'])
@@ -100,29 +100,24 @@ export async function play(
   settings: PlaybookSettings,
   instead: Partial<PlaybookRequest> = {},
 ): Promise<readonly MachineOutcome[]> {
-  const { machines, others, expectedServices, signal } = context;
+  const { machines, others, signal } = context;
   if (context.playbook === undefined) throw new RangeError('the cluster lacks the part playbook');
   const targets = machines.map(({ name }) => name);
   const absent = others.filter(({ isAbsent }) => isAbsent).map(({ name }) => name);
-  const before = await runningIn(context);
+  const restartedSince = await watchRestarts(context);
   const result = await context.playbook({
     file: settings.file,
     command: settings.command,
     arguments: argumentsOf(settings),
     // No target selects a machine without services.
     machines: others.every(({ services }) => services.length === 0) ? undefined : targets,
-    revision: settings.revision,
+    revision: settings.revision ?? context.revisions?.inUse(),
     withinMs: settings.withinMs,
     signal,
     ...(absent.length > 0 && { absent }),
     ...instead,
   });
-  const after = await runningIn(context);
-  for (const [service, state] of after)
-    if (!expectedServices.has(service)) expectedServices.set(service, state);
-  const restarted = [...before].flatMap(([service, { startedAt }]) =>
-    after.has(service) && after.get(service)?.startedAt === startedAt ? [] : service,
-  );
+  const restarted = await restartedSince();
   const failures = failuresOf(result, context, settings);
   const names = new Set([...failures.keys(), ...targets, ...restarted.map((one) => one.machine)]);
   return [...names].map((machine, index) => {
@@ -137,6 +132,22 @@ export async function play(
       ...(failures.get(machine) ?? outcomeOfRestarts(own, settings)),
     };
   });
+}
+
+/** The result lists the services that were restarted or stopped since. Those that were started must run from then on. */
+export async function watchRestarts(
+  context: FaultContext,
+): Promise<() => Promise<readonly Service[]>> {
+  const { expectedServices } = context;
+  const before = await runningIn(context);
+  return async () => {
+    const after = await runningIn(context);
+    for (const [service, state] of after)
+      if (!expectedServices.has(service)) expectedServices.set(service, state);
+    return [...before].flatMap(([service, { startedAt }]) =>
+      after.has(service) && after.get(service)?.startedAt === startedAt ? [] : service,
+    );
+  };
 }
 
 /** On all machines, because a task may be delegated to one that is no target. */

@@ -59,6 +59,7 @@ configuration files.`,
   'start-service': 'Starts the services. It does not wait until they are ready.',
   'stop-service': `Stops the services cleanly, and leaves them stopped. A Compose service is killed after its \`stop_grace_period\`.`,
   load: 'Starts, stops or [changes a workload](load.md). It needs no target.',
+  apply: '[Applies a revision](apply.md) of a Compose or Ansible project to the running cluster.',
   playbook:
     'Runs [a playbook](runbooks.md#playbooks) of an Ansible project on the targeted machines.',
   write:
