@@ -2,7 +2,14 @@ import type { z } from 'zod';
 import type { IdentifyImage } from '../cluster/image-name.ts';
 import type { DeploymentPlan, Wording } from './plan.ts';
 import type { UserProject } from './project.ts';
-import type { Compared, Fingerprint, Inputs, ProjectFolders, Version } from './versions.ts';
+import type {
+  Compared,
+  Fingerprint,
+  Inputs,
+  ProjectFolders,
+  SideFiles,
+  Version,
+} from './versions.ts';
 
 /** The options of a topology that belong to its platform, such as the files. */
 export type OwnOptions = Readonly<Record<string, unknown>>;
@@ -28,6 +35,8 @@ export interface DeploymentPlatform<
   readonly init: PlatformInit;
   fingerprint(plan: Plan): Fingerprint;
   inputs(plan: Plan): Inputs;
+  /** Absent if every file of the fingerprint reaches a machine. */
+  readonly sideFiles?: SideFiles<Plan>;
   compare(baseline: Version<Plan>, candidate: Version<Plan>, folders: ProjectFolders): Compared;
   /** Named digests of all inputs, which are equal on every host with the same version. */
   shardParts(plan: Plan, identify: IdentifyImage): Promise<Readonly<Record<string, string>>>;
@@ -51,4 +60,11 @@ export interface Proposal {
   readonly project: UserProject;
   readonly sourceLines: readonly string[];
   readonly machineLines: readonly string[];
+  readonly accept?: readonly ProposedPatterns[];
+}
+
+/** Entries of `gate.accept`, with their comment. */
+export interface ProposedPatterns {
+  readonly about: string;
+  readonly patterns: readonly string[];
 }

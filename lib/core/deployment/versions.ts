@@ -40,6 +40,20 @@ export interface Compared {
   notStarted?(known: readonly Difference[]): readonly Difference[];
 }
 
+/** What a platform that copies all files of a project knows of their use, without a run. */
+export interface SideFiles<Plan> {
+  /**
+   * The files that neither the project nor the `texts` refer to, among its documentation, tests and tool settings
+   * and those that match the `patterns`. Paths are as in a difference.
+   */
+  unused(
+    plan: Plan,
+    more: Readonly<Record<'patterns' | 'texts', readonly string[]>>,
+  ): readonly string[];
+  /** The setting in which alone two texts of a file differ, if no run uses it. */
+  unusedSetting(path: string, before: string, after: string): string | undefined;
+}
+
 /** A git revision in a folder of its own. */
 export interface Checkout {
   /** The counterpart of the given folder. */

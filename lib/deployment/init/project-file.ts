@@ -1,5 +1,6 @@
 import { inline, MARK } from '../../core/deployment/line.ts';
 import { isAmong, type Replica, replicasNamed, serviceNameOf } from '../../core/deployment/plan.ts';
+import type { ProposedPatterns } from '../../core/deployment/platform.ts';
 import { protocols } from '../../protocols/index.ts';
 import type { Line } from '../../protocols/line.ts';
 import { ownClient } from '../client/protocol.ts';
@@ -16,7 +17,7 @@ import { scenarioLines } from './scenarios.ts';
 
 /** The text of blackstart.yaml, and lines about what was found. */
 export function projectFileFor(
-  { platform, project, sourceLines, machineLines }: Proposed,
+  { platform, project, sourceLines, machineLines, accept = [] }: Proposed,
   findings: Findings,
 ): { readonly text: string; readonly found: readonly string[] } {
   const { clusters, jobs, seen = [] } = findings;
@@ -68,6 +69,8 @@ export function projectFileFor(
       : []),
     ...topologyOf(clusters),
     '',
+    ...gateLines([SHARED, ...accept]),
+    '',
     'scenarios:',
     ...indented(scenarioLines(clusters, { targetsOf, hasOthers, topologyOf })),
   ];
@@ -88,6 +91,22 @@ export function projectFileFor(
     ],
   };
 }
+
+const SHARED: ProposedPatterns = {
+  about: 'what no commit changes, such as ignored files and the image behind a tag',
+  patterns: ['shared'],
+};
+
+const gateLines = (accept: readonly ProposedPatterns[]): readonly string[] => [
+  'gate:',
+  '  # These need no test once this file is in the baseline. What the machines get is still run.',
+  '  accept:',
+  ...accept.flatMap(({ about, patterns }) =>
+    patterns.length === 0
+      ? []
+      : [`    # ${about}`, ...patterns.map((one) => `    - ${inline(one)}`)],
+  ),
+];
 
 function describeCluster(cluster: FoundCluster, { isFromFiles }: Findings): string {
   const { name, protocol, nodes, problem } = cluster;

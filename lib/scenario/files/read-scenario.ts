@@ -3,14 +3,16 @@ import { ProjectRejectedError } from '../../core/deployment/project.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { relativeTo } from '../../core/schema/folder.ts';
+import { isRecord } from '../../core/text/json.ts';
 import { products } from '../../systems/index.ts';
 import { checkValidParts } from './problems/check-valid-parts.ts';
 import { schemaProblems } from './problems/from-schema.ts';
 import type { Problem } from './problems/problem.ts';
 import { scenarioOf } from './scenario-of.ts';
-import { entriesOf, splitReference } from './several-scenarios.ts';
+import { type Entry, entriesOf, splitReference } from './several-scenarios.ts';
 import { documentSchema } from './syntax/document.ts';
-import { readYamlFile } from './yaml-file.ts';
+import { type GateSettings, gateSettingsSchema } from './syntax/gate-settings.ts';
+import { readYamlFile, type YamlFile } from './yaml-file.ts';
 
 const hint =
   'docs/scenarios.md shows a complete file; docs/scenario.schema.json enables completion in editors.';
@@ -30,9 +32,7 @@ export function readScenario(reference: string): Scenario {
  */
 export function readScenarios(reference: string): readonly Scenario[] {
   const [path, wanted] = splitReference(reference);
-  const { value, refuse } = readYamlFile(path, { what: 'a scenario file', hint });
-  const entries = entriesOf(value);
-  if ('message' in entries) throw refuse([entries]);
+  const { entries, refuse } = readEntries(path);
   const problems: Problem[] = [];
   const scenarios = entries
     .filter(({ name }) => wanted === undefined || (name ?? wanted) === wanted)
@@ -55,6 +55,25 @@ export function readScenarios(reference: string): readonly Scenario[] {
       hint: `Give only ${path} for all of them.`,
     },
   );
+}
+
+interface FileEntries extends Pick<YamlFile, 'refuse'> {
+  readonly entries: readonly Entry[];
+  readonly gate: GateSettings;
+}
+
+/** The scenarios of a file as they are written, and its settings for the gate. No project is read. */
+export function readEntries(path: string): FileEntries {
+  const { value, refuse } = readYamlFile(path, { what: 'a scenario file', hint });
+  const { gate, ...rest } = isRecord(value) ? value : {};
+  const { data, error } = gateSettingsSchema.safeParse({ gate });
+  if (error !== undefined) {
+    const problems = schemaProblems(gateSettingsSchema, { gate }, error.issues);
+    throw refuse(problems, 'docs/compose-gate.md describes the settings of the gate.');
+  }
+  const entries = entriesOf(gate === undefined ? value : rest);
+  if ('message' in entries) throw refuse([entries]);
+  return { entries, gate: data.gate ?? {}, refuse };
 }
 
 const hintFor = (problems: readonly Problem[]): string =>

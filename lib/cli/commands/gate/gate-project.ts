@@ -50,7 +50,6 @@ export async function gateProject(
       : flags.reports;
   const gate = await withProgress((run) =>
     prepareProjectGate(project, {
-      accept: given.accept,
       baseline,
       pairs,
       seed,

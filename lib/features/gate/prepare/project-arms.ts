@@ -5,15 +5,20 @@ import { type CopyOf, readingCopy } from '../../../core/deployment/copy-of.ts';
 import { counterpart, type ProjectFolders, rootsOf } from '../../../core/deployment/versions.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { changedTree } from '../../../core/user-files/changed-tree.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { checkOut } from '../../../deployment/revision.ts';
 import { deploymentTopology } from '../../../deployment/topology.ts';
 import { deploymentIn, deploymentOf } from '../../../platforms/index.ts';
 import { withTopologyOptions } from '../../../scenario/files/changed-scenario.ts';
 import { readScenarios } from '../../../scenario/files/read-scenario.ts';
-import { exercised } from '../diff/project/differences.ts';
+import type { AcceptPattern } from '../diff/accept.ts';
+import {
+  addedGateSettings,
+  editOfProjectFile,
+  gateSettingsIn,
+} from '../diff/project/project-file.ts';
 import { chosenAmong, modelOf } from './project-choice.ts';
+import { retiredServices } from './project-retired.ts';
 import {
   isPresent,
   type KeptScenarios,
@@ -28,6 +33,10 @@ export interface ProjectArms extends KeptScenarios {
   readonly folders: ProjectFolders;
   /** All scenarios of the baseline. Without a blackstart.yaml, it has those that it gets from the candidate. */
   readonly baselines: readonly Scenario[];
+  /** A change cannot accept itself, so the candidate's `gate.accept` is not among them. */
+  readonly accept: readonly AcceptPattern[];
+  /** See `retiredServices`. */
+  readonly retired: readonly string[];
 }
 
 export interface ProjectArmsOptions {
@@ -37,6 +46,8 @@ export interface ProjectArmsOptions {
   readonly candidate: string;
   /** Names of that file's scenarios, or other files. By default, all of that file. */
   readonly scenario?: readonly string[] | undefined;
+  /** The patterns of `--accept`. */
+  readonly accept?: readonly string[] | undefined;
 }
 
 /** The scenarios of a folder's blackstart.yaml that start a user's deployment. Empty if it has no such file. */
@@ -53,7 +64,7 @@ export const projectScenariosIn = (folder: string): readonly Scenario[] =>
  */
 export function projectArms(
   candidates: readonly Scenario[],
-  { baseline, candidate, scenario: chosen }: ProjectArmsOptions,
+  { baseline, candidate, scenario: chosen, accept = [] }: ProjectArmsOptions,
 ): ProjectArms {
   const isFolder = statSync(baseline, { throwIfNoEntry: false })?.isDirectory() === true;
   const platform = candidates[0] && deploymentOf(candidates[0].topology)?.platform;
@@ -80,7 +91,14 @@ export function projectArms(
     });
   const apart = arms.filter((one) => modelOf(one.candidate, candidates) === undefined);
   const names = chosen && scenarios.map(({ name }) => name);
-  const kept = keptScenarios(own, { candidates, chosen: names, folders });
+  const [before, now] = [gateSettingsIn(folder), gateSettingsIn(folders.candidate)];
+  const retired = retiredServices({
+    declared: now.retired ?? [],
+    accept,
+    baselines: own,
+    candidates,
+  });
+  const kept = keptScenarios(own, { candidates, chosen: names, folders, retired });
   if (arms.length + kept.arms.length === 0) {
     throw new UsageError(
       `--scenario: expected one that fits the candidate, found ${chosen?.join(', ')}`,
@@ -89,24 +107,25 @@ export function projectArms(
       },
     );
   }
-  const edits = changedTree(join(folder, PROJECT_FILE), join(folders.candidate, PROJECT_FILE));
   const isUnused = apart.length === scenarios.length;
   const unused = { status: 'not judged', reason: 'no chosen scenario has its topology' } as const;
+  const edits = editOfProjectFile(folders).map((one) =>
+    isUnused && one.status === 'exercised' ? { ...one, ...unused } : one,
+  );
   const marked = markerOf(copyOf);
   return {
     folders,
+    retired,
+    accept: [...accept, ...(before.accept ?? []).map((one) => ({ ofBaseline: one }))],
     baselines: [
       ...(own.length > 0 ? own : candidates.flatMap((one) => onBaseline(one, arms))),
       ...apart.map((one) => one.baseline),
     ].map(marked),
     arms: [...arms, ...kept.arms].map((one) => ({ ...one, baseline: marked(one.baseline) })),
-    differences:
-      kept.differences.length > 0
-        ? kept.differences
-        : edits.map(({ change }) => ({
-            ...exercised({ file: PROJECT_FILE, change }),
-            ...(isUnused && unused),
-          })),
+    differences: [
+      ...(kept.differences.length > 0 ? kept.differences : edits),
+      ...addedGateSettings(before, now),
+    ],
   };
 }
 

@@ -8,7 +8,7 @@ import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
-import { withAccepted } from '../diff/accept.ts';
+import { type AcceptPattern, withAccepted } from '../diff/accept.ts';
 import {
   exercised,
   type ProjectArm,
@@ -36,8 +36,6 @@ import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
 import { unusableCandidate } from './unusable-candidate.ts';
 
 export interface ProjectGateOptions extends GateOptions {
-  /** The patterns of `--accept`. */
-  readonly accept?: readonly string[] | undefined;
   /** The names of the two versions in reports. */
   readonly baseline: string;
   readonly candidate: string;
@@ -49,10 +47,10 @@ export async function prepareProjectGate(
   project: ProjectArms,
   options: ProjectGateOptions,
 ): Promise<PreparedGate | VerdictWithoutRuns> {
-  const { accept = [] } = options;
+  const { accept } = project;
   const compared = await compare(project, options.run);
   if (compared instanceof VerdictWithoutRuns) return compared;
-  const { changes, changesRuns, edited, files, ...found } = compared;
+  const { changes, changesRuns, edited, files, hasSideFiles, ...found } = compared;
   const listed = [...project.differences, ...found.differences].map((one) =>
     withAccepted(one, accept),
   );
@@ -65,7 +63,8 @@ export async function prepareProjectGate(
     ...listed,
     ...rerun.map((file) => exercised({ file, change: 'changed' })),
   ]);
-  if (!isExercised && rerun.length === 0) return withoutRuns(differences);
+  const isKnown = hasSideFiles || project.differences.some(({ status }) => status === 'harmless');
+  if (!isExercised && rerun.length === 0) return withoutRuns(differences, { isKnown });
   return createGate(options, (folder) =>
     partsOf(project, { changes, differences, files, notJudged }, { ...options, folder }),
   );
@@ -79,9 +78,9 @@ interface ProjectChange extends Pick<ProjectDifferences, 'changes' | 'difference
 function partsOf(
   project: ProjectArms,
   { changes, differences, files, notJudged }: ProjectChange,
-  { baseline, candidate, accept = [], folder }: ProjectGateOptions & { readonly folder: string },
+  { baseline, candidate, folder }: ProjectGateOptions & { readonly folder: string },
 ): GateParts {
-  const { arms } = project;
+  const { arms, accept } = project;
   // Each run is a process of its own, which reads its scenario from a file.
   const save = (scenario: Scenario, arm: string, name: string): string => {
     const path = join(folder, scenario.name, `${arm}.yaml`);
@@ -129,7 +128,7 @@ function partsOf(
 function changedFilesOf(
   differences: readonly Difference[],
   files: readonly string[],
-  accept: readonly string[],
+  accept: readonly AcceptPattern[],
 ): NonNullable<GatePlan['changedFiles']> {
   // Both arms get the same scenarios, so their file changes nothing that is compared.
   const change = differences.filter(
@@ -144,22 +143,29 @@ function changedFilesOf(
 const sharedIn = (differences: readonly Difference[]): readonly string[] =>
   differences.filter(({ status }) => status === 'shared').map(({ file }) => file);
 
-/** The verdict if both arms would run the same. Such runs could not fail because of the change. */
-function withoutRuns(differences: readonly Difference[]): VerdictWithoutRuns {
+/**
+ * The verdict if both arms would run the same. Such runs could not fail because of the change. If the change
+ * `isKnown` to be a title or an accepted file, a shared input prevents a pass as little as it does after runs.
+ */
+function withoutRuns(
+  differences: readonly Difference[],
+  { isKnown }: { readonly isKnown: boolean },
+): VerdictWithoutRuns {
   const notJudged = describeNotJudged(differences);
   if (notJudged !== undefined)
     return new VerdictWithoutRuns('unknown', notJudged, differences, NEXT_NOT_JUDGED);
   const shared = sharedIn(differences);
-  if (shared.length > 0) {
+  if (shared.length > 0 && !isKnown) {
     const because = `no run would differ, but a change may be in what both versions share: ${shortList(shared)}`;
     return new VerdictWithoutRuns('unknown', because, differences, NEXT_SHARED);
   }
   const differs = differences.some(
     ({ status, change }) => status === 'accepted' && change !== SHARED,
   );
-  const because = differs
-    ? 'no run is needed for these differences'
-    : 'the resolved project, its mounted files and its images are identical';
+  const because =
+    isKnown || differs
+      ? 'no run is needed for these differences'
+      : 'the resolved project, its mounted files and its images are identical';
   return new VerdictWithoutRuns('pass', `${because}${describeAccepted(differences)}`, differences);
 }
 
@@ -168,14 +174,14 @@ export const NEXT_NOT_JUDGED =
   'Review what is not judged, and add --accept. docs/compose-gate.md says what a run leaves out.';
 
 const NEXT_SHARED =
-  'If none of these has changed, add --accept shared. Otherwise give each version its own: commit the file, or pin the image by its digest.';
+  'If none of these has changed, add --accept shared, or `shared` to gate.accept. Otherwise give each version its own: commit the file, or pin the image by its digest.';
 
 /** Scenarios usually share their topology, which is then prepared and compared once. */
 const distinctArms = (arms: readonly ScenarioArms[]): readonly ScenarioArms[] =>
   distinct(arms, (one) => JSON.stringify([one.baseline, one.candidate].map(optionsOf)));
 
 async function compare(
-  { arms, folders }: ProjectArms,
+  { arms, baselines, folders, accept }: ProjectArms,
   options: TrialRunOptions,
 ): Promise<ProjectDifferences | VerdictWithoutRuns> {
   const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
@@ -183,12 +189,18 @@ async function compare(
     const prepared = canRollOut(scenario) ? undefined : await prepareVersion(scenario, options);
     return { ...deploymentIn(scenario.topology), images: prepared?.imageDigests ?? new Map() };
   };
+  const steps = [...baselines, ...arms.map(({ candidate }) => candidate)]
+    .flatMap(({ setup = [], schedule }) => [
+      ...setup.map(({ step }) => step),
+      ...schedule.map(({ fault }) => fault),
+    ])
+    .flatMap(({ settings }) => Object.values(settings).map(String));
   const all: ProjectDifferences[] = [];
   for (const one of distinctArms(arms)) {
     const baseline = await armOf(one.baseline);
     const candidate = await armOf(one.candidate).catch(unusableCandidate);
     if (candidate instanceof VerdictWithoutRuns) return candidate;
-    all.push(projectDifferences(baseline, candidate, folders));
+    all.push(projectDifferences(baseline, candidate, folders, { accept, steps }));
   }
   const changes = all.flatMap((one) => one.changes);
   const changesRuns = all.some((one) => one.changesRuns);
@@ -199,6 +211,7 @@ async function compare(
     ],
     changes: [...new Map(changes.map((one) => [JSON.stringify(one), one])).values()],
     changesRuns,
+    hasSideFiles: all.some((one) => one.hasSideFiles),
     files: all.flatMap((one) => one.files),
     edited: all.flatMap((one) => one.edited),
   };

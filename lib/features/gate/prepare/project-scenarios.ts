@@ -6,17 +6,20 @@ import {
   type ChangedKey,
   changedKeys,
   describeKey,
+  valueAt,
   withValueAt,
 } from '../../../core/deployment/changed-keys.ts';
 import { counterpart, type ProjectFolders } from '../../../core/deployment/versions.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { originOf } from '../../../core/schema/recipe.ts';
+import { isRecord } from '../../../core/text/json.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
 import { documentOf } from '../../../scenario/files/document-of.ts';
 import { scenarioOf } from '../../../scenario/files/scenario-of.ts';
 import { documentSchema, type ScenarioDocument } from '../../../scenario/files/syntax/document.ts';
+import { isRetired } from './project-retired.ts';
 
 /** One scenario on the two projects. */
 export interface ScenarioArms {
@@ -36,6 +39,7 @@ export interface KeptScenariosOptions {
   /** The names of `--scenario`. */
   readonly chosen: readonly string[] | undefined;
   readonly folders: ProjectFolders;
+  readonly retired: readonly string[];
 }
 
 type Options = Readonly<Record<string, unknown>>;
@@ -55,14 +59,17 @@ export function keptScenarios(
   };
 }
 
-function keep(old: Scenario, { candidates, chosen, folders }: KeptScenariosOptions): KeptScenarios {
+function keep(
+  old: Scenario,
+  { candidates, chosen, folders, retired }: KeptScenariosOptions,
+): KeptScenarios {
   const namesake = candidates.find(({ name }) => name === old.name);
   const isChosen = ({ name }: Scenario) => chosen?.includes(name) ?? true;
   // A scenario may only have got another name.
   const same =
     namesake ?? candidates.find((one) => isChosen(one) && weakenedParts(old, one).length === 0);
   const now = optionsOf(same ?? candidates[0] ?? old);
-  const before = onCandidate(old, now, folders);
+  const before = withoutRetired(onCandidate(old, now, folders), now, retired);
   const keys = changedKeys(before, now, 3).filter((key) => !isTrusted(key));
   const parts =
     same === undefined ? [{ path: [], before: old, after: same }] : weakenedParts(old, same);
@@ -147,6 +154,21 @@ function onCandidate(old: Scenario, now: Options, folders: ProjectFolders): Opti
     ...Object.fromEntries(deploymentIn(old.topology).platform.pathOptions.flatMap(moved)),
     ...(script && { afterUp: existsSync(script) ? script : (now['afterUp'] ?? afterUp) }),
   };
+}
+
+const SERVICE_LISTS = /^(units|operatorStarts|heldBack|services|nodes|sentinels)$/;
+
+/** The baseline's test cannot expect a retired service on the candidate. */
+function withoutRetired(before: Options, now: unknown, retired: readonly string[]): Options {
+  return Object.fromEntries(
+    Object.entries(before).flatMap(([key, value]): [string, unknown][] => {
+      const own = valueAt(now, [key]);
+      if (isRecord(value)) return [[key, withoutRetired(value, own, retired)]];
+      if (!Array.isArray(value) || !SERVICE_LISTS.test(key)) return [[key, value]];
+      const left = value.filter((name) => !isRetired(retired, name));
+      return left.length === 0 && own === undefined ? [] : [[key, left]];
+    }),
+  );
 }
 
 /** A new system, a longer list or another login takes nothing from a test. */

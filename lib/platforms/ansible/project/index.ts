@@ -1,4 +1,5 @@
 import type { DeploymentPlatform } from '../../../core/deployment/platform.ts';
+import { sideFiles } from '../side-files/unused.ts';
 import { ansibleInit } from './init.ts';
 import { ansibleOptions, type ProjectOptions } from './options.ts';
 import { type ProjectPlan, readProject } from './read.ts';
@@ -15,6 +16,7 @@ export const ansibleDeployment: DeploymentPlatform<ProjectOptions, ProjectPlan> 
   init: ansibleInit,
   fingerprint: fingerprintOf,
   inputs: inputsOf,
+  sideFiles,
   compare: compareProjects,
   shardParts,
 };

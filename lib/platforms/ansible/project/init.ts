@@ -10,7 +10,9 @@ import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { isCollectionPlaybook } from '../controller/options.ts';
 import { withOwnAnsible } from '../controller/propose.ts';
+import { proposedPatterns } from '../side-files/propose.ts';
 import { ansibleOptions, type ProjectOptions } from './options.ts';
+import { findFiles } from './provisioner.ts';
 import { readProject } from './read.ts';
 import { WORDING } from './wording.ts';
 
@@ -32,6 +34,7 @@ export const ansibleInit: PlatformInit = {
       project: readProject(options),
       sourceLines: Object.entries(written).map(([key, value]) => `${key}: ${inline(value)}`),
       machineLines: [],
+      accept: proposedPatterns(findFiles(options).provisioner, options.image),
     };
   },
 };

@@ -5,6 +5,7 @@ import { topologies } from '../../../systems/index.ts';
 import { faults, steps } from '../../faults/index.ts';
 import { workloads } from '../../workloads/index.ts';
 import { assertionSchema } from './assertion.ts';
+import { gateSettingsSchema } from './gate-settings.ts';
 import { namedSchema } from './named.ts';
 import { targetSchema } from './target.ts';
 
@@ -93,70 +94,66 @@ export const scheduleEntrySchema = z
   });
 
 const schemaWith = (known: typeof topologies) =>
-  z
-    .strictObject({
-      $schema: z.string().optional().describe('Where editors find the schema of this file.'),
-      name: z
-        .string()
-        .regex(/^[a-z][a-z0-9-]*$/, "expected lower-case letters, digits and '-'")
-        .describe('The name of the scenario in reports.'),
-      title: z.string().min(1).describe('One sentence that describes what happens.'),
-      topology: namedSchema('topology', known).describe('The cluster to start.'),
-      workloads: z
-        .array(namedSchema('workload', workloads))
-        .min(1)
-        .describe('The load. It runs during the whole scenario, unless a step changes it.'),
-      setup: z
-        .array(z.strictObject({ step: stepSchema, target: targetSchema }))
-        .optional()
-        .describe(
-          'Steps that run in turn, after the cluster has formed and before the load starts.',
-        ),
-      schedule: z
-        .array(scheduleEntrySchema)
-        .describe('The faults to inject, and the steps to perform.'),
-      expect: z.array(assertionSchema).describe('The assertions that must hold.'),
-      mayStayUnhealthy: z
-        .array(z.string().min(1))
-        .optional()
-        .describe(
-          'What need not be as healthy at the end as before the first fault: a name from the verdict, such as db/redundancy or web1/exporter, or one of its two parts.',
-        ),
-      timing: z
-        .strictObject({
-          steadyMs: positive
-            .optional()
-            .describe(
-              'How long requests must succeed without interruption before the first fault. Default: 3s.',
-            ),
-          steadyWithinMs: positive
-            .optional()
-            .describe(
-              'The cluster must be steady within this time, or the verdict is unknown. Default: 30s.',
-            ),
-          stabilityMs: positive
-            .optional()
-            .describe(
-              'A service counts as recovered once it stays healthy for this long. Default: 3s.',
-            ),
-          recoverWithinMs: positive
-            .optional()
-            .describe(
-              'How long to wait for recovery after the last fault is healed. One that makes progress gets three times as long. Default: 60s, or past the longest limit on a recovery time.',
-            ),
-          watchMs: positive
-            .optional()
-            .describe(
-              'How long the load goes on after the recovery. A service that exits must then stay up for as long. Default: not at all.',
-            ),
-          observeEveryMs: positive
-            .optional()
-            .describe('The interval at which each machine’s status is polled. Default: 100ms.'),
-        })
-        .optional()
-        .describe('How long the phases take.'),
-    })
-    .meta({ title: 'Blackstart scenario' });
+  z.strictObject({
+    $schema: z.string().optional().describe('Where editors find the schema of this file.'),
+    name: z
+      .string()
+      .regex(/^[a-z][a-z0-9-]*$/, "expected lower-case letters, digits and '-'")
+      .describe('The name of the scenario in reports.'),
+    title: z.string().min(1).describe('One sentence that describes what happens.'),
+    topology: namedSchema('topology', known).describe('The cluster to start.'),
+    workloads: z
+      .array(namedSchema('workload', workloads))
+      .min(1)
+      .describe('The load. It runs during the whole scenario, unless a step changes it.'),
+    setup: z
+      .array(z.strictObject({ step: stepSchema, target: targetSchema }))
+      .optional()
+      .describe('Steps that run in turn, after the cluster has formed and before the load starts.'),
+    schedule: z
+      .array(scheduleEntrySchema)
+      .describe('The faults to inject, and the steps to perform.'),
+    expect: z.array(assertionSchema).describe('The assertions that must hold.'),
+    mayStayUnhealthy: z
+      .array(z.string().min(1))
+      .optional()
+      .describe(
+        'What need not be as healthy at the end as before the first fault: a name from the verdict, such as db/redundancy or web1/exporter, or one of its two parts.',
+      ),
+    timing: z
+      .strictObject({
+        steadyMs: positive
+          .optional()
+          .describe(
+            'How long requests must succeed without interruption before the first fault. Default: 3s.',
+          ),
+        steadyWithinMs: positive
+          .optional()
+          .describe(
+            'The cluster must be steady within this time, or the verdict is unknown. Default: 30s.',
+          ),
+        stabilityMs: positive
+          .optional()
+          .describe(
+            'A service counts as recovered once it stays healthy for this long. Default: 3s.',
+          ),
+        recoverWithinMs: positive
+          .optional()
+          .describe(
+            'How long to wait for recovery after the last fault is healed. One that makes progress gets three times as long. Default: 60s, or past the longest limit on a recovery time.',
+          ),
+        watchMs: positive
+          .optional()
+          .describe(
+            'How long the load goes on after the recovery. A service that exits must then stay up for as long. Default: not at all.',
+          ),
+        observeEveryMs: positive
+          .optional()
+          .describe('The interval at which each machine’s status is polled. Default: 100ms.'),
+      })
+      .optional()
+      .describe('How long the phases take.'),
+  });
 
 type DocumentSchema = ReturnType<typeof schemaWith>;
 
@@ -184,11 +181,14 @@ export type SetupEntry = NonNullable<ScenarioDocument['setup']>[number];
 
 /** The JSON Schema for editors. */
 export const publishedScenarioSchema = (): object =>
-  z.toJSONSchema(documentSchema(), {
-    io: 'input',
-    reused: 'inline',
-    override: ({ jsonSchema }) => {
-      // `readOnly` comes from the TypeScript type. An editor would treat the value as not editable.
-      delete jsonSchema.readOnly;
+  z.toJSONSchema(
+    documentSchema().extend(gateSettingsSchema.shape).meta({ title: 'Blackstart scenario' }),
+    {
+      io: 'input',
+      reused: 'inline',
+      override: ({ jsonSchema }) => {
+        // `readOnly` comes from the TypeScript type. An editor would treat the value as not editable.
+        delete jsonSchema.readOnly;
+      },
     },
-  });
+  );

@@ -18,6 +18,7 @@ import {
 import type { Deployment } from '../../../../platforms/index.ts';
 import { type Change, patchWriter } from '../patches.ts';
 import { sharedInputs } from './shared-inputs.ts';
+import { type Acceptance, acceptedSideFiles, type ChangedFile } from './side-files.ts';
 
 /** One arm of a gate on a user's deployment. */
 export interface ProjectArm extends Deployment {
@@ -30,7 +31,9 @@ export interface ProjectDifferences {
   readonly changes: readonly Change[];
   /** Whether the runs of the two arms get anything different. */
   readonly changesRuns: boolean;
-  /** The mounted or copied files that differ. */
+  /** Whether a copied file differs that is accepted, and that no run uses. */
+  readonly hasSideFiles: boolean;
+  /** The other mounted or copied files that differ. */
   readonly files: readonly string[];
   /** The files with definitions or variables whose text differs, whatever its effect. */
   readonly edited: readonly string[];
@@ -44,6 +47,7 @@ export function projectDifferences(
   baseline: ProjectArm,
   candidate: ProjectArm,
   folders: ProjectFolders,
+  acceptance: Acceptance = {},
 ): ProjectDifferences {
   const { platform } = candidate;
   const inputs = {
@@ -73,13 +77,16 @@ export function projectDifferences(
       ? []
       : exercised({ file: `the image of ${service}`, change: `${old} -> ${now}` });
   });
-  const files = changedFiles(before, after);
+  const changed = changedFiles(before, after);
+  const accepted = acceptedSideFiles(changed, [baseline, candidate], acceptance);
+  const files = changed.filter(({ path }) => !accepted.some(({ file }) => file === path));
   const secrets = [...inputs.baseline.secretFiles, ...inputs.candidate.secretFiles];
   const shownText = (file: MountedFile | undefined) =>
     file === undefined || secrets.includes(file.path) || isKey(file) ? undefined : textOf(file);
   const known = [
     ...inProject.differences,
     ...images,
+    ...accepted,
     ...files.map(({ path, change }) => exercised({ file: path, change })),
   ];
   return {
@@ -90,6 +97,7 @@ export function projectDifferences(
       ...sharedInputs(inputs, folders),
     ],
     changesRuns: inProject.changesRuns || images.length + files.length > 0,
+    hasSideFiles: accepted.length > 0,
     files: files.map(({ path }) => path),
     edited: inputs.candidate.definitions
       .flatMap((path) => changedTree(counterpart(path, folders.candidate, folders.baseline), path))
@@ -134,13 +142,6 @@ const yamlOf = ({ project }: Fingerprint): string =>
 
 /** A part of a diff may lack the first line of a key, by which it would be masked. */
 const isKey = (file: MountedFile): boolean => /PRIVATE KEY-----/.test(textOf(file) ?? '');
-
-interface ChangedFile {
-  readonly path: string;
-  readonly change: string;
-  readonly old: MountedFile | undefined;
-  readonly now: MountedFile | undefined;
-}
 
 function changedFiles(before: Fingerprint, after: Fingerprint): readonly ChangedFile[] {
   return [...new Set([...before.files.keys(), ...after.files.keys()])].toSorted().flatMap((key) => {

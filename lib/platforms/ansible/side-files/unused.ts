@@ -1,0 +1,119 @@
+// Only a run shows what Ansible reads. These rules decide whether that run is needed, so each doubt counts as a use.
+import { basename, join, relative } from 'node:path';
+import { parseDocument } from 'yaml';
+import { changedKeys } from '../../../core/deployment/changed-keys.ts';
+import type { SideFiles } from '../../../core/deployment/versions.ts';
+import { textOf } from '../../../core/user-files/mounted-files.ts';
+import { namesFile } from '../../../core/user-files/names-file.ts';
+import { foldersAbove, isWithin } from '../../../core/user-files/paths.ts';
+import type { AnsiblePlan, Provisioner } from '../plan.ts';
+import { copiedFiles } from '../project/copy.ts';
+import { sourceOf } from '../project/layout.ts';
+import { GALAXY_INFO, ROLE_META, SIDE_PATTERNS } from './kinds.ts';
+
+export const sideFiles: SideFiles<Pick<AnsiblePlan, 'provisioner' | 'clientFolders'>> = {
+  unused: ({ provisioner, clientFolders }, { patterns, texts }) => {
+    const near = (name: string) => relative(provisioner.workingFolder, name);
+    const all = [...SIDE_PATTERNS, ...patterns];
+    const offered = provisioner.files.filter(
+      (name) =>
+        all.some((pattern) => namesFile(pattern, near(name))) &&
+        !isFoundByAnsible(name, provisioner) &&
+        !clientFolders.values().some((folder) => isWithin(sourceOf(provisioner, name), folder)),
+    );
+    return unnamedAmong(offered, provisioner, texts).map(near);
+  },
+  unusedSetting: (path, before, after) => {
+    if (!ROLE_META.test(path)) return undefined;
+    const [old, now] = [parseDocument(before), parseDocument(after)];
+    if (old.errors.length + now.errors.length > 0) return undefined;
+    const keys = changedKeys(old.toJS(), now.toJS(), 1);
+    return keys.every(({ path: [key] }) => key === GALAXY_INFO) ? GALAXY_INFO : undefined;
+  },
+};
+
+const SEARCHED =
+  /^(tasks|handlers|templates|files|vars|defaults|meta|(group|host)_vars|library|module_utils|\w*plugins|ansible\.cfg)$/;
+
+/** Whether the options give a file to Ansible, or it lies where Ansible searches. The tests of a role have such folders too. */
+export function isFoundByAnsible(name: string, provisioner: Provisioner): boolean {
+  const given = givenPaths(provisioner);
+  if (given.some((path) => isWithin(name, path))) return true;
+  const isAside = (folder: string): boolean =>
+    SIDE_PATTERNS.includes(`${basename(folder)}/`) &&
+    !/(^|\/)roles\/[^/]+$/.test(folder) &&
+    ![provisioner.workingFolder, ...given].some((path) => isWithin(path, folder));
+  const first = wayTo(name).find((path) => SEARCHED.test(basename(path)) || isAside(path));
+  return first !== undefined && !isAside(first);
+}
+
+const givenPaths = ({ playbooks, inventories, controller }: Provisioner): readonly string[] => [
+  ...playbooks,
+  ...inventories,
+  ...(controller && 'sources' in controller ? controller.sources : []),
+];
+
+const wayTo = (name: string): readonly string[] => [...foldersAbove([name]), name];
+
+/** A task that takes the whole folder of the project or of a role. */
+const WHOLE_FOLDER =
+  /(\bsrc[:=] *["']?\.\.?|\b(playbook_dir|inventory_dir|role_path)( *\| *\w+)* *(\}\}|\)))(\/\.\.?)*(\/\*?)?(["'\s,}]|$)/;
+
+/** The offered files that nothing else names, directly or through another offered file. */
+function unnamedAmong(
+  offered: readonly string[],
+  provisioner: Provisioner,
+  texts: readonly string[],
+): readonly string[] {
+  const { files, commands, rollout = '', environment, workingFolder } = provisioner;
+  const unused = new Set(offered);
+  let used = files.filter((name) => !unused.has(name));
+  const mixed = new Set(foldersAbove(used));
+  // To name a role is not to name each of its files.
+  const structure = new Set(
+    foldersAbove([
+      join(workingFolder, 'ansible.cfg'),
+      ...givenPaths(provisioner),
+      ...[...mixed].filter((folder) => /(^|\/)(tasks|meta|defaults)$/.test(folder)),
+    ]),
+  );
+  // A path to the file has one of these names. The last is the file, or a folder of only offered files.
+  const namesFor = (name: string): readonly string[] => {
+    const way = wayTo(name).filter((path) => !structure.has(path));
+    return way.slice(0, way.findIndex((path) => !mixed.has(path)) + 1).map((one) => basename(one));
+  };
+  const given = [
+    ...texts,
+    ...commands,
+    rollout,
+    ...provisioner.arguments,
+    ...Object.values(environment),
+  ];
+  do {
+    const own = used.filter((name) => !/ansible_collections\/.*\.(py|json)$/.test(name));
+    const text = copiedFiles({ ...provisioner, files: own })
+      .map(([, file]) => withoutProse(textOf(file) ?? ''))
+      .concat(given)
+      .join('\n');
+    if (WHOLE_FOLDER.test(text)) return [];
+    const isNamed = namesIn(text);
+    used = [...unused].filter((name) => namesFor(name).some(isNamed));
+    for (const name of used) unused.delete(name);
+  } while (used.length > 0);
+  return [...unused];
+}
+
+/** Leaves out comments, titles and links, unless they have an expression. */
+const withoutProse = (text: string): string =>
+  text.replaceAll(/^[ \t]*(#|- name: \w+ )[^{\n]*$|https?:\/\/[^\s{,]+/gm, '');
+
+/** Whether a text has the name of a file or a folder. A variable or a `*` stands for any part of a name. */
+function namesIn(text: string): (name: string) => boolean {
+  const open = text.replaceAll(/\{\{[^{}\n]*\}\}|\$\{?\w+\}?|["'](?=\.\w)/g, '*');
+  const words = new Set(`${text} ${open}`.match(/[\w.*-]+/g));
+  const globs = [...words].filter((word) => word.includes('*') && /\w\w/.test(word));
+  return (name) =>
+    words.has(name) ||
+    (/[^\w.-]/.test(name) && text.includes(name)) ||
+    globs.some((glob) => namesFile(glob, name));
+}
