@@ -48,7 +48,10 @@ export function planProject(
   const named = [...seen, ...operatorStarts, ...Object.values(options.systems).flatMap(namesIn)];
   const placed = read.place({ clients, named }).map((one) => ({ ...one, dataFolders: [] }));
   const { networks, namespaces } = read.connect(placed);
-  const heldBack = heldBackIn({ containers: placed, namespaces }, options.heldBack ?? []);
+  const heldBack = heldBackIn({ containers: placed, namespaces }, [
+    ...(options.heldBack ?? []),
+    ...(read.newMachines ?? []),
+  ]);
   const subnets = subnetsOf(networks);
   const credential = (reference: Reference, servers: readonly Server[]): string => {
     const services = placed

@@ -1,7 +1,11 @@
 import type { CommandResult } from './service.ts';
 
 /** Runs a project's provisioning again, on machines that are running. */
-export type RunPlaybook = (request: PlaybookRequest) => Promise<PlaybookResult>;
+export interface RunPlaybook {
+  (request: PlaybookRequest): Promise<PlaybookResult>;
+  /** The hosts that a revision provisions. */
+  readonly hostsOf?: (revision: string) => readonly string[];
+}
 
 export interface PlaybookRequest {
   /** Relative to the project's folder. Without it and `command`, the project's rollout runs. */

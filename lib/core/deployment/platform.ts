@@ -6,6 +6,7 @@ import type {
   Compared,
   Fingerprint,
   Inputs,
+  NewMachines,
   ProjectFolders,
   SideFiles,
   Version,
@@ -38,6 +39,8 @@ export interface DeploymentPlatform<
   /** Absent if every file of the fingerprint reaches a machine. */
   readonly sideFiles?: SideFiles<Plan>;
   compare(baseline: Version<Plan>, candidate: Version<Plan>, folders: ProjectFolders): Compared;
+  /** Absent if applying a revision creates them. */
+  newMachines?(baseline: Plan, candidate: Plan): NewMachines;
   /** Named digests of all inputs, which are equal on every host with the same version. */
   shardParts(plan: Plan, identify: IdentifyImage): Promise<Readonly<Record<string, string>>>;
 }

@@ -38,6 +38,8 @@ export interface UserProject extends Pick<DeploymentPlan, 'folder' | 'wording'> 
   ): readonly PlacedContainer[];
   /** The address of each DNS name that belongs to no container, such as that of a virtual IP. */
   readonly names?: Readonly<Record<string, string>>;
+  /** The machines that only a later revision uses. They are held back. */
+  readonly newMachines?: readonly string[];
   /** Gives them their addresses and names. */
   connect(placed: readonly PlacedContainer[]): Pick<DeploymentPlan, 'networks' | 'namespaces'>;
   /** Adds what the platform needs to start it. */

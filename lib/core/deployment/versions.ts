@@ -54,6 +54,15 @@ export interface SideFiles<Plan> {
   unusedSetting(path: string, before: string, after: string): string | undefined;
 }
 
+/** What the machines of a baseline lack for a candidate. */
+export interface NewMachines {
+  readonly names: readonly string[];
+  /** The options of a topology that add them as blank machines. */
+  readonly options: Readonly<Record<string, unknown>>;
+  /** The baseline's machines that get another address, as `db3 at 10.0.0.14`. */
+  readonly moved: readonly string[];
+}
+
 /** A git revision in a folder of its own. */
 export interface Checkout {
   /** The counterpart of the given folder. */

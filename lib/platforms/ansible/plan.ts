@@ -87,6 +87,11 @@ export interface AnsiblePlan extends DeploymentPlan {
   readonly name: 'ansible';
   readonly provisioner: Provisioner;
   readonly hosts: readonly PlannedHost[];
+  /** Those of `hosts` that only a later revision has, and the network without them. */
+  readonly newHosts?: {
+    readonly names: readonly string[];
+    readonly networkBefore: Pick<DeploymentPlan, 'networks' | 'namespaces'>;
+  };
   readonly own: OwnHosts;
   /** The absolute folder of each own client's Dockerfile, by its service. Each is among `images`. */
   readonly clientFolders: ReadonlyMap<string, string>;

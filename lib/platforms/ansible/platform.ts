@@ -10,11 +10,13 @@ import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
 import { imageDigest } from '../docker/images/digest.ts';
 import { ensureOwnImage } from '../docker/images/own-image.ts';
 import { controllerImage } from './controller/image.ts';
+import { isNewHost, provisionedPart } from './new-hosts/provisioned.ts';
 import type { AnsiblePlan } from './plan.ts';
 import { answersFolder } from './project/answers.ts';
 import { IMAGE_NAMES } from './project/images.ts';
 import { clearCache, removeUnfinished } from './provisioning/cache.ts';
 import { readEntry, readStart, writeStart } from './provisioning/entry.ts';
+import { setUpMachines } from './provisioning/provision.ts';
 import { noteOn, restore, UnusableClones } from './provisioning/restore.ts';
 import { idleSocketNotes } from './provisioning/state.ts';
 import { playbookPart } from './provisioning/step.ts';
@@ -49,7 +51,7 @@ export async function prepare(
   images.push(...[...(await hostImages(options.docker, plan.provisioner.containerImages))].flat());
   const entry = await install({
     ...options,
-    plan,
+    plan: provisionedPart(plan),
     imageDigests: images,
     needs: topology.needs ?? [],
   });
@@ -88,6 +90,8 @@ const clusterFrom =
       throw hangs ? new UnusableClones(['their boot did not end']) : error;
     });
     const { start, running, notes, written, filesRead } = await restore(booted, saved, known);
+    const blank = booted.guests.filter(({ machine }) => isNewHost(plan, machine.name));
+    if (blank.length > 0) await setUpMachines({ ...booted, guests: blank });
     if (start.way !== known.way) writeStart(entry, start);
     return {
       ...(await clusterOf({ ...booted, running: new Map(running) }, cleanUp)),

@@ -26,6 +26,7 @@ import {
   optionsOf,
   pathsAt,
   type ScenarioArms,
+  scriptsOf,
 } from './project-scenarios.ts';
 
 /** The scenarios of a gate, the changes of blackstart.yaml, and where the two versions lie. */
@@ -172,11 +173,13 @@ function movedToBaseline(
   const pathsOf = (key: string) => pathsAt(options, key) ?? [];
   const moved = (paths: readonly string[]) =>
     paths.map((path) => counterpart(path, from, baseline)).filter(isPresent);
-  const [afterUp] = typeof options['afterUp'] === 'string' ? moved([options['afterUp']]) : [];
+  const scripts = scriptsOf(scenario).flatMap(([key, path]) =>
+    moved([path]).map((own) => [key, own]),
+  );
   if (moved(pathsOf(pathOptions[0])).length > 0)
     return withTopologyOptions(scenario, {
       ...Object.fromEntries(pathOptions.map((key) => [key, moved(pathsOf(key))])),
-      ...(afterUp && { afterUp }),
+      ...Object.fromEntries(scripts),
     });
   const files = pathsOf(pathOptions[0]);
   throw new UsageError(

@@ -11,6 +11,7 @@ import {
 } from '../../../core/deployment/changed-keys.ts';
 import { counterpart, type ProjectFolders } from '../../../core/deployment/versions.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import { platformPlanOf } from '../../../core/model/topology.ts';
 import { originOf } from '../../../core/schema/recipe.ts';
 import { isRecord } from '../../../core/text/json.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
@@ -134,6 +135,16 @@ export function optionsOf({ topology }: Scenario): Options {
 export const pathsAt = (options: Options, key: string): readonly string[] | undefined =>
   z.array(z.string()).optional().parse(options[key]);
 
+/** The options that name a script of the project. On a platform with playbooks, `rollout` is a command. */
+export const scriptsOf = (scenario: Scenario): readonly (readonly [key: string, path: string])[] =>
+  (platformPlanOf(scenario.topology).parts.has.includes('playbook')
+    ? []
+    : ['afterUp', 'rollout']
+  ).flatMap((key) => {
+    const path = optionsOf(scenario)[key];
+    return typeof path === 'string' ? [[key, path] as const] : [];
+  });
+
 /** An entry that is no absolute path is a name, such as that of a collection's playbook. */
 export const isPresent = (path: string): boolean => !isAbsolute(path) || existsSync(path);
 
@@ -146,13 +157,14 @@ function onCandidate(old: Scenario, now: Options, folders: ProjectFolders): Opti
     );
     return own === undefined ? [] : [[key, own.every(isPresent) ? own : now[key]]];
   };
-  const { afterUp } = before;
-  const script =
-    typeof afterUp === 'string' && counterpart(afterUp, folders.baseline, folders.candidate);
+  const scripts = scriptsOf(old).map(([key, path]) => {
+    const script = counterpart(path, folders.baseline, folders.candidate);
+    return [key, existsSync(script) ? script : (now[key] ?? path)];
+  });
   return {
     ...before,
     ...Object.fromEntries(deploymentIn(old.topology).platform.pathOptions.flatMap(moved)),
-    ...(script && { afterUp: existsSync(script) ? script : (now['afterUp'] ?? afterUp) }),
+    ...Object.fromEntries(scripts),
   };
 }
 

@@ -8,6 +8,7 @@ import {
   type PrivateNetworks,
   startPrivateNetworks,
 } from '../../docker/private-network/networks.ts';
+import { isNewHost } from '../new-hosts/provisioned.ts';
 import type { AnsiblePlan, PlannedHost } from '../plan.ts';
 import { type Surroundings, startSurroundings } from '../surroundings/start.ts';
 import { bootGuest } from './boot-guest.ts';
@@ -108,7 +109,10 @@ async function createDisks(
   const { store, hosts } = stored;
   // A full store would give a machine I/O errors before its own disk is full.
   await store.grow(sum(hosts, ({ diskMiB }) => diskMiB));
-  await (from === undefined ? loadImages(stored, cachedRoot) : loadSaved(from, stored));
+  const blank = hosts.filter(({ name }) => from === undefined || isNewHost(options.plan, name));
+  await loadImages({ ...stored, hosts: blank }, cachedRoot);
+  if (from !== undefined)
+    await loadSaved(from, { ...stored, hosts: hosts.filter((one) => !blank.includes(one)) });
   return allAfterSettled(
     hosts.map(async (host) => ({
       host,

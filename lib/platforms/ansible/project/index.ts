@@ -1,4 +1,5 @@
 import type { DeploymentPlatform } from '../../../core/deployment/platform.ts';
+import { newMachines } from '../new-hosts/compare.ts';
 import { sideFiles } from '../side-files/unused.ts';
 import { ansibleInit } from './init.ts';
 import { ansibleOptions, type ProjectOptions } from './options.ts';
@@ -18,5 +19,6 @@ export const ansibleDeployment: DeploymentPlatform<ProjectOptions, ProjectPlan> 
   inputs: inputsOf,
   sideFiles,
   compare: compareProjects,
+  newMachines,
   shardParts,
 };

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { fileOrFolder } from '../../../core/schema/folder.ts';
 import { controllerOptions, playbook } from '../controller/options.ts';
+import { newHostsOption } from '../new-hosts/option.ts';
 import { IMAGE_NAMES } from './images.ts';
 
 const texts = z.array(z.string().min(1)).readonly();
@@ -107,6 +108,7 @@ export const ansibleOptions = z.strictObject({
     .describe(
       'The interface for each subnet, such as { 10.0.0.0/22: ens3 }. Default: a /24 on eth0.',
     ),
+  newHosts: newHostsOption,
   units: texts
     .exactOptional()
     .describe(

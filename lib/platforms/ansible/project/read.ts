@@ -2,23 +2,27 @@ import { join, relative } from 'node:path';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { allParts, type PlatformParts } from '../../../core/cluster/parts.ts';
 import type { PlatformPlan, Refusal } from '../../../core/cluster/platform-plan.ts';
+import type { CommonPlan } from '../../../core/deployment/plan.ts';
 import type { UserProject } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { isCollectionPlaybook } from '../controller/options.ts';
 import { ENTER, launcherName } from '../machines/guest.ts';
+import { withNewHosts } from '../new-hosts/option.ts';
+import { newHostsOf } from '../new-hosts/provisioned.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
 import { checkSurroundings } from '../surroundings/check.ts';
 import { inventoryOf } from './answers.ts';
 import { clientFolder, clientsIn, placeClients } from './clients.ts';
 import { copiedFiles } from './copy.ts';
 import { planHosts } from './hosts.ts';
+import type { Inventory } from './inventory.ts';
 import { sourceOf } from './layout.ts';
 import { planNetwork } from './network.ts';
 import { readingNotes } from './notes.ts';
 import type { ProjectOptions } from './options.ts';
 import { placeUnits } from './placement.ts';
-import { findFiles } from './provisioner.ts';
+import { type FoundFiles, findFiles } from './provisioner.ts';
 import { likelyUsers, loginVariables, secretsOf, variableOf } from './variables.ts';
 import { WORDING } from './wording.ts';
 
@@ -26,6 +30,7 @@ import { WORDING } from './wording.ts';
 export interface ProjectPlan extends AnsiblePlan {
   /** The provisioner's files, as few absolute paths. */
   readonly trees: readonly string[];
+  readonly inventory: Inventory;
 }
 
 /** @throws UsageError if the project cannot become machines */
@@ -34,14 +39,15 @@ export function readProject(
   ask: typeof inventoryOf = inventoryOf,
 ): UserProject {
   const found = findFiles(options);
-  const inventory = ask(found.provisioner);
+  const answer = ask(found.provisioner);
+  const inventory = withNewHosts(answer, options.newHosts ?? []);
+  const newMachines = (options.newHosts ?? []).map(({ name }) => name);
   const { provisioner, trees, keys } =
     inventory.keys.length === 0 ? found : findFiles(options, inventory.keys);
   const hosts = planHosts(inventory.hosts, options);
   const folder = sourceOf(provisioner, provisioner.workingFolder);
   const { units = [], image } = options;
   const files = copiedFiles(provisioner).map(([, file]) => file);
-  const builtIn = hosts.map((one) => one.image).filter((one) => !one.startsWith(OWN_IMAGE));
   return {
     folder,
     workingFolder: folder,
@@ -71,49 +77,61 @@ export function readProject(
       ...placeClients(clients),
     ],
     names: provisioner.names,
+    newMachines,
     connect: (placed) =>
       planNetwork(
         inventory,
         options,
         clientsIn(placed).map(({ id }) => id),
       ),
-    complete: (plan): ProjectPlan => {
-      if (plan.afterUp !== undefined) {
-        throw new UsageError('expected no afterUp for a playbook', {
-          hint: 'Add another playbook to `playbooks`, or run the script in `command`.',
-        });
-      }
-      const { own, notes } = checkSurroundings(provisioner, inventory.hosts, plan);
-      const clientFolders = new Map(
-        clientsIn(plan.containers).map(({ service }) => [
-          service,
-          clientFolder(service, provisioner),
-        ]),
-      );
-      const absent = plan.heldBack?.filter((name) => !name.includes('/'));
-      return {
-        ...plan,
-        name: 'ansible',
-        parts: unitParts,
-        // The network is silenced while the provisioned disks are saved.
-        needs: ['network-rules'],
-        shellOf,
-        images: ['ansible', ...new Set(builtIn), ...clientFolders.values()],
-        startsServices: true,
-        isRouted: true,
-        diskMiB: Math.min(...hosts.map(({ diskMiB }) => diskMiB)),
-        refusePlaybook: (file) => refusePlaybook(file, provisioner),
-        source: { ...storedPart(provisioner), hosts },
-        notes: [...notes, ...readingNotes(inventory, { provisioner, keys })].map((note) =>
-          plan.mask(note),
-        ),
-        provisioner: { ...provisioner, ...(absent && { absent }) },
-        hosts,
-        own,
-        clientFolders,
-        trees,
-      };
-    },
+    complete: (plan): ProjectPlan => ({
+      ...completed(plan, { provisioner, trees, keys, inventory, hosts, newMachines }),
+      ...(newMachines.length > 0 && { newHosts: newHostsOf(plan, answer, options) }),
+    }),
+  };
+}
+
+interface Parts extends FoundFiles, Pick<ProjectPlan, 'inventory' | 'hosts'> {
+  readonly newMachines: readonly string[];
+}
+
+function completed(plan: CommonPlan, parts: Parts): ProjectPlan {
+  const { provisioner, trees, keys, inventory, hosts, newMachines } = parts;
+  const builtIn = hosts.map((one) => one.image).filter((one) => !one.startsWith(OWN_IMAGE));
+  if (plan.afterUp !== undefined) {
+    throw new UsageError('expected no afterUp for a playbook', {
+      hint: 'Add another playbook to `playbooks`, or run the script in `command`.',
+    });
+  }
+  const { own, notes } = checkSurroundings(provisioner, inventory.hosts, plan);
+  const clientFolders = new Map(
+    clientsIn(plan.containers).map(({ service }) => [service, clientFolder(service, provisioner)]),
+  );
+  const absent = (plan.heldBack ?? []).filter(
+    (name) => !name.includes('/') && !newMachines.includes(name),
+  );
+  return {
+    ...plan,
+    name: 'ansible',
+    parts: unitParts,
+    // The network is silenced while the provisioned disks are saved.
+    needs: ['network-rules'],
+    shellOf,
+    images: ['ansible', ...new Set(builtIn), ...clientFolders.values()],
+    startsServices: true,
+    isRouted: true,
+    diskMiB: Math.min(...hosts.map(({ diskMiB }) => diskMiB)),
+    refusePlaybook: (file) => refusePlaybook(file, provisioner),
+    source: { ...storedPart(provisioner), hosts },
+    notes: [...notes, ...readingNotes(inventory, { provisioner, keys })].map((note) =>
+      plan.mask(note),
+    ),
+    provisioner: { ...provisioner, ...(absent.length > 0 && { absent }) },
+    hosts,
+    own,
+    clientFolders,
+    trees,
+    inventory,
   };
 }
 

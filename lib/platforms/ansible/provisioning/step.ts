@@ -26,7 +26,7 @@ const LAST_LINES = 40;
 /** The part `playbook`. Each playbook finds the files that the earlier ones wrote on the controller. */
 export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook {
   let { written } = options;
-  return async (request) => {
+  const run: RunPlaybook = async (request) => {
     const { revision, withinMs, signal } = request;
     const plan = revision === undefined ? booted.plan : options.revisionOf(revision);
     using wait = beginWait(monotonicClock, 'the playbook ends', withinMs);
@@ -75,7 +75,11 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
       filesRead: outcome.filesRead.length === 0 ? undefined : [...new Set(read)],
     };
   };
+  return Object.assign(run, { hostsOf: (key: string) => presentHosts(options.revisionOf(key)) });
 }
+
+const presentHosts = ({ hosts, heldBack = [] }: AnsiblePlan): readonly string[] =>
+  hosts.map(({ name }) => name).filter((name) => !heldBack.includes(name));
 
 /** Docker reads these, to build the user's own clients. */
 const clientFiles = ({ clientFolders, provisioner }: AnsiblePlan): readonly string[] =>

@@ -6,7 +6,7 @@ import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fa
 import { recipe } from '../../../core/schema/recipe.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import { nameOf } from '../proofs.ts';
-import { NEVER_STARTED } from './join.ts';
+import { joinAll, NEVER_STARTED } from './join.ts';
 import { play, playbookOptions, watchRestarts } from './playbook.ts';
 import {
   activeStep,
@@ -71,9 +71,35 @@ async function applyTo(
   if (refusal !== undefined) return [{ machine: machines[0]?.name ?? '', ...refused(refusal) }];
   const outcomes = await (context.apply
     ? applyToContainers(context.apply, context, settings)
-    : play(context, settings, { revision }));
+    : applyToHosts(context, settings));
   if (!outcomes.some(({ notTried }) => notTried)) revisions?.use(revision);
   return outcomes;
+}
+
+/** The hosts of the revision that were held back join. */
+async function applyToHosts(
+  context: FaultContext,
+  settings: Settings,
+): Promise<readonly MachineOutcome[]> {
+  const { machines, others, roster, playbook } = context;
+  const { revision } = settings;
+  const hosts = revision === undefined ? [] : (playbook?.hostsOf?.(revision) ?? []);
+  const added = [...machines, ...others].filter(
+    ({ name }) => hosts.includes(name) && roster?.of(name) === 'held back',
+  );
+  if (added.length === 0) return play(context, settings, { revision });
+  const wider = {
+    ...context,
+    machines: [...new Set([...machines, ...added])],
+    others: others.filter((one) => !added.includes(one)),
+  };
+  const outcomes = await joinAll({ ...context, machines: added }, settings, () =>
+    play(wider, settings, { revision }),
+  );
+  return outcomes.map((outcome) => {
+    const host = added.find(({ name }) => name === outcome.machine);
+    return { ...outcome, ...(host && { added: host.services.map(({ name }) => name) }) };
+  });
 }
 
 const refused = (why: string): Outcome => ({

@@ -54,9 +54,13 @@ export const NEVER_STARTED: ServiceState = {
   outOfMemory: false,
 };
 
-async function joinAll(
+type Provision = () => Promise<readonly MachineOutcome[]>;
+
+/** Brings in the targets. `provision` runs the playbook, on a platform that has one. */
+export async function joinAll(
   context: FaultContext,
   settings: PlaybookSettings,
+  provision: Provision = () => play(context, settings, { machines: undefined, provisions: true }),
 ): Promise<readonly MachineOutcome[]> {
   const { machines, service, roster, expectedServices } = context;
   if (roster === undefined) throw new RangeError('the cluster lacks the part members');
@@ -74,7 +78,7 @@ async function joinAll(
   const names = machines.flatMap(({ name }) => heldBackOn(name));
   const before = machines.flatMap(({ services }) => services.map(nameOf));
   roster.set(names, 'joining');
-  const outcomes = await start(names, context, settings);
+  const outcomes = await start(names, context, { ...settings, provision });
   if (outcomes.some(({ failure }) => failure !== undefined)) {
     roster.set(names, 'held back');
     return outcomes;
@@ -96,14 +100,14 @@ async function joinAll(
 async function start(
   names: readonly string[],
   context: FaultContext,
-  settings: PlaybookSettings,
+  { provision, withinMs }: PlaybookSettings & { readonly provision: Provision },
 ): Promise<readonly MachineOutcome[]> {
   const { machines } = context;
   const played = context.playbook
-    ? await play(context, settings, { machines: undefined, provisions: true })
+    ? await provision()
     : machines.map(({ name }): MachineOutcome => ({ machine: name, observed: '' }));
   if (played.some(({ failure }) => failure !== undefined)) return played;
-  const failure = await bringInWithin(names, context, settings.withinMs);
+  const failure = await bringInWithin(names, context, withinMs);
   return played.map((outcome) => {
     const target = machines.find(({ name }) => name === outcome.machine);
     if (target === undefined) return outcome;

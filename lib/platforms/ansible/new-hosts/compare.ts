@@ -1,0 +1,47 @@
+import { isHostIn, subnetsOf } from '../../../core/cluster/addresses.ts';
+import type { NewMachines } from '../../../core/deployment/versions.ts';
+import type { ProjectPlan } from '../project/read.ts';
+import { addressVariables } from '../project/subnets.ts';
+import type { NewHost } from './option.ts';
+
+/** The hosts and the addresses that only the candidate's inventory has. */
+export function newMachines(baseline: ProjectPlan, candidate: ProjectPlan): NewMachines {
+  const { hosts, groups } = candidate.inventory;
+  const subnets = subnetsOf(candidate.networks);
+  const isOld = (name: string) => baseline.hosts.some((one) => one.name === name);
+  const newHosts = hosts
+    .filter(({ name }) => !isOld(name))
+    .map(
+      (one): NewHost => ({
+        name: one.name,
+        host: one.host,
+        user: one.user,
+        port: one.port,
+        groups: Object.keys(groups).filter((group) => groups[group]?.includes(one.name)),
+        addresses: Object.fromEntries(
+          addressVariables(one).filter(([, address]) =>
+            subnets.some((net) => isHostIn(net, address)),
+          ),
+        ),
+      }),
+    );
+  const moved = hosts
+    .filter(({ name }) => isOld(name))
+    .flatMap((one) => {
+      const [before, now] = [interfacesOf(baseline, one.name), interfacesOf(candidate, one.name)];
+      const known = before.flatMap(({ address, names }) => [address, ...names]);
+      // An address that Blackstart has chosen may differ, if it is in the same network.
+      const needed = now.filter(
+        ({ address, network }) =>
+          addressVariables(one).some(([, own]) => own === address) ||
+          !before.some((old) => old.network === network),
+      );
+      return [...new Set([one.host, ...needed.map(({ address }) => address)])]
+        .filter((address) => !known.includes(address))
+        .map((address) => `${one.name} at ${address}`);
+    });
+  return { names: newHosts.map(({ name }) => name), options: { newHosts }, moved };
+}
+
+const interfacesOf = ({ namespaces }: ProjectPlan, name: string) =>
+  namespaces.find(({ id }) => id === name)?.interfaces ?? [];
