@@ -76,6 +76,7 @@ topology:
     playbooks: [site.yml]
     inventory: [inventory]
     heldBack: [web2]
+    newHosts: [{ name: web3, host: 10.77.0.13, user: root, port: 22, groups: [web], addresses: {} }]
     systems: { site: { protocol: http, nodes: [web/web], port: 8080 } }
 workloads: [{ requests: { on: site, ratePerSecond: 10, clients: 1 } }]
 schedule:
@@ -84,17 +85,24 @@ schedule:
   - { at: after previous, step: { exec: { command: grep web2 /srv/peers } }, target: all }
   - { at: after previous, fault: { pause: { program: python3, lasts: 1s } }, target: { named: [web2] } }
   - { at: after previous, step: retire, target: { named: [web1] } }
+  - { at: after previous, step: { apply: { revision: next.yaml } }, target: all }
+  - { at: after previous, step: { exec: { command: grep web3 /srv/peers } }, target: all }
   - { at: after previous, fault: { power-cycle: { offFor: 1s } }, target: { named: [web1, web2] } }
 expect: [{ measure: longest-outage, atMost: 60s }]
 `;
 
-test('a host is in the inventory only from its join, and can then take over the clients', async () => {
+test('a host is in the inventory only from its join or its revision, and can then take over the clients', async () => {
   const cwd = temporaryFolder({
     ...TINY_PROJECT,
     'site.yml': playbookOf(LIST_PEERS + webTasks()),
     'blackstart.yaml': ON_ANSIBLE,
+    more: '[web]\nweb3 ansible_host=10.77.0.13\n',
+    'next.yaml': ON_ANSIBLE.replace('[inventory]', '[inventory, more]')
+      .replace(/ +newHosts.*\n/, '')
+      .replace(/schedule:.*(?=expect)/s, 'schedule: []\n'),
   });
   const { verdict, output, history } = await runIn(cwd);
   expect(differences(verdict, { failsBy: [] }), output).toEqual([]);
   expect(history.events.of('injection')[2]?.machines).toEqual(['web1', 'web2']);
+  expect(history.events.of('injection')[6]?.machines).toEqual(['web2', 'web3']);
 }, 600_000);

@@ -266,3 +266,44 @@ describe('a change of blackstart.yaml', () => {
     });
   });
 });
+
+describe('the settings of the gate', () => {
+  const accepting = `${SCENARIOS}gate: { accept: ['services.*.ports', conf/] }\n`;
+
+  test('only the baseline accepts, and a mounted file is still run', async () => {
+    const { cwd, write, edit, gate } = project({
+      'compose.yaml': composeWith('volumes: [./conf:/c], ports: [80]'),
+    });
+    write('blackstart.yaml', accepting);
+    edit('compose.yaml', '[80]', '[81]');
+    expect(await gate()).toMatchObject({
+      status: 2,
+      lines: expect.arrayContaining(['harmless: gate.accept']),
+    });
+    commit(cwd);
+    edit('compose.yaml', '[81]', '[82]');
+    write('conf/x', 'new');
+    expect(await gate()).toMatchObject({
+      status: 0,
+      lines: ['accepted: services.a.ports', 'exercised: conf/x'],
+    });
+  });
+
+  test('a title needs no run, also with a shared image', async () => {
+    const { edit, gate } = project({ 'compose.yaml': composeWith(`image: "${base}"`) });
+    edit('blackstart.yaml', 'All lose power', 'Blackout');
+    expect(await gate()).toMatchObject({ status: 0, scenarios: undefined });
+  });
+
+  test('the baseline’s test does not ask for a retired service', async () => {
+    const { write, edit, gate } = project({});
+    write('blackstart.yaml', `${SCENARIOS.replace('[a, b]', '[b]')}gate: { retired: [a] }\n`);
+    await expect(gate()).rejects.toThrow('which the topology still has');
+    edit('compose.yaml', / {2}a:.*\n/, '');
+    expect(await gate()).toMatchObject({
+      status: 0,
+      lines: expect.arrayContaining(['harmless: gate.retired']),
+      scenarios: ['failover', 'blackout'],
+    });
+  });
+});

@@ -1,0 +1,118 @@
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { deploymentTopology } from '../../../deployment/topology.ts';
+import type { AcceptPattern } from '../../../features/gate/diff/accept.ts';
+import { projectDifferences } from '../../../features/gate/diff/project/differences.ts';
+import { deploymentIn } from '../../index.ts';
+import { ansibleDeployment } from '../project/index.ts';
+import type { ProjectOptions } from '../project/options.ts';
+import { findFiles } from '../project/provisioner.ts';
+import { readProject } from '../project/read.ts';
+import { hostAt, inventoryWith } from '../project/testing/literal-inventory.ts';
+import { proposedPatterns } from './propose.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const TASKS = 'roles/kv/tasks/main.yml';
+const META = 'roles/kv/meta/main.yml';
+
+const PROJECT: Files = {
+  'site.yml': '- { hosts: all, roles: [kv] }',
+  [TASKS]:
+    '# See README.md\n- name: Do as the docs say\n  include_vars: "{{ ansible_os_family }}.yml"',
+  [META]: 'dependencies: []\ngalaxy_info: { author: a }',
+  'roles/kv/vars/Debian.yml': '',
+  'roles/kv/vars/RedHat.yml': '',
+  'roles/kv/README.md': 'Run molecule.',
+  'roles/kv/molecule/default/converge.yml': '',
+  'docs/index.html': '',
+};
+
+function optionsOf(files: Files): ProjectOptions {
+  const folder = temporaryFolder({ ...PROJECT, ...files });
+  return { folders: [folder], playbooks: [join(folder, 'site.yml')] };
+}
+
+const proposedFor = (files: Files, image?: string) =>
+  proposedPatterns(findFiles(optionsOf(files)).provisioner, image).flatMap((one) => one.patterns);
+
+const read = (options: ProjectOptions) =>
+  readProject(options, () => inventoryWith({ hosts: [hostAt('kv1')] }));
+
+function needsRuns(
+  change: Files,
+  files: Files = {},
+  accept: readonly AcceptPattern[] = proposedFor(files).map((ofBaseline) => ({ ofBaseline })),
+): boolean {
+  const build = deploymentTopology({ ...ansibleDeployment, read });
+  const armOf = (own: Files) => ({
+    ...deploymentIn(build({ ...optionsOf(own), systems: {} })),
+    images: new Map(),
+  });
+  const [old, now] = [armOf(files), armOf({ ...files, ...change })];
+  const folders = { baseline: old.plan.folder, candidate: now.plan.folder };
+  return projectDifferences(old, now, folders, { accept, steps: ['drill.md'] }).changesRuns;
+}
+
+test.for([
+  'roles/kv/README.md',
+  'CHANGELOG.md',
+  'docs/index.html',
+  'roles/kv/.github/workflows/ci.yml',
+  'roles/kv/.yamllint',
+  'roles/kv/molecule/default/tasks/verify.yml',
+  'roles/kv/molecule/default/.env',
+])('%s needs no run, if it is accepted', (name) => {
+  expect(needsRuns({ [name]: 'new' })).toBe(false);
+  expect(needsRuns({ [name]: 'new' }, {}, [name])).toBe(false);
+  expect(needsRuns({ [name]: 'new' }, {}, ['shared'])).toBe(true);
+});
+
+test.for([
+  ['roles/kv/templates/motd.md', ''],
+  ['roles/kv/files/docs/a.html', ''],
+  ['roles/kv/vars/RedHat.yml', ''],
+  ['drill.md', ''],
+  ['README.md', 'copy: src=README.md'],
+  ['README.md', 'with_fileglob: "*.md"'],
+  ['README.md', 'src: "{{ item | upper }}.md"'],
+  ['README.md', 'src: "{{ playbook_dir }}/"'],
+  ['README.md', 'copy: { src: ./, dest: /srv }'],
+  ['www/en/index.md', 'src: www'],
+  ['docs/index.html', 'src: "{{ playbook_dir }}/docs/"'],
+  ['roles/kv/molecule/default/converge.yml', 'include_tasks: ../molecule/default/converge.yml'],
+])('an accepted %s is run with the task `%s`', ([name = '', task = '']) => {
+  expect(needsRuns({ [name]: 'new' }, { [TASKS]: task })).toBe(true);
+});
+
+test('a file is run if an accepted file that is in use names it', () => {
+  const files = { [TASKS]: 'include_tasks: tests/a.yml', 'tests/a.yml': 'src: LICENSE' };
+  expect(needsRuns({ LICENSE: 'new' }, files)).toBe(true);
+});
+
+test('the description of a role needs no run, and its dependencies do', () => {
+  expect(needsRuns({ [META]: 'dependencies: []\ngalaxy_info: { author: b }' })).toBe(false);
+  expect(needsRuns({ [META]: 'dependencies: [x]\ngalaxy_info: { author: b }' })).toBe(true);
+});
+
+test.for(['site.yml', TASKS, 'group_vars/all.yml', 'ansible.cfg'])(
+  'no pattern skips %s',
+  (name) => {
+    expect(needsRuns({ [name]: 'new' }, {}, ['*', name, { ofBaseline: '*' }])).toBe(true);
+  },
+);
+
+test('only the baseline’s file can declare another kind of file as unused', () => {
+  const change = { 'terraform/main.tf': 'new' };
+  expect(needsRuns(change, {}, ['*'])).toBe(true);
+  expect(needsRuns(change, {}, [{ ofBaseline: 'terraform/' }])).toBe(false);
+});
+
+test('init proposes neither a role nor the files of the machines’ own system', () => {
+  expect(proposedFor({})).toEqual(expect.arrayContaining(['docs/', '*RedHat*.yml']));
+  expect(proposedFor({})).not.toContain('*Debian*.yml');
+  expect(proposedFor({}, 'rocky-9')).not.toContain('*RedHat*.yml');
+  expect(proposedFor({ 'roles/kv/tasks/Debian-RedHat.yml': '' })).not.toContain('*RedHat*.yml');
+  expect(proposedFor({ 'roles/docs/tasks/main.yml': '' })).not.toContain('docs/');
+});
