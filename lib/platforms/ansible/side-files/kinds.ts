@@ -22,13 +22,12 @@ export const SIDE_KINDS: readonly SideKind[] = [
     common: words('.github/ .gitignore .*lint*'),
     rare: words(`.gitattributes .gitreview .gitlab-ci.yml .gitlab/ .travis.yml .circleci/ .drone.yml .zuul.yaml
       zuul.d/ Jenkinsfile .pre-commit-config.yaml .editorconfig .flake8 .prettier* .devcontainer/
-      renovate.json* tox.ini`),
+      renovate.json* tox.ini Makefile pyproject.toml poetry.lock uv.lock Pipfile* *requirements*.txt *requirements*.in`),
   },
   {
     about: 'tests',
     common: [],
-    rare: words(`molecule/ tests/ test/ Vagrantfile .kitchen.yml requirements-dev.txt test-requirements.txt
-      poetry.lock`),
+    rare: words(`molecule/ tests/ test/ Vagrantfile .kitchen.yml`),
   },
 ];
 

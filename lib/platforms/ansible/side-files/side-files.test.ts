@@ -91,6 +91,12 @@ test('a file is run if an accepted file that is in use names it', () => {
   expect(needsRuns({ LICENSE: 'new' }, files)).toBe(true);
 });
 
+test('a Makefile names its files only if make runs', () => {
+  const [change, files] = [{ 'docs/index.html': 'new' }, { Makefile: 'all:\n\tcp -r docs out' }];
+  expect(needsRuns(change, files)).toBe(false);
+  expect(needsRuns(change, { ...files, [TASKS]: 'command: make' })).toBe(true);
+});
+
 test('the description of a role needs no run, and its dependencies do', () => {
   expect(needsRuns({ [META]: 'dependencies: []\ngalaxy_info: { author: b }' })).toBe(false);
   expect(needsRuns({ [META]: 'dependencies: [x]\ngalaxy_info: { author: b }' })).toBe(true);

@@ -59,6 +59,8 @@ const wayTo = (name: string): readonly string[] => [...foldersAbove([name]), nam
 const WHOLE_FOLDER =
   /(\bsrc[:=] *["']?\.\.?|\b(playbook_dir|inventory_dir|role_path)( *\| *\w+)* *(\}\}|\)))(\/\.\.?)*(\/\*?)?(["'\s,}]|$)/;
 
+const TOOL_FILES = 'tox.ini pyproject.toml *.lock Pipfile *requirements*';
+
 /** The offered files that nothing else names, directly or through another offered file. */
 function unnamedAmong(
   offered: readonly string[],
@@ -86,6 +88,8 @@ function unnamedAmong(
     ...texts,
     ...commands,
     rollout,
+    // A command may start a tool that finds these by itself.
+    commands.length > 0 || rollout ? TOOL_FILES : '',
     ...provisioner.arguments,
     ...Object.values(environment),
   ];
@@ -111,6 +115,7 @@ const withoutProse = (text: string): string =>
 function namesIn(text: string): (name: string) => boolean {
   const open = text.replaceAll(/\{\{[^{}\n]*\}\}|\$\{?\w+\}?|["'](?=\.\w)/g, '*');
   const words = new Set(`${text} ${open}`.match(/[\w.*-]+/g));
+  if (words.has('make') || words.has('community.general.make')) words.add('Makefile');
   const globs = [...words].filter((word) => word.includes('*') && /\w\w/.test(word));
   return (name) =>
     words.has(name) ||
