@@ -48,7 +48,7 @@ export function gateCommand(exit: (code: number) => void): Command {
     )
     .option(
       '--budget <time>',
-      `time budget, such as 30m; no fault is injected that would exceed it (default: ${DEFAULT_BUDGET_MS / 60_000}m; none with --trials or shards)`,
+      `time budget, such as 30m; no fault is injected after it (default: ${DEFAULT_BUDGET_MS / 60_000}m; none with --trials or shards)`,
       timeSpan,
     )
     .addOption(

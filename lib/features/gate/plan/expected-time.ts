@@ -3,7 +3,13 @@ import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import type { UsualTimes } from '../../../core/product/product.ts';
 import { healthyForMs } from '../../../run/phases/health.ts';
 import { productNamed } from '../../../systems/index.ts';
-import { type GatePlan, minSamplesOf, type PlannedFault, type PlannedScenario } from './plan.ts';
+import {
+  type GatePlan,
+  MIN_SAMPLES,
+  minSamplesOf,
+  type PlannedFault,
+  type PlannedScenario,
+} from './plan.ts';
 import { type PredictedTime, timeOf } from './predicted-times.ts';
 
 /** Defaults for a product that does not define its own times. */
@@ -11,6 +17,9 @@ const USUAL: UsualTimes = { cluster: 30_000, rejoin: 4_000 };
 
 /** The typical wait for the targeted phase of a timer. */
 const AIM_MS = 1_000;
+
+/** The typical time of a failover that no file predicts. */
+const FAILOVER_MS = 8_000;
 
 /** The typical time to write one MiB, and to check it on three nodes. */
 const MS_PER_MIB = 300;
@@ -30,7 +39,7 @@ export function scenarioMs(
   { repeats, clusterMs, faults }: PlannedScenario,
   pairsOf: (fault: PlannedFault) => number,
 ): number {
-  const most = Math.max(0, ...faults.map(pairsOf));
+  const most = faults.length > 0 ? Math.max(...faults.map(pairsOf)) : MIN_SAMPLES;
   if (!repeats) return most * (clusterMs + sum(faults.map(({ sampleMs }) => sampleMs)));
   return clusterMs + sum(faults.map((fault) => pairsOf(fault) * fault.sampleMs));
 }
@@ -51,9 +60,9 @@ export function sampleMsOf(
   if (fault?.kind === 'write') return Number(fault.settings['mib']) * MS_PER_MIB;
   const lastsMs = until === 'written' ? 0 : (fault?.lastsMs ?? 0);
   const predicted = times.flatMap(({ of }) => timeOf(of.baseline) ?? []);
-  const failoverMs = Math.max(...predicted.map(({ minMs, maxMs }) => (minMs + maxMs) / 2));
-  const isCutShort = predicted.length > 0 && until === 'served';
-  const heldMs = isCutShort ? Math.min(lastsMs, failoverMs + stableMs) : lastsMs;
+  const middles = predicted.map(({ minMs, maxMs }) => (minMs + maxMs) / 2);
+  const failoverMs = middles.length > 0 ? Math.max(...middles) : FAILOVER_MS;
+  const heldMs = until === 'served' ? Math.min(lastsMs, failoverMs + stableMs) : lastsMs;
   const rejoinMs = Math.max(...usualTimesOf(scenario).map(({ rejoin }) => rejoin));
   return Math.round(AIM_MS + heldMs + rejoinMs + stableMs);
 }

@@ -54,6 +54,8 @@ export interface PlannedScenario {
   readonly topology?: string;
   /** Whether one cluster gives many samples. If not, each run is the whole schedule on a new cluster. */
   readonly repeats: boolean;
+  /** Set if its steps add load. The CPU use of other scenarios then says nothing about its own. */
+  readonly addsLoad?: true;
   /** The expected time of a pair of runs without any fault. */
   readonly clusterMs: number;
   readonly faults: readonly PlannedFault[];
@@ -66,6 +68,8 @@ export interface PlannedFault {
   readonly name: string;
   /** Whether it has a time limit, so that the time must be shown to be no worse. */
   readonly isCompared: boolean;
+  /** Set in a soak test. One sample is enough if it shows no problem. */
+  readonly isSoak?: true;
   /** The predicted effect of the change on this fault. A fault with a risk is sampled first. */
   readonly risk?: 'slower' | 'loss';
   /** The expected time from one injection to the next. */
@@ -93,9 +97,12 @@ export const MIN_PAIRS = 4;
 /** This many pairs can show that a time is no worse even if one sample is an outlier. */
 export const PAIRS_WITH_OUTLIER = 6;
 
+/** In how many samples of a fault each assertion must hold. */
+export const samplesToHold = ({ isSoak }: PlannedFault): number => (isSoak ? 1 : MIN_SAMPLES);
+
 /** The number of samples that a fault needs if all of them are clear. */
-export const minSamplesOf = ({ isCompared }: PlannedFault): number =>
-  isCompared ? MIN_PAIRS : MIN_SAMPLES;
+export const minSamplesOf = (fault: PlannedFault): number =>
+  fault.isCompared ? MIN_PAIRS : samplesToHold(fault);
 
 /** A, B, B, A, A, B ...: a host that gets slower or faster affects both arms alike. */
 export const orderOf = (pair: number): readonly [Arm, Arm] =>

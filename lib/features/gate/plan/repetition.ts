@@ -42,6 +42,10 @@ export function canRepeat({ schedule, expect, timing }: Scenario): boolean {
   return schedule.length > 0 && isOneByOne && isUndone && expect.every(holdsForAnyLength);
 }
 
+/** Whether a scenario only lets time pass. It has no failover whose time would vary from sample to sample. */
+export const isSoakTest = ({ schedule, timing }: Scenario): boolean =>
+  timing?.watchMs !== undefined && schedule.every(({ fault }) => fault.kind === 'none');
+
 /** The assertions about one fault, by its position. */
 export const limitsOf = ({ expect }: Scenario, index: number): readonly Assertion[] =>
   expect.filter((one) => isPerFault(one) && (one.blow ?? index) === index);

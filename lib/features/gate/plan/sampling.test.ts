@@ -7,10 +7,12 @@ import { seconds } from '../../../core/text/duration.ts';
 import { ofFault } from '../../../core/verdict/scoped-assertions.ts';
 import { availability, nothingLost, rto } from '../../../judge/measures/assertions.ts';
 import { partition } from '../../../scenario/faults/network/partition.ts';
+import { none } from '../../../scenario/faults/none.ts';
 import { powerCycle } from '../../../scenario/faults/power/power-cycle.ts';
 import { kill } from '../../../scenario/faults/process/kill.ts';
 import { galera } from '../../../systems/galera/topology.ts';
 import { expectedMs } from './expected-time.ts';
+import { minSamplesOf } from './plan.ts';
 import { planSampling } from './sampling.ts';
 
 const scenario = (name: string, schedule: Injection[], more: Partial<Scenario> = {}): Scenario => ({
@@ -56,10 +58,24 @@ const losing = (loss: Partial<Loss> = {}) => [
 ];
 const planOf = (one: Scenario) => planSampling(predicted([one]), []);
 
-test('scenarios keep their order if nothing is at risk', () => {
-  expect(planSampling(predicted(scenarios), []).scenarios).toEqual(
-    scenarios.map(({ name }) => name),
-  );
+test('if nothing is at risk, the scenario that takes the least time for each fault comes first', () => {
+  const names = planSampling(predicted(scenarios), []).scenarios;
+  expect(names).toEqual(['rolling', 'cut off', 'all', 'killed']);
+});
+
+test('a failover that no file predicts is not expected to last until its fault ends', () => {
+  const one = scenario('a', [{ ...killed, until: 'served' }]);
+  const [planned] = planSampling([{ scenario: one, times: [] }], []).sampling;
+  expect(planned?.faults[0]?.sampleMs).toBeLessThan(seconds(30));
+});
+
+test.each([
+  ['a watch without a fault', [at(0, none({ lasts: 1 }), all())], [1]],
+  ['a watch after a fault', [killed], [4]],
+])('%s needs this many samples', (_, schedule, samples) => {
+  const more = { expect: [rto.all.atMost(9)], timing: { watchMs: seconds(75) } };
+  const [planned] = planOf(scenario('a', schedule, more)).sampling;
+  expect(planned?.faults.map(minSamplesOf)).toEqual(samples);
 });
 
 test('a fault that is predicted to take longer comes first', () => {

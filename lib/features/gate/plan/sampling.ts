@@ -1,12 +1,13 @@
 import { extentOf } from '../../../core/history/fault-extent.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Injection } from '../../../core/model/schedule.ts';
+import { isUntargeted } from '../../../core/model/step.ts';
 import { describeTarget } from '../../../core/model/target.ts';
 import { type DurabilityChange, losesMore, needsPartition } from '../diff/durability-changes.ts';
-import { clusterMsOf, sampleMsOf } from './expected-time.ts';
+import { clusterMsOf, expectedMs, sampleMsOf } from './expected-time.ts';
 import type { GatePlan, PlannedFault, PlannedScenario } from './plan.ts';
 import { type PredictedTime, timeOf } from './predicted-times.ts';
-import { canRepeat, comparedTimes, limitsOf } from './repetition.ts';
+import { canRepeat, comparedTimes, isSoakTest, limitsOf } from './repetition.ts';
 
 /** A scenario with the recovery times that its files predict. */
 export interface Predicted {
@@ -16,16 +17,16 @@ export interface Predicted {
 
 /**
  * Plans how the scenarios are sampled. Scenarios with a fault that the change puts at risk come
- * first, so that a bad change fails early.
+ * first, and then those that take the least time for each fault, so that a bad change fails early.
  */
 export function planSampling(
   all: readonly Predicted[],
   durability: readonly DurabilityChange[],
 ): Pick<GatePlan, 'scenarios' | 'sampling'> {
-  const rank = ({ faults }: PlannedScenario): number => {
-    const risks = faults.map(({ risk }) => risk);
-    if (risks.includes('slower')) return 0;
-    return risks.includes('loss') ? 1 : 2;
+  const rank = (scenario: PlannedScenario): number => {
+    const risks = scenario.faults.map(({ risk }) => risk);
+    if (risks.includes('slower')) return -2;
+    return risks.includes('loss') ? -1 : msPerFault(scenario);
   };
   const sampling = all
     .map((one) => planScenario(one, durability.filter(losesMore)))
@@ -33,10 +34,14 @@ export function planSampling(
   return { scenarios: sampling.map(({ name }) => name), sampling };
 }
 
+const msPerFault = (scenario: PlannedScenario): number =>
+  expectedMs({ sampling: [scenario] }) / (scenario.repeats ? scenario.faults.length : 1);
+
 function planScenario(
   { scenario, times }: Predicted,
   losses: readonly DurabilityChange[],
 ): PlannedScenario {
+  const isSoak = isSoakTest(scenario);
   const faults = scenario.schedule.map((injection, index): PlannedFault => {
     const own = times.filter((time) => time.faultIndex === index);
     const mayLose = losses.some((change) => canShow(injection, change));
@@ -44,7 +49,9 @@ function planScenario(
     return {
       index,
       name: `${injection.fault.kind} ${extentOf({ fault: injection.fault.kind, settings: injection.fault.settings, target: describeTarget(injection.target) }).where}`,
-      isCompared: limitsOf(scenario, index).some(({ measure }) => comparedTimes.includes(measure)),
+      isCompared:
+        !isSoak && limitsOf(scenario, index).some(({ measure }) => comparedTimes.includes(measure)),
+      ...(isSoak && { isSoak }),
       ...(risk && { risk }),
       sampleMs: sampleMsOf(scenario, index, own),
     };
@@ -54,6 +61,7 @@ function planScenario(
     name,
     topology: scenario.topology.name,
     repeats: canRepeat(scenario),
+    ...(scenario.schedule.some(({ fault }) => isUntargeted(fault.kind)) && { addsLoad: true }),
     clusterMs: clusterMsOf(scenario),
     faults,
   };

@@ -1,4 +1,3 @@
-import { scenarioMs } from '../plan/expected-time.ts';
 import type { PairPlan } from './pair-state.ts';
 
 /** The times in ms that the runs of one scenario have needed on this host. Each run updates them. */
@@ -18,8 +17,7 @@ export function shortestPairMs(
   turns: number,
 ): number {
   const { forming, ending, pair, samples } = durations;
-  if (forming === undefined || ending === undefined)
-    return pair ?? scenarioMs(scenario, ({ index }) => +!index);
+  if (forming === undefined || ending === undefined) return pair ?? scenario.clusterMs;
   const sampleMs = Math.max(
     0,
     ...quotas.map(({ fault }) => samples.get(fault.index) ?? fault.sampleMs),

@@ -86,6 +86,29 @@ test('a scenario whose arms take turns runs alone', () => {
   expect([host.fits(kill, [pause]), host.fits(pause, [kill])]).toEqual([false, false]);
 });
 
+test('a scenario whose steps add load runs beside no other pair', () => {
+  const [host, heavy] = [hostFor(3), { ...pause, addsLoad: true } as const];
+  expect([host.fits(heavy, [kill]), host.fits(kill, [heavy])]).toEqual([false, false]);
+  expect(host.startOf(heavy)).toBe('at once');
+});
+
+test('the low CPU use of a soak test makes no room for faults', () => {
+  const host = hostFor(1);
+  const idle = { index: 0, name: '', isCompared: false, isSoak: true, sampleMs: 0 } as const;
+  host.noteEstimate({ ...pause, faults: [idle] }, 4);
+  expect(host.pairsOf(kill)).toBe(1);
+});
+
+test('no second pair starts while the host is too slow for the samples of the first', () => {
+  const host = hostFor(1);
+  const rooms = [unusable, clear, clear].map((sample) => {
+    host.noteSamples(kill, [sample], { pairs: 1 });
+    host.noteEstimate(kill, 2);
+    return host.pairsOf(kill);
+  });
+  expect(rooms).toEqual([1, 1, 2]);
+});
+
 test('each four unusable samples cost one pair', () => {
   const host = hostFor(3);
   const rooms = Array.from({ length: 8 }, () => {

@@ -38,8 +38,7 @@ export class HostCapacity {
       (other) =>
         this.#roomOf(other) === room &&
         running.length < room.pairs &&
-        !this.#inTurn.has(scenario) &&
-        !this.#inTurn.has(other),
+        ![scenario, other].some((one) => one.addsLoad || this.#inTurn.has(one)),
     );
   }
 
@@ -59,9 +58,12 @@ export class HostCapacity {
     this.#inTurn.add(scenario);
   }
 
-  /** The load of a single pair suggests that the host can run this many. */
+  /** The load of a single pair suggests that the host can run this many. A soak test is too idle to show that. */
   noteEstimate(scenario: PlannedScenario, pairs: number): void {
+    if (scenario.faults.some(({ isSoak }) => isSoak)) return;
     const room = this.#roomOf(scenario);
+    // The estimate rests on a mean, which hides the peaks of a restart.
+    if (room.samples.slice(-2).some(({ heldUp }) => heldUp !== undefined)) return;
     if (room.pairs === 1) room.pairs = Math.max(1, Math.min(pairs, room.limit));
   }
 

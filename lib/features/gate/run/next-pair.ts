@@ -63,10 +63,8 @@ function savesTime(plan: PairPlan & Pick<Need, 'isUrgent'>, others: readonly Pai
   const { scenario, pair, quotas, isUrgent } = plan;
   const all = [plan, ...others].flatMap((one) => one.quotas);
   if (!scenario.repeats || all.every(({ isOwn, most }) => isOwn && most === 1)) {
-    const fewest = Math.max(
-      isUrgent ? MIN_PAIRS : MIN_SAMPLES,
-      ...scenario.faults.map(minSamplesOf),
-    );
+    const minimums = scenario.faults.length > 0 ? scenario.faults.map(minSamplesOf) : [MIN_SAMPLES];
+    const fewest = isUrgent ? MIN_PAIRS : Math.max(...minimums);
     // After the minimum, two at a time.
     return pair < fewest || (pair > fewest && (pair - fewest) % 2 === 1);
   }

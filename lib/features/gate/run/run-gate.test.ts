@@ -18,6 +18,7 @@ import {
 } from '../testing/simulated-gate.ts';
 import { judgeGate } from '../verdict/judge.ts';
 import type { Sample } from '../verdict/outcome.ts';
+import type { GateTrial } from '../verdict/trial.ts';
 import { type RunGateOptions, runGate } from './run-gate.ts';
 
 const MINUTE_MS = 60_000;
@@ -260,6 +261,34 @@ describe('a harmful change', () => {
     });
     expect(judgement.kind).toBe('fail');
     expect(trials.map(({ scenario }) => scenario).join('')).toBe('aaaaaaaa');
+  });
+});
+
+describe('a soak test', () => {
+  const soak = (candidate: Partial<Cost>, run: Partial<GateTrial> = {}) =>
+    gate({
+      scenarios: { a: [failover()], b: [failover(candidate, { isSoak: true })] },
+      runs: ({ scenario, arm }) => (scenario === 'b' && arm === 'candidate' ? run : {}),
+      capacity: 4,
+    });
+
+  test('that shows no problem runs once under each arm', async () => {
+    const { judgement, trials } = await soak({});
+    expect([judgement.kind, trials.length]).toEqual(['pass', 4]);
+    expect(judgement.because).toContain('rule out a slowdown of more than 20 ms');
+  });
+
+  test.each([
+    ['a crash loop', {}, { unrecovered: 'kv keeps exiting' }],
+    ['a loss', { lost: 1 }, {}],
+    ['an outage beyond its limit', { rtoMs: 30_000 }, {}],
+    ['a longer outage within its limit', { rtoMs: 12_000 }, {}],
+  ])('that shows %s is repeated, and fails', async (_, cost, run) => {
+    expect((await soak(cost, run)).judgement.kind).toBe('fail');
+  });
+
+  test('that is inconclusive gives no pass', async () => {
+    expect((await soak({ isProven: false })).judgement.kind).toBe('unknown');
   });
 });
 
@@ -571,9 +600,30 @@ describe('a budget', () => {
     expect((await gate(alone, {}, { budgetMs })).judgement.kind).toBe('pass');
   });
 
-  test('is not spent on the candidate if the baseline has too few samples for any verdict', async () => {
-    const { trials } = await gate(alone, {}, { budgetMs: 130_000 });
-    expect(trials.map(({ arm, samples }) => [arm, samples.length])).toEqual([['baseline', 2]]);
+  test('that is too short for a pass still shows that the candidate does not start', async () => {
+    const refused = { verdict: 'error', error: { code: 'SERVICE_ENDED', message: '' } } as const;
+    const runs: Simulation['runs'] = ({ arm }) => (arm === 'candidate' ? refused : {});
+    const { judgement } = await gate({ ...alone, runs }, {}, { budgetMs: 130_000 });
+    expect(judgement.kind).toBe('fail');
+  });
+
+  test('is not given up because the plan expects a long sample', async () => {
+    const sampling = simulatedPlan(alone).sampling.map((one) => ({
+      ...one,
+      faults: one.faults.map((fault) => ({ ...fault, sampleMs: 69_000 })),
+    }));
+    const { judgement } = await gate(alone, { sampling }, { budgetMs: 3 * MINUTE_MS });
+    expect(judgement.kind).toBe('pass');
+  });
+
+  test('that is too short for one scenario goes to the next, and its rest is reported', async () => {
+    const simulation = { scenarios: { a: [watched()], b: [watched()], c: [watched()] } };
+    const sampling = simulatedPlan(simulation).sampling.map((one) =>
+      one.name === 'b' ? { ...one, clusterMs: 9 * MINUTE_MS } : one,
+    );
+    const found = await gate(simulation, { sampling }, { budgetMs: 3 * MINUTE_MS });
+    expect(found.samplesOf('candidate', 'c')).toEqual([3]);
+    expect(found.judgement.next).toContain(`the remaining ${180 - found.tookMs / 1_000} s`);
   });
 
   test('is not spent on clusters that would get no fault', async () => {

@@ -1,6 +1,6 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Clock } from '../../../core/async/clock.ts';
-import { MIN_SAMPLES, orderOf } from '../plan/plan.ts';
+import { orderOf } from '../plan/plan.ts';
 import type { Sample } from '../verdict/outcome.ts';
 import type { Need } from '../verdict/regressions.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
@@ -9,7 +9,6 @@ import type { PairStart } from './host-capacity.ts';
 import { nextFault } from './next-fault.ts';
 import {
   type ArmState,
-  countOf,
   isAnyArm,
   type PairState,
   type Quota,
@@ -38,7 +37,7 @@ export interface PairOptions extends Required<Pick<TrialControl, 'onCapacity'>> 
   readonly clock: Clock;
   readonly seed: number;
   readonly start: PairStart;
-  /** No sample is begun that would make the runs end after this time of the clock. */
+  /** No further sample is begun that would make the runs end after this time of the clock. */
   readonly endBy: number;
   readonly durations: Durations;
   /** Until a run has ended, that is expected to take this many times as long as forming its cluster. */
@@ -86,13 +85,14 @@ class PairRun {
   }
 
   async run(): Promise<'done' | 'out of time'> {
-    const { start, needs } = this.#options;
+    const { start, needs, clock, endBy } = this.#options;
     const firstRun = this.#runArm(this.#first, () => this.#startSecondBeside());
     if (start === 'at once') this.#startSecondBeside();
     await allAfterSettled([firstRun, firstRun.catch(() => {}).then(() => this.#secondRun)]);
-    if (this.#isOutOfTime && !this.#state.quotas.some((quota) => mayDecide(this.#first, quota)))
-      return 'out of time';
-    if (this.#secondRun === undefined && needs() !== undefined) await this.#runArm(this.#second);
+    // Even too few samples for a verdict show whether the candidate starts.
+    const hasTime = !this.#isOutOfTime || clock.now() < endBy;
+    if (this.#secondRun === undefined && needs() !== undefined && hasTime)
+      await this.#runArm(this.#second);
     return this.#isOutOfTime ? 'out of time' : 'done';
   }
 
@@ -164,13 +164,16 @@ class PairRun {
     const other = this.#otherThan(own);
     const needs = this.#needs();
     const quota = needs && nextFault({ state: this.#state, needs, own, other });
-    if (quota === undefined || this.#hasTimeFor(quota, other)) return quota;
+    if (quota === undefined || this.#hasTimeFor(quota, own)) return quota;
     this.#isOutOfTime = true;
     return undefined;
   }
 
-  #hasTimeFor({ fault }: Quota, other: ArmState): boolean {
+  #hasTimeFor({ fault }: Quota, own: ArmState): boolean {
     const { clock, endBy, durations, endingPerForming } = this.#options;
+    // The cluster has formed, and until its first sample the times below may be mere guesses.
+    if (own.sampled.length === 0) return clock.now() < endBy;
+    const other = this.#otherThan(own);
     const { forming = 0, ending = endingPerForming * forming, samples } = durations;
     const ownMs = (samples.get(fault.index) ?? fault.sampleMs) + ending;
     const otherMs = other.phase === 'later' ? forming + this.#sampledMs + ownMs : 0;
@@ -218,10 +221,4 @@ class PairRun {
   #otherThan(own: ArmState): ArmState {
     return own === this.#first ? this.#second : this.#first;
   }
-}
-
-/** Whether a fault would have enough pairs for a verdict, if the other arm took the same samples. */
-function mayDecide(first: ArmState, quota: Quota): boolean {
-  const count = countOf(first, quota);
-  return count > 0 && quota.firstPair + count >= Math.min(MIN_SAMPLES, quota.most);
 }

@@ -68,24 +68,21 @@ class Scheduler {
 
   /** Starts every pair that is needed, and for which there is room and time. */
   #fillHost(): void {
-    while (!this.#isOutOfTime) {
-      const next = this.#choosePair();
-      if (next === undefined) return;
-      if (!this.#hasTimeFor(next)) {
-        this.#isOutOfTime = this.#running.length === 0;
-        return;
-      }
+    for (let next = this.#choosePair(); next !== undefined; next = this.#choosePair())
       this.#start(next);
-    }
   }
 
-  #choosePair(): PairPlan | undefined {
+  /** If the time is too short for one scenario, a quicker one may still fail the candidate. */
+  #choosePair(among = this.#options.plan.sampling): PairPlan | undefined {
     const { plan, share, trials } = this.#options;
     const running = this.#running;
     const scenarios = running.map(({ scenario }) => scenario);
-    const sampling = plan.sampling.filter((one) => this.#capacity.fits(one, scenarios));
+    const sampling = among.filter((one) => this.#capacity.fits(one, scenarios));
     const needs = this.#needs() ?? [];
-    return nextPair({ ...plan, sampling }, { trials: trials(), needs, share, running });
+    const next = nextPair({ ...plan, sampling }, { trials: trials(), needs, share, running });
+    if (next === undefined || this.#hasTimeFor(next)) return next;
+    this.#isOutOfTime ||= running.length === 0;
+    return this.#choosePair(sampling.filter((one) => one !== next.scenario));
   }
 
   #hasTimeFor(pair: PairPlan): boolean {

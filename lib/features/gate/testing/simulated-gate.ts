@@ -7,7 +7,7 @@ import type { AssertionResult, Results, Sample } from '../verdict/outcome.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 
 /** A fault whose cost is computed instead of measured. */
-export interface SimulatedFault extends Pick<PlannedFault, 'risk'> {
+export interface SimulatedFault extends Pick<PlannedFault, 'risk' | 'isSoak'> {
   /** The limit of `rto.all`. Without one, the time is only reported. */
   readonly limitMs?: number | undefined;
   readonly costs: (sample: Pick<Sample, 'arm' | 'pair' | 'isFirst'>) => Cost;
@@ -45,12 +45,13 @@ export function simulatedPlan(
   const sampling = Object.entries(scenarios).map(([name, faults]) => ({
     name,
     topology: 'simulated',
-    repeats: true,
+    repeats: !faults.some(({ isSoak }) => isSoak),
     clusterMs: 2 * FORMING_MS + ENDING_MS,
-    faults: faults.map(({ limitMs, risk }, index) => ({
+    faults: faults.map(({ limitMs, risk, isSoak }, index) => ({
       index,
       name: `fault ${index + 1}`,
-      isCompared: limitMs !== undefined,
+      isCompared: limitMs !== undefined && !isSoak,
+      ...(isSoak && { isSoak }),
       sampleMs: 15_000,
       ...(risk && { risk }),
     })),
@@ -72,7 +73,9 @@ export const simulatedRuns =
     await clock.sleep(FORMING_MS);
     const isUp = changes.error === undefined && (changes.steady ?? 'yes') === 'yes';
     if (isUp && room === 'for two') control.onRoom();
-    for (let request = isUp && (await control.next()); request; request = await control.next()) {
+    const schedule = (scenarios[key.scenario] ?? []).map((_, fault) => ({ fault, pair: key.pair }));
+    const next = control.repeats ? control.next : async () => schedule.shift();
+    for (let request = isUp && (await next()); request; request = await next()) {
       const { fault: injection } = request;
       const fault = scenarios[key.scenario]?.[injection];
       if (fault === undefined) throw new RangeError(`${key.scenario} has no fault ${injection}`);
@@ -93,7 +96,7 @@ export const simulatedRuns =
       ];
       const sample = { ...place, isFirst, isProven: true, ...rest };
       const known = (all: readonly Results[]) => together(sample.isProven ? all : []);
-      control.onSample({ ...sample, ...known(times) });
+      if (control.repeats) control.onSample({ ...sample, ...known(times) });
       samples.push({ ...sample, ...known([...times, figure('lost-writes', injection, lost, 0)]) });
       control.onCapacity?.(capacity);
       if (rest.notRecovered !== undefined) break;

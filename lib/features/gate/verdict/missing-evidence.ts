@@ -1,4 +1,4 @@
-import { MIN_SAMPLES, type PlannedScenario } from '../plan/plan.ts';
+import { MIN_SAMPLES, type PlannedScenario, samplesToHold } from '../plan/plan.ts';
 import { assertionIn, keyOf, subjectPrefix } from './assertions.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
 import type { AssertionResult, Outcome, Sample } from './outcome.ts';
@@ -15,7 +15,7 @@ export interface MissingEvidence extends Need {
 }
 
 /**
- * The evidence that one group still lacks for a pass. Every assertion about a fault or about its run must hold in three proven samples
+ * The evidence that one group still lacks for a pass. Every assertion about a fault or about its run must hold in enough proven samples
  * of that fault, unless the baseline fails it too.
  *
  * @param runs the finished runs of its scenario
@@ -49,12 +49,13 @@ export function missingEvidenceIn(
   }
   const taken = ofArm(paired(group.outcomes), 'candidate');
   const proven = taken.filter(({ isProven }) => isProven);
-  if (proven.length < MIN_SAMPLES) {
+  const needed = samplesToHold(group.fault);
+  if (proven.length < needed) {
     const of =
       proven.length < taken.length
         ? ` (out of ${taken.length}; in the others the fault was not proven)`
         : '';
-    const why = `had ${samplesOf(proven)}${of}, but at least ${MIN_SAMPLES} are needed`;
+    const why = `had ${samplesOf(proven)}${of}, but at least ${needed} ${needed === 1 ? 'is' : 'are'} needed`;
     return [unshown(why, 'sample')];
   }
   const runOf = ({ run }: Sample): readonly Outcome[] =>
@@ -70,7 +71,7 @@ export function missingEvidenceIn(
     const isShown = (result: AssertionResult | undefined): boolean =>
       result === undefined || result.verdict === 'pass' || (mayFail && result.verdict === 'fail');
     const held = results.filter(isShown).length;
-    if (held >= MIN_SAMPLES) return [];
+    if (held >= needed) return [];
     const why = results.find((result) => !isShown(result))?.because;
     const text = `${subjectPrefix(assertion)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
     return [

@@ -32,7 +32,7 @@ export function withNextStep(judgement: GateJudgement, ended: Ended): GateJudgem
     if (isTooClose && judgement.regressions.length === 0)
       return 'The difference is close to the margin, or the times vary too much, so more samples are unlikely to help. Use --margin to set how much slower is acceptable.';
     if (endedBy === 'budget')
-      return `The time budget ran out. Try --budget ${enoughMinutes(judgement, ended)}m.`;
+      return `${describeBudget(ended)}. Try --budget ${enoughMinutes(judgement, ended)}m.`;
     if (judgement.needs.length === 0)
       return 'Add an assertion that can fail, or choose another scenario.';
     if (plan.pairs === UNLIMITED_PAIRS)
@@ -74,6 +74,13 @@ function slowHostAdvice({ comparisons }: GateJudgement, { trials }: Ended): stri
   return isSpoilt
     ? 'Most samples do not count, because this host was slow. Use a less busy host.'
     : undefined;
+}
+
+function describeBudget({ spent: { budgetMs, totalMs } }: Ended): string {
+  const left = Math.floor((budgetMs - totalMs) / 1_000);
+  return left > 0
+    ? `Another pair of runs would not end within the remaining ${left} s of the budget`
+    : 'The time budget ran out';
 }
 
 /** A budget that also covers the missing pairs, with half of their time to spare. */

@@ -6,16 +6,16 @@ import { failedUnder, violationsOfBaseline } from './violations.ts';
 
 /**
  * The figures whose size is compared: recovery times, and measures whose assertion fails under both
- * arms.
+ * arms. The times of a soak test must keep their limits, and are otherwise only watched.
  */
 export function comparedSeries(group: Group): readonly Series[] {
   const ofCandidate = failedUnder('candidate', group.outcomes);
   const failedByBoth = violationsOfBaseline(group.outcomes).filter(({ assertion }) =>
     ofCandidate.some((one) => isSame(one.assertion, assertion)),
   );
-  return seriesOf(group).filter(
-    (one) => isTime(one) || failedByBoth.some(({ assertion }) => isSame(assertion, one)),
-  );
+  return seriesOf(group)
+    .filter((one) => isTime(one) || failedByBoth.some(({ assertion }) => isSame(assertion, one)))
+    .map((one) => (group.fault?.isSoak && isTime(one) ? { ...one, hasAssertion: false } : one));
 }
 
 /** Two times are made of the same outages as `rto.all`, so they count only if they have a limit. */
