@@ -1,5 +1,5 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../../lib/core/errors/errors.ts';
 import { sum } from '../../../lib/core/lists.ts';
@@ -8,11 +8,13 @@ import { runProgram } from '../../../lib/platforms/docker/host/run-program.ts';
 import { newRunId } from '../../../lib/run/run-id.ts';
 import { floorOf } from './floor.ts';
 import { gateProfile, PARTS } from './profile.ts';
+import { type ProjectChange, projectChanges, writeVersions } from './project-changes.ts';
 import { readGate } from './stored-gate.ts';
 
-/** The minutes within which a mutation should get its verdict, by its name. */
+/** The minutes within which a change should get its verdict, by its name. */
 const targetsSchema = z.record(z.string(), z.number().nullable());
 
+const PROGRAM = join(packageFolder, 'bin', 'blackstart.js');
 const RESULTS = 'mutations.jsonl';
 
 /**
@@ -38,7 +40,7 @@ export async function gateTimes(
     note(join(top, name));
     console.log(await measure(name, targets[name] ?? null, top));
   }
-  return names.size === 0 ? '' : `results: ${join(top, RESULTS)}`;
+  return names.size === 0 ? '' : `results: ${top}`;
 }
 
 function matching(prefix: string, names: readonly string[]): readonly string[] {
@@ -51,19 +53,31 @@ function matching(prefix: string, names: readonly string[]): readonly string[] {
 
 async function measure(name: string, minutes: number | null, top: string): Promise<string> {
   const reports = join(top, name);
-  const command = [join(packageFolder, 'bin', 'blackstart.js'), 'gate', '--mutations'];
+  const change = projectChanges(basename(top))[name];
+  const options = change
+    ? await prepareProject(change, `${reports}-project`)
+    : ['--mutations', '--only', name, '--results', join(top, RESULTS)];
   const from = Date.now();
   const { exitCode, stderr, durationMs } = await runProgram(
     process.execPath,
-    [...command, '--only', name, '--reports', reports, '--results', join(top, RESULTS)],
+    [PROGRAM, 'gate', ...options, '--reports', reports],
     { reject: false },
   );
   const [json] = globSync(join(reports, 'gate-*', 'gate.json'));
   if (json === undefined) return `✕ ${name}\n${stderr}`;
-  const isMet = exitCode === 0 && (minutes === null || durationMs <= minutes * 60_000);
+  const isMet =
+    exitCode === (change?.exitCode ?? 0) && (minutes === null || durationMs <= minutes * 60_000);
   const target = minutes === null ? 'no target' : `target ${minutes} min`;
   const details = await describeGate(join(json, '..'), { from, to: from + durationMs });
-  return `${isMet ? '✓' : '✕'} ${name} (${target})\n${details}`;
+  return `${isMet ? '✓' : '✕'} ${name}: ${inSeconds(durationMs)} (${target}), exit code ${exitCode}\n${details}`;
+}
+
+/** Resolves to the options of its gate. */
+async function prepareProject(change: ProjectChange, top: string): Promise<readonly string[]> {
+  const { baseline, candidate } = writeVersions(change, top);
+  if (change.isProvisioned)
+    await runProgram(process.execPath, [PROGRAM, 'prepare', join(baseline, 'blackstart.yaml')]);
+  return ['--baseline', baseline, '--candidate', candidate];
 }
 
 /** Without the times of its process, a gate counts from its own start to its verdict. */
