@@ -171,7 +171,7 @@ describe('each arm is made from its own files', () => {
     expect(await gate('--accept', '.env', '*.key', outside)).toMatchObject({ status: 2 });
     expect(await gate('--accept', 'shared')).toMatchObject(IDENTICAL);
     edit('compose.yaml', /^/, '# a comment\n');
-    expect(await gate()).toMatchObject({ status: 0, scenarios: ['failover', 'blackout'] });
+    expect(await gate()).toMatchObject({ status: 0, scenarios: ['blackout', 'failover'] });
   });
 });
 
@@ -223,19 +223,19 @@ describe('what no run starts is not judged', () => {
   test('and it rules out a pass of the runs', async () => {
     const { write, gate } = project({});
     write('compose.yaml', composeWith('ports: ["80:80"], restart: always'));
-    expect(await gate()).toMatchObject({ status: 2, scenarios: ['failover', 'blackout'] });
+    expect(await gate()).toMatchObject({ status: 2, scenarios: ['blackout', 'failover'] });
     expect(await gate('--accept', 'services.*.ports')).toMatchObject({ status: 0 });
   });
 });
 
 describe('a change of blackstart.yaml', () => {
-  const BOTH = ['failover', 'blackout'];
-  const ALL = [...BOTH, 'failover-of-baseline', 'blackout-of-baseline'];
+  const BOTH = ['blackout', 'failover'];
+  const ALL = ['blackout', 'blackout-of-baseline', 'failover', 'failover-of-baseline'];
 
   test.for<[string, string | RegExp, string, string, readonly string[]]>([
     ['a scenario', / {2}- name: blackout.*/s, '', 'scenarios.blackout', BOTH],
-    ['a limit', '20s', '60s', 'scenarios.failover.expect', ALL.slice(0, 3)],
-    ['a fault', '22s', '2s', 'scenarios.failover.schedule', ALL.slice(0, 3)],
+    ['a limit', '20s', '60s', 'scenarios.failover.expect', ALL.toSpliced(1, 1)],
+    ['a fault', '22s', '2s', 'scenarios.failover.schedule', ALL.toSpliced(1, 1)],
     ['a node', '[a, b]', '[b]', 'topology.systems.kv.nodes', ALL],
     ['the proxy', ', through: "proxy:6379"', '', 'topology.systems.kv.through', ALL],
     [
@@ -303,7 +303,7 @@ describe('the settings of the gate', () => {
     expect(await gate()).toMatchObject({
       status: 0,
       lines: expect.arrayContaining(['harmless: gate.retired']),
-      scenarios: ['failover', 'blackout'],
+      scenarios: ['blackout', 'failover'],
     });
   });
 });
