@@ -76,6 +76,7 @@ export const tools: Readonly<Record<string, Tool>> = {
         'A time budget, such as 30m. No sample is started that would exceed it.',
       ).optional(),
       trials,
+      rollback: flag('For a Compose or Ansible project: also test the way back.'),
       'dry-run': flag('Start no cluster; show the differences and what the files alone show.'),
     },
     arguments: [],

@@ -124,7 +124,11 @@ export async function runInMemory({
   const planned: Scenario = {
     name: 'toy-kill',
     title: 'A toy cluster loses a node',
-    topology: { ...topology, systems, ...(playbook && { platform: WITH_PLAYBOOKS }) },
+    topology: {
+      ...topology,
+      systems,
+      ...(playbook && { platform: { ...topology.platform, ...WITH_PLAYBOOKS } }),
+    },
     workloads,
     setup,
     schedule,

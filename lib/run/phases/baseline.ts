@@ -45,6 +45,18 @@ export async function takeBaseline(
   };
 }
 
+/** The names of the services that run and of the checks that pass. */
+export function healthyIn(
+  { passing, failing }: Baseline,
+  { firstServices }: FormedCluster,
+): string[] {
+  const names = new Set([
+    ...firstServices.map(({ machine, name }) => `${machine}/${name}`),
+    ...passing.map(({ name }) => name),
+  ]);
+  return [...names].filter((name) => !failing.some((one) => one.name === name));
+}
+
 /** The health checks of the services that have joined since the baseline. */
 export function checksOfJoined(
   { scenario: { topology } }: RunContext,

@@ -1,6 +1,7 @@
 import { seededRandom } from '../../core/async/random.ts';
 import type { Recorder } from '../../core/history/history.ts';
 import { isStep } from '../../core/model/step.ts';
+import { awaitAsBefore } from './chaos/after-apply.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import type { Stage } from './driver.ts';
 import type { FormedCluster } from './form.ts';
@@ -39,7 +40,10 @@ export async function chaos(
     },
   };
   const stage = stageOf({ ...context, recorder }, formed, { ...load, healedAt: () => healedAt });
-  const waitedMs = await driver.injectFaults(stage);
+  const waitedMs = await driver.injectFaults({
+    ...stage,
+    awaitAsBefore: (withinMs) => awaitAsBefore(context, formed, load.baseline, withinMs),
+  });
   return { lastChangeAt, waitedMs };
 }
 

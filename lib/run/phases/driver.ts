@@ -17,6 +17,8 @@ export interface Stage extends InjectAndHealOptions, HealthSources {
   /** Whether it became steady before the first fault. */
   readonly steady: Health;
   readonly loadController: LoadController;
+  /** Waits for every service and health check. Resolves to the problems that remain. */
+  readonly awaitAsBefore?: (withinMs: number) => Promise<readonly string[]>;
   /** Creates what a workload needs, once, so that it can start. */
   prepare(workload: Workload): Promise<Load>;
 }

@@ -1,4 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { ATTACHED_SYSTEM as OTHERS } from '../../core/cluster/attached-project.ts';
 import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Roster } from '../../core/cluster/roster.ts';
@@ -97,7 +98,7 @@ export function startObserver(options: ObserverOptions): Observer {
 
   const onPoll = (machine: Machine, polled: Observation): void => {
     const { name } = machine;
-    const observation = markJoining(polled, machine, {
+    const observation = markJoining(withExceptions(polled, name, options), machine, {
       roster,
       system: system.name,
       isFull: reported?.full === true,
@@ -231,6 +232,18 @@ function redundancyOf(
   return isExcepted(name, mayStayUnhealthy)
     ? { full: true, detail: `${found.detail}; the scenario allows that` }
     : { full: false, detail: `${found.detail} (to accept that, name ${name} in mayStayUnhealthy)` };
+}
+
+/** No wait is for a service outside all systems that may stay down. Their observations have a state for each. */
+function withExceptions(
+  polled: Observation,
+  machine: string,
+  { system, mayStayUnhealthy }: ObserverOptions,
+): Observation {
+  if (system.name !== OTHERS) return polled;
+  const down = Object.keys(polled.state).filter((name) => polled.state[name] !== 'running');
+  const isAllowed = down.every((name) => isExcepted(`${machine}/${name}`, mayStayUnhealthy));
+  return down.length > 0 && isAllowed ? { ...polled, reachable: true } : polled;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { whyNotPredicted } from '../../core/model/versioned.ts';
-import { type Baseline, takeBaseline } from './baseline.ts';
+import { type Baseline, healthyIn, takeBaseline } from './baseline.ts';
 import { enterPhase, type PhaseDetails, type RunContext } from './context.ts';
 import type { FormedCluster } from './form.ts';
 import { awaitHealthy, type Health, type HealthSources } from './health.ts';
@@ -84,7 +84,9 @@ async function awaitSteady(
     health = await awaitHealthy(sources, wait);
   }
   const failing = baseline.failing.length > 0 && { unhealthy: [...baseline.failing] };
-  recorder.record({ t: timeline.now(), type: 'steadiness', ...health, ...failing });
+  const passing = health.steady &&
+    formed.isUsersDeployment && { healthy: healthyIn(baseline, formed) };
+  recorder.record({ t: timeline.now(), type: 'steadiness', ...health, ...failing, ...passing });
   return { health, baseline };
 }
 

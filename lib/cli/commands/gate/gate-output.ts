@@ -45,6 +45,7 @@ export interface GateFlags extends ShardFlags {
   readonly candidateVersion?: VersionChoices;
   readonly candidateImage?: VersionChoices;
   readonly accept?: readonly string[];
+  readonly rollback?: true;
   readonly mutations?: string | true;
   readonly only?: readonly string[];
   readonly system?: readonly string[];
@@ -149,6 +150,7 @@ export function repeatCommand(flags: CandidateFlags, seed: number): string {
       versionFlags(choices, `--${arm}-`),
     ),
     ...(flags.accept ?? []).map((pattern) => `--accept=${shellQuote(pattern)}`),
+    ...(flags.rollback ? ['--rollback'] : []),
     ...(topology === undefined ? [] : [`--topology ${topology}`]),
     ...(scenario === undefined ? [] : [`--scenario ${scenario.map(shellQuote).join(' ')}`]),
     ...(trials === UNLIMITED_PAIRS ? [] : [`--trials ${trials}`]),

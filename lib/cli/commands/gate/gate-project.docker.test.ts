@@ -204,20 +204,20 @@ describe('what no run starts is not judged', () => {
     expect(await gate('--accept', 'services.job.*', 'conf/')).toMatchObject({ status: 0 });
   });
 
-  test('the name of the project', async () => {
+  test('but the name of the project is left to the rehearsal', async () => {
     const { edit, gate } = project({});
     edit('compose.yaml', /^/, 'name: other\n');
-    expect(await gate()).toMatchObject({ status: 2, lines: ['not judged: name'] });
+    expect(await gate()).toMatchObject({ status: 0, lines: ['exercised: name'] });
   });
 
-  test('a new password, which existing data does not get', async () => {
+  test('and so is a new password', async () => {
     const { write, gate } = project({
       'blackstart.yaml': SCENARIOS.replace('protocol: redis,', '$& password: $$PASSWORD,'),
       'compose.yaml': composeWith('env_file: .env'),
       '.env': 'PASSWORD=old-4f1c9a\n',
     });
     write('.env', 'PASSWORD=new-77e0b2\n');
-    expect((await gate()).lines).toContain('not judged: the password of kv');
+    expect(await gate()).toMatchObject({ status: 0, lines: ['exercised: services.a.environment'] });
   });
 
   test('and it rules out a pass of the runs', async () => {

@@ -50,6 +50,7 @@ export async function gateProject(
       : flags.reports;
   const gate = await withProgress((run) =>
     prepareProjectGate(project, {
+      rollback: given.rollback,
       baseline,
       pairs,
       seed,

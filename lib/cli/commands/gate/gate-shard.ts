@@ -27,6 +27,7 @@ export async function inShard(
     'time budget': budget,
     margin: formatMargin(flags.margin),
     '--accept': accept?.join(' '),
+    '--rollback': flags.rollback && 'yes',
     topology: flags.topology,
   });
   const open = openShard<ShardGate>({ command: 'gate', shard, job, reports });

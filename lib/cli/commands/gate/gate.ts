@@ -33,6 +33,7 @@ export function gateCommand(exit: (code: number) => void): Command {
       '--accept <glob|setting...>',
       'accept changes to these files or settings even though no run tests them. For your own project, `shared` accepts the inputs that both versions use',
     )
+    .option('--rollback', 'for your own project: also test that the change can be rolled back')
     .option(
       '--topology <name>',
       'run the gate’s scenarios for this topology (default: those for the changed systems)',
@@ -94,6 +95,7 @@ const withMutationOptions = (command: Command): Command =>
         'candidateVersion',
         'baselineVersion',
         'accept',
+        'rollback',
         'topology',
         'scenario',
       ]),
@@ -135,6 +137,10 @@ async function gate(given: GivenFlags, command: Command): Promise<number> {
   if (isProject && hasVersion)
     throw new UsageError(NO_VERSIONS, {
       hint: 'Change the version in its own files, and gate that change.',
+    });
+  if (!isProject && flags.rollback)
+    throw new UsageError('gate: expected --rollback only for your own project', {
+      hint: 'Run `blackstart init` in your Compose or Ansible project, and gate that.',
     });
   if (!isProject && candidate === undefined) assertVersionAlone(flags);
   if (flags.on !== undefined) return runOn(command);

@@ -70,6 +70,12 @@ export const steadiness = z.object({
     .array(unhealthySchema)
     .optional()
     .describe('For the initial steady state: checks that did not pass, and are not repeated.'),
+  healthy: z
+    .array(z.string())
+    .optional()
+    .describe(
+      'For the initial steady state of a deployment: the services and checks that are good.',
+    ),
 });
 
 export const log = z.object({

@@ -11,9 +11,9 @@ import { executeGate } from '../execute.ts';
 import { defaultMargin } from '../plan/margin.ts';
 import type { GatePreview } from '../report/report.ts';
 import { gateTrialOf } from '../run/trial.ts';
-import { simulatedPlan } from '../testing/simulated-gate.ts';
+import { simulatedPlan, simulatedRollout } from '../testing/simulated-gate.ts';
 import { judgeGate } from '../verdict/judge.ts';
-import { rolloutResults, withRollouts } from '../verdict/rollout.ts';
+import { rolloutResults, withRollouts } from '../verdict/rehearsal/results.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import type { Mutation } from './mutation.ts';
 import { failedMeasures, resultOf } from './result-of.ts';
@@ -177,8 +177,9 @@ test('a node that stays down in four runs is listed', () => {
 
 test('a failed rollout is listed', () => {
   const own = { ...plan, rollouts: [{ name: 'deploy', limits: [], canRun: true }] };
-  const sample = { ...trial({}), fault: 0, run: 0, isFirst: true, isProven: true };
-  const trials = [trial({ scenario: 'deploy', verdict: 'fail', samples: [sample] })];
+  const trials = (['candidate', 'baseline'] as const).map((arm) =>
+    simulatedRollout({ scenario: 'deploy', arm, pair: 0, seed: 1 }, 'fail'),
+  );
   const judgement = withRollouts(judgeGate({ plan, trials: [] }), rolloutResults(own, trials));
   expect(failedMeasures({ judgement, trials, plan: own })).toEqual(['rollout']);
 });

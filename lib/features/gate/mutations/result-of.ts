@@ -4,7 +4,7 @@ import type { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import { changedPhases } from '../plan/predicted-times.ts';
 import type { GatePreview, GateReport } from '../report/report.ts';
 import { refusal } from '../verdict/early-verdict.ts';
-import { isRollout } from '../verdict/rollout.ts';
+import { isRollout } from '../verdict/rehearsal/results.ts';
 import type { MutationResult } from './result.ts';
 import type { DigestedMutation } from './table.ts';
 

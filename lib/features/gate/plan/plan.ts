@@ -28,6 +28,8 @@ export interface GatePlan {
   readonly startFailureIsCertain?: boolean;
   /** Absent if the platform cannot apply a change to running machines. */
   readonly rollouts?: readonly PlannedRollout[];
+  /** What need not be healthy under the candidate, as `mayStayUnhealthy` names it. */
+  readonly retired?: readonly string[];
   /** The changed files that the playbooks get. */
   readonly changedFiles?: {
     /** How each is judged if none is read. */
@@ -37,13 +39,25 @@ export interface GatePlan {
   };
 }
 
-/** One run that applies the candidate to the running baseline, under load. */
+/** A rehearsal: the candidate is applied to the running baseline under load, and all machines lose power. */
 export interface PlannedRollout {
   /** The name of its scenario. No sampled scenario has it. */
   readonly name: string;
-  /** The limits on each single outage. */
+  /** The limits on each single outage while a revision is applied. */
   readonly limits: readonly { readonly workload: string; readonly atMostMs: number }[];
   readonly canRun: boolean;
+  /** Set if the baseline is then applied again. */
+  readonly isRollback?: true;
+  /** Set if the baseline's own recovery steps follow the power cut. */
+  readonly hasRunbook?: true;
+  /** The systems that keep data. */
+  readonly stores?: readonly string[];
+  /** Those of them for which only the gate asks for old data. */
+  readonly filledByGate?: readonly string[];
+  /** Those of them whose data no scenario of the baseline expects to survive. */
+  readonly caches?: readonly string[];
+  /** The services whose data is not checked, each with the setting that accepts its loss. */
+  readonly unchecked?: Readonly<Record<string, string>>;
   /** Why it cannot pass, and what the user can do. */
   readonly gap?: { readonly because: string; readonly next: string };
 }

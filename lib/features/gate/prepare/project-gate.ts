@@ -31,14 +31,16 @@ import {
 } from './prepared-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
 import { prepareVersion, provisionerOf } from './project-platform.ts';
-import { canRollOut, planRollouts } from './project-rollout.ts';
+import { isProvisioned, planRehearsals, removedIn } from './project-rehearsal.ts';
 import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
+import { fileNameOf, rehearsalScenario } from './rehearsal-scenario.ts';
 import { unusableCandidate } from './unusable-candidate.ts';
 
 export interface ProjectGateOptions extends GateOptions {
   /** The names of the two versions in reports. */
   readonly baseline: string;
   readonly candidate: string;
+  readonly rollback?: true | undefined;
   readonly run: TrialRunOptions;
 }
 
@@ -78,18 +80,18 @@ interface ProjectChange extends Pick<ProjectDifferences, 'changes' | 'difference
 function partsOf(
   project: ProjectArms,
   { changes, differences, files, notJudged }: ProjectChange,
-  { baseline, candidate, folder }: ProjectGateOptions & { readonly folder: string },
+  { baseline, candidate, folder, rollback }: ProjectGateOptions & { readonly folder: string },
 ): GateParts {
-  const { arms, accept } = project;
+  const { arms, accept, retired } = project;
   // Each run is a process of its own, which reads its scenario from a file.
-  const save = (scenario: Scenario, arm: string, name: string): string => {
-    const path = join(folder, scenario.name, `${arm}.yaml`);
+  const save = (scenario: Scenario, arm: string, name: string, file = arm): string => {
+    const path = join(folder, scenario.name, `${file}.yaml`);
     mkdirSync(join(path, '..'), { recursive: true });
     saveScenario(path, scenario, [`On the project of the ${arm}: ${name.replaceAll('\n', ' ')}.`]);
     return path;
   };
-  const saved = (scenario: Scenario, arm: string, name: string): Scenario =>
-    readScenario(relative(process.cwd(), save(scenario, arm, name)));
+  const saved = (...what: Parameters<typeof save>): Scenario =>
+    readScenario(relative(process.cwd(), save(...what)));
   const written = arms.map((one) => ({
     baseline: ofBaseline(baseline, () => saved(one.baseline, 'baseline', baseline)),
     candidate:
@@ -97,8 +99,15 @@ function partsOf(
         ? saved(one.candidate, 'candidate', candidate)
         : one.candidate,
   }));
-  const rollouts = planRollouts(project, (one) => save(one, 'candidate', candidate));
-  const rolledOut = rollouts.map(({ scenario }) => saved(scenario, 'baseline', baseline));
+  const rehearsals = planRehearsals(project, {
+    fileOf: (one) => save(one, 'candidate', candidate),
+    isAccepted: (setting) =>
+      withAccepted({ file: setting, setting, change: '', status: 'not judged', reason: '' }, accept)
+        .status === 'accepted',
+    retired,
+    rollback,
+  });
+  const hasMachines = arms.some((one) => isProvisioned(one.baseline));
   return {
     preview: { baseline, candidate, changes, differences },
     plan: {
@@ -107,21 +116,28 @@ function partsOf(
         [],
       ),
       isProject: true,
-      ...(rollouts.length > 0 && {
-        rollouts: rollouts.map(({ planned }) => planned),
+      ...(rehearsals.length > 0 && { rollouts: rehearsals.map(({ planned }) => planned) }),
+      // A removal that is not declared already rules out a pass, and is no failure.
+      retired: distinct([
+        ...retired,
+        ...arms.flatMap((one) => Object.values(removedIn(one)).flat()),
+      ]),
+      ...(hasMachines && {
         changedFiles: changedFilesOf(differences, files, accept),
       }),
       outOfSight: notJudged === undefined ? [] : [notJudged],
     },
     scenarios: arms.map((one) => one.candidate),
-    armOf: ({ scenario: name, arm }) => {
-      const scenario =
-        written.find((one) => one.candidate.name === name)?.[arm] ??
-        rolledOut.find((one) => one.name === name);
+    armOf: (key) => {
+      const { scenario: name, arm } = key;
+      const rehearsal = rehearsals.find(({ planned }) => planned.name === name);
+      const scenario = rehearsal
+        ? saved(rehearsalScenario(rehearsal, key), 'baseline', baseline, fileNameOf(key))
+        : written.find((one) => one.candidate.name === name)?.[arm];
       if (scenario === undefined) throw new RangeError(`no arms of ${name}`);
       return { scenario, profile: undefined };
     },
-    ...(rollouts.length > 0 && { provision: provisionerOf(distinctArms(arms), baseline) }),
+    ...(hasMachines && { provision: provisionerOf(distinctArms(arms), baseline) }),
   };
 }
 
@@ -186,7 +202,7 @@ async function compare(
 ): Promise<ProjectDifferences | VerdictWithoutRuns> {
   const armOf = async (scenario: Scenario): Promise<ProjectArm> => {
     // Provisioning takes minutes, and makes no images to compare.
-    const prepared = canRollOut(scenario) ? undefined : await prepareVersion(scenario, options);
+    const prepared = isProvisioned(scenario) ? undefined : await prepareVersion(scenario, options);
     return { ...deploymentIn(scenario.topology), images: prepared?.imageDigests ?? new Map() };
   };
   const steps = [...baselines, ...arms.map(({ candidate }) => candidate)]

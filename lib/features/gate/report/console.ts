@@ -23,8 +23,8 @@ import {
 } from './format.ts';
 import { formatTimeDifference } from './format-difference.ts';
 import { predictedFor } from './predicted-for.ts';
+import { causeLines, rehearsalLines } from './rehearsal.ts';
 import type { GateReport } from './report.ts';
-import { rolloutLines } from './rollout.ts';
 
 const colours = { pass: 'green', fail: 'red', unknown: 'yellow', error: 'magenta' } as const;
 
@@ -55,8 +55,9 @@ export function gateConsole(report: GateReport, { colour }: ConsoleOptions): str
     ...report.differences.map((one) => `  ${differenceLine(one)}`),
     ...syntaxLines(report.syntax).map((line) => `  ${line}`),
     ...gateConditions(report).map((line) => `  conditions of ${line}`),
-    ...rolloutLines(report).map((line) => `  ${line}`),
+    ...rehearsalLines(report).map((line) => `  ${line}`),
     `${paint(kind, colour)}: ${because}`,
+    ...causeLines(report).map((line) => `  ${line}`),
     ...evidence.map(
       ({ trial }) =>
         `  run:    ${trial.replay}${trial.folder ? `\n          ${trial.folder}` : ''}`,

@@ -25,8 +25,8 @@ import {
 import { formatTimeDifference } from './format-difference.ts';
 import { type PatchLine, patchLines } from './patch-lines.ts';
 import { predictedFor } from './predicted-for.ts';
+import { causeLines, rehearsalLines } from './rehearsal.ts';
 import type { GateReport } from './report.ts';
-import { rolloutLines } from './rollout.ts';
 
 /** A gate's report as one self-contained HTML page without scripts. */
 export function gateHtml(report: GateReport): string {
@@ -46,10 +46,11 @@ ${runs(report)}`,
 function summary(report: GateReport): Html {
   const { judgement, candidate, baseline, caveats, trials, startedAt, again } = report;
   const { kind, because, next, unshown, baselineFailures, evidence } = judgement;
+  const cause = causeLines(report).join('\n');
   return html`<header class="${kind}">
 <h1><b>${gateSymbols[kind]} ${kind}</b> ${candidate} against ${baseline}</h1>
-<p>${because}</p>
-${gateConditions(report).map((line) => html`<p>Conditions of ${line}</p>`)}${rolloutLines(report).map((line) => html`<p>${line}</p>`)}${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
+<p>${because}</p>${cause === '' ? undefined : html`<pre>${cause}</pre>`}
+${gateConditions(report).map((line) => html`<p>Conditions of ${line}</p>`)}${rehearsalLines(report).map((line) => html`<p>${line}</p>`)}${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
 <p><b>Next:</b> ${next}</p>
 ${kind === 'unknown' && unshown.length > 0 ? html`<ul>${unshown.map(({ why }) => html`<li>${why}</li>`)}</ul>` : undefined}
 ${baselineFailures.length > 0 ? html`<p>The baseline itself fails:</p><ul>${baselineFailures.map((text) => html`<li>${text}</li>`)}</ul>` : undefined}

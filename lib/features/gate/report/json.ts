@@ -8,8 +8,8 @@ import { smallestVisible } from '../verdict/conclude.ts';
 import type { GateVerdict } from '../verdict/judgement.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import { gateConditions } from './conditions.ts';
+import { causeLines, rehearsalValues } from './rehearsal.ts';
 import type { GateReport } from './report.ts';
-import { rolloutValues } from './rollout.ts';
 
 /**
  * The version of the gate's JSON format. Increase it if a field is removed or changes its meaning.
@@ -35,6 +35,7 @@ export function gateJson(report: GateReport) {
     verdict: judgement.kind,
     because: judgement.because,
     next: judgement.next,
+    ...(causeLines(report).length > 0 && { cause: causeLines(report) }),
     exitCode: gateExitCodes[judgement.kind],
     baseline: report.baseline,
     candidate: report.candidate,
@@ -42,7 +43,7 @@ export function gateJson(report: GateReport) {
     ...(report.besideVersions && { besideVersions: report.besideVersions }),
     plan: { ...plan, budgetMs: report.budgetMs ?? null, expectedMs: expectedMs(plan) },
     ...(report.judgement.kind === 'pass' && { conditions: gateConditions(report) }),
-    ...(plan.rollouts && { rollouts: rolloutValues(report) }),
+    ...(plan.rollouts && { rollouts: rehearsalValues(report) }),
     endedBy: report.endedBy,
     pairs: judgement.pairs,
     enoughPairs: judgement.enough ?? null,

@@ -24,8 +24,8 @@ import {
 import { formatTimeDifference } from './format-difference.ts';
 import { shortPatchLines } from './patch-lines.ts';
 import { predictedFor } from './predicted-for.ts';
+import { causeLines, rehearsalLines } from './rehearsal.ts';
 import type { GateReport } from './report.ts';
-import { rolloutLines } from './rollout.ts';
 
 /** A longer diff is cut off. The HTML report has all of it. */
 const PATCH_LINES = 200;
@@ -43,8 +43,12 @@ export function gateMarkdown(report: GateReport): string {
     `### ${gateSymbols[kind]} ${kind}: ${escapeMarkdown(candidate)} against ${escapeMarkdown(baseline)}`,
     escapeMarkdown(because),
     ...(kind === 'pass' ? [] : [`**Next:** ${escapeMarkdown(next)}`]),
+    ...listed(
+      'From the run that shows it',
+      causeLines(report).map((line) => line.trim()),
+    ),
     ...listed('Conditions', gateConditions(report)),
-    ...listed('Applied to the running baseline', rolloutLines(report)),
+    ...listed('Applied to the running baseline', rehearsalLines(report)),
     ...listed('Found in the files', report.caveats.map(formatCaveat)),
     ...listed('The baseline itself fails', judgement.baselineFailures),
     ...listed(

@@ -28,8 +28,8 @@ import {
 } from './format.ts';
 import { shortPatchLines } from './patch-lines.ts';
 import { previewSummary } from './preview-summary.ts';
+import { plannedRehearsalLines } from './rehearsal.ts';
 import type { GatePreview } from './report.ts';
-import { plannedRolloutLines } from './rollout.ts';
 
 /** A longer diff is not printed. The HTML report and `candidate.diff` have it. */
 const PATCH_LINES = 40;
@@ -95,7 +95,7 @@ export function previewReport(preview: GatePreview, { colour }: ConsoleOptions):
     ...(lacksBaseline ? [NO_BASELINE] : []),
     '',
     ...previewSummary(preview).map((line) => shortLine(line, LONGEST)),
-    ...plannedRolloutLines(plan),
+    ...plannedRehearsalLines(plan),
     `${formatPairs(plan.pairs)} of each fault of ${plan.scenarios.join(', ')}${limit}; a regression is a recovery that is slower by more than ${describeMargin(plan.margin)}`,
     formatExpectedTime(preview),
   ].join('\n');
@@ -127,7 +127,7 @@ function formatExpectedTime({ plan, budgetMs = Number.POSITIVE_INFINITY }: GateP
   const ms = expectedMs(plan);
   const short = ms > budgetMs ? '; --budget may be too short for that' : '';
   const until = plan.outOfSight?.length ? 'if no run shows a regression' : 'to a pass';
-  const without = plan.rollouts ? ', after provisioning and the rollout' : '';
+  const without = plan.rollouts ? ', after the rehearsal' : '';
   return `expected time ${until}${without}: about ${formatMinutes(ms)} on one pair of clusters; less if the host has room for more, and twice that if it has room for only one cluster${short}`;
 }
 

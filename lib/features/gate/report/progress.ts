@@ -36,7 +36,7 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
     draw();
   };
   return {
-    onRollout: (activity) => progress('applying the candidate to the running baseline', activity),
+    onRollout: progress,
     onPair: ({ scenario, pair }) => say(`${scenario.name}: forming clusters, pair ${pair + 1}`),
     onActivity: (key, activity) => {
       doing.set(nameOfRun(key), `${key.arm}: ${activity}`);

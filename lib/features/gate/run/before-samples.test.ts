@@ -87,13 +87,13 @@ test('the rollout runs before the candidate is provisioned, and is in every repo
     gateMarkdown(report),
     gateHtml(report),
   ])
-    expect(text).toMatch(/rollout: pass: .*writes is 0.*db1\/sql/);
+    expect(text).toMatch(/rollout: pass: .*db1\/sql.*all old data was found in db/);
 });
 
 test.for([
-  [[], /its rollout changed nothing on any of them$/],
-  [['toy-2'], /restarted no unit$/],
-  [undefined, /restarted no unit$/],
+  [[], /changed nothing on the running machines/],
+  [['toy-2'], /restarted nothing/],
+  [undefined, /restarted nothing/],
 ] as const)(
   'a pass says what a playbook has done that changed %j',
   async ([changedHosts, words]) => {
@@ -175,19 +175,19 @@ test.for<readonly [Case, string]>([
   [{ trial: { verdict: 'error', error: { code: 'DOCKER', message: '' } } }, 'error'],
   [{ budgetMs: 1 }, 'unknown'],
 ])('%j ends the gate after the rollout, as %s', async ([given, kind]) => {
-  expect(await gate(given)).toMatchObject({ kind, order: ['baseline', 'rollout'] });
+  const control = kind === 'fail' ? ['rollout'] : [];
+  expect(await gate(given)).toMatchObject({ kind, order: ['baseline', 'rollout', ...control] });
 });
 
 test.for<Case>([
   { planned: { gap } },
   { planned: { gap, canRun: false } },
   { trial: { verdict: 'unknown' } },
-  { trial: { verdict: 'fail', samples: [] } },
-  { trial: { unrecovered: 'a node is down' } },
+  { trial: { samples: [] } },
 ])('%j rules out a pass, and a regression still fails', async (given) => {
   expect(await gate(given)).toMatchObject({
     kind: 'unknown',
-    because: expect.stringMatching(/^the rollout/),
+    because: expect.stringMatching(/^the rehearsal/),
   });
   expect((await gate({ ...given, candidateMs: 20_000 })).kind).toBe('fail');
 });

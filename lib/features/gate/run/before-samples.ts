@@ -1,6 +1,7 @@
 import type { Arm } from '../diff/arms.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import { NOT_PROVISIONED } from '../verdict/early-verdict.ts';
+import { type NextRun, nextRun } from '../verdict/rehearsal/next-run.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import { brokenTrial } from './trial.ts';
 import type { RunTrial } from './trial-control.ts';
@@ -12,33 +13,58 @@ export interface BeforeSamplesOptions {
   readonly earlier?: readonly GateTrial[] | undefined;
   /** See `PreparedGate`. */
   readonly provision?: ((arm: Arm) => Promise<string | undefined>) | undefined;
-  readonly onRollout?: (activity: string) => void;
+  readonly onRollout?: (title: string, activity: string) => void;
 }
 
 /**
- * Provisions the baseline, runs the rollouts, and provisions the candidate. Each has the host to
+ * Provisions the baseline, rehearses the release, and provisions the candidate. Each has the host to
  * itself. The caller stops as soon as a trial decides the verdict.
  */
-export async function* beforeSamples({
-  plan: { rollouts = [], scenarios, seed },
-  run,
-  earlier = [],
-  provision,
-  onRollout = () => {},
-}: BeforeSamplesOptions): AsyncGenerator<GateTrial> {
-  const keyOf = (scenario: string) => ({ scenario, arm: 'candidate', pair: 0, seed }) as const;
+export async function* beforeSamples(options: BeforeSamplesOptions): AsyncGenerator<GateTrial> {
+  const { plan, earlier = [], provision } = options;
   await provision?.('baseline');
-  for (const { name, canRun } of rollouts) {
-    if (!canRun || earlier.some(({ scenario }) => scenario === name)) continue;
-    yield await run(keyOf(name), {
-      repeats: false,
-      next: async () => undefined,
-      onSample: () => {},
-      onRoom: () => {},
-      onActivity: onRollout,
-    });
-  }
+  yield* rehearse(options, earlier, ({ isUrgent }) => isUrgent);
   const message = await provision?.('candidate');
-  if (message !== undefined)
-    yield brokenTrial({ code: NOT_PROVISIONED, message }, keyOf(scenarios[0] ?? ''));
+  if (message === undefined) return;
+  const {
+    scenarios: [scenario = ''],
+    seed,
+  } = plan;
+  yield brokenTrial(
+    { code: NOT_PROVISIONED, message },
+    { scenario, arm: 'candidate', pair: 0, seed },
+  );
+}
+
+/** Takes the runs that the rehearsals still need, as long as they are wanted. */
+export async function* rehearse(
+  { plan: { rollouts = [], seed }, run, onRollout = () => {} }: BeforeSamplesOptions,
+  earlier: readonly GateTrial[],
+  isWanted: (next: NextRun) => boolean,
+): AsyncGenerator<GateTrial> {
+  const trials = [...earlier];
+  for (const planned of rollouts) {
+    for (;;) {
+      const next = nextRun(planned, trials);
+      if (next === undefined || !isWanted(next)) break;
+      const { isUrgent: _, ...how } = next;
+      const { name: scenario } = planned;
+      const pairs = trials.flatMap((one) => (one.scenario === scenario ? one.pair : []));
+      const isControl = how.arm === 'baseline';
+      const pair = Math.max(-1, ...pairs) + (isControl ? 0 : 1);
+      const title = isControl ? `${scenario} without the change` : scenario;
+      const trial = await run(
+        { ...how, scenario, pair, seed: seed + pair },
+        {
+          repeats: false,
+          next: async () => undefined,
+          onSample: () => {},
+          onRoom: () => {},
+          onActivity: (activity) => onRollout(`${title}, run ${pair + 1}`, activity),
+        },
+      );
+      trials.push(trial);
+      yield trial;
+    }
+  }
 }

@@ -9,9 +9,10 @@ import type { GateJudgement } from '../verdict/judgement.ts';
 import { withNextStep } from '../verdict/next-step.ts';
 import type { Sample } from '../verdict/outcome.ts';
 import type { Need } from '../verdict/regressions.ts';
+import type { NextRun } from '../verdict/rehearsal/next-run.ts';
 import { timeLeftMs } from '../verdict/time-left.ts';
 import type { GateTrial } from '../verdict/trial.ts';
-import { type BeforeSamplesOptions, beforeSamples } from './before-samples.ts';
+import { type BeforeSamplesOptions, beforeSamples, rehearse } from './before-samples.ts';
 import type { PairPlan } from './pair-state.ts';
 import { type PairEvents, samplePairs } from './sample-pairs.ts';
 import { brokenTrial } from './trial.ts';
@@ -53,11 +54,19 @@ export interface GateResult {
 export async function runGate(options: RunGateOptions): Promise<GateResult> {
   const run = catchingStartFailures(options.run);
   const gate = new GateState(options);
+  /** A rehearsal may have left a problem open. It gets its control whatever the budget is. */
+  const followUp = async (ranOutOf: 'pairs' | 'budget'): Promise<GateResult> => {
+    const isWanted = ({ arm }: NextRun): boolean =>
+      gate.mayStillFail && (arm === 'baseline' || options.clock.now() < gate.endBy);
+    for await (const trial of rehearse({ ...options, run }, gate.trials, isWanted))
+      gate.addTrial(trial);
+    return gate.result(ranOutOf);
+  };
   if (gate.cannotPass) return gate.result('pairs');
   for await (const trial of beforeSamples({ ...options, run })) {
     gate.addTrial(trial);
     if (gate.cannotPass) return gate.result('pairs');
-    if (options.clock.now() > gate.endBy) return gate.result('budget');
+    if (options.clock.now() > gate.endBy) return followUp('budget');
   }
   gate.beginSampling();
   const ranOutOf = await samplePairs({
@@ -71,7 +80,7 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     onTrial: (trial) => gate.addTrial(trial),
     onSetAside: (runs) => gate.setAside(runs),
   });
-  return gate.result(ranOutOf);
+  return followUp(ranOutOf);
 }
 
 /** What a running gate has measured, how that is judged, and how much time it has taken. */
@@ -105,6 +114,10 @@ class GateState {
 
   get cannotPass(): boolean {
     return this.#judgement.isSure && this.#judgement.kind !== 'pass';
+  }
+
+  get mayStillFail(): boolean {
+    return this.#judgement.kind === 'unknown';
   }
 
   /** The questions that are still undecided; undefined if the runs should end. */

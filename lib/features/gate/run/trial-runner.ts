@@ -24,7 +24,7 @@ export interface TrialSources {
   readonly folder: string;
   /** The scenarios whose images are needed. */
   readonly scenarios: readonly Scenario[];
-  readonly armOf: (key: Pick<TrialKey, 'scenario' | 'arm'>) => ArmOfRun;
+  readonly armOf: (key: Omit<TrialKey, 'pair' | 'seed'>) => ArmOfRun;
 }
 
 /**

@@ -17,6 +17,8 @@ import { reportedSettings } from '../../../report/facts/ignored-settings.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
+import { aftermathOf } from './rehearsal/aftermath.ts';
+import { rehearsalFactsOf } from './rehearsal/facts.ts';
 import { slowHostEffectIn } from './slow-host.ts';
 
 /** Reduces a run to what a comparison needs, with one sample for each fault of its schedule. */
@@ -51,6 +53,8 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     ...(injected.size > 0 && { conditions: conditionsOf(history) }),
     untried: untriedOwnersIn(history)[0],
     ...playbookEffectsIn(report),
+    ...(history.header.schedule[0]?.fault === 'apply' && { rehearsal: rehearsalFactsOf(report) }),
+    ...aftermathOf(report),
     notInEffect: reportedSettings(history).flatMap(({ others }) => others),
     verdict: verdict.kind,
     because: verdict.because,
@@ -83,7 +87,7 @@ function playbookEffectsIn({
 }: Report): Pick<GateTrial, 'restarted' | 'changedNothing' | 'filesRead'> {
   const played = history.events
     .of('healed')
-    .flatMap(({ results = [] }) => results)
+    .flatMap(({ index, results = [] }) => (index === 0 ? results : []))
     .filter((result) => result.restarted !== undefined);
   if (played.length === 0) return {};
   const restarted = played.flatMap(({ machine, restarted: own = [] }) =>

@@ -4,6 +4,7 @@ import { defaultMargin } from '../plan/margin.ts';
 import { AMPLE_PAIRS, type GatePlan, type PlannedFault } from '../plan/plan.ts';
 import type { RunTrial } from '../run/trial-control.ts';
 import type { AssertionResult, Results, Sample } from '../verdict/outcome.ts';
+import type { Problem, RehearsalFacts } from '../verdict/rehearsal/facts.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 
 /** A fault whose cost is computed instead of measured. */
@@ -116,11 +117,35 @@ export const simulatedRuns =
     };
   };
 
-/** The run of a rollout. One that fails has lost three writes. */
+/** The facts of a rehearsal with these problems. By default, its release has lost three writes. */
+export const rehearsed = (...problems: readonly Partial<Problem>[]): RehearsalFacts => ({
+  problems: problems.map((one) => ({
+    kind: 'writes',
+    of: 'db',
+    at: 0,
+    words: 'db lost 3',
+    isCertain: true,
+    ...one,
+  })),
+  reached: 1,
+  unread: {},
+  kept: ['db'],
+  refused: {},
+  recreated: [],
+  orphaned: [],
+  downtime: [],
+  added: [],
+  gone: [],
+});
+
+/** A rehearsal with this verdict, or its control, which passes. */
 export const simulatedRollout = (key: TrialKey, verdict: GateTrial['verdict']): GateTrial => ({
   ...key,
-  ...figure('lost-writes', undefined, verdict === 'fail' ? 3 : 0, 0),
-  verdict,
+  assertions: [],
+  findings: [],
+  ...(key.arm === 'baseline' || verdict === 'pass'
+    ? { verdict: 'pass', rehearsal: rehearsed() }
+    : { verdict, ...(verdict === 'fail' && { rehearsal: rehearsed({}) }) }),
   because: `its run is ${verdict}`,
   steady: 'yes',
   error: undefined,

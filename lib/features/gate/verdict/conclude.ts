@@ -40,7 +40,7 @@ export function conclude(found: Found, plan: GatePlan, trials: readonly GateTria
   const samples = ofArm(trials, 'candidate').flatMap((trial) => trial.samples).length;
   const reused = trials.flatMap((trial) => trial.samples).filter((one) => one.isReused).length;
   const earlier = reused > 0 ? `; ${reused} samples of the baseline are from an earlier gate` : '';
-  const seen = `in ${samples} samples. ${timesOf(found.comparisons)}${earlier}${plan.isProject && !plan.rollouts ? EMPTY_VOLUMES : ''}`;
+  const seen = `in ${samples} samples. ${timesOf(found.comparisons)}${earlier}`;
   const [failure, ...others] = found.baselineFailures;
   if (failure === undefined) {
     const because = `no regression ${seen}`;
@@ -49,9 +49,6 @@ export function conclude(found: Found, plan: GatePlan, trials: readonly GateTria
   const because = `the candidate is no worse than the baseline ${seen}. The baseline itself fails: ${failure}${andMore(others)}`;
   return { ...sure, kind: 'pass', because, next: NEXT_BASELINE_FAILS };
 }
-
-const EMPTY_VOLUMES =
-  '. Not shown: that the candidate finds and accepts your existing data, because each run starts with empty volumes';
 
 const NEXT_HIDDEN =
   'The runs found no regression, but they do not cover the whole change. Choose a scenario that tests the rest (--scenario), or review what is not judged and --accept it.';

@@ -17,8 +17,9 @@ import type { Sample } from './outcome.ts';
 import { rateOf } from './rate.ts';
 import type { Need } from './regressions.ts';
 import { isLoss, regressionsIn, takesOf } from './regressions.ts';
-import { isRollout, rolloutResults, withRollouts } from './rollout.ts';
+import { isRollout, rolloutResults, withRollouts } from './rehearsal/results.ts';
 import { comparedSeries, countedSeries } from './series.ts';
+import { withTotalLosses } from './total-losses.ts';
 import type { GateTrial } from './trial.ts';
 import { withUnreadFiles } from './unread-files.ts';
 import { unrecoveredRuns } from './unrecovered-runs.ts';
@@ -39,7 +40,7 @@ export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement 
     plan.sampling,
   );
   const judgement = withRollouts(
-    judgeSamples({ plan, trials: sampled, live }),
+    withTotalLosses(judgeSamples({ plan, trials: sampled, live }), plan, sampled),
     rolloutResults(plan, trials),
   );
   return withUnreadFiles(judgement, plan, trials);
@@ -81,7 +82,7 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly G
       const comparisons = sharesOf(group, ofFaults) * series.length;
       return series.map((one) => compare(one, { ...plan, comparisons, planned: plan.pairs }));
     }),
-    regressions: groups.flatMap(regressionsIn),
+    regressions: groups.flatMap((group) => regressionsIn(group, plan.retired)),
     rates: counted.map((one) => rateOf(one, counted.length)),
     unshown: groups.flatMap((group) =>
       missingEvidenceIn(

@@ -5,7 +5,7 @@ import { isLonger } from '../plan/sampling.ts';
 import { blocksPass } from './comparison.ts';
 import { type GateRuns, judgeGate } from './judge.ts';
 import type { GateJudgement } from './judgement.ts';
-import { rolloutResults } from './rollout.ts';
+import { rolloutResults } from './rehearsal/results.ts';
 import { enoughPairs, MAX_ESTIMATED_PAIRS, timeLeftMs } from './time-left.ts';
 
 interface Ended extends GateRuns {
@@ -51,7 +51,7 @@ export function withNextStep(judgement: GateJudgement, ended: Ended): GateJudgem
 function whyNoPass({ plan, trials }: Ended): string | undefined {
   const rollout = rolloutResults(plan, trials).find(({ kind }) => kind === 'unknown');
   const reason = rollout
-    ? `the rollout is unknown: ${rollout.because}. ${rollout.next}`
+    ? `the ${rollout.planned.name} is unknown: ${rollout.because}. ${rollout.next}`
     : plan.outOfSight?.[0];
   return reason && `More samples cannot give a pass, because ${reason}`;
 }

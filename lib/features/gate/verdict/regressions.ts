@@ -1,3 +1,4 @@
+import { isExcepted } from '../../../core/cluster/health-check.ts';
 import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
 import { isSame, keyOf, labelOf, subjectPrefix } from './assertions.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
@@ -36,14 +37,21 @@ interface Problem extends Pick<Regression, 'about' | 'takes'> {
 }
 
 /** The regressions in one group, losses first. */
-export function regressionsIn(group: Group): readonly Regression[] {
+export function regressionsIn(
+  group: Group,
+  retired: readonly string[] = [],
+): readonly Regression[] {
   const { scenario, fault } = group;
   // The baseline may be ahead, but the test's error rate assumes the same number of outcomes in
   // each arm.
   const outcomes = fault === undefined ? group.outcomes : paired(group.outcomes);
   const others =
     group.fault === undefined
-      ? [notFormed(group.outcomes), notSteady(group.outcomes)]
+      ? [
+          notFormed(group.outcomes),
+          notSteady(group.outcomes),
+          ...neverHealthy(group.outcomes, retired),
+        ]
       : [notRecovered(paired(group.outcomes))];
   return [...losses(outcomes), ...others, ...assertions(outcomes)]
     .filter(({ tally }) => isMoreFrequent(tally))
@@ -125,6 +133,26 @@ function notSteady(runs: readonly GateTrial[]): Problem {
     detail: tally.outcomes[0]?.because,
   };
 }
+
+/** A run asks only for the health that it began with, so it misses a service that is dead from the start. */
+function neverHealthy(runs: readonly GateTrial[], retired: readonly string[]): readonly Problem[] {
+  const names = new Set(runs.flatMap(({ health = {} }) => Object.keys(health)));
+  return [...names]
+    .filter((name) => !isExcepted(name, retired))
+    .flatMap((name): readonly Problem[] => {
+      const tally = tallyOf(runs, ({ health }) => health && health[name] !== null);
+      const { baseline, candidate, outcomes } = tally;
+      // A check that only sometimes passes this early says nothing about the change.
+      if (baseline.n === 0 || baseline.events > 0 || candidate.events < candidate.n) return [];
+      const what = `${name} is not healthy on a new cluster`;
+      const detail =
+        outcomes[0]?.health?.[name] ?? `it does not run. ${howToRetire(name).slice(0, -1)}`;
+      return [{ about: 'unhealthy', takes: 'new cluster', tally, what, detail }];
+    });
+}
+
+export const howToRetire = (path: string): string =>
+  `If the change retires it on purpose, add \`gate: { retired: [${path.split('/').at(-1)}] }\` to blackstart.yaml.`;
 
 function notRecovered(samples: readonly Sample[]): Problem {
   const tally = tallyOf(samples, (one) =>

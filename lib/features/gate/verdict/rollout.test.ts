@@ -10,17 +10,22 @@ import {
   times,
   trialsOf,
 } from '../testing/literal-samples.ts';
+import { rehearsed } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge.ts';
 import { differencesAsRead, NOT_READ } from './unread-files.ts';
 
 const planned: PlannedRollout = { name: 'rollout', limits: [], canRun: true };
 const broken: LiteralRun = { verdict: 'error', error: { code: 'ENGINE_GONE', message: '' } };
+const losing: LiteralRun = { verdict: 'fail', rehearsal: rehearsed({}) };
 const slow = times(4, recoversIn(10_000));
 
 const gate = (rollout: readonly LiteralRun[], changes: Partial<GatePlan> = {}, candidate = GOOD) =>
   judgeGate({
     plan: { ...planOf({ a: 1 }), rollouts: [planned], ...changes },
-    trials: [...trialsOf(GOOD, candidate), ...trialsOf([], rollout, 'rollout')],
+    trials: [
+      ...trialsOf(GOOD, candidate),
+      ...trialsOf([{ rehearsal: rehearsed() }], rollout, 'rollout'),
+    ],
   });
 
 test.each<[string, string, LiteralRun[]]>([
@@ -29,8 +34,7 @@ test.each<[string, string, LiteralRun[]]>([
   ['never began', 'unknown', [{ samples: [] }]],
   ['failed before it began', 'unknown', [{ samples: [], verdict: 'fail' }]],
   ['is inconclusive', 'unknown', [{ verdict: 'unknown' }]],
-  ['leaves a node down', 'unknown', [{ unrecovered: 'a/db is down' }]],
-  ['fails', 'fail', [{ verdict: 'fail' }]],
+  ['fails', 'fail', [losing]],
   ['lost Docker', 'error', [broken]],
 ])('good samples and a rollout that %s give %s', (_, kind, rollout) => {
   expect(gate(rollout).kind).toBe(kind);
@@ -39,7 +43,7 @@ test.each<[string, string, LiteralRun[]]>([
 test('a rollout that cannot apply the whole change can fail, but not pass', () => {
   const rollouts = [{ ...planned, gap: { because: 'a host was added', next: '' } }];
   expect(gate([{}], { rollouts }).kind).toBe('unknown');
-  expect(gate([{ verdict: 'fail' }], { rollouts }).kind).toBe('fail');
+  expect(gate([losing], { rollouts }).kind).toBe('fail');
 });
 
 test('every rollout must pass', () => {
@@ -54,7 +58,7 @@ test('no rollout hides a regression of the samples', () => {
 });
 
 test('a rollout that fails ends the sampling', () => {
-  expect(gate([{ verdict: 'fail' }], {}, [])).toMatchObject({
+  expect(gate([losing], {}, [])).toMatchObject({
     kind: 'fail',
     isSure: true,
     needs: [],

@@ -2,6 +2,7 @@ import type { EffectiveSettings } from '../../../core/history/format/run-events.
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Outcome, Results, Sample } from './outcome.ts';
+import type { RehearsalFacts, Variant } from './rehearsal/facts.ts';
 
 /** Identifies a run of a gate. Pairs count from 0, and both arms of a pair have the same seed. */
 export interface TrialKey {
@@ -9,6 +10,10 @@ export interface TrialKey {
   readonly arm: Arm;
   readonly pair: number;
   readonly seed: number;
+  /** For a rehearsal or its control. */
+  readonly variant?: Variant;
+  /** For a control: the containers that its rehearsal has created again. */
+  readonly recreate?: readonly string[];
 }
 
 /**
@@ -46,6 +51,14 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly filesRead?: readonly string[];
   /** Set if that playbook reported no change, and restarted nothing. */
   readonly changedNothing?: true;
+  /** Set if it began by applying a revision. */
+  readonly rehearsal?: RehearsalFacts;
+  /** For a deployment: its services and checks before the first fault, each with its problem or with null. */
+  readonly health?: Readonly<Record<string, string | null>>;
+  /** The workloads that have lost every write from before the first fault, and were expected to keep them. */
+  readonly totalLosses?: readonly { readonly workload: string; readonly system: string }[];
+  /** If it went wrong: what stayed down, the output of a failed step, and the likeliest log lines. */
+  readonly cause?: readonly string[];
   /** The results of the whole run that its samples account for. */
   readonly totals?: Results;
   readonly samples: readonly Sample[];

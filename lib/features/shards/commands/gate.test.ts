@@ -156,7 +156,7 @@ test.for(['pass', 'fail'] as const)(
     const counts = [];
     for (const index of [1, 2, 3]) {
       const { started } = await shard(index, 3, change({}), verdict);
-      counts.push(started.filter((one) => one.startsWith('rollout')).length);
+      counts.push(started.filter((one) => one.startsWith('rollout candidate')).length);
     }
     expect(counts).toEqual([1, 0, 0]);
     mergeShards([reports], reports);

@@ -23,7 +23,7 @@ import type { RunTrial } from '../../gate/run/trial-control.ts';
 import { isHarnessError } from '../../gate/verdict/early-verdict.ts';
 import { judgeGate } from '../../gate/verdict/judge.ts';
 import { withNextStep } from '../../gate/verdict/next-step.ts';
-import { isRollout } from '../../gate/verdict/rollout.ts';
+import { isRollout } from '../../gate/verdict/rehearsal/results.ts';
 import type { GateTrial } from '../../gate/verdict/trial.ts';
 import { linkRuns, runFoldersIn } from '../link-runs.ts';
 import type { OpenShard } from '../open-shard.ts';

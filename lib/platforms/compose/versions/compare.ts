@@ -28,8 +28,10 @@ export function compareProjects(
 ): Compared {
   const baseline = { ...old.plan, inputs: old.inputs, naming: namingLike(now.plan, folders) };
   const candidate = { ...now.plan, inputs: now.inputs, naming: ownNaming(now.plan.source) };
+  const { differences, changesRuns } = resolvedDifferences(baseline, candidate);
   return {
-    ...resolvedDifferences(baseline, candidate),
+    differences: [...projectName(baseline, candidate), ...differences],
+    changesRuns,
     before: fingerprintOf(baseline, baseline.naming),
     notStarted: (known) => notStarted({ baseline, candidate, folders, known }),
   };
@@ -45,7 +47,7 @@ interface NotStartedOptions {
   readonly known: readonly Difference[];
 }
 
-/** The differences in what no run starts: other profiles, unlisted files, and the project's name. */
+/** The differences in what no run starts: other profiles and unlisted files. */
 function notStarted(options: NotStartedOptions): readonly Difference[] {
   const { baseline, candidate, known } = options;
   const inProfiles = inVariant(
@@ -53,11 +55,7 @@ function notStarted(options: NotStartedOptions): readonly Difference[] {
     'it is in a profile that no run starts',
     options,
   );
-  return [
-    ...projectName(options),
-    ...inProfiles,
-    ...inUnlistedFiles({ ...options, known: [...known, ...inProfiles] }),
-  ];
+  return [...inProfiles, ...inUnlistedFiles({ ...options, known: [...known, ...inProfiles] })];
 }
 
 const notJudged = (
@@ -68,14 +66,14 @@ const notJudged = (
 });
 
 /** Two folders give two names, which is no change. */
-function projectName({ baseline, candidate }: NotStartedOptions): readonly Difference[] {
+function projectName(baseline: Arm, candidate: Arm): readonly Difference[] {
   const letters = (name: string) => name.toLowerCase().replaceAll(/[^a-z0-9]/g, '');
   const isUsual = ({ source, project }: Arm) =>
     letters(project.name) === letters(basename(projectFolder(source)));
   if (baseline.project.name === candidate.project.name || [baseline, candidate].every(isUsual))
     return [];
-  const reason = 'a run has its own name; in your deployment, another name means new volumes';
-  return [notJudged({ file: RESOLVED, setting: 'name', change: 'changed', reason })];
+  const reason = 'the rehearsal applies it';
+  return [{ file: RESOLVED, setting: 'name', change: 'changed', status: 'exercised', reason }];
 }
 
 const UNLISTED = '`docker compose up` loads it, but blackstart.yaml does not list it';

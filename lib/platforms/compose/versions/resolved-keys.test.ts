@@ -59,10 +59,12 @@ test.for<[string, Settings, Settings]>([
   ['the name of a container', { container_name: 'a' }, { container_name: 'b' }],
   ['host networking', { network_mode: 'host' }, { network_mode: 'bridge' }],
   ['an external volume', {}, data({ external: true, name: 'shop_data' })],
-  ['the name of a volume', {}, data({ name: 'data' })],
   ['the driver of a volume', {}, data({ driver_opts: { type: 'nfs', device: ':/x' } })],
-  ['another volume for the data', {}, { volumes: [volume('new')] }],
-  ['another empty folder', { volumes: [bind('/srv/a')] }, { volumes: [bind('/srv/b')] }],
+  [
+    'another missing folder that is only read',
+    { volumes: [{ ...bind('/srv/a'), read_only: true }] },
+    { volumes: [{ ...bind('/srv/b'), read_only: true }] },
+  ],
   ['an option of a mount', { volumes: [bind('/a', { selinux: 'z' })] }, { volumes: [bind('/a')] }],
   ['an internal network', network({}), network({ internal: true })],
   ['the name of a network', network({ name: 'a' }), network({ name: 'b' })],
@@ -74,6 +76,10 @@ test.for<[string, Settings, Settings]>([
 });
 
 test.for<[string, Settings, Settings]>([
+  ['the name of a volume', {}, data({ name: 'data' })],
+  ['another volume for the data', {}, { volumes: [volume('new')] }],
+  ['another empty folder', { volumes: [bind('/srv/a')] }, { volumes: [bind('/srv/b')] }],
+  ['a folder in place of a volume', {}, { volumes: [{ ...bind('/srv/a'), target: '/data' }] }],
   ['a variable', {}, { environment: { TZ: 'UTC' } }],
   ['a security option', {}, { security_opt: ['no-new-privileges'] }],
   ['a command', { command: null }, { command: ['x', 'x'] }],
@@ -106,8 +112,8 @@ test.for<[string, Settings, Settings]>([
 
 test('runs are needed if any part of a change reaches them', () => {
   expect(compare({}, { ports: [{ target: 1 }] }).changesRuns).toBe(false);
-  expect(compare({}, { volumes: [{ type: 'tmpfs', target: '/data' }] })).toMatchObject({
-    differences: [{ setting: 'services.db.volumes', status: 'not judged' }],
+  expect(compare({}, { cap_add: ['NET_ADMIN', 'SYS_ADMIN'] })).toMatchObject({
+    differences: [{ setting: 'services.db.cap_add', status: 'not judged' }],
     changesRuns: true,
   });
 });

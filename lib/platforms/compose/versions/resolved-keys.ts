@@ -87,13 +87,14 @@ function providedFor(resolved: unknown, placement: PlacementOptions): unknown {
 /** The paths of the smallest parts of a change that do not reach a run. */
 function droppedParts(key: ChangedKey, views: Views): readonly (readonly string[])[] {
   const { path, before, after } = key;
+  if (path[0] === 'volumes' && path[2] === 'name') return [];
   const started = views.map((view) => valueAt(view.started, path));
   if (isDeepStrictEqual(started, [before, after])) return [];
   const [old, now] = [partsOf(before), partsOf(after)];
   const parts = [...new Set([...old.keys(), ...now.keys()])]
     .map((name) => ({ path: [...path, name], before: old.get(name), after: now.get(name) }))
     .filter((part) => !isDeepStrictEqual(part.before, part.after))
-    .filter((part) => !(isWholeMount(key) && namesStorage(part)));
+    .filter((part) => !(followsStorage(key) && namesStorage(part)));
   if (parts.length > 0) return parts.flatMap((part) => droppedParts(part, views));
   // What remains of a map or a list is its order, or that it exists.
   const isStructure = [before, after].every((one) => typeof (one ?? null) === 'object');
@@ -102,12 +103,17 @@ function droppedParts(key: ChangedKey, views: Views): readonly (readonly string[
   return !isInStarted && isTakenOver(key, views) ? [] : [path];
 }
 
-const isWholeMount = ({ path, before, after }: ChangedKey): boolean =>
-  path.length === 4 && path[2] === 'volumes' && (before === undefined || after === undefined);
+/** A run shows whether a mount is there. The rehearsal also shows whether one with data keeps its files. */
+const followsStorage = ({ path, before, after }: ChangedKey): boolean =>
+  path.length === 4 &&
+  path[2] === 'volumes' &&
+  [before, after].some((mount) => valueAt(mount, ['read_only']) !== true);
 
-/** A run shows that a mount is there or not, although it has storage of its own for it. */
+const USUAL_BIND = { create_host_path: true };
+
 const namesStorage = ({ path, before, after }: ChangedKey): boolean =>
-  path.at(-1) === 'source' || isDeepStrictEqual(before ?? after, { create_host_path: true });
+  ['source', 'type'].includes(path.at(-1) ?? '') ||
+  [before, after].every((one) => isDeepStrictEqual(one ?? USUAL_BIND, USUAL_BIND));
 
 /** Whether Blackstart would provide something else if an arm had the other one's value. */
 function isTakenOver({ path, before, after }: ChangedKey, [old, now]: Views): boolean {

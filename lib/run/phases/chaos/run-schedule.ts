@@ -6,7 +6,7 @@ import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import { awaitedWrite } from '../../../core/model/schedule.ts';
 import { entryName } from '../../../core/model/step.ts';
 import type { ChaosDriver, Stage } from '../driver.ts';
-import { awaitHealthy, type Health, healthyForMs } from '../health.ts';
+import { awaitHealthy, type Health, type HealthWaitOptions, healthyForMs } from '../health.ts';
 import { type CheckedFault, checkSchedule } from './check-schedule.ts';
 import { injectInOrder, resolveTargetNow } from './inject-in-order.ts';
 import { jittersOf } from './plan-faults.ts';
@@ -20,10 +20,7 @@ import { jittersOf } from './plan-faults.ts';
 export function scheduleDriver(scenario: Scenario, faults: readonly AnyFault[]): ChaosDriver {
   const schedule = checkSchedule(scenario, faults);
   return {
-    injectFaults: async (stage) => {
-      await runSchedule(schedule, stage, healthyForMs(timingOf(scenario)));
-      return 0;
-    },
+    injectFaults: (stage) => runSchedule(schedule, stage, healthyForMs(timingOf(scenario))),
   };
 }
 
@@ -32,7 +29,7 @@ async function runSchedule(
   schedule: readonly CheckedFault[],
   stage: Stage,
   healthyMs: number,
-): Promise<void> {
+): Promise<number> {
   const { clock, random } = stage;
   const startedAt = clock.now();
   const failure = new AbortController();
@@ -85,6 +82,7 @@ async function runSchedule(
   }
   const results = await Promise.allSettled(injections);
   if (results.some(({ status }) => status === 'rejected')) throw failure.signal.reason;
+  return conditions.waitedMs();
 }
 
 /** Decides whether an entry that depends on earlier ones may start, and records why it may not. */
@@ -94,6 +92,8 @@ interface StartConditions {
   isRecovered(index: number, withinMs: number): Promise<boolean>;
   hasPreviousSucceeded(index: number): boolean;
   inEffect(index: number): Promise<void> | undefined;
+  /** How long the last entry was awaited in vain, if it is `apply`. The run does not wait that long again. */
+  waitedMs(): number;
 }
 
 function startConditions(
@@ -106,11 +106,14 @@ function startConditions(
   const stoppedBy = new Map<number, number>();
   const proven = schedule.map(() => Promise.withResolvers<void>());
   let failedRecovery: Health | undefined;
+  let waitedMs = 0;
   return {
+    waitedMs: () => waitedMs,
     inEffect: (index) => proven[index]?.promise,
     recorder: {
       record: (event) => {
         recorder.record(event);
+        if (event.type === 'injected') waitedMs = 0;
         if (event.type === 'injected') proven[event.index]?.resolve();
         if (event.type === 'healed' && anyFailed(event.results))
           stoppedBy.set(event.index, event.index);
@@ -120,10 +123,13 @@ function startConditions(
     },
     isRecovered: async (index, withinMs) => {
       progress(`waiting for the cluster to recover before fault ${index + 1}`);
+      const isApplied = schedule[index - 1]?.fault.kind === 'apply';
+      const recovery = isApplied ? awaitApplied : awaitHealthy;
       // If the cluster did not recover before one fault, later faults do not wait for it again.
-      const health = failedRecovery ?? (await awaitHealthy(stage, { forMs: healthyMs, withinMs }));
+      const health = failedRecovery ?? (await recovery(stage, { forMs: healthyMs, withinMs }));
       recorder.record({ t: timeline.now(), type: 'steadiness', index, ...health });
       if (health.steady) return true;
+      if (isApplied && failedRecovery === undefined) waitedMs = withinMs;
       failedRecovery = health;
       stoppedBy.set(index, index);
       return false;
@@ -143,4 +149,13 @@ function startConditions(
       return false;
     },
   };
+}
+
+async function awaitApplied(stage: Stage, wait: HealthWaitOptions): Promise<Health> {
+  const health = await awaitHealthy(stage, wait);
+  if (!health.steady) return health;
+  const problems = (await stage.awaitAsBefore?.(wait.withinMs)) ?? [];
+  // The checks may have delayed clients.
+  if (problems.length === 0) return awaitHealthy(stage, wait);
+  return { steady: false, detail: problems.join('; ') };
 }

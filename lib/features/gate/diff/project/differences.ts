@@ -1,7 +1,5 @@
 import { relative } from 'node:path';
-import { isDeepStrictEqual } from 'node:util';
 import { stringify } from 'yaml';
-import type { CommonPlan } from '../../../../core/deployment/plan.ts';
 import {
   counterpart,
   type Fingerprint,
@@ -92,7 +90,6 @@ export function projectDifferences(
   return {
     differences: [
       ...known,
-      ...changedPasswords(baseline.plan, candidate.plan),
       ...(inProject.notStarted?.(known) ?? []),
       ...sharedInputs(inputs, folders),
     ],
@@ -112,17 +109,6 @@ export function projectDifferences(
     ],
   };
 }
-
-/** Servers store a password at their first start, and a run has no earlier start. */
-const changedPasswords = (baseline: CommonPlan, candidate: CommonPlan): readonly Difference[] =>
-  [...candidate.passwords]
-    .filter(([system, own]) => !isDeepStrictEqual(baseline.passwords.get(system) ?? own, own))
-    .map(([system]) => ({
-      file: `the password of ${system}`,
-      change: 'changed',
-      status: 'not judged',
-      reason: 'runs start with empty volumes, and yours may hold the old one',
-    }));
 
 export const exercised = (
   difference: Pick<Difference, 'file' | 'setting' | 'change'>,

@@ -1,0 +1,213 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isExcepted } from '../../../core/cluster/health-check.ts';
+import { CLIENTS } from '../../../core/cluster/network.ts';
+import { pathOf, serviceNameOf } from '../../../core/deployment/plan.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { platformPlanOf } from '../../../core/model/topology.ts';
+import type { Workload } from '../../../core/model/workload.ts';
+import { originOf } from '../../../core/schema/recipe.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
+import { nothingLost } from '../../../judge/measures/assertions.ts';
+import { deploymentIn } from '../../../platforms/index.ts';
+import { refusalOf } from '../../../run/preflight/check-scenario.ts';
+import { workloads as recipes } from '../../../scenario/workloads/index.ts';
+import type { PlannedRollout } from '../plan/plan.ts';
+import { expectsDurability } from '../run/rehearsal/aftermath.ts';
+import { howToRetire } from '../verdict/regressions.ts';
+import type { ProjectArms } from './project-arms.ts';
+import { withNewHosts } from './project-hosts.ts';
+import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
+import { blackoutIn, type Rehearsal } from './rehearsal-scenario.ts';
+
+/** Whether a scenario's platform provisions machines. */
+export const isProvisioned = ({ topology }: Scenario): boolean =>
+  platformPlanOf(topology).parts.has.includes('playbook');
+
+export interface RehearsalOptions {
+  /** Saves a scenario of the candidate, and returns its path. */
+  readonly fileOf: (candidate: Scenario) => string;
+  readonly retired: readonly string[];
+  readonly isAccepted: (setting: string) => boolean;
+  readonly rollback?: true | undefined;
+}
+
+/**
+ * One rehearsal for each topology of the baseline. A change does not choose its own test, so the load, the
+ * limits and the runbook are the baseline's.
+ */
+export function planRehearsals(
+  { arms, baselines }: Pick<ProjectArms, 'arms' | 'baselines'>,
+  options: RehearsalOptions,
+): readonly Rehearsal[] {
+  const sharesTopology = (one: Scenario, other: Scenario): boolean =>
+    isDeepStrictEqual(optionsOf(one), optionsOf(other));
+  const taken = new Set(arms.map(({ candidate }) => candidate.name));
+  return arms
+    .filter(({ baseline }) => platformPlanOf(baseline.topology).parts.has.includes('apply'))
+    .filter((one) => one === arms.find(({ baseline }) => sharesTopology(baseline, one.baseline)))
+    .flatMap((pair) => {
+      const tests = baselines.filter((one) => sharesTopology(one, pair.baseline));
+      const forth = rehearsalOf(pair, { ...options, name: takeName('rehearsal', taken), tests });
+      if (options.rollback === undefined) return [forth];
+      const name = takeName('rollback', taken);
+      return [forth, { ...forth, planned: { ...forth.planned, name, isRollback: true as const } }];
+    });
+}
+
+/** The services and the machines that only the baseline's topology has. */
+export function removedIn({ baseline, candidate }: ScenarioArms): {
+  readonly services: readonly string[];
+  readonly machines: readonly string[];
+} {
+  const [before = [], after = []] = [baseline, candidate].map(({ topology }) =>
+    deploymentIn(topology).plan.containers.filter(({ machine }) => machine !== CLIENTS),
+  );
+  return {
+    services: before.map(pathOf).filter((path) => !after.map(pathOf).includes(path)),
+    machines: before
+      .map(({ machine }) => machine)
+      .filter((name) => !candidate.topology.machines.some((one) => one.name === name)),
+  };
+}
+
+function takeName(wanted: string, taken: Set<string>): string {
+  let name = wanted;
+  for (let number = 2; taken.has(name); number += 1) name = `${wanted}-${number}`;
+  taken.add(name);
+  return name;
+}
+
+interface OneRehearsal extends RehearsalOptions {
+  readonly name: string;
+  /** The baseline's scenarios on this topology. */
+  readonly tests: readonly Scenario[];
+}
+
+function rehearsalOf(pair: ScenarioArms, options: OneRehearsal): Rehearsal {
+  const { name, tests, fileOf, retired } = options;
+  const blackout = blackoutOf(pair.baseline, options);
+  // A plain `up` restarts all changed nodes at once, whatever the change is.
+  const hasProcedure = isProvisioned(pair.baseline) || 'rollout' in optionsOf(pair.baseline);
+  const limited = hasProcedure ? blackout.workloads : [];
+  const limits = limited
+    .map((one) => ({ workload: one.name, atMostMs: limitOf(one.system, tests) }))
+    .filter(({ atMostMs }) => Number.isFinite(atMostMs));
+  const { topology: grown, gap: lacking } = withNewHosts(pair);
+  const gap = lacking ?? notRetired(pair, retired) ?? lackingLimits(limited, tests);
+  const planned: PlannedRollout = {
+    name,
+    limits,
+    canRun: lacking === undefined,
+    ...(blackout.schedule.length > 1 && { hasRunbook: true }),
+    ...dataOf(blackout, options),
+    ...(gap && { gap }),
+  };
+  return { planned, blackout, grown, revision: fileOf(pair.candidate) };
+}
+
+/** The baseline under all its kinds of load, with its longest recovery runbook. */
+function blackoutOf(baseline: Scenario, { name, tests, retired }: OneRehearsal): Scenario {
+  const [model = baseline] = tests.toSorted(
+    (one, other) => blackoutIn(other).length - blackoutIn(one).length,
+  );
+  const { topology, title, setup, mayStayUnhealthy = [] } = model;
+  const { watchMs: _, ...timing } = model.timing ?? {};
+  const excepted = [...mayStayUnhealthy, ...retired];
+  const loaded: Scenario = {
+    name,
+    title,
+    topology,
+    workloads: loadOf(tests),
+    ...(setup && { setup }),
+    ...(excepted.length > 0 && { mayStayUnhealthy: excepted }),
+    ...(model.timing && { timing }),
+    schedule: [],
+    expect: [],
+  };
+  // Only some kinds of workload have writes that can be counted.
+  const durable = loaded.workloads
+    .map((one) => ({ ...nothingLost, workload: one.name }))
+    .filter((one) => refusalOf({ ...loaded, expect: [one] }) === undefined);
+  const expect = [...durable, { measure: 'nodes-down', atMost: 0 }];
+  return { ...loaded, schedule: blackoutIn(model), expect };
+}
+
+function dataOf(
+  blackout: Scenario,
+  { tests, isAccepted }: OneRehearsal,
+): Pick<PlannedRollout, 'stores' | 'filledByGate' | 'caches' | 'unchecked'> {
+  const isDurable = (system: string, { workloads, expect }: Scenario): boolean =>
+    workloads.some((one) => one.system === system && expectsDurability(expect, one.name));
+  const stores = blackout.topology.systems.filter(
+    ({ name, bulk }) => bulk ?? isDurable(name, blackout),
+  );
+  const empty = stores.filter(({ preloadMiB }) => !preloadMiB);
+  // A system may be meant to survive a failover, and still to start empty after a power cut.
+  const cuts = tests.filter((one) => blackoutIn(one).length > 0);
+  const isCache = (name: string): boolean =>
+    !(cuts.length > 0 ? cuts : tests).some((one) => isDurable(name, one));
+  const nodes = stores.flatMap(({ parts }) => parts?.nodes ?? []);
+  const unchecked = deploymentIn(blackout.topology)
+    .plan.containers.filter((one) => !isProvisioned(blackout) && !nodes.includes(pathOf(one)))
+    .map((one) => [serviceNameOf(one), `services.${one.service}.volumes`] as const)
+    .filter(([, setting]) => !isAccepted(setting));
+  return {
+    stores: stores.map(({ name }) => name),
+    filledByGate: empty.flatMap(({ name, bulk }) => (bulk ? name : [])),
+    caches: empty.map(({ name }) => name).filter(isCache),
+    unchecked: Object.fromEntries(unchecked),
+  };
+}
+
+function notRetired(pair: ScenarioArms, retired: readonly string[]): PlannedRollout['gap'] {
+  const gone = removedIn(pair).services.filter((path) => !isExcepted(path, retired));
+  const [first] = gone;
+  if (first === undefined) return undefined;
+  return { because: `the candidate no longer has ${shortList(gone)}`, next: howToRetire(first) };
+}
+
+/** The first workload of each kind on each system. Two scenarios may use one name for different ones. */
+function loadOf(tests: readonly Scenario[]): readonly Workload[] {
+  const kinds = Map.groupBy(
+    tests.flatMap(({ workloads }) => workloads),
+    ({ system, vocabulary: dataModel }) => `${system} ${dataModel}`,
+  );
+  const taken = new Set<string>();
+  return [...kinds.values()]
+    .flatMap((same) => same.slice(0, 1))
+    .map((one) => renamed(one, takeName(one.name, taken)));
+}
+
+function renamed(workload: Workload, name: string): Workload {
+  const origin = originOf(workload);
+  if (name === workload.name || 'because' in origin) return workload;
+  const recipe = recipes.find(({ word }) => word === origin.word);
+  return recipe?.make({ ...origin.given, name }) ?? workload;
+}
+
+/** The smallest limit on the downtime of a system. Infinite if there is none. */
+const limitOf = (system: string, tests: readonly Scenario[]): number =>
+  Math.min(
+    ...tests.flatMap(({ workloads, expect }) =>
+      expect
+        .filter(({ measure, rate }) => ['rto.all', 'longest-outage'].includes(measure) && !rate)
+        .filter(({ workload }) =>
+          workloads.some((one) => one.system === system && one.name === (workload ?? one.name)),
+        )
+        .map(({ atMost }) => atMost),
+    ),
+  );
+
+function lackingLimits(
+  workloads: readonly Workload[],
+  tests: readonly Scenario[],
+): PlannedRollout['gap'] {
+  const open = workloads.find(({ system }) => !Number.isFinite(limitOf(system, tests)));
+  return (
+    open && {
+      because: `the baseline has no limit on the downtime of ${open.system}`,
+      next: `Add a limit on rto.all or longest-outage to a scenario in the baseline's ${PROJECT_FILE}.`,
+    }
+  );
+}

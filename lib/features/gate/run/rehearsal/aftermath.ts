@@ -1,0 +1,64 @@
+import type { History } from '../../../../core/history/events.ts';
+import type { Assertion } from '../../../../core/history/format/assertion.ts';
+import { shortLine } from '../../../../core/text/short-line.ts';
+import type { Report } from '../../../../core/verdict/report.ts';
+import { runCheck } from '../../../../judge/measures/data-models/index.ts';
+import { logExplanationLines } from '../../../../report/logs/explain.ts';
+import { downLines } from '../../../../report/text/down-nodes.ts';
+import type { GateTrial } from '../../verdict/trial.ts';
+
+/** What the gate needs of every run beyond its measures. */
+export function aftermathOf(report: Report): Pick<GateTrial, 'health' | 'totalLosses' | 'cause'> {
+  const { history, verdict } = report;
+  const { healthy, unhealthy = [] } = history.events.of('steadiness')[0] ?? {};
+  const totalLosses = totalLossesIn(history);
+  const cause =
+    verdict.kind === 'pass'
+      ? []
+      : [...failedOutput(history), ...downLines(history), ...logExplanationLines(report)];
+  return {
+    ...(healthy && {
+      health: Object.fromEntries([
+        ...healthy.map((name) => [name, null]),
+        ...unhealthy.map(({ name, problem }) => [name, problem]),
+      ]),
+    }),
+    ...(totalLosses.length > 0 && { totalLosses }),
+    ...(cause.length > 0 && { cause }),
+  };
+}
+
+function totalLossesIn(history: History): NonNullable<GateTrial['totalLosses']> {
+  const { header, events } = history;
+  const faultAt = events.of('injection')[0]?.t ?? 0;
+  return runCheck('lost', history).flatMap(({ workload: { name, system }, count }) => {
+    const gone = (count.gone ?? []).filter(({ settledAt }) => settledAt < faultAt);
+    if (gone.length === 0 || !expectsDurability(header.expect, name)) return [];
+    // The lost operations show which kinds are writes.
+    const kinds = new Set(gone.map(({ f }) => f));
+    const written = Array.from(events.operations(name)).filter(
+      ({ f, outcome, settledAt }) => outcome === 'ok' && kinds.has(f) && settledAt < faultAt,
+    );
+    return gone.length < written.length ? [] : { workload: name, system };
+  });
+}
+
+export const expectsDurability = (expect: readonly Assertion[], name: string): boolean =>
+  expect.some(
+    ({ measure, workload = name }) => ['lost-writes', 'rpo'].includes(measure) && workload === name,
+  );
+
+const OUTPUT_LINES = 8;
+
+function failedOutput({ events }: History): readonly string[] {
+  const results = events.of('healed').flatMap((one) => one.results ?? []);
+  const { output } = results.find((one) => one.failure && one.output) ?? {};
+  if (output === undefined) return [];
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  return [
+    'The last output of the step that failed:',
+    ...lines
+      .slice(-OUTPUT_LINES)
+      .map((line) => `  | ${shortLine(line).replaceAll(/\p{Cc}/gu, ' ')}`),
+  ];
+}

@@ -1,0 +1,99 @@
+import { isExcepted } from '../../../../core/cluster/health-check.ts';
+import { anyFailed } from '../../../../core/history/step-result.ts';
+import { confinementIn } from '../../../../core/verdict/confinement.ts';
+import { downNodesIn, nameOf } from '../../../../core/verdict/down-nodes.ts';
+import { inconclusiveReasonsWithCause } from '../../../../core/verdict/inconclusive.ts';
+import { judge } from '../../../../core/verdict/judge.ts';
+import { amountOf } from '../../../../core/verdict/measure.ts';
+import type { Report } from '../../../../core/verdict/report.ts';
+import { unhealthyPartsIn } from '../../../../core/verdict/unhealthy.ts';
+import type { Problem, RehearsalFacts } from '../../verdict/rehearsal/facts.ts';
+import { findingsOf, problemsIn, reachedIn, resultsOf, systemOf } from './problems.ts';
+
+/** What a run has shown that begins with the step `apply`. */
+export function rehearsalFactsOf(given: Report): RehearsalFacts {
+  const report = allowingDownTargets(given);
+  const { history } = report;
+  const { header, events } = history;
+  const reached = reachedIn(history);
+  const isJudged = !['error', 'skipped'].includes(report.verdict.kind) && reached >= 0;
+  const problems = isJudged && confinementIn(history) === undefined ? problemsIn(report) : [];
+  const oldData = findingsOf(report, 'lost-old-data');
+  const changed = (how: 'recreated' | 'removed'): readonly string[] =>
+    resultsOf(history, 0).flatMap((one) => (one[how] ?? []).map((its) => `${one.machine}/${its}`));
+  const ailing = [
+    ...downNodesIn(history).map(nameOf),
+    ...unhealthyPartsIn(history).map(({ name }) => name),
+  ];
+  const isStuck =
+    header.schedule[reached]?.fault === 'apply' &&
+    !anyFailed(resultsOf(history, reached)) &&
+    events.of('steadiness').some(({ index, steady }) => index === reached + 1 && !steady);
+  return {
+    problems,
+    reached: isJudged ? reached : -1,
+    ...(isStuck && { isStuck }),
+    doubt: isJudged ? doubtOf(report, problems) : report.verdict.because,
+    unread: Object.fromEntries(
+      [...findingsOf(report, 'lost-writes'), ...oldData].flatMap((one) =>
+        one.status === 'known'
+          ? []
+          : [[systemOf(one, history), one.status === 'unknown' ? one.reason : one.note]],
+      ),
+    ),
+    kept: oldData
+      .filter((one) => one.status === 'known' && one.value === 0 && !one.notApplicable)
+      .map((one) => systemOf(one, history)),
+    refused: Object.fromEntries(
+      events.of('filled').flatMap(({ system, error }) => (error ? [[system, error]] : [])),
+    ),
+    recreated: changed('recreated'),
+    orphaned: resultsOf(history, 0).flatMap(({ newStorage = [], unnamedStorage = [] }) => [
+      ...newStorage,
+      ...unnamedStorage,
+    ]),
+    downtime: findingsOf(report, 'longest-outage')
+      .filter((one) => one.subject.faultIndex === 0 && one.status !== 'unknown')
+      .map((one) => ({ workload: one.subject.workload ?? '', ms: amountOf(one) }))
+      .filter(({ ms }) => ms > 0),
+    added: resultsOf(history, 0).flatMap(({ machine, added, recreated }) =>
+      // Only Compose names new containers. Otherwise the whole host is new.
+      recreated ? (added ?? []) : added ? machine : [],
+    ),
+    gone: [
+      ...new Set([
+        ...changed('removed'),
+        ...ailing.filter((name) => isExcepted(name, header.mayStayUnhealthy)),
+      ]),
+    ],
+  };
+}
+
+/** The power cut of a rehearsal counts even if a service was already down. */
+function allowingDownTargets(report: Report): Report {
+  const { history, measurements, verdict } = report;
+  const isComplete = reachedIn(history) === history.header.schedule.length - 1;
+  if (!isComplete || verdict.inconclusiveReasons.length === 0) return report;
+  const inconclusiveReasons = inconclusiveReasonsWithCause(history).flatMap((one) =>
+    one.notInjected ? [] : one.because,
+  );
+  const measures = measurements.map(({ measure }) => measure);
+  return { ...report, verdict: judge({ history, measures, inconclusiveReasons }) };
+}
+
+function doubtOf({ verdict, history }: Report, problems: readonly Problem[]): string | undefined {
+  const { kind, because, inconclusiveReasons, judgements } = verdict;
+  // `unread` has those reasons, because they do not matter for a cache.
+  const isAboutData = judgements.some(
+    (one) => one.verdict === 'unknown' && one.measure.kind === 'safety',
+  );
+  const isExplained = kind === 'pass' || problems.length > 0 || (kind === 'unknown' && isAboutData);
+  return (
+    inconclusiveReasons[0] ??
+    confinementIn(history) ??
+    (problems.some((one) => one.kind === 'step') ? 'a step has failed' : undefined) ??
+    judgements.find((one) => one.verdict === 'unknown' && one.measure.name === 'longest-outage')
+      ?.because ??
+    (isExplained ? undefined : because)
+  );
+}

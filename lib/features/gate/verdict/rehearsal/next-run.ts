@@ -1,0 +1,59 @@
+import { isDeepStrictEqual } from 'node:util';
+import { PAIRS_WITH_OUTLIER, type PlannedRollout } from '../../plan/plan.ts';
+import { isHarnessError } from '../early-verdict.ts';
+import { ofArm } from '../groups.ts';
+import type { GateTrial, TrialKey } from '../trial.ts';
+import { blame } from './blame.ts';
+
+/** A further run that a rehearsal needs. The arm `baseline` is the control. */
+export interface NextRun extends Pick<TrialKey, 'arm' | 'variant' | 'recreate'> {
+  /** Whether it may decide the gate by itself. Other runs wait for the samples, which may decide sooner. */
+  readonly isUrgent: boolean;
+}
+
+/** The runs that had the same steps as the latest rehearsal. */
+export function currentRuns(name: string, trials: readonly GateTrial[]): readonly GateTrial[] {
+  const own = trials.filter(({ scenario }) => scenario === name);
+  const latest = ofArm(own, 'candidate').at(-1);
+  return own.filter(({ variant = {} }) => isDeepStrictEqual(variant, latest?.variant ?? {}));
+}
+
+/** Undefined if no further run would change the result. */
+export function nextRun(
+  { name, canRun, filledByGate = [], hasRunbook }: PlannedRollout,
+  trials: readonly GateTrial[],
+): NextRun | undefined {
+  const runs = currentRuns(name, trials);
+  const [own, controls] = [ofArm(runs, 'candidate'), ofArm(runs, 'baseline')];
+  const [first] = own;
+  if (first === undefined) return canRun ? { arm: 'candidate', isUrgent: true } : undefined;
+  const { variant = {}, rehearsal: facts } = first;
+  if (facts === undefined || runs.some(isHarnessError)) return undefined;
+  const again: NextRun = { arm: 'candidate', variant, isUrgent: false };
+
+  const refused = filledByGate.filter((system) => system in facts.refused);
+  if (refused.length > 0) {
+    const unfilled = [...(variant.unfilled ?? []), ...refused];
+    return { ...again, variant: { ...variant, unfilled }, isUrgent: true };
+  }
+
+  const blamed = blame(runs);
+  if (blamed.some(({ cause }) => cause === 'change')) return undefined;
+  const open = blamed.filter(({ cause }) => cause === 'open');
+  if (open.length > 0 && controls.length < own.length) {
+    const isUrgent = controls.length === 0 && open.some(({ problem }) => problem.isCertain);
+    return { arm: 'baseline', variant, recreate: facts.recreated, isUrgent };
+  }
+
+  // A cluster that cannot even be read will not come back from a power cut without help.
+  const mayReturn = hasRunbook === true || Object.keys(facts.unread).length === 0;
+  if (controls.length > 0 && runs.every(({ rehearsal }) => rehearsal?.isStuck)) {
+    if (open.length === 0 && mayReturn)
+      return { ...again, variant: { ...variant, skipsRecovery: true } };
+    if (!mayReturn) return undefined;
+  }
+  const canBeDecided = open.some(({ tally }) => tally.baseline.n > 0 || controls.length < 2);
+  if (canBeDecided) return own.length < PAIRS_WITH_OUTLIER ? again : undefined;
+  const wasHeldUp = blamed.length === 0 && first.verdict === 'unknown' && first.onSlowHost;
+  return wasHeldUp && own.length === 1 ? again : undefined;
+}

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { GOOD, gateOf, type LiteralRun, times } from '../testing/literal-samples.ts';
+import { figure } from '../testing/simulated-gate.ts';
+
+const losing: LiteralRun = { totalLosses: [{ workload: 'set', system: 'db' }] };
+
+test('two total losses do not pass', () => {
+  expect(gateOf(times(4, losing), times(4, losing))).toMatchObject({
+    kind: 'unknown',
+    because: expect.stringContaining('could not have failed'),
+  });
+});
+
+test('a candidate that mends a total loss passes', () => {
+  expect(gateOf(times(4, losing), GOOD).kind).toBe('pass');
+});
+
+test.for([
+  ['db', 'pass'],
+  ['other', 'unknown'],
+] as const)('with old data that survives in %s, they give %s, and say so', ([system, kind]) => {
+  const findings = figure('lost-old-data', undefined, 0, 0).findings.map((one) => ({
+    ...one,
+    subject: { system },
+  }));
+  const runs = times(4, { ...losing, findings });
+  expect(gateOf(runs, runs)).toMatchObject({
+    kind,
+    because: expect.stringContaining('could not have failed'),
+  });
+});
