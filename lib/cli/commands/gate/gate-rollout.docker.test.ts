@@ -30,8 +30,14 @@ test('the limit of the rollout is the baseline’s smallest, whatever the candid
   const candidate = galeraWith(change, ['blackstart.yaml', '20s', '50s']);
   const { stdout, stderr } = await dryRun(baseline, candidate, '--json', '--scenario', 'blackout');
   expect(stdout, stderr).not.toBe('');
-  expect(JSON.parse(stdout).plan.rollouts).toEqual([
-    { name: 'rollout', canRun: true, limits: [{ workload: 'db', atMostMs: 20_000 }] },
+  expect(JSON.parse(stdout).plan.rollouts).toMatchObject([
+    {
+      name: 'rehearsal',
+      filledByGate: ['db'],
+      caches: ['db'],
+      canRun: true,
+      limits: [{ workload: 'db', atMostMs: 20_000 }],
+    },
   ]);
 });
 
@@ -40,15 +46,15 @@ test('a baseline without blackstart.yaml gets the limits of all scenarios, also 
   rmSync(join(baseline, 'blackstart.yaml'));
   expect(await dryRun(baseline, galeraWith(change), '--scenario', 'blackout')).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/^rollout: .* 20.00 s for db$/m),
+    stdout: expect.stringMatching(/^rehearsal: .* 20.00 s for db at a time$/m),
   });
 });
 
 test('a dry run provisions nothing', async () => {
   const broken: Edit = ['site.yml', 'ansible.builtin.apt', 'ansible.builtin.fail'];
-  expect(await dryRun(galeraWith(broken), galeraWith(broken, change))).toMatchObject({
+  expect(await dryRun(galeraWith(broken), galeraWith(broken, change), '--rollback')).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/^rollout: .* for db$/m),
+    stdout: expect.stringMatching(/^rehearsal: .* for db at a time\nrollback: /m),
   });
 });
 

@@ -181,7 +181,7 @@ test('a failed rollout is listed', () => {
     simulatedRollout({ scenario: 'deploy', arm, pair: 0, seed: 1 }, 'fail'),
   );
   const judgement = withRollouts(judgeGate({ plan, trials: [] }), rolloutResults(own, trials));
-  expect(failedMeasures({ judgement, trials, plan: own })).toEqual(['rollout']);
+  expect(failedMeasures({ judgement, trials, plan: own })).toEqual(['rollout', 'lost-writes']);
 });
 
 test('nothing is listed for a candidate that did not fail', () => {

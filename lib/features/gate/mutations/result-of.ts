@@ -4,6 +4,7 @@ import type { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import { changedPhases } from '../plan/predicted-times.ts';
 import type { GatePreview, GateReport } from '../report/report.ts';
 import { refusal } from '../verdict/early-verdict.ts';
+import { isDataLoss } from '../verdict/rehearsal/facts.ts';
 import { isRollout } from '../verdict/rehearsal/results.ts';
 import type { MutationResult } from './result.ts';
 import type { DigestedMutation } from './table.ts';
@@ -61,7 +62,7 @@ export const resultWithoutRuns = (
 /** Listed like a measure's name if the product rejects the candidate's files. */
 export const DOES_NOT_START = 'does not start';
 
-/** Listed like a measure's name if applying the candidate to the running baseline fails. */
+/** Listed like a measure's name if the rehearsal of the release fails. */
 export const ROLLOUT = 'rollout';
 
 /**
@@ -80,6 +81,9 @@ export function failedMeasures({
     ...(isRefused ? [DOES_NOT_START] : []),
     ...(evidence.some(({ trial }) => isRollout(trial, plan)) ? [ROLLOUT] : []),
     ...(evidence.some(({ trial }) => trial.unrecovered !== undefined) ? [nodesDown.name] : []),
+    ...(evidence.some(({ trial }) => trial.rehearsal?.problems.some(isDataLoss))
+      ? ['lost-writes']
+      : []),
     ...regressions.filter(({ isSure, isUrgent }) => isSure || isUrgent).map(({ about }) => about),
     ...comparisons
       .filter(({ verdict, leansWorse }) => verdict === 'worse' || leansWorse)

@@ -39,5 +39,8 @@ export const rehearsalLines = (report: GateReport): readonly string[] =>
   });
 
 /** What the first run that decides against a pass says about the cause. */
-export const causeLines = ({ judgement }: GateReport): readonly string[] =>
-  judgement.evidence[0]?.trial.cause ?? [];
+export function causeLines({ judgement, plan, trials }: GateReport): readonly string[] {
+  const open = rolloutResults(plan, trials).filter(({ kind }) => kind !== 'pass');
+  const [first] = [judgement, ...open].flatMap(({ evidence }) => evidence);
+  return first?.trial.cause ?? [];
+}

@@ -7,7 +7,7 @@ test('a unit that is not enabled fails', GATE_WITHIN, async () => {
     await gateAnsibleExample('galera', 'harmful-not-enabled', '--scenario', 'db-failover'),
   ).toMatchObject({
     verdict: 'fail',
-    because: expect.stringMatching(/db\d\/mariadb is down .* not started after the boot/),
-    rollouts: [{ verdict: 'pass', restarted: [] }],
+    because: expect.stringMatching(/db\d\/mariadb stayed down: it was not started after the boot/),
+    rollouts: [{ verdict: 'fail', restarted: [] }],
   });
 });

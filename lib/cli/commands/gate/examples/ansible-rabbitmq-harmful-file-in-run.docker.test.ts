@@ -8,6 +8,6 @@ test('a file in /run that is needed at boot fails', GATE_WITHIN, async () => {
   ).toMatchObject({
     verdict: 'fail',
     because: expect.stringMatching(/mq\d\/rabbitmq-server is down/),
-    rollouts: [{ verdict: 'pass' }],
+    rollouts: [{ because: expect.stringMatching(/^after the power cut .* stayed down/) }],
   });
 });

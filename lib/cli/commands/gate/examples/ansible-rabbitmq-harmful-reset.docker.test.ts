@@ -5,7 +5,7 @@ import { GATE_WITHIN } from '../../../testing/compose-examples.ts';
 test('a handler that clears the data fails', GATE_WITHIN, async () => {
   expect(await gateAnsibleExample('rabbitmq', 'harmful-reset')).toMatchObject({
     verdict: 'fail',
-    because: expect.stringMatching(/^the rollout .*(lost-writes|longest-outage)/),
+    because: expect.stringMatching(/^the rehearsal .*mq (has )?lost \d/),
     rollouts: [{ verdict: 'fail' }],
   });
 });

@@ -8,7 +8,7 @@ test('a start script that always bootstraps fails', GATE_WITHIN, async () => {
     verdict: 'fail',
     // Two clusters lose writes, and never have full redundancy. Either may be decided first.
     because: expect.stringMatching(
-      /writes are lost|rto\.redundancy of db|did not (fully )?recover/,
+      /writes are lost|^the rehearsal|rto\.redundancy of db|did not (fully )?recover/,
     ),
   });
 });

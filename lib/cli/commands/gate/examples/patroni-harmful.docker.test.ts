@@ -18,6 +18,6 @@ test('a gate with the own client fails restart: "no"', GATE_WITHIN, async () => 
   const cwd = await changedExample(examplesWithOwnClient(), 'patroni', 'harmful');
   expect(await gateIn(cwd, '--scenario', 'blackout')).toEqual({
     verdict: 'fail',
-    because: expect.stringMatching(/is down .* because its restart policy is "no"/),
+    because: expect.stringMatching(/stayed down: .* because its restart policy is "no"/),
   });
 });
