@@ -96,7 +96,7 @@ export function projectArms(
   const retired = retiredServices({
     declared: now.retired ?? [],
     accept,
-    baselines: own,
+    baselines: [...own, ...arms.map((one) => one.baseline)],
     candidates,
   });
   const kept = keptScenarios(own, { candidates, chosen: names, folders, retired });

@@ -4,9 +4,17 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
 
-/** Whether a list of retired services has this one, which is `machine/service` or `service`. */
-export const isRetired = (retired: readonly string[], name: string): boolean =>
-  [name, name.slice(name.indexOf('/') + 1)].some((one) => retired.includes(plain(one)));
+/** Whether a name in a scenario's topology stands for retired services only. */
+export function isRetired(
+  name: string,
+  scenario: WithTopology,
+  retired: readonly string[],
+): boolean {
+  const services = servicesNamed(name, [scenario]);
+  return services.length > 0 && services.every((one) => retired.includes(one));
+}
+
+type WithTopology = Pick<Scenario, 'topology'>;
 
 const plain = (name: string): string => name.replace(/\.service$/, '');
 
@@ -15,12 +23,13 @@ interface RetiredOptions {
   readonly declared: readonly string[];
   /** The patterns of `--accept`. One that is the exact name of a service retires it too. */
   readonly accept: readonly string[];
-  readonly baselines: readonly Scenario[];
-  readonly candidates: readonly Scenario[];
+  readonly baselines: readonly WithTopology[];
+  readonly candidates: readonly WithTopology[];
 }
 
 /**
- * The services that the change may stop for good, as `service` or `machine/service`.
+ * The services that the change may stop for good, as `machine/service`. A single word would also except a
+ * system or a machine of that name from the health checks.
  *
  * @throws UsageError if the candidate declares one that it still expects to run
  */
@@ -36,19 +45,30 @@ export function retiredServices(options: RetiredOptions): readonly string[] {
       },
     );
   }
+  // A pattern with a dot, such as haproxy.service, is meant for a file or a setting.
   const named = accept.filter(
-    (one) => one !== 'shared' && /^\w[\w.@:/-]*$/.test(one) && !isKept(one),
+    (one) => one !== 'shared' && /^([\w.-]+\/)?[\w@-]+$/.test(one) && !isKept(one),
   );
-  const all = [...declared, ...named].flatMap((one) => [
-    plain(one),
-    ...servicesNamed(one, baselines),
+  const all = [...declared, ...named].map(plain).flatMap((name) => [
+    ...servicesNamed(name, baselines),
+    // A topology need not list a unit.
+    ...hostsIn(baselines)
+      .map((host) => `${host}/${name.slice(name.indexOf('/') + 1)}`)
+      .filter((path) => !name.includes('/') || path === name),
+    // A host that the candidate no longer has.
+    ...(hostsIn(baselines).includes(name) && !hostsIn(candidates).includes(name) ? [name] : []),
   ]);
   return [...new Set(all)];
 }
 
+const hostsIn = (scenarios: readonly WithTopology[]): readonly string[] =>
+  scenarios.flatMap(({ topology }) => topology.machines.map(({ name }) => name));
+
 /** A name may stand for several replicas, or for a unit on a group of hosts. */
-const servicesNamed = (name: string, scenarios: readonly Scenario[]): readonly string[] =>
+const servicesNamed = (name: string, scenarios: readonly WithTopology[]): readonly string[] =>
   scenarios
     .flatMap(({ topology }) => deploymentIn(topology).plan.containers)
-    .filter((one) => [one.id, one.service, pathOf(one), ...aliasesOf(one)].includes(plain(name)))
+    .filter((one) =>
+      [one.id, one.service, one.machine, pathOf(one), ...aliasesOf(one)].includes(plain(name)),
+    )
     .map(pathOf);

@@ -70,7 +70,9 @@ function keep(
   const same =
     namesake ?? candidates.find((one) => isChosen(one) && weakenedParts(old, one).length === 0);
   const now = optionsOf(same ?? candidates[0] ?? old);
-  const before = withoutRetired(onCandidate(old, now, folders), now, retired);
+  const before = withoutRetired(onCandidate(old, now, folders), now, (name) =>
+    isRetired(name, old, retired),
+  );
   const keys = changedKeys(before, now, 3).filter((key) => !isTrusted(key));
   const parts =
     same === undefined ? [{ path: [], before: old, after: same }] : weakenedParts(old, same);
@@ -171,13 +173,13 @@ function onCandidate(old: Scenario, now: Options, folders: ProjectFolders): Opti
 const SERVICE_LISTS = /^(units|operatorStarts|heldBack|services|nodes|sentinels)$/;
 
 /** The baseline's test cannot expect a retired service on the candidate. */
-function withoutRetired(before: Options, now: unknown, retired: readonly string[]): Options {
+function withoutRetired(before: Options, now: unknown, isGone: (name: string) => boolean): Options {
   return Object.fromEntries(
     Object.entries(before).flatMap(([key, value]): [string, unknown][] => {
       const own = valueAt(now, [key]);
-      if (isRecord(value)) return [[key, withoutRetired(value, own, retired)]];
+      if (isRecord(value)) return [[key, withoutRetired(value, own, isGone)]];
       if (!Array.isArray(value) || !SERVICE_LISTS.test(key)) return [[key, value]];
-      const left = value.filter((name) => !isRetired(retired, name));
+      const left = value.filter((name) => !isGone(name));
       return left.length === 0 && own === undefined ? [] : [[key, left]];
     }),
   );
