@@ -121,7 +121,7 @@ export function endpoints(
   });
 }
 
-function tlsFiles(
+export function tlsFiles(
   tls: TlsOptions,
   { folder, wording }: CommonPlan,
 ): Pick<ConnectionOptions, 'ca' | 'cert' | 'key'> {

@@ -8,6 +8,7 @@ import {
   type Wording,
 } from '../core/deployment/plan.ts';
 import type { UserProject } from '../core/deployment/project.ts';
+import { planScript } from '../core/deployment/script.ts';
 import { UsageError } from '../core/errors/errors.ts';
 import { maskInUnexpectedErrors } from '../core/text/describe-error.ts';
 import { maskerOf } from '../core/text/masker.ts';
@@ -19,7 +20,6 @@ import { endpoints } from './directory.ts';
 import { assertSomeStart, heldBackIn, presentServers } from './held-back.ts';
 import { protocolOf, type SystemServers, serversOfSystem } from './members.ts';
 import { type CommonOptions, whyNoReference } from './options.ts';
-import { planScript } from './script.ts';
 
 export const START_WITHIN_MS = 120_000;
 

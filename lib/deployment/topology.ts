@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import type { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../core/cluster/attached-project.ts';
 import { CLIENTS } from '../core/cluster/network.ts';
+import type { PlatformPlan } from '../core/cluster/platform-plan.ts';
 import { type PlannedContainer, pathOf, serviceNameOf } from '../core/deployment/plan.ts';
 import type { DeploymentPlatform, OwnOptions } from '../core/deployment/platform.ts';
 import type { UserProject } from '../core/deployment/project.ts';
@@ -11,6 +12,7 @@ import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { type Builder, recipe } from '../core/schema/recipe.ts';
 import { shortList } from '../core/text/short-list.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
+import { type Deployed, withRevisions } from './applied-revisions.ts';
 import { formOf, healthChecksOf } from './form.ts';
 import { protocolOf } from './members.ts';
 import { type CommonOptions, commonOptions } from './options.ts';
@@ -51,8 +53,28 @@ function topologyOn(
     );
   }
   const project = platform.read(options);
-  const planned = planProject(project, options);
-  const { plan } = planned;
+  const own: Deployed = { project, options, ...planProject(project, options) };
+  deployed.set(own.plan, own);
+  return {
+    ...topologyOf(own),
+    withRevisions: (plans) => {
+      const all = new Map([...plans].map(([key, plan]) => [key, deployedAs(plan)]));
+      const { revisions, ...run } = withRevisions(own, all, platform);
+      return { ...topologyOf(run), revisions };
+    },
+  };
+}
+
+const deployed = new WeakMap<PlatformPlan, Deployed>();
+
+function deployedAs(plan: PlatformPlan): Deployed {
+  const found = deployed.get(plan);
+  if (found === undefined) throw new RangeError(`${plan.name} is no user's deployment`);
+  return found;
+}
+
+function topologyOf(planned: Deployed): Topology {
+  const { plan, project, options } = planned;
   const names = new Set(plan.namespaces.map(({ machine }) => machine));
   names.delete(CLIENTS);
   const others: System = {
@@ -99,7 +121,7 @@ function topologyOn(
     };
   });
   return {
-    name: platform.name,
+    name: plan.name,
     settings: {
       ...project.settings,
       ...(options.heldBack && { heldBack: options.heldBack.join(', ') }),

@@ -30,7 +30,7 @@ import { checkDiskFaults } from './preflight/check-disk-faults.ts';
 import { checkScenario } from './preflight/check-scenario.ts';
 import { CPU_SHORTAGE_REMEDY, hasKnownNeeds, shortageOf } from './preflight/cpu-needs.ts';
 import { needsWithData, SMALLER_DATA } from './preflight/data-size.ts';
-import { checkPlaybooks } from './preflight/playbooks.ts';
+import { checkPlaybooks, withAppliedRevisions } from './preflight/playbooks.ts';
 import { productVersions } from './preflight/product-versions.ts';
 import { setUpFor } from './preflight/set-up-docker.ts';
 import { unappliedSettings } from './preflight/unapplied-settings.ts';
@@ -104,7 +104,7 @@ export async function prepareRun(
     continues,
   }: PrepareOptions = {},
 ): Promise<PreparedRun> {
-  const scenario = configured(wanted, { config, profile, versions });
+  const scenario = withAppliedRevisions(configured(wanted, { config, profile, versions }));
   for (const line of translatedIn(scenario.topology.settings)) note(line);
   for (const warning of [...overlayWarnings(wanted), ...unappliedSettings(scenario.topology)])
     note(warning.replace(':\n  ', ': ').replaceAll('\n  ', '; ').replace('\n', '. '));

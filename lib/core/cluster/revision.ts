@@ -1,3 +1,4 @@
+import type { Membership } from './roster.ts';
 import type { Service } from './service.ts';
 
 /** Applies a revision of a project to its running containers. A platform with playbooks needs none. */
@@ -9,6 +10,7 @@ export interface ApplyRequest {
   /** The services that count as changed, as `machine/service`. */
   readonly recreate: readonly string[];
   readonly signal: AbortSignal;
+  readonly membershipOf: (service: Service) => Membership;
   /** Called before a service that the revision adds is started, and after one that it lacks has stopped. */
   readonly onMember: (service: Service, change: 'added' | 'removed') => void;
 }

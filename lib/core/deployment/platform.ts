@@ -34,6 +34,12 @@ export interface DeploymentPlatform<
   /** @throws UsageError if the files are invalid */
   read(options: Own): UserProject;
   readonly init: PlatformInit;
+  /**
+   * Prepares a run for the services of a revision that it will apply.
+   *
+   * @throws UsageError if a run cannot apply it
+   */
+  makeRoom?(run: Plan, revision: Arriving<Plan>): Room;
   fingerprint(plan: Plan): Fingerprint;
   inputs(plan: Plan): Inputs;
   /** Absent if every file of the fingerprint reaches a machine. */
@@ -43,6 +49,21 @@ export interface DeploymentPlatform<
   newMachines?(baseline: Plan, candidate: Plan): NewMachines;
   /** Named digests of all inputs, which are equal on every host with the same version. */
   shardParts(plan: Plan, identify: IdentifyImage): Promise<Readonly<Record<string, string>>>;
+}
+
+export interface Arriving<Plan extends DeploymentPlan> {
+  /** Its name in the steps. */
+  readonly key: string;
+  readonly plan: Plan;
+  /** Whether a container of the run and one of the revision are, for example, both nodes of one system. */
+  readonly haveSameRole: (old: string, next: string) => boolean;
+}
+
+export interface Room {
+  /** That of the run, with the containers that the revision adds. */
+  readonly project: UserProject;
+  /** The id in the run of each container of the revision. A renamed one keeps its old id. */
+  readonly ids: ReadonlyMap<string, string>;
 }
 
 export interface PlatformInit {

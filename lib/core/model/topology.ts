@@ -3,6 +3,7 @@ import type { Capability } from '../cluster/capability.ts';
 import type { Host } from '../cluster/machine.ts';
 import { allParts } from '../cluster/parts.ts';
 import type { PlatformPlan } from '../cluster/platform-plan.ts';
+import type { Revisions } from '../cluster/revision.ts';
 import { imageOfVersion, type Versions } from '../cluster/versions.ts';
 import type { Fact } from '../history/format/values.ts';
 import type { ConfigTexts, ParsedConfig } from '../user-files/parsed-config.ts';
@@ -137,6 +138,10 @@ export interface Topology {
   readonly platform?: PlatformPlan;
   /** What the steps of its scenario upgrade to. These images are prepared too. */
   readonly upgrades?: readonly Release[];
+  /** For a user's deployment: the topology of a run that applies these revisions, by their scenario files. */
+  readonly withRevisions?: (revisions: ReadonlyMap<string, PlatformPlan>) => Topology;
+  /** Set in the result of that. */
+  readonly revisions?: Revisions;
 }
 
 const BUILT_IN: PlatformPlan = {

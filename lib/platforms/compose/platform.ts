@@ -4,10 +4,10 @@ import { type BuildCluster, dockerPlatform } from '../docker/docker-platform.ts'
 import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
 import { ensureOwnImage } from '../docker/images/own-image.ts';
 import { startProject } from './cluster/cluster.ts';
-import { projectImages } from './cluster/images.ts';
+import { type ProjectImages, projectImages } from './cluster/images.ts';
 import { tagBuildsToSave } from './cluster/saved-builds.ts';
 import { buildsOf } from './project/builds.ts';
-import { composePlanOf } from './project/plan.ts';
+import { composePlanOf, revisionsOf } from './project/plan.ts';
 
 /** Builds or pulls the images of a user's Compose project. */
 export async function prepare(
@@ -16,13 +16,16 @@ export async function prepare(
 ): Promise<PreparedPlatform> {
   const plan = composePlanOf(topology);
   if (plan === undefined) throw new RangeError(`${topology.name} is no Compose project`);
-  const images = await projectImages(plan, options);
+  const all = new Map<string | undefined, ProjectImages>();
+  for (const [key, one] of revisionsOf(plan)) all.set(key, await projectImages(one.plan, options));
+  const imagesOf = (key: string | undefined): ProjectImages => all.get(key) ?? new Map();
+  const images = imagesOf(undefined);
   for (const version of options.upgrades ?? [])
     await ensureOwnImage(version.slice(OWN_IMAGE.length), options);
   const build: BuildCluster = ({ diskStore, ...building }, cleanUp) => {
     if (diskStore === undefined) throw new RangeError('a Compose project needs disks');
     return startProject(
-      { ...building, plan, diskStore, images, image: building.imageOf('machine') },
+      { ...building, plan, diskStore, images, imagesOf, image: building.imageOf('machine') },
       cleanUp,
     );
   };

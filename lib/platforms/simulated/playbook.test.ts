@@ -4,6 +4,7 @@ import { at } from '../../core/model/schedule.ts';
 import { all, machine } from '../../core/model/target.ts';
 import { longestOutage, nothingLost } from '../../judge/measures/assertions.ts';
 import { runbookLines } from '../../report/text/steps.ts';
+import { apply } from '../../scenario/faults/steps/apply.ts';
 import { playbook } from '../../scenario/faults/steps/playbook.ts';
 import { runInMemory } from './run-in-memory.ts';
 import type { ToyPlaybook } from './toy-platform.ts';
@@ -90,6 +91,10 @@ test('only a target of some machines limits the playbook', async () => {
     { file: 'fix.yml', arguments: ['-e', 'a b'], machines: ['toy-2'] },
     { command: 'tool recover', machines: undefined },
   ]);
+});
+
+test('a revision is applied by the playbook', async () => {
+  expect(await verdictOf(restarting([0, 1, 2]), apply())).toMatch(/^fail: .*longest-outage/);
 });
 
 test('a platform without playbooks refuses the step', async () => {

@@ -51,11 +51,12 @@ export async function provision(
   const machines = (fencing ?? created).machines.map((one) =>
     roster ? followingRoster(one, roster) : one,
   );
+  topology.revisions?.use(undefined);
   const undo = new UndoStack();
   cleanUp.defer(() => undo.unwind());
   return {
     ...loadsOf(workloads, topology.systems, machines),
-    cluster: { ...created, machines },
+    cluster: { ...created, machines, revisions: topology.revisions },
     fencing,
     roster,
     undo,

@@ -24,6 +24,17 @@ export function checkMembers(scenario: Planned): void {
         },
       );
     }
+    if (
+      kind === 'apply' &&
+      (target.selection.select !== 'all' || target.service || target.system)
+    ) {
+      throw new UsageError(
+        `${name}, apply: expected the target all, found ${describeTarget(target)}`,
+        {
+          hint: 'A revision is applied to the whole project. Its `rollout` chooses the order.',
+        },
+      );
+    }
     const absent = names.find((one) => never.includes(one));
     if (absent === undefined) continue;
     throw new UsageError(`${name}, ${kind}: ${absent} is held back, and no step brings it in`, {

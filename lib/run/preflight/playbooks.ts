@@ -1,5 +1,6 @@
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
 import { UsageError } from '../../core/errors/errors.ts';
+import type { FaultSpec } from '../../core/model/fault.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { platformPlanOf } from '../../core/model/topology.ts';
 import { readScenario } from '../../scenario/files/read-scenario.ts';
@@ -9,15 +10,10 @@ import { readScenario } from '../../scenario/files/read-scenario.ts';
  *
  * @throws UsageError if a step names a playbook or a revision that cannot be run
  */
-export function checkPlaybooks({
-  setup = [],
-  schedule,
-  topology,
-}: Scenario): ReadonlyMap<string, PlatformPlan> {
-  const own = platformPlanOf(topology);
+export function checkPlaybooks(scenario: Scenario): ReadonlyMap<string, PlatformPlan> {
+  const own = platformPlanOf(scenario.topology);
   const revisions = new Map<string, PlatformPlan>();
-  const steps = [...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)];
-  for (const { settings } of steps.filter(({ kind }) =>
+  for (const { settings } of stepsOf(scenario).filter(({ kind }) =>
     ['playbook', 'apply', 'join'].includes(kind),
   )) {
     const { file, command, revision } = settings;
@@ -34,11 +30,27 @@ export function checkPlaybooks({
   return revisions;
 }
 
+/** A scenario whose topology is ready for the revisions that its steps apply. */
+export function withAppliedRevisions(scenario: Scenario): Scenario {
+  const { topology } = scenario;
+  const files = stepsOf(scenario).flatMap(({ kind, settings: { revision } }) =>
+    kind === 'apply' && typeof revision === 'string' ? revision : [],
+  );
+  if (files.length === 0 || topology.withRevisions === undefined) return scenario;
+  const plans = new Map(files.map((file) => [file, planIn(file, platformPlanOf(topology))]));
+  return { ...scenario, topology: { ...topology, ...topology.withRevisions(plans) } };
+}
+
+const stepsOf = ({ setup = [], schedule }: Scenario): readonly FaultSpec[] => [
+  ...setup.map(({ step }) => step),
+  ...schedule.map(({ fault }) => fault),
+];
+
 function planIn(path: string, own: PlatformPlan): PlatformPlan {
   const plan = platformPlanOf(readScenario(path).topology);
   if (plan.name === own.name) return plan;
   throw new UsageError(
-    `playbook: expected a revision on the platform ${own.name}, found ${plan.name} in ${path}`,
+    `expected a revision on the platform ${own.name}, found ${plan.name} in ${path}`,
     { hint: 'Name the blackstart.yaml of another revision of the same project.' },
   );
 }

@@ -18,9 +18,12 @@ import { BUSYBOX } from '../../docker/api/tools.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
+import { revisionIn } from '../project/plan.ts';
 import { declaredPorts, serviceIn, unescaped } from '../project/project.ts';
 import { projectForRun } from '../project/rewrite.ts';
 import { copiedFilesOf } from '../project/storage.ts';
+import { type ApplyOptions, applyPart } from './apply/apply.ts';
+import { keepOnlyNamesOf } from './apply/up.ts';
 import { type ContainerLog, containerLog } from './container-log.ts';
 import { buildHardware, type Hardware, type HardwareOptions } from './hardware.ts';
 import { projectMachine } from './machine.ts';
@@ -34,6 +37,7 @@ export interface ProjectClusterOptions
   extends HardwareOptions,
     Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog' | 'onRestart'> {
   readonly topology: Topology;
+  readonly imagesOf: ApplyOptions['imagesOf'];
   readonly isHostBusy?: (() => boolean) | undefined;
   /** Called with the id of each container, and its name as `machine/service`. */
   readonly onContainer: (id: string, name: string) => void;
@@ -56,9 +60,10 @@ interface Member {
 export async function startProject(
   options: ProjectClusterOptions,
   cleanUp: AsyncDisposableStack,
-): Promise<Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'notes' | 'bringIn'>> {
+): Promise<Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'notes' | 'bringIn' | 'apply'>> {
   const { run, plan, topology, progress, signal, isHostBusy } = options;
   const hardware = await buildHardware(options, cleanUp);
+  await keepOnlyNamesOf(revisionIn(plan).plan, hardware);
   signal?.throwIfAborted();
   const members = plan.containers.map((planned) => memberOf(planned, hardware, options));
   const services = new Map<Member, ProjectService>();
@@ -133,7 +138,9 @@ export async function startProject(
     });
   });
   const bringIn = bringInWith(call, services);
-  return { machines, inspector, notes, bringIn, clients: hardware.networks.clients };
+  const places = [...services].map(([member, service]) => ({ ...member, service }));
+  const apply = applyPart(places, { ...options, hardware, name: call.name });
+  return { machines, inspector, notes, bringIn, apply, clients: hardware.networks.clients };
 }
 
 /** If the user has named the data folders, any other shared one may have a backup, which is meant to survive a wipe. */
@@ -258,7 +265,7 @@ async function serviceOf(
     address,
     port,
     operatorsTurn: plan.operatorStarts?.includes(name) ? operatorsTurn : undefined,
-    mayFinish: member.mayFinish && port === undefined,
+    isPortGuessed: member.port === undefined,
   });
 }
 

@@ -7,6 +7,8 @@ import { followLogs } from '../../docker/api/service-logs.ts';
 /** The log of a container, across its restarts. */
 export interface ContainerLog {
   onEvent(event: ContainerEvent): void;
+  /** For a new container, which may differ in `tty`. */
+  follow(container: { readonly terminal: boolean }): void;
   /** With `ended`, it first waits for the last line of a container that has exited. */
   lastLines(state: 'running' | 'ended'): Promise<readonly string[]>;
 }
@@ -25,11 +27,12 @@ const ENDS_WITHIN_MS = 2_000;
 export function containerLog({
   docker,
   container,
-  terminal,
   mask,
   onLine,
+  ...first
 }: ContainerLogOptions): ContainerLog {
   const lines: string[] = [];
+  let { terminal } = first;
   let since = 0;
   let ended: Promise<unknown> = Promise.resolve();
   const take = (raw: string): void => {
@@ -47,6 +50,9 @@ export function containerLog({
           () => 'it has been removed',
         );
       }
+    },
+    follow: (next) => {
+      ({ terminal } = next);
     },
     lastLines: async (state) => {
       if (state === 'ended') await within(monotonicClock, ENDS_WITHIN_MS, ended);

@@ -22,9 +22,9 @@ import {
 import type { ComposePlan } from '../project/plan.ts';
 import { hookName, type Mount, serviceIn } from '../project/project.ts';
 import type { ContainerPlace } from '../project/rewrite.ts';
-import { planStorage } from '../project/storage.ts';
+import { type PlannedMount, planStorage } from '../project/storage.ts';
 import type { ProjectImages } from './images.ts';
-import { createStorage } from './storage.ts';
+import { createStorage, type ProjectStorage } from './storage.ts';
 
 export interface HardwareOptions {
   readonly docker: Docker;
@@ -48,7 +48,13 @@ export interface Hardware {
     readonly disk: PoweredDisk;
     readonly data: MachineData;
   };
-  readonly placeOf: (container: PlannedContainer) => ContainerPlace;
+  readonly storage: Pick<ProjectStorage, 'add' | 'update'>;
+  /** By container. A revision changes them. */
+  readonly mounts: Map<string, readonly PlannedMount[]>;
+  readonly placeOf: (
+    container: PlannedContainer,
+    revision?: Pick<HardwareOptions, 'plan' | 'images'>,
+  ) => ContainerPlace;
   /** A container's writable mounts that are on no machine's disk. */
   sharedMountsOf(container: PlannedContainer): readonly string[];
 }
@@ -61,7 +67,11 @@ export async function buildHardware(
   const machines = [...new Set(plan.containers.map(({ machine }) => machine))].filter(
     (one) => one !== CLIENTS,
   );
-  const { stores, mounts } = planStorage(plan, (service) => images.get(service)?.volumes ?? []);
+  const { stores, mounts: first } = planStorage(
+    plan,
+    (service) => images.get(service)?.volumes ?? [],
+  );
+  const mounts = new Map(first);
   const tools = await toolsVolume(options);
   const skewed = needs.has('skewable-clock') ? machines : [];
   const clocks = new Map(
@@ -81,6 +91,8 @@ export async function buildHardware(
   const { namespaces } = networks;
   return {
     networks,
+    storage,
+    mounts,
     partsOf: (machine) => {
       const disk = storage.disks.get(machine);
       if (disk === undefined) throw new RangeError(`${machine} has no disk`);
@@ -90,12 +102,13 @@ export async function buildHardware(
         namespaces: namespaces.filter(({ planned }) => planned.machine === machine),
       };
     },
-    placeOf: ({ id, service, machine, namespace }) => {
+    placeOf: ({ id, service, machine, namespace }, { plan, images } = options) => {
       const clock = clocks.get(machine);
       const preloaded = serviceIn(plan.project, service).environment?.['LD_PRELOAD'] ?? '';
       return {
         name: serviceContainerName(machineContainerName(run, machine), id),
-        image: images.get(service)?.id ?? '',
+        // A service that only a revision has is not started before that gives it its image.
+        image: images.get(service)?.id ?? options.image,
         programs: images.get(service)?.programs,
         hookImage: (index) => images.get(hookName(service, index))?.id,
         namespace: namespaces.find(({ planned }) => planned.id === namespace)?.name ?? '',

@@ -1,4 +1,5 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { MachineData } from '../../../core/cluster/disk.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { readIfThere } from '../../docker/host/read-if-there.ts';
@@ -19,7 +20,9 @@ export interface ProjectMachineOptions
 /** A machine of a user's project: some of its containers, their network namespaces, and a disk. */
 export function projectMachine(options: ProjectMachineOptions): Machine {
   const { services, hardware, hasSkewableClock, ...members } = options;
-  const { namespaces, disk, data } = hardware.partsOf(members.name);
+  const { namespaces, disk } = hardware.partsOf(members.name);
+  // A revision may add volumes.
+  const data = (): MachineData => hardware.partsOf(members.name).data;
   const connected = hardware.networks.connect(members.name);
   const agents = namespaces.map(({ agent }) => agent);
   const [clockAgent] = hasSkewableClock ? agents : [];
@@ -27,7 +30,7 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
     await allAfterSettled(services.map(act));
   };
   const erase = async (): Promise<void> => {
-    await data.erase();
+    await data().erase();
     for (const service of services) service.discardFiles();
   };
   return {
@@ -36,7 +39,12 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
     get services() {
       return services.filter((service) => !service.isFinished());
     },
-    disk: { ...disk, data: { ...data, erase } },
+    disk: {
+      ...disk,
+      get data() {
+        return { ...data(), erase };
+      },
+    },
     replace: async (replacement) => {
       await connected.replace(replacement);
       for (const service of services) service.renew();

@@ -21,8 +21,23 @@ const LAST_LINES = 15;
 /** Runs a Compose command. Resolves to the end of its output, masked, if it fails. */
 export async function runCompose(
   args: readonly string[],
-  { plan, project, name, signal }: ComposeCall,
+  call: ComposeCall,
 ): Promise<string | undefined> {
+  const { failed, output } = await askCompose(args, call);
+  return failed ? output : undefined;
+}
+
+export interface ComposeAnswer {
+  readonly failed: boolean;
+  readonly stdout: string;
+  /** The end of both outputs, masked. */
+  readonly output: string;
+}
+
+export async function askCompose(
+  args: readonly string[],
+  { plan, project, name, signal }: ComposeCall,
+): Promise<ComposeAnswer> {
   const [program, ...start] = composeCommand(plan.source);
   const { failed, stdout, stderr, message } = await runProgram(
     program,
@@ -34,9 +49,10 @@ export async function runCompose(
       ...(signal && { cancelSignal: signal }),
     },
   );
-  if (!failed) return undefined;
   const output = messagesIn(`${stdout ?? ''}\n${stderr ?? ''}`)
+    // A run has containers for all its revisions.
+    .filter((line) => !line.startsWith('Found orphan containers'))
     .slice(-LAST_LINES)
     .join('\n');
-  return plan.mask(output || String(message));
+  return { failed, stdout: String(stdout ?? ''), output: plan.mask(output || (message ?? '')) };
 }

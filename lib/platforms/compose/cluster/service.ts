@@ -28,9 +28,11 @@ export interface ProjectServiceOptions extends Template {
   /** The address through which the harness connects to it. */
   readonly address: string;
   readonly port: number | undefined;
+  /** Set if no system names the port, so that a revision may change it. */
+  readonly isPortGuessed: boolean;
   readonly log: ContainerLog;
   readonly disk: Pick<PoweredDisk, 'takeLayers'>;
-  /** Whether an exit with code 0 ends a one-off job. Otherwise the service is down then. */
+  /** Whether an exit with code 0 ends a one-off job, unless it has a port. Otherwise the service is down then. */
   readonly mayFinish: boolean;
   /** Set if an operator starts it. Resolves when it is its turn after a boot. */
   readonly operatorsTurn?: (() => Promise<void>) | undefined;
@@ -45,6 +47,8 @@ export interface ProjectService extends Service {
   containerId(): string;
   /** Called when Compose starts it during a run. */
   onStart(): void;
+  /** Takes on the container that Compose is creating in its place. Resolves to false if it has kept the old one. */
+  adopt(creating: Promise<unknown>, definition: NewDefinition): Promise<boolean>;
   /** Called when its process has exited. */
   exited(code: number | undefined): void;
   /** Whether it is a job that has done its work. No fault affects it. */
@@ -62,21 +66,23 @@ export interface ProjectService extends Service {
   renew(): void;
 }
 
+interface NewDefinition extends Pick<Template, 'copiedFiles'> {
+  readonly declaredPorts: readonly number[];
+}
+
 /** The exit code that Docker records for a container that was running when its host lost power. */
 const LOST = 255;
 
 export function projectService(options: ProjectServiceOptions): ProjectService {
-  const { docker, info, name, system, machine, address, port, log } = options;
-  let mayFinish = options.mayFinish && whyNotRestarted(info, 0) !== undefined;
+  const { docker, info, name, system, machine, address, log } = options;
+  let { port } = options;
+  let own: Template = options;
+  const mayBeJob = (): boolean =>
+    options.mayFinish && port === undefined && whyNotRestarted(own.info, 0) !== undefined;
+  let mayFinish = mayBeJob();
   const containerName = info.Name.slice(1);
   const container = docker.getContainer(containerName);
-  const found = {
-    name,
-    container: info.Id,
-    containerName: info.Name,
-    terminal: info.Config.Tty,
-    limits: limitsNow(info),
-  };
+  const found = { name, ...factsOf(info) };
   const plain = userService({
     docker,
     machine,
@@ -95,6 +101,8 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
   let lastExit: OwnExit | undefined;
   let notRestarted: string | undefined;
   let isFinished = mayFinish && info.State.Status === 'exited' && info.State.ExitCode === 0;
+  /** A job with a new container is no target either, but it must succeed again. */
+  let wasJob = false;
   let isOutdated = false;
   let isRetired = false;
   let imageId = info.Image;
@@ -104,7 +112,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     return `${containerName}.copy-${copies}`;
   };
   const recreate = async (changes: StartChanges | undefined): Promise<void> => {
-    const template = await onImage(options, imageId);
+    const template = await onImage(own, imageId);
     const { Cmd: command, Env: variables } = template.info.Config;
     const created = await createLike(template, container, {
       name: nextName(),
@@ -123,6 +131,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
   const policy = containerPolicy(() => inTurn(() => container.inspect()));
   const onStart = (): void => {
     policy.onStart();
+    notRestarted = undefined;
     [startedAt, lastExit, isEndedByUs] = [monotonicClock.now(), undefined, false];
   };
   const start = async (changes?: StartChanges): Promise<void> => {
@@ -155,6 +164,23 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
   return {
     ...plain,
     state,
+    get port() {
+      return port;
+    },
+    adopt: (creating, { copiedFiles, declaredPorts }) =>
+      inTurn(async () => {
+        await creating;
+        const next = await container.inspect();
+        if (next.Id === found.container) return false;
+        own = { ...own, copiedFiles, info: next };
+        log.follow(Object.assign(found, factsOf(next)));
+        options.onContainer(next.Id);
+        if (options.isPortGuessed) port = declaredPorts.find((one) => one === port);
+        mayFinish = mayBeJob();
+        wasJob = mayFinish && (isFinished || wasJob);
+        [imageId, isOutdated, isFinished] = [next.Image, false, false];
+        return true;
+      }),
     containerId: () => found.container,
     start: () => start(),
     startWith: start,
@@ -184,7 +210,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     run: async (command, how) => {
       const idle =
         how.offline === true
-          ? await startIdle(await onImage(options, imageId), container, nextName())
+          ? await startIdle(await onImage(own, imageId), container, nextName())
           : undefined;
       const { exitCode, output } = await runUserCommand(docker, idle ?? container, command, {
         ...how,
@@ -228,9 +254,9 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
         afterMs: at - (lastExit?.at ?? startedAt),
       };
     },
-    isFinished: () => isFinished,
+    isFinished: () => isFinished || wasJob,
     giveWay: async (yes) => {
-      if (!isFinished) await giveWay(docker, container, yes);
+      if (!isFinished && !wasJob) await giveWay(docker, container, yes);
     },
     losePower: async (how) => {
       hasPower = false;
@@ -263,6 +289,13 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
     },
   };
 }
+
+const factsOf = (info: Docker.ContainerInspectInfo) => ({
+  container: info.Id,
+  containerName: info.Name,
+  terminal: info.Config.Tty,
+  limits: limitsNow(info),
+});
 
 const withVariables = (all: readonly string[], more: StartChanges['environment']): string[] => [
   ...all.filter((entry) => !Object.hasOwn(more, entry.split('=')[0] ?? '')),

@@ -1,18 +1,15 @@
-import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { MachineData } from '../../../core/cluster/disk.ts';
-import { HarnessError } from '../../../core/errors/errors.ts';
 import { machineContainerName } from '../../docker/api/container-names.ts';
-import { exec } from '../../docker/api/exec.ts';
 import { labels as labelNames } from '../../docker/api/labels.ts';
-import { withoutNetwork } from '../../docker/api/no-network.ts';
 import { dockerDisk, type PoweredDisk } from '../../docker/disks/disk.ts';
 import { machineData } from '../../docker/disks/machine-data.ts';
 import type { DiskStore } from '../../docker/disks/store.ts';
 import type { Mount } from '../project/project.ts';
 import { mountForRun } from '../project/rewrite.ts';
 import type { PlannedMount, Store } from '../project/storage.ts';
+import { hostCopies } from './host-copies.ts';
 
 export interface StorageOptions {
   readonly docker: Docker;
@@ -32,10 +29,11 @@ export interface ProjectStorage {
   dataOf(machine: string, disk: PoweredDisk): MachineData;
   /** The mount with the run's storage in place of the user's. */
   mountOf(planned: PlannedMount): Mount;
+  /** Creates those of these stores that the run lacks. */
+  add(stores: readonly Store[]): Promise<void>;
+  /** Brings copies to the state of these paths, and leaves what services have written. Resolves to the changed ones. */
+  update(sources: ReadonlyMap<Store, string>): Promise<readonly Store[]>;
 }
-
-/** The name of a bind mount's copy in its volume. It may be a file, which cannot be a volume itself. */
-const COPY = 'copy';
 
 /** Creates the machines' disks and a volume for each store, and copies the user's files into them. */
 export async function createStorage(options: StorageOptions): Promise<ProjectStorage> {
@@ -58,18 +56,42 @@ export async function createStorage(options: StorageOptions): Promise<ProjectSto
     for (const [index, store] of own.entries()) volumes.set(store, disk.volumes[index] ?? '');
     return [machine, disk] as const;
   };
-  const offDisk = async (store: Store, index: number) => {
-    const Name = `blackstart-${run}.shared-${index + 1}`;
+  let shared = 0;
+  const offDisk = async (store: Store): Promise<void> => {
+    shared += 1;
+    const Name = `blackstart-${run}.shared-${shared}`;
     await docker.createVolume({ Name, Labels: { ...labels }, DriverOpts: { ...store.tmpfs } });
     volumes.set(store, Name);
   };
-  const [disks] = await allAfterSettled([
+  const [made] = await allAfterSettled([
     allAfterSettled(machines.map(diskOf)),
     allAfterSettled(stores.filter(({ machine }) => machine === undefined).map(offDisk)),
   ]);
-  const copies = await copyFromHost(volumes, options);
+  const disks = new Map(made);
+  const copies = hostCopies(volumes, options);
+  await copies.fill(stores);
+  // On a server, the kernel has written a release's files back long before the next power cut.
+  const sync = (some: readonly Store[]): Promise<unknown> =>
+    allAfterSettled(
+      made.flatMap(([name, disk]) => (some.some((one) => one.machine === name) ? disk.sync() : [])),
+    );
   return {
-    disks: new Map(disks),
+    disks,
+    add: async (wanted) => {
+      const added = wanted.filter((store) => !volumes.has(store));
+      for (const store of added) {
+        const disk = disks.get(store.machine ?? '');
+        if (disk === undefined) await offDisk(store);
+        else volumes.set(store, await disk.addVolume());
+      }
+      await copies.fill(added);
+      await sync(added);
+    },
+    update: async (sources) => {
+      const changed = await copies.update(sources);
+      await sync(changed);
+      return changed;
+    },
     dataOf: (machine, disk) => {
       const own = new Map(
         [...volumes].filter(([store]) => store.machine === machine && store.isWritten),
@@ -78,69 +100,14 @@ export async function createStorage(options: StorageOptions): Promise<ProjectSto
         docker,
         disk,
         image,
-        volumes: stores.flatMap((store) => own.get(store) ?? []),
+        volumes: [...own.values()],
         labels: { ...labels, [labelNames.machine]: machine },
-        afterErase: async () => {
-          await copyFromHost(own, options);
-        },
+        afterErase: () => copies.fill([...own.keys()]),
       });
     },
     mountOf: ({ mount, store }) => {
       if (store === undefined) return mount;
-      return mountForRun(mount, { volume: volumes.get(store) ?? '', copy: copies.get(store) });
+      return mountForRun(mount, { volume: volumes.get(store) ?? '', copy: copies.pathOf(store) });
     },
   };
-}
-
-/**
- * Copies with owners and permissions, in a container that has the originals read-only. Resolves to
- * the paths of the bind mounts on the Docker host. A missing path becomes an empty folder, as in Docker.
- */
-async function copyFromHost(
-  volumes: ReadonlyMap<Store, string>,
-  { docker, image, labels }: StorageOptions,
-): Promise<ReadonlyMap<Store, string>> {
-  const copied = [...volumes].flatMap(([store, volume]) =>
-    store.copyOf === undefined ? [] : { store, volume, from: store.copyOf },
-  );
-  if (copied.length === 0) return new Map();
-  const copier = await docker.createContainer({
-    Image: image,
-    // It has the machines' disks mounted, so it must be removed before the disk store.
-    Labels: { ...labels, [labelNames.machine]: '' },
-    ...withoutNetwork({
-      Binds: copied.map(({ volume }, index) => `${volume}:/to/${index}:nocopy`),
-      Mounts: copied.flatMap(({ from }, index) =>
-        existsSync(from)
-          ? { Type: 'bind' as const, Source: from, Target: `/from/${index}`, ReadOnly: true }
-          : [],
-      ),
-    }),
-  });
-  await copier.start();
-  const script = copied
-    .map(({ store, from }, index) => {
-      const to = store.isBindMount ? `/to/${index}/${COPY}` : `/to/${index}`;
-      return existsSync(from) ? `cp -aT /from/${index} ${to}` : `mkdir -p ${to}`;
-    })
-    .join(' && ');
-  const { exitCode, output } = await exec(docker, copier, ['sh', '-c', script]);
-  await copier.remove({ force: true });
-  if (exitCode !== 0) {
-    throw new HarnessError('DISK', `the mounted files could not be copied: ${output.trim()}`, {
-      hint: "A machine's disk has 2 GiB.",
-    });
-  }
-  return new Map(
-    await allAfterSettled(
-      copied
-        .filter(({ store }) => store.isBindMount)
-        .map(async ({ store, volume }) => {
-          const { Mountpoint: mountpoint, Options: settings } = await docker
-            .getVolume(volume)
-            .inspect();
-          return [store, `${settings?.['device'] ?? mountpoint}/${COPY}`] as const;
-        }),
-    ),
-  );
 }

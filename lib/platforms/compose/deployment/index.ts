@@ -7,6 +7,7 @@ import { inputsOf } from '../project/inputs.ts';
 import { machineSchema } from '../project/placement.ts';
 import type { ComposePlan } from '../project/plan.ts';
 import { WORDING } from '../project/wording.ts';
+import { makeRoom } from '../revision/make-room.ts';
 import { compareProjects } from '../versions/compare.ts';
 import { shardParts } from '../versions/shard-parts.ts';
 import { composeInit } from './init.ts';
@@ -28,6 +29,11 @@ const options = z.strictObject({
     .readonly()
     .exactOptional()
     .describe('The profiles to enable. Default: those in COMPOSE_PROFILES.'),
+  rollout: file
+    .exactOptional()
+    .describe(
+      'A shell script that applies a change to the running project, in the gate and in the step `apply` (docs/apply.md). Default: docker compose up.',
+    ),
   machines: z
     .record(z.string().regex(/^[a-zA-Z0-9][\w-]*$/), machineSchema)
     .exactOptional()
@@ -41,12 +47,13 @@ export const composeDeployment: DeploymentPlatform<z.output<typeof options>, Com
   wording: WORDING,
   options,
   pathOptions: ['files', 'envFiles'],
-  read: ({ files, envFiles = [], profiles = [], machines }) => {
+  read: ({ files, envFiles = [], profiles = [], machines, rollout }) => {
     const absolute = (paths: readonly string[]) => paths.map((path) => resolve(path));
     const source = { files: absolute(files), envFiles: absolute(envFiles), profiles };
-    return userProject(readProject(source), machines);
+    return userProject(readProject(source), machines, rollout && resolve(rollout));
   },
   init: composeInit,
+  makeRoom,
   fingerprint: fingerprintOf,
   inputs: inputsOf,
   compare: compareProjects,

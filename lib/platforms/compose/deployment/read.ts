@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import { allParts } from '../../../core/cluster/parts.ts';
 import { credentialText, firstLine, type UserProject } from '../../../core/deployment/project.ts';
+import { planScript } from '../../../core/deployment/script.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { maskerOf } from '../../../core/text/masker.ts';
 import { assertNoHostAccess, mountedFiles } from '../project/host-access.ts';
@@ -40,6 +41,7 @@ export function readProject(source: ComposeSource): ReadProject {
 export function userProject(
   read: ReadProject,
   machines: PlacementOptions['machines'] = {},
+  rollout?: string,
 ): UserProject {
   const { source, project, files } = read;
   const services = describedServices(read);
@@ -94,6 +96,13 @@ export function userProject(
         refuseUpgrade: (step) => refuseUpgrade(step, plan.containers),
         source,
         project,
+        ...(rollout && {
+          rollout: planScript(
+            rollout,
+            { workingFolder: workingFolder(source), wording: WORDING },
+            'rollout',
+          ),
+        }),
         placement: { machines, clients: clients.map(({ service }) => service) },
         notes: notesOn({ ...plan, source, project }),
       };

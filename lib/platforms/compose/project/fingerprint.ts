@@ -8,7 +8,7 @@ import {
 import { filesBelow } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { hostPathsOf, mountedFiles } from './host-access.ts';
-import type { ComposePlan, ComposeSource, Definition } from './plan.ts';
+import { type ComposePlan, type ComposeSource, type Definition, scriptPathsOf } from './plan.ts';
 import { projectFolder } from './program.ts';
 import { escaped, type Project } from './project.ts';
 import { variablesOf } from './resolve.ts';
@@ -31,7 +31,7 @@ export function fingerprintOf(plan: ComposePlan, naming = ownNaming(plan.source)
   return {
     project: definitionsOf({ source: plan.source, project }, naming),
     files: new Map(
-      [...mountedFiles(project), ...filesBelow(plan.afterUp?.paths ?? [])].map((file) => [
+      [...mountedFiles(project), ...filesBelow(scriptPathsOf(plan))].map((file) => [
         portablePath(file.path, naming),
         file,
       ]),

@@ -4,13 +4,15 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Inputs } from '../../../core/deployment/versions.ts';
 import { buildsOf, pathsOfBuild } from './builds.ts';
 import { hostPathsOf } from './host-access.ts';
-import type { ComposePlan } from './plan.ts';
+import { type ComposePlan, scriptPathsOf } from './plan.ts';
 import { type ComposeService, imageUsersOf, type Project, unescaped } from './project.ts';
 import { referredFiles } from './referred-files.ts';
 import { interpolated, resolveIfValid } from './resolve.ts';
 import { envFilesOf, unlistedFiles } from './unlisted-files.ts';
 
-export function inputsOf(plan: Pick<ComposePlan, 'source' | 'project' | 'afterUp'>): Inputs {
+export function inputsOf(
+  plan: Pick<ComposePlan, 'source' | 'project' | 'afterUp' | 'rollout'>,
+): Inputs {
   const { source } = plan;
   const { project } = plan;
   const { builds, tags, secrets } = buildsOf(plan);
@@ -28,7 +30,7 @@ export function inputsOf(plan: Pick<ComposePlan, 'source' | 'project' | 'afterUp
   const paths = [
     ...definitions,
     ...unlistedFiles(source),
-    ...(plan.afterUp?.paths ?? []),
+    ...scriptPathsOf(plan),
     ...Object.values(project.services).flatMap((service) => hostPathsOf(service, project)),
     ...builds.flatMap(({ build }) => pathsOfBuild(build)),
     ...buildSecrets.map(unescaped),

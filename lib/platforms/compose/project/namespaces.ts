@@ -120,6 +120,17 @@ function hostnameOf(services: readonly ComposeService[], usual: string): string 
 const shortId = (id: string): string =>
   `c${createHash('sha256').update(id).digest('hex').slice(0, 11)}`;
 
+/** For a new container without `hostname`. Its name is its id, which is not that of the old one. */
+export function withOtherId(planned: PlannedNamespace, old: string): PlannedNamespace {
+  const renamed = (name: string): string => name.replace(planned.hostname, shortId(old));
+  return {
+    ...planned,
+    hostname: renamed(planned.hostname),
+    hosts: planned.hosts.map(([name, address]) => [renamed(name), address]),
+    interfaces: planned.interfaces.map((one) => ({ ...one, names: one.names.map(renamed) })),
+  };
+}
+
 interface Attachment {
   readonly network: string;
   readonly index: number;

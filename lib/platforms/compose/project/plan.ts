@@ -1,5 +1,5 @@
 import type { PlatformPlan } from '../../../core/cluster/platform-plan.ts';
-import type { DeploymentPlan } from '../../../core/deployment/plan.ts';
+import type { DeploymentPlan, PlannedScript } from '../../../core/deployment/plan.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import type { MountedFile } from '../../../core/user-files/mounted-files.ts';
 import type { PlacementOptions } from './placement.ts';
@@ -21,7 +21,37 @@ export interface ComposePlan extends DeploymentPlan {
   readonly source: ComposeSource;
   readonly project: Project;
   readonly placement: PlacementOptions;
+  readonly rollout?: PlannedScript;
+  /** Read it with `revisionsOf`. */
+  readonly revisions?: ReadonlyMap<string | undefined, PlacedRevision>;
 }
+
+/** A revision that a run can apply. */
+export interface PlacedRevision {
+  /** Its containers and namespaces have the ids, the machines and the addresses of the run. */
+  readonly plan: ComposePlan;
+  /** Its project as it would be in the folder of the run's own. */
+  readonly inPlace: Project;
+  /** The same for one path. */
+  readonly moved: (path: string) => string;
+}
+
+/** By their scenario files. Undefined is the run's own, without the places for what the others add. */
+export const revisionsOf = (plan: ComposePlan): NonNullable<ComposePlan['revisions']> =>
+  plan.revisions ?? new Map([[undefined, { plan, inPlace: plan.project, moved: (path) => path }]]);
+
+export function revisionIn(plan: ComposePlan, key?: string): PlacedRevision {
+  const found = revisionsOf(plan).get(key);
+  if (found === undefined) throw new RangeError(`the run is not prepared for ${key}`);
+  return found;
+}
+
+/** The files and folders that a project's scripts get. */
+export const scriptPathsOf = ({
+  afterUp,
+  rollout,
+}: Pick<ComposePlan, 'afterUp' | 'rollout'>): readonly string[] =>
+  [afterUp, rollout].flatMap((script) => script?.paths ?? []);
 
 const isCompose = (plan: PlatformPlan | undefined): plan is ComposePlan => plan?.name === 'compose';
 

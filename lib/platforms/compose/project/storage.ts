@@ -13,6 +13,8 @@ export interface Store {
   readonly copyOf: string | undefined;
   /** False for a volume, even one that is bound to a folder. Docker fills only an empty volume from the image. */
   readonly isBindMount: boolean;
+  /** For a volume without a name: its container, and its path there. */
+  readonly anonymous?: { readonly id: string; readonly target: string };
   /** The options of a volume in memory. */
   readonly tmpfs: Readonly<Record<string, string>> | undefined;
   /** The machine on whose disk it lies. Undefined if it is on no disk, and no fault affects it. */
@@ -34,7 +36,7 @@ export interface StoragePlan {
   readonly mounts: ReadonlyMap<string, readonly PlannedMount[]>;
 }
 
-type Source = Pick<Store, 'name' | 'copyOf' | 'isBindMount' | 'tmpfs'>;
+type Source = Pick<Store, 'name' | 'copyOf' | 'isBindMount' | 'tmpfs' | 'anonymous'>;
 
 interface SourcedMount {
   readonly mount: Mount;
@@ -157,7 +159,7 @@ function sourceOf(
   const { project } = plan;
   const empty = { copyOf: undefined, isBindMount: false, tmpfs: undefined };
   if (type !== 'bind' && type !== 'volume') return undefined;
-  if (source === undefined) return { ...empty, name: `${id}:${target}` };
+  if (source === undefined) return { ...empty, name: `${id}:${target}`, anonymous: { id, target } };
   const path = type === 'bind' ? source : boundFolder(project, source);
   if (path !== undefined && type === 'bind')
     return { ...empty, name: unescaped(path), copyOf: unescaped(path), isBindMount: true };

@@ -44,6 +44,8 @@ export interface PoweredDisk extends Omit<MachineDisk, 'data'> {
   readonly volume: string;
   /** The names of the volumes, one per folder. */
   readonly volumes: readonly string[];
+  /** Adds a folder to the mounted disk, and resolves to its volume. Calls must not overlap. */
+  addVolume(): Promise<string>;
   /**
    * Records the disk as a power cut would leave it: with the data synced so far. The file system is
    * not frozen or unmounted, because that would flush it.
@@ -103,12 +105,20 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
   const inMounter = (command: readonly string[]) => exec(docker, mounter, command);
   if (folders > FOLDERS_OF_NEW_DISK)
     await inMounter(['mkdir', '-p', ...places.map((place) => `/disk/${place}`)]);
-  const volumes = await folderVolumes(options, volume, places);
+  const volumes = [...(await folderVolumes(options, volume, places))];
   const pathsOf = (asked: readonly string[]): readonly string[] =>
     asked.map((one) => `/disk/${places[volumes.indexOf(one)]}`);
   return {
     volume,
     volumes,
+    addVolume: async () => {
+      const place = `${FOLDERS}${places.length + 1}`;
+      await inMounter(['mkdir', '-p', `/disk/${place}`]);
+      const [added = ''] = await folderVolumes(options, volume, [place]);
+      places.push(place);
+      volumes.push(added);
+      return added;
+    },
     ...diskProbes(inMounter),
     flushes: watchCounter(async () => flushesOf(disk.device)),
     turn: (dials) => disk.dial(dialText(dials)),

@@ -10,6 +10,10 @@ export interface AddressBook {
   /** The names that a namespace can resolve: each from the first of its own networks that has it. */
   recordsFor(id: string): readonly NameRecord[];
   change(id: string, replacement: Replacement): void;
+  /** Gives a namespace these names and settings. It keeps its interfaces. */
+  revise(planned: PlannedNamespace): void;
+  /** Takes an address that no container has. */
+  unusedIn(network: string): string;
   /** The address that an interface had before this one, or else one that no container has. */
   oldAddressOf(address: string): string;
 }
@@ -77,6 +81,17 @@ export function addressBook({ namespaces, networks, reachable }: NetworkPlan): A
           names: [...new Set([...one.names, ...(hostname === undefined ? [] : [hostname])])],
         })),
       });
+    },
+    unusedIn,
+    revise: (planned) => {
+      const moved = new Map<string | undefined, string>();
+      const own = current(planned.id).interfaces.map((one) => {
+        const next = planned.interfaces.find(({ network }) => network === one.network);
+        moved.set(next?.address, one.address);
+        return { ...one, names: next?.names ?? [] };
+      });
+      const hosts = planned.hosts.map(([name, at]) => [name, moved.get(at) ?? at] as const);
+      all.set(planned.id, { ...planned, hosts, interfaces: own });
     },
     oldAddressOf: (address) => {
       const network = interfaces().find((one) => one.address === address)?.network;

@@ -1,6 +1,7 @@
+import { isDeepStrictEqual } from 'node:util';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { Machine, MachineParts } from '../../../core/cluster/machine.ts';
-import type { NetworkPlan } from '../../../core/cluster/network-plan.ts';
+import type { NetworkPlan, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import { firstInstant } from '../../../core/history/instant.ts';
 import { sum } from '../../../core/lists.ts';
 import {
@@ -36,6 +37,8 @@ export type Connection = Pick<MachineParts, 'network' | 'interfaces' | 'identity
   Pick<Machine, 'newAliases' | 'receivedBytes'> & {
     /** Gives it new namespaces with the same addresses and the same active faults, as a boot does. */
     renew(): Promise<void>;
+    /** Puts into effect what the address book now says about a namespace that was like this. */
+    follow(was: PlannedNamespace): Promise<void>;
   };
 
 export function connection(options: ConnectionOptions): Connection {
@@ -72,6 +75,16 @@ export function connection(options: ConnectionOptions): Connection {
         namespaces.map((one) => one.replace({ hostname: undefined, address: 'same' })),
       );
       await network.imposeAgain();
+    },
+    follow: async (was) => {
+      for (const one of namespaces.filter(({ planned }) => planned.id === was.id)) {
+        const { interfaces, lookupOrder, hostname } = one.planned;
+        newAliases.push(hostname, ...interfaces.flatMap(({ names }) => names));
+        // The name servers take care of these two. All else is set when a namespace is created.
+        if (isDeepStrictEqual(one.planned, { ...was, interfaces, lookupOrder })) continue;
+        await one.replace({ hostname: undefined, address: 'same' });
+        await network.imposeAgain();
+      }
     },
     replace: ({ hostname, address: wanted }) =>
       replacements.replace(network, async () => {

@@ -31,6 +31,8 @@ export interface PrivateNetworks {
   readonly namespaces: readonly Namespace[];
   readonly nameServers: NameServers;
   readonly clients: NetworkObserver;
+  /** Gives a namespace other names and settings. Unless only DNS changes, its containers must be created again. */
+  revise(planned: PlannedNamespace): Promise<void>;
   /** Call it once for each machine. */
   connect(
     machine: string,
@@ -101,21 +103,33 @@ export async function startPrivateNetworks(
     degrader,
     gateways: gateways.map((one) => one.address),
   };
+  const connections = new Map<string, Connection>();
   return {
     networkSwitch,
     namespaces,
     nameServers: servers,
     clients: privateObserver(CLIENTS, listeners),
-    connect: (name, inContainers) => ({
-      ...connection({
+    revise: async (planned) => {
+      const was = book.current(planned.id);
+      book.revise(planned);
+      await connections.get(planned.machine)?.follow(was);
+      await servers.refresh();
+    },
+    connect: (name, inContainers) => {
+      const number = machines.indexOf(name);
+      const own = connection({
         ...shared,
         name,
         inContainers,
-        number: machines.indexOf(name),
+        number,
         namespaces: namespacesOf(name),
-      }),
-      names: servers.namesOf(name),
-      observer: privateObserver(name, listeners, plan),
-    }),
+      });
+      connections.set(name, own);
+      return {
+        ...own,
+        names: servers.namesOf(name),
+        observer: privateObserver(name, listeners, plan),
+      };
+    },
   };
 }

@@ -113,7 +113,7 @@ async function applyToContainers(
   context: FaultContext,
   { revision, recreate, withinMs }: Settings,
 ): Promise<readonly MachineOutcome[]> {
-  const { machines, clock, signal, expectedServices } = context;
+  const { machines, clock, signal, roster, expectedServices } = context;
   const members: Record<'added' | 'removed', Service[]> = { added: [], removed: [] };
   const restartedSince = await watchRestarts(context);
   const late = new AbortController();
@@ -122,13 +122,15 @@ async function applyToContainers(
     revision,
     recreate: recreate?.split(' ') ?? [],
     signal: AbortSignal.any([late.signal, ...(signal ? [signal] : [])]),
+    membershipOf: (service) => roster?.of(nameOf(service)) ?? 'member',
     onMember: (service, change) => {
       members[change].push(service);
       (change === 'added' ? add : remove)(service, context);
     },
   }).finally(cancel);
   for (const one of applied.created)
-    if (!expectedServices.has(one)) expectedServices.set(one, NEVER_STARTED);
+    if (!expectedServices.has(one) && !roster?.isAbsent(nameOf(one)))
+      expectedServices.set(one, NEVER_STARTED);
   const restarted = await restartedSince();
   const changed = [...applied.created, ...members.removed]
     .map(({ machine }) => machine)

@@ -32,7 +32,15 @@ export type DockerCommands = (
   input: Buffer | undefined,
 ) => Promise<Answer>;
 
+/** For a rollout: executes the commands that stop, replace and start containers. Undefined for any other. */
+export type Lifecycle = (command: {
+  readonly verb: string;
+  readonly args: readonly string[];
+  readonly isCompose: boolean;
+}) => Promise<Answer> | undefined;
+
 interface Context {
+  readonly lifecycle?: Lifecycle;
   readonly docker: Docker;
   readonly plan: ComposePlan;
   readonly targets: readonly ScriptTarget[];
@@ -49,6 +57,8 @@ export function dockerCommands(context: Context): DockerCommands {
     const [verb = 'version', ...rest] = split(
       args.slice(isCompose || args[0] === 'container' ? 1 : 0),
     ).words;
+    const answer = context.lifecycle?.({ verb, args: rest, isCompose });
+    if (answer !== undefined) return answer;
     const {
       values,
       words: [name = '', ...more],
@@ -140,7 +150,7 @@ function split(args: readonly string[]): {
 }
 
 /** A script names a service, a `container_name`, or `<project>-<service>-<number>` with the name of any folder. */
-function targetNamed(name: string, index: number, { plan, targets }: Context): ScriptTarget {
+export function targetNamed(name: string, index: number, { plan, targets }: Context): ScriptTarget {
   const replica = (service: string, number: number) =>
     targets.filter(({ planned }) => planned.service === service)[number - 1];
   const [, stem = '', number] = /^(.+)[-_](\d+)$/.exec(name) ?? [];

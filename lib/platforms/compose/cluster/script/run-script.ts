@@ -14,22 +14,30 @@ import { demultiplex } from '../../../docker/api/demultiplex.ts';
 import { exec, startIn } from '../../../docker/api/exec.ts';
 import { workingFolder } from '../../project/program.ts';
 import type { HardwareOptions } from '../hardware.ts';
-import { type DockerCommands, dockerCommands, type ScriptTarget } from './docker-commands.ts';
+import {
+  type DockerCommands,
+  dockerCommands,
+  type Lifecycle,
+  type ScriptTarget,
+} from './docker-commands.ts';
 
 export interface ScriptOptions
   extends Pick<HardwareOptions, 'docker' | 'plan' | 'image' | 'labels'>,
     Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog'> {
   readonly targets: readonly ScriptTarget[];
+  /** Set for a rollout, which its step ends by the signal. */
+  readonly lifecycle?: Lifecycle;
   readonly isHostBusy?: (() => boolean) | undefined;
 }
 
 /** Keeps standard input and output for docker.bash. The script's own output goes to standard error. */
 const START = 'exec 198>&1 199<&0 >&2 </dev/null; "$0"';
+const LONGEST_STEP_MS = 3_600_000;
 const QUOTED_LINES = 10;
 const HINT = 'docs/init.md says what the script of `afterUp` can do.';
 
 /**
- * Runs the script that an operator runs after `docker compose up`. On the host, it would act on the
+ * Runs the script that an operator runs after `docker compose up`, or instead. On the host, it would act on the
  * user's real containers and files. So it runs on a copy, in a container without a network, and its
  * `docker` commands reach only the containers of this run.
  *
@@ -104,7 +112,7 @@ export async function runScript(
     clock: monotonicClock,
     signal,
     isHostBusy,
-    withinMs: plan.startWithinMs,
+    withinMs: options.lifecycle ? LONGEST_STEP_MS : plan.startWithinMs,
     hint: 'If it needs more time, raise `startWithin`.',
   });
   const { ExitCode: code } = await process.inspect();

@@ -1,21 +1,27 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { PlannedScript } from '../core/deployment/plan.ts';
-import type { UserProject } from '../core/deployment/project.ts';
-import { UsageError } from '../core/errors/errors.ts';
-import { filesBelow, smallTextAt } from '../core/user-files/mounted-files.ts';
+import { UsageError } from '../errors/errors.ts';
+import { filesBelow, smallTextAt } from '../user-files/mounted-files.ts';
+import type { PlannedScript } from './plan.ts';
+import type { UserProject } from './project.ts';
 
 /**
- * The script of `afterUp`, with the files and folders that it names. A run copies only these, so the gate
+ * The script of `afterUp` or `rollout`, with the files and folders that it names. A run copies only these, so the gate
  * knows everything that the script can read.
  *
  * @throws UsageError if it is no text file, or names too much
  */
-export function planScript(path: string, { workingFolder, wording }: UserProject): PlannedScript {
+export function planScript(
+  path: string,
+  { workingFolder, wording }: Pick<UserProject, 'workingFolder' | 'wording'>,
+  setting: 'afterUp' | 'rollout' = 'afterUp',
+): PlannedScript {
   if (smallTextAt(path) === undefined) {
     throw new UsageError(
-      `afterUp: expected a shell script of at most 256 KiB, found none at ${path}`,
-      { hint: `Name the script that you run after \`${wording.start}\`.` },
+      `${setting}: expected a shell script of at most 256 KiB, found none at ${path}`,
+      {
+        hint: `Name the script that you run ${setting === 'afterUp' ? 'after' : 'instead of'} \`${wording.start}\`.`,
+      },
     );
   }
   const entries = [...new Set([workingFolder, dirname(path)])].flatMap((folder) =>
