@@ -13,6 +13,9 @@ topology:
         password: $APP_PASSWORD
         queue: orders
 
+gate:
+  accept: [shared]
+
 scenarios:
   - name: mq-failover
     title: The primary of mq loses power

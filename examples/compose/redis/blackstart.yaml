@@ -12,6 +12,9 @@ topology:
         master: mymaster
         password: $REDIS_PASSWORD
 
+gate:
+  accept: [shared]
+
 scenarios:
   - name: kv-failover
     title: The node that serves kv loses power
