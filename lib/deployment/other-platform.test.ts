@@ -195,7 +195,6 @@ test('the gate lists the differences of its two versions, without their secrets'
     differences: [
       { file: 'vars', status: 'exercised' },
       { file: 'vault', status: 'exercised' },
-      { file: 'the password of db', status: 'not judged' },
     ],
     changes: [{ path: 'vars', patch: expect.stringContaining('+FLUSH=0') }],
   });
