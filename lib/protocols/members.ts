@@ -1,7 +1,7 @@
 import type { Host, Machine } from '../core/cluster/machine.ts';
 import type { Roster } from '../core/cluster/roster.ts';
 import type { System } from '../core/model/system.ts';
-import type { Reference } from './options.ts';
+import type { Reference, SystemOptions } from './options.ts';
 import { type EndpointOf, rotated, type Server } from './servers.ts';
 
 /** A system of a user's project, as its protocol gets it. The steps `join` and `retire` change its lists in place. */
@@ -19,6 +19,8 @@ export interface Members {
   follow(machines: readonly Machine[]): void;
   readonly mask: (text: string) => string;
   readonly changes?: MemberChanges;
+  /** The same system in the revision that the run has applied last, if it has applied another one. */
+  revised?(): { readonly members: Members; readonly options: SystemOptions } | undefined;
 }
 
 /** What `join` and `retire` have done in the current run. */

@@ -4,6 +4,7 @@ import type { DataModel, Observation, Redundancy } from '../../core/model/system
 import { type Endpoint, EndpointAgent } from '../endpoint.ts';
 import { openFailoverClient } from '../failover-client.ts';
 import { basicAuth, requestHttp } from '../http/request.ts';
+import { currentLogin } from '../login.ts';
 import {
   CONNECT_WITHIN_MS,
   LoginRefused,
@@ -36,9 +37,17 @@ type LoginAt = (server: Server, inRun: Host) => readonly [Endpoint, AmqpLogin];
 /** RabbitMQ. Roles and redundancy come from its management API, if the user may use that. */
 export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSystem {
   const { name, nodes, credential, endpointOf, changes } = members;
+  const user = currentLogin(members, options, (now, own) => ({
+    user: now.credential(own.user ?? 'guest'),
+    password: now.credential(own.password ?? 'guest'),
+  }));
   const account = {
-    user: credential(options.user ?? 'guest'),
-    password: credential(options.password ?? 'guest'),
+    get user() {
+      return user().user;
+    },
+    get password() {
+      return user().password;
+    },
     vhost: credential(options.vhost ?? '/'),
     queue: options.queue ?? 'blackstart',
   };
@@ -173,11 +182,10 @@ function managementAt(
   nodes: readonly Server[],
 ): Omit<ManagementApi, 'exec'> {
   const agent = new EndpointAgent(endpoint, IDLE_MS);
-  const headers = basicAuth(account);
   return {
     get: async (path) => {
       const { status, body } = await requestHttp(
-        { ...endpoint, path: `/api/${path}`, headers },
+        { ...endpoint, path: `/api/${path}`, headers: basicAuth(account) },
         { agent, withinMs: REQUEST_TIMEOUT_MS },
       );
       if (status === 404) return undefined;

@@ -4,6 +4,7 @@ import type { DataModel } from '../../core/model/system.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
 import { type Connector, connectorOf } from '../connector.ts';
 import { inPages, PAGE_ELEMENTS } from '../final-read.ts';
+import { currentLogin } from '../login.ts';
 import type { Members, ProtocolSystem } from '../members.ts';
 import {
   type RegisterCommands,
@@ -110,15 +111,14 @@ export function etcdSystem(members: Members, options: EtcdOptions): ProtocolSyst
   };
 }
 
-export function etcdConnector(
-  members: Members,
-  { user = 'root', password }: Partial<EtcdOptions>,
-): Connector<Etcd> {
-  const { credential, endpointOf } = members;
-  const account =
-    password === undefined ? undefined : { name: credential(user), password: credential(password) };
+export function etcdConnector(members: Members, options: Partial<EtcdOptions>): Connector<Etcd> {
+  const { endpointOf } = members;
+  const account = currentLogin(members, options, ({ credential }, { user = 'root', password }) =>
+    password === undefined ? undefined : { name: credential(user), password: credential(password) },
+  );
   return connectorOf(members, {
-    connect: (server, inRun, withinMs) => connectEtcd(endpointOf(server, inRun), account, withinMs),
+    connect: (server, inRun, withinMs) =>
+      connectEtcd(endpointOf(server, inRun), account(), withinMs),
     // A learner checks no passwords.
     ping: ({ kv }) =>
       kv.range({ key: Buffer.from(PREFIX), serializable: true }).catch((error: unknown) => {

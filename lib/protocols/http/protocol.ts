@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Host } from '../../core/cluster/machine.ts';
 import { portInFiles } from '../hints.ts';
+import { currentLogin } from '../login.ts';
 import { CONNECT_WITHIN_MS, type Members, type ProtocolSystem, serversFor } from '../members.ts';
 import { loginOptions, reference, wireOptions } from '../options.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../polling.ts';
@@ -61,18 +62,20 @@ export const http = {
 } satisfies WireProtocol<HttpOptions>;
 
 /** GET requests. A status below 400 is a success, so a wrong path or password is no pass. */
-function httpSystem(members: Members, { user, password, vhost }: HttpOptions): ProtocolSystem {
-  const { name, nodes, entries, endpointOf, credential } = members;
-  const headers = {
+function httpSystem(members: Members, options: HttpOptions): ProtocolSystem {
+  const { name, nodes, entries, endpointOf } = members;
+  const headers = currentLogin(members, options, ({ credential }, { user, password, vhost }) => ({
     ...(user !== undefined &&
       basicAuth({ user: credential(user), password: credential(password ?? '') })),
     ...(vhost !== undefined && { host: credential(vhost) }),
-  };
+  }));
   const targetAt = (server: Server, inRun: Host): HttpTarget => {
     const { machine, host, port } = server;
     return {
       endpoint: endpointOf(server, inRun),
-      headers: { host: port === 80 || port === 443 ? host : `${host}:${port}`, ...headers },
+      get headers() {
+        return { host: port === 80 || port === 443 ? host : `${host}:${port}`, ...headers() };
+      },
       outcomeOf: ({ status }) => {
         const message = `the server answers with status ${status}`;
         return outcomeByStatus(status, { machine, goodBelow: 400, message });

@@ -1,5 +1,6 @@
 import type { Observation } from '../../core/model/system.ts';
 import { type Connector, connectorOf } from '../connector.ts';
+import { currentLogin } from '../login.ts';
 import type { Members, ProtocolSystem } from '../members.ts';
 import type { Server } from '../servers.ts';
 import { mongodbBulk, RECORDS } from './bulk.ts';
@@ -74,29 +75,27 @@ export function mongoConnector(
   members: Members,
   options: Partial<MongodbOptions>,
 ): Connector<Mongo> {
-  const { credential, endpointOf } = members;
-  const {
-    user = 'root',
-    password,
-    database,
-    authSource = database ?? 'admin',
-    w,
-    journal,
-  } = options;
+  const { endpointOf } = members;
+  const { w, journal } = options;
+  const login = currentLogin(
+    members,
+    options,
+    ({ credential }, own) =>
+      own.password && {
+        auth: { username: credential(own.user ?? 'root'), password: credential(own.password) },
+        authSource: credential(own.authSource ?? own.database ?? 'admin'),
+      },
+  );
   const settings = {
-    ...(password && {
-      auth: { username: credential(user), password: credential(password) },
-      authSource: credential(authSource),
-    }),
     ...(w && { w }),
     ...(journal !== undefined && { journal }),
   };
   return connectorOf(members, {
     connect: (server, inRun, withinMs) =>
-      connectMongo(endpointOf(server, inRun), withinMs, settings),
+      connectMongo(endpointOf(server, inRun), withinMs, { ...login(), ...settings }),
     // Without a password, only a command shows whether the server wants one. An arbiter has no users.
     ping: async (mongo) =>
-      password !== undefined ||
+      login() !== undefined ||
       (await helloOf(mongo)).arbiterOnly ||
       mongo.admin({ getCmdLineOpts: 1 }),
     isRefusal: (thrown) => hasCode(thrown, UNAUTHORIZED, AUTHENTICATION_FAILED),

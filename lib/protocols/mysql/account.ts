@@ -1,6 +1,7 @@
 import { connect as connectSocket } from 'node:net';
 import { codeOf } from '../../core/errors/errors.ts';
 import { type Connector, connectorOf } from '../connector.ts';
+import { currentLogin } from '../login.ts';
 import type { Members } from '../members.ts';
 import { connectSql, type SqlConnection } from './connection.ts';
 import { classify } from './errors.ts';
@@ -20,8 +21,10 @@ export interface Account extends Connector<SqlConnection> {
 
 export function sqlAccountOf(members: Members, options: Partial<MysqlOptions>): Account {
   const { credential, endpointOf } = members;
-  const user = credential(options.user ?? 'root');
-  const password = options.password === undefined ? '' : credential(options.password);
+  const login = currentLogin(members, options, (now, { user = 'root', password }) => ({
+    user: now.credential(user),
+    password: password === undefined ? '' : now.credential(password),
+  }));
   const connector: Connector<SqlConnection> = connectorOf(members, {
     classify,
     ping: (sql) => sql.query('SELECT 1'),
@@ -34,8 +37,7 @@ export function sqlAccountOf(members: Members, options: Partial<MysqlOptions>): 
       const { tls, ...endpoint } = endpointOf(server, inRun);
       const { ca, cert, key, rejectUnauthorized = true } = tls ?? {};
       return connectSql(endpoint, withinMs, {
-        user,
-        password,
+        ...login(),
         port: endpoint.port,
         // The driver checks the certificate against `host`, and connects only through `stream`.
         host: options.tls?.serverName ?? server.host,
@@ -52,7 +54,7 @@ export function sqlAccountOf(members: Members, options: Partial<MysqlOptions>): 
   });
   return {
     ...connector,
-    user,
+    user: login().user,
     isOurs: options.database === undefined,
     database: `\`${credential(options.database ?? OUR_DATABASE).replaceAll('`', '``')}\``,
   };

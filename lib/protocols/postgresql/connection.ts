@@ -1,5 +1,6 @@
 import { type Connector, connectorOf } from '../connector.ts';
 import type { Endpoint } from '../endpoint.ts';
+import { currentLogin } from '../login.ts';
 import type { Members } from '../members.ts';
 import type { Sql } from '../sql/access.ts';
 import { classify, isRefusal } from './errors.ts';
@@ -20,16 +21,20 @@ type Account = Readonly<Record<'user' | 'password' | 'database', string>>;
 
 export function postgresqlConnector(
   members: Members,
-  { user = POSTGRES, password = '', database = POSTGRES }: Partial<PostgresqlOptions>,
+  options: Partial<PostgresqlOptions>,
 ): Connector<Postgresql> {
-  const { credential, endpointOf } = members;
-  const account: Account = {
-    user: credential(user),
-    password: password && credential(password),
-    database: credential(database),
-  };
+  const { endpointOf } = members;
+  const account = currentLogin(
+    members,
+    options,
+    ({ credential }, own): Account => ({
+      user: credential(own.user ?? POSTGRES),
+      password: own.password ? credential(own.password) : '',
+      database: credential(own.database ?? POSTGRES),
+    }),
+  );
   return connectorOf(members, {
-    connect: (server, inRun, withinMs) => connect(endpointOf(server, inRun), account, withinMs),
+    connect: (server, inRun, withinMs) => connect(endpointOf(server, inRun), account(), withinMs),
     ping: (sql) => sql.query('SELECT 1'),
     isRefusal,
     classify,

@@ -1,6 +1,7 @@
 import { messageOf } from '../../core/errors/errors.ts';
 import { connectorOf, type Driver, inTime } from '../connector.ts';
 import type { Access } from '../discovery.ts';
+import { currentLogin } from '../login.ts';
 import { CONNECT_WITHIN_MS, type Members } from '../members.ts';
 import { type Connection, connectRedis, orDestroy } from './connection.ts';
 import { classify, unlessForbidden } from './errors.ts';
@@ -11,13 +12,13 @@ type Account = Pick<RedisOptions, 'user' | 'password' | 'sentinelPassword'>;
 const REFUSAL = /^(WRONGPASS|NOAUTH|DENIED|ERR AUTH|ERR invalid password|ERR Client sent AUTH)/;
 
 /** Connects to single servers and sentinels of a user's system. */
-export function redisDriver(
-  { credential, endpointOf, monitors: sentinels }: Members,
-  { user, password, sentinelPassword }: Account,
-): Driver<Connection> {
-  const ofServers = [user, password].flatMap((one) => (one === undefined ? [] : credential(one)));
-  const ofSentinels =
-    sentinelPassword === undefined ? [] : [credential(sentinelPassword, sentinels)];
+export function redisDriver(members: Members, account: Account): Driver<Connection> {
+  const { endpointOf, monitors: sentinels } = members;
+  const logins = currentLogin(members, account, ({ credential, monitors }, own) => ({
+    servers: [own.user, own.password].flatMap((one) => (one === undefined ? [] : credential(one))),
+    sentinels:
+      own.sentinelPassword === undefined ? [] : [credential(own.sentinelPassword, monitors)],
+  }));
   return {
     connect: async (server, inRun, withinMs) => {
       const { address: host, port, tls } = endpointOf(server, inRun);
@@ -25,7 +26,7 @@ export function redisDriver(
         { host, port, enableReadyCheck: false, ...(tls && { tls }) },
         withinMs,
       );
-      const login = sentinels.includes(server) ? ofSentinels : ofServers;
+      const login = sentinels.includes(server) ? logins().sentinels : logins().servers;
       // The driver would report a wrong password only as a closed connection.
       if (login.length > 0)
         await orDestroy(connection, withinMs, () => connection.call('AUTH', ...login));

@@ -4,6 +4,7 @@ import { messageOf } from '../../core/errors/errors.ts';
 import type { Driver } from '../connector.ts';
 import { connectHttp, type HttpConnection } from '../http/connection.ts';
 import type { HttpRequest } from '../http/request.ts';
+import { currentLogin } from '../login.ts';
 import type { Members } from '../members.ts';
 import type { Connection } from '../session.ts';
 import { isDenied, s3CodeOf } from './errors.ts';
@@ -32,14 +33,13 @@ const SETTINGS = {
   defaultUserAgentProvider: async () => [],
 } satisfies S3ClientConfig;
 
-export function s3Driver(
-  { credential, endpointOf, entries }: Members,
-  { user = 'minioadmin', password, bucket, region: given }: Partial<S3Options>,
-): Driver<S3Connection> {
-  const credentials = {
-    accessKeyId: credential(user),
-    secretAccessKey: password === undefined ? 'minioadmin' : credential(password),
-  };
+export function s3Driver(members: Members, options: Partial<S3Options>): Driver<S3Connection> {
+  const { credential, endpointOf, entries } = members;
+  const { bucket, region: given } = options;
+  const credentials = currentLogin(members, options, (now, { user = 'minioadmin', password }) => ({
+    accessKeyId: now.credential(user),
+    secretAccessKey: password === undefined ? 'minioadmin' : now.credential(password),
+  }));
   let region = credential(given ?? 'us-east-1');
   return {
     connect: async (server, inRun, withinMs) => {
@@ -51,7 +51,7 @@ export function s3Driver(
         http,
         s3: new S3({
           ...SETTINGS,
-          credentials,
+          credentials: credentials(),
           region: async () => region,
           endpoint: `http://${host}:${server.port}`,
           forcePathStyle: true,
