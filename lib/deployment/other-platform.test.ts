@@ -141,7 +141,7 @@ test('a platform that is not Compose gets a topology with systems and credential
       { name: 'two', services: [{ name: 'sql.two', system: 'db' }] },
     ],
     platform: {
-      passwords: new Map([['db', ['first-7f3a']]]),
+      secrets: expect.arrayContaining(['first-7f3a']),
       reachable: ['10.0.0.10', '10.0.0.11'],
     },
   });

@@ -112,7 +112,6 @@ export function planProject(
     operatorStarts: operatorStarts
       .flatMap((name) => replicasNamed(placed, name, wording.hints.unknownService))
       .map(({ id }) => id),
-    passwords: new Map(systems.map((system) => [system.name, system.secrets])),
     secrets,
     mask: maskerOf(secrets),
   });

@@ -86,8 +86,6 @@ export interface CommonPlan extends NetworkPlan, Pick<PlatformPlan, 'heldBack'> 
   readonly afterUp?: PlannedScript | undefined;
   /** The containers that are started after a boot, whatever their restart policy is. */
   readonly operatorStarts?: readonly string[];
-  /** The passwords with which clients log in, by system. */
-  readonly passwords: ReadonlyMap<string, readonly string[]>;
   /** The values that no report may show. */
   readonly secrets: readonly string[];
   /** Replaces them in a text, and whatever else looks like a password. */

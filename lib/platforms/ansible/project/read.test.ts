@@ -6,6 +6,7 @@ import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { projectFileFor } from '../../../deployment/init/project-file.ts';
 import { candidatesIn } from '../../../deployment/init/running/candidates.ts';
 import { namesOf } from '../../../deployment/init/running/settings.ts';
+import { planProject } from '../../../deployment/plan.ts';
 import { deploymentTopology } from '../../../deployment/topology.ts';
 import { projectDifferences } from '../../../features/gate/diff/project/differences.ts';
 import { deploymentIn } from '../../index.ts';
@@ -64,9 +65,10 @@ test('a unit of the same name on another machine is neither a node nor a proxy',
 });
 
 test('a password is that of the nodes, and all passwords are secret', () => {
-  const { passwords, secrets } = deploymentIn(topologyWith({})).plan;
-  expect(passwords.get('db')).toEqual(['first-7f3a']);
-  expect(new Set(secrets)).toEqual(new Set(['first-7f3a', 'other-7f3a', 'in-the-vault']));
+  const project = read({ folders: [temporaryFolder()], command: 'true' });
+  const { plan, systems } = planProject(project, { systems: { db } });
+  expect(systems[0]?.members.credential(db.password)).toBe('first-7f3a');
+  expect(new Set(plan.secrets)).toEqual(new Set(['first-7f3a', 'other-7f3a', 'in-the-vault']));
 });
 
 test.for([
