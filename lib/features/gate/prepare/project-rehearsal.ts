@@ -18,7 +18,7 @@ import { howToRetire } from '../verdict/regressions.ts';
 import type { ProjectArms } from './project-arms.ts';
 import { withNewHosts } from './project-hosts.ts';
 import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
-import { blackoutIn, type Rehearsal } from './rehearsal-scenario.ts';
+import { blackoutIn, POWER_CUT, type Rehearsal } from './rehearsal-scenario.ts';
 
 /** Whether a scenario's platform provisions machines. */
 export const isProvisioned = ({ topology }: Scenario): boolean =>
@@ -93,7 +93,7 @@ function rehearsalOf(pair: ScenarioArms, options: OneRehearsal): Rehearsal {
   const limits = limited
     .map((one) => ({ workload: one.name, atMostMs: limitOf(one.system, tests) }))
     .filter(({ atMostMs }) => Number.isFinite(atMostMs));
-  const { topology: grown, gap: lacking } = withNewHosts(pair);
+  const { topology: grown, gap: lacking = refusedCut(blackout) } = withNewHosts(pair);
   const gap = lacking ?? notRetired(pair, retired) ?? lackingLimits(limited, tests);
   const planned: PlannedRollout = {
     name,
@@ -147,7 +147,9 @@ function dataOf(
   const cuts = tests.filter((one) => blackoutIn(one).length > 0);
   const isCache = (name: string): boolean =>
     !(cuts.length > 0 ? cuts : tests).some((one) => isDurable(name, one));
-  const nodes = stores.flatMap(({ parts }) => parts?.nodes ?? []);
+  const nodes = stores
+    .filter(({ name }) => isDurable(name, blackout))
+    .flatMap(({ parts }) => parts?.nodes ?? []);
   const unchecked = deploymentIn(blackout.topology)
     .plan.containers.filter((one) => !isProvisioned(blackout) && !nodes.includes(pathOf(one)))
     .map((one) => [serviceNameOf(one), `services.${one.service}.volumes`] as const)
@@ -158,6 +160,12 @@ function dataOf(
     caches: empty.map(({ name }) => name).filter(isCache),
     unchecked: Object.fromEntries(unchecked),
   };
+}
+
+/** The user has not written this scenario, so its refusal is no usage error. */
+function refusedCut(blackout: Scenario): PlannedRollout['gap'] {
+  const refusal = refusalOf({ ...blackout, schedule: [POWER_CUT] });
+  return refusal && { because: `it cannot be run: ${refusal.message}`, next: refusal.hint };
 }
 
 function notRetired(pair: ScenarioArms, retired: readonly string[]): PlannedRollout['gap'] {

@@ -81,7 +81,7 @@ function filled(scenario: Scenario, names: readonly string[]): Scenario {
   return names.length === 0 ? scenario : withTopologyOptions(scenario, { systems });
 }
 
-const POWER_CUT = at(0, powerCycle({ offFor: 1_000 }), all());
+export const POWER_CUT: Injection = at(0, powerCycle({ offFor: 1_000 }), all());
 
 /** Other steps belong to the test, such as those that change its load. */
 const OF_OPERATOR = ['exec', 'wait', 'start-service', 'stop-service', 'playbook'];

@@ -130,7 +130,7 @@ export const rehearsed = (...problems: readonly Partial<Problem>[]): RehearsalFa
   reached: 1,
   unread: {},
   kept: ['db'],
-  refused: {},
+  refused: [],
   recreated: [],
   orphaned: [],
   downtime: [],

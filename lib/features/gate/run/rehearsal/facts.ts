@@ -44,9 +44,12 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
     kept: oldData
       .filter((one) => one.status === 'known' && one.value === 0 && !one.notApplicable)
       .map((one) => systemOf(one, history)),
-    refused: Object.fromEntries(
-      events.of('filled').flatMap(({ system, error }) => (error ? [[system, error]] : [])),
-    ),
+    refused: [
+      ...events.of('filled').filter(({ error }) => error !== undefined),
+      ...events
+        .of('data-check')
+        .filter(({ pass, tallies }) => pass === 'first' && tallies.some((one) => one.unknown)),
+    ].map(({ system }) => system),
     recreated: changed('recreated'),
     orphaned: resultsOf(history, 0).flatMap(({ newStorage = [], unnamedStorage = [] }) => [
       ...newStorage,

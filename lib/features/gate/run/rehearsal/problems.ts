@@ -15,7 +15,7 @@ export const problemsIn = (report: Report): readonly Problem[] => [
   ...failedSteps(report.history),
   ...lostOldData(report),
   ...lostWrites(report),
-  ...unnamedVolumes(report),
+  ...unnamedVolumes(report.history),
   ...ailments(report.history),
   ...longOutages(report),
 ];
@@ -114,14 +114,11 @@ function lostWrites(report: Report): readonly Problem[] {
 }
 
 /** Compose hands the old volume to the new container, so the loss would come only after the run. */
-function unnamedVolumes(report: Report): readonly Problem[] {
-  const { history } = report;
-  const nodes = findingsOf(report, 'lost-writes').flatMap(
-    (one) => history.header.topology.services?.[systemOf(one, history)] ?? [],
-  );
-  return resultsOf(history, 0)
-    .flatMap(({ unnamedStorage = [] }) => unnamedStorage)
-    .filter((mount) => nodes.some((node) => mount.endsWith(` of ${node.split('/').at(-1)}`)))
+const unnamedVolumes = (history: History): readonly Problem[] =>
+  resultsOf(history, 0)
+    .flatMap(({ machine, unnamedStorage = [] }) =>
+      unnamedStorage.filter((mount) => groupOf(`${machine}/${mount.split(' ').at(-1)}`, history)),
+    )
     .map((of) => ({
       kind: 'storage',
       of,
@@ -129,7 +126,6 @@ function unnamedVolumes(report: Report): readonly Problem[] {
       words: `after the release, ${of} is an anonymous volume, so the next \`docker compose down\` orphans its data`,
       isCertain: true,
     }));
-}
 
 function ailments(history: History): readonly Problem[] {
   const at = reachedIn(history);
@@ -139,6 +135,7 @@ function ailments(history: History): readonly Problem[] {
   return [
     ...downNodesIn(history).map((node) => ({
       of: nameOf(node),
+      group: node.notRestarted === undefined ? groupOf(nameOf(node), history) : undefined,
       what: `${nameOf(node)} stayed down: ${howDown(node)}`,
       isCertain:
         node.notRestarted !== undefined || (orderly && (isQuiet || node.state === 'exited')),
@@ -156,6 +153,11 @@ function ailments(history: History): readonly Problem[] {
       at,
       words: `after ${entryAt(history, at)}, ${what}`,
     }));
+}
+
+function groupOf(path: string, { header }: History): string | undefined {
+  const workload = header.workloads.find(({ nodes }) => nodes?.includes(path));
+  return workload && `${workload.system}/redundancy`;
 }
 
 const longOutages = ({ verdict, history }: Report): readonly Problem[] =>

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Machine } from '../../../../core/cluster/machine.ts';
+import type { StepResult } from '../../../../core/history/step-result.ts';
 import type { Scenario } from '../../../../core/model/scenario.ts';
 import { afterPrevious, at } from '../../../../core/model/schedule.ts';
 import { all } from '../../../../core/model/target.ts';
@@ -39,6 +40,8 @@ interface Case {
   readonly apply?: (applying: Applying) => unknown;
   readonly toy?: (key: TrialKey) => MemoryRunOptions;
   readonly refusesData?: true;
+  /** What Compose would add to the result of the candidate's release. */
+  readonly result?: Partial<StepResult>;
 }
 
 async function runOf(given: Case, planned: PlannedRollout, key: TrialKey): Promise<GateTrial> {
@@ -92,6 +95,8 @@ async function runOf(given: Case, planned: PlannedRollout, key: TrialKey): Promi
     },
     ...given.toy?.(key),
   });
+  const [result = {}] = history.events.of('healed')[0]?.results ?? [];
+  if (key.arm === 'candidate') Object.assign(result, given.result);
   return gateTrialOf(reportOf(history, measures), key);
 }
 
@@ -193,6 +198,29 @@ test.for<readonly [string, Case, RegExp]>([
     'a node that the release stops fails, although a boot would start it',
     { apply: (on) => on.isChange && stop(on.machines.slice(2)) },
     /^RC fail: .*after the release, toy-3\/toyd stayed down/,
+  ],
+  [
+    'it is not the change if the control loses another node in the same way',
+    { apply: (on) => stop(on.machines.slice(on.isChange ? 2 : 1).slice(0, 1)) },
+    /^RCssR/,
+  ],
+  [
+    'a node whose volume loses its name fails',
+    { result: { unnamedStorage: ['/data of toyd'] } },
+    /^RC fail: .*anonymous volume/,
+  ],
+  [
+    'new storage that nothing reads rules out a pass',
+    {
+      result: { newStorage: ['/data of wiki'] },
+      planned: { unchecked: { wiki: 'services.wiki.volumes' } },
+    },
+    /^Rss unknown: .*of wiki does not keep its files/,
+  ],
+  [
+    'a loss while several containers are created needs more runs',
+    { result: { recreated: ['a', 'b'] }, apply: (on) => on.isChange && on.loseWrites(1) },
+    /^RssC(RC){3} fail/,
   ],
   [
     'a cluster that always needs its runbook passes',

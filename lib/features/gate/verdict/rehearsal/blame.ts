@@ -26,7 +26,7 @@ export function blame(runs: readonly GateTrial[]): readonly Blamed[] {
 
 const problemsOf = ({ rehearsal }: GateTrial): readonly Problem[] => rehearsal?.problems ?? [];
 
-const keyOf = ({ kind, of, at }: Problem): string => `${kind} ${of} ${at}`;
+const keyOf = ({ kind, of, group = of, at }: Problem): string => `${kind} ${group} ${at}`;
 
 const sameIn = (run: GateTrial, problem: Problem): Problem | undefined =>
   problemsOf(run).find((one) => keyOf(one) === keyOf(problem));

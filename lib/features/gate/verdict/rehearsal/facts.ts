@@ -20,8 +20,8 @@ export interface RehearsalFacts {
   readonly unread: Readonly<Record<string, string>>;
   /** The systems whose old data was read, and is complete. */
   readonly kept: readonly string[];
-  /** By system: why it did not take its old data. */
-  readonly refused: Readonly<Record<string, string>>;
+  /** The systems whose old data could not be written, or not be read before the load. */
+  readonly refused: readonly string[];
   /** The containers that were created again, as `machine/service`. */
   readonly recreated: readonly string[];
   /** The mounts that lost their files or their name, as `/data of redis-1`. */
@@ -38,6 +38,8 @@ export interface Problem {
   readonly kind: 'step' | 'old data' | 'writes' | 'storage' | 'health' | 'outage';
   /** A system for data, a workload for an outage, or the name of a service or a check. */
   readonly of: string;
+  /** Replaces `of` in comparisons. A race may hit another node of a system each time. */
+  readonly group?: string | undefined;
   /** The position of the entry after which it appeared. Old data has 0, because any entry may have lost it. */
   readonly at: number;
   readonly words: string;

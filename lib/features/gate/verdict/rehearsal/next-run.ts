@@ -25,13 +25,15 @@ export function nextRun(
 ): NextRun | undefined {
   const runs = currentRuns(name, trials);
   const [own, controls] = [ofArm(runs, 'candidate'), ofArm(runs, 'baseline')];
-  const [first] = own;
-  if (first === undefined) return canRun ? { arm: 'candidate', isUrgent: true } : undefined;
-  const { variant = {}, rehearsal: facts } = first;
+  const last = own.at(-1);
+  if (last === undefined) return canRun ? { arm: 'candidate', isUrgent: true } : undefined;
+  const { variant = {}, rehearsal: facts } = last;
   if (facts === undefined || runs.some(isHarnessError)) return undefined;
   const again: NextRun = { arm: 'candidate', variant, isUrgent: false };
 
-  const refused = filledByGate.filter((system) => system in facts.refused);
+  const refused = filledByGate.filter(
+    (system) => facts.refused.includes(system) && !variant.unfilled?.includes(system),
+  );
   if (refused.length > 0) {
     const unfilled = [...(variant.unfilled ?? []), ...refused];
     return { ...again, variant: { ...variant, unfilled }, isUrgent: true };
@@ -40,7 +42,7 @@ export function nextRun(
   const blamed = blame(runs);
   if (blamed.some(({ cause }) => cause === 'change')) return undefined;
   const open = blamed.filter(({ cause }) => cause === 'open');
-  if (open.length > 0 && controls.length < own.length) {
+  if (open.length > 0 && !controls.some(({ pair }) => pair >= last.pair)) {
     const isUrgent = controls.length === 0 && open.some(({ problem }) => problem.isCertain);
     return { arm: 'baseline', variant, recreate: facts.recreated, isUrgent };
   }
@@ -54,6 +56,6 @@ export function nextRun(
   }
   const canBeDecided = open.some(({ tally }) => tally.baseline.n > 0 || controls.length < 2);
   if (canBeDecided) return own.length < PAIRS_WITH_OUTLIER ? again : undefined;
-  const wasHeldUp = blamed.length === 0 && first.verdict === 'unknown' && first.onSlowHost;
+  const wasHeldUp = blamed.length === 0 && last.verdict !== 'pass' && last.onSlowHost;
   return wasHeldUp && own.length === 1 ? again : undefined;
 }

@@ -117,7 +117,8 @@ function describeBlamed({ problem, tally, cause }: Blamed): Omit<Result, 'kind'>
     baseline.n === 0
       ? 'No control has shown what the baseline does in the same steps'
       : `${counts}${cause === 'open' ? ', which may be random' : ''}`;
-  const mayBeRetired = problem.kind === 'health' && !/\/(clients|redundancy)$/.test(problem.of);
+  const mayBeRetired =
+    problem.kind === 'health' && !/\/(clients|redundancy)$/.test(problem.group ?? problem.of);
   return {
     because: `${problem.words}. ${compared}`,
     next: mayBeRetired ? `${INSPECT} ${howToRetire(problem.of)}` : INSPECT,
