@@ -58,9 +58,9 @@ const losing = (loss: Partial<Loss> = {}) => [
 ];
 const planOf = (one: Scenario) => planSampling(predicted([one]), []);
 
-test('if nothing is at risk, the scenario that takes the least time for each fault comes first', () => {
+test('if nothing is at risk, the quickest scenario comes first', () => {
   const names = planSampling(predicted(scenarios), []).scenarios;
-  expect(names).toEqual(['rolling', 'cut off', 'all', 'killed']);
+  expect(names).toEqual(['rolling', 'cut off', 'killed', 'all']);
 });
 
 test('a failover that no file predicts is not expected to last until its fault ends', () => {

@@ -17,7 +17,7 @@ export interface Predicted {
 
 /**
  * Plans how the scenarios are sampled. Scenarios with a fault that the change puts at risk come
- * first, and then those that take the least time for each fault, so that a bad change fails early.
+ * first, and then the quickest, so that a bad change fails early.
  */
 export function planSampling(
   all: readonly Predicted[],
@@ -26,16 +26,13 @@ export function planSampling(
   const rank = (scenario: PlannedScenario): number => {
     const risks = scenario.faults.map(({ risk }) => risk);
     if (risks.includes('slower')) return -2;
-    return risks.includes('loss') ? -1 : msPerFault(scenario);
+    return risks.includes('loss') ? -1 : expectedMs({ sampling: [scenario] });
   };
   const sampling = all
     .map((one) => planScenario(one, durability.filter(losesMore)))
     .toSorted((one, other) => rank(one) - rank(other));
   return { scenarios: sampling.map(({ name }) => name), sampling };
 }
-
-const msPerFault = (scenario: PlannedScenario): number =>
-  expectedMs({ sampling: [scenario] }) / (scenario.repeats ? scenario.faults.length : 1);
 
 function planScenario(
   { scenario, times }: Predicted,

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import type { PlannedScenario } from '../plan/plan.ts';
+import { figure } from '../testing/simulated-gate.ts';
 import type { Sample } from '../verdict/outcome.ts';
 import type { Need } from '../verdict/regressions.ts';
 import { HostCapacity } from './host-capacity.ts';
@@ -116,6 +117,21 @@ test('each four unusable samples cost one pair', () => {
     return host.pairsOf(kill);
   });
   expect(rooms).toEqual([3, 3, 3, 2, 2, 2, 2, 1]);
+});
+
+test.each([
+  [20, 'at once'],
+  [3_000, 'in turn'],
+])('after outages of 0 to %i ms on a slow host, the arms start %s', (atMost, start) => {
+  const host = hostFor(1);
+  const sample: Sample = {
+    ...blurred,
+    heldUp: unusable.heldUp,
+    findings: blurred.findings.map((one) => ({ ...one, span: { atLeast: 0, atMost } })),
+    assertions: figure('rto.all', 0, atMost, 20_000).assertions,
+  };
+  host.noteSamples(kill, [sample, sample, sample, sample], { pairs: 1 });
+  expect(host.startOf(kill)).toBe(start);
 });
 
 test('samples do not count while a surplus pair is still running', () => {

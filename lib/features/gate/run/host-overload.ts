@@ -1,10 +1,14 @@
 // Clusters side by side may overload a host. Their times are unreliable then, so fewer run at once.
 
+import { defaultMargin } from '../plan/margin.ts';
 import type { Sample } from '../verdict/outcome.ts';
 import type { Need } from '../verdict/regressions.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 
 const MIN_UNUSABLE = 4;
+
+/** A time that is known this precisely is compared as usual, such as 0 to 20 ms if no client noticed the fault. */
+const NEGLIGIBLE_MS = defaultMargin.ms / 4;
 
 /** Whether a slow host has made most of the latest samples unusable. */
 export function isHostOverloaded(all: readonly Sample[]): boolean {
@@ -25,7 +29,7 @@ function isUnusable({ heldUp, isProven, assertions, findings }: Sample): boolean
       isLimited(measure.name) &&
       caution !== '' &&
       span !== undefined &&
-      span.atLeast < span.atMost / 2,
+      span.atMost - span.atLeast > Math.max(NEGLIGIBLE_MS, span.atMost / 2),
   );
   const isUnknown = assertions.some(({ verdict }) => verdict === 'unknown');
   return heldUp !== undefined && (!isProven || isUnknown || isBlurred);
