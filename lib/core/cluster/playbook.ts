@@ -1,3 +1,4 @@
+import type { Usage } from '../history/usage.ts';
 import type { CommandResult } from './service.ts';
 
 /** Runs a project's provisioning again, on machines that are running. */
@@ -35,6 +36,7 @@ export interface PlaybookResult extends CommandResult {
   readonly hosts: readonly string[] | undefined;
   /** The hosts on which a task reported a change, if that is known. */
   readonly changedHosts?: readonly string[] | undefined;
+  readonly usage?: Usage | undefined;
   /** The files that it or provisioning has read, relative to the project's folder, if that is known. */
   readonly filesRead?: readonly string[] | undefined;
 }

@@ -1,5 +1,7 @@
 import type { z } from 'zod';
 import type { IdentifyImage } from '../cluster/image-name.ts';
+import type { Difference } from '../user-files/difference.ts';
+import type { ChangedParts } from './changed-parts.ts';
 import type { DeploymentPlan, Wording } from './plan.ts';
 import type { UserProject } from './project.ts';
 import type {
@@ -47,6 +49,8 @@ export interface DeploymentPlatform<
   compare(baseline: Version<Plan>, candidate: Version<Plan>, folders: ProjectFolders): Compared;
   /** Absent if applying a revision creates them. */
   newMachines?(baseline: Plan, candidate: Plan): NewMachines;
+  /** Set if a run uses only some of the files that it gets. Splits the differences of such files. */
+  changedParts?(baseline: Plan, candidate: Plan, files: readonly Difference[]): ChangedParts;
   /** Named digests of all inputs, which are equal on every host with the same version. */
   shardParts(plan: Plan, identify: IdentifyImage): Promise<Readonly<Record<string, string>>>;
 }

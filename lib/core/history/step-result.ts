@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { usageSchema } from './usage.ts';
 
 const connections = z.object({
   wanted: z.int().describe('How many the step asked for.'),
@@ -47,6 +48,9 @@ export const stepResultSchema = z.object({
     .readonly()
     .optional()
     .describe('For a playbook: the files of the project that it or provisioning has read.'),
+  usage: usageSchema
+    .optional()
+    .describe('For a playbook: the tasks, variables and files that it has used.'),
   connections: connections.optional().describe('For a step that opens connections.'),
   failure: z.string().optional().describe('Why the step failed. Absent if it succeeded.'),
   timedOut: z.literal(true).optional().describe('It failed because it reached its time limit.'),

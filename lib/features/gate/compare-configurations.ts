@@ -30,7 +30,7 @@ export async function compareConfigurations(
   const { report, files } = await executeGate(prepared, {
     run,
     goesOn,
-    provision: provision && ((arm) => provision(arm, options)),
+    provision: provision && ((arm, onUsage) => provision(arm, { ...options, onUsage })),
     ...showProgress(preview.plan, options),
   });
   const { GITHUB_STEP_SUMMARY } = process.env;

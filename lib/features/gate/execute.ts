@@ -6,7 +6,7 @@ import { exceededPredictions } from './report/exceeded-predictions.ts';
 import type { GatePreview, GateReport } from './report/report.ts';
 import { type GateFiles, writeGateReports } from './report/write.ts';
 import { type GateEvents, type GateResult, type RunGateOptions, runGate } from './run/run-gate.ts';
-import { differencesAsRead } from './verdict/unread-files.ts';
+import { differencesAsUsed } from './verdict/exercised/unused.ts';
 
 export interface ExecuteOptions
   extends GateEvents,
@@ -34,8 +34,9 @@ export function gateReportOf(
   const { versions } = preview;
   const which =
     versions === undefined ? '' : `${versions.candidate} against ${versions.baseline}: `;
+  const differences = differencesAsUsed(preview.differences, { ...result, plan: preview.plan });
   const because = [
-    `${which}${result.judgement.because}${describeAccepted(preview.differences)}`,
+    `${which}${result.judgement.because}${describeAccepted(differences)}`,
     ...describeBeside(preview.besideVersions),
   ].join('. ');
   const samples = result.trials.flatMap((trial) => trial.samples);
@@ -43,7 +44,7 @@ export function gateReportOf(
     ...preview,
     ...result,
     durationMs,
-    differences: differencesAsRead(preview.differences, preview.plan, result.trials),
+    differences,
     judgement: { ...result.judgement, because },
     surprises: exceededPredictions(preview.predictions, samples),
   };

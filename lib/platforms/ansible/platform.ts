@@ -9,6 +9,7 @@ import { type BuildCluster, dockerPlatform } from '../docker/docker-platform.ts'
 import type { PreparedPlatform, PrepareOptions } from '../docker/driver.ts';
 import { imageDigest } from '../docker/images/digest.ts';
 import { ensureOwnImage } from '../docker/images/own-image.ts';
+import { versionOf } from './changes/usage.ts';
 import { controllerImage } from './controller/image.ts';
 import { isNewHost, provisionedPart } from './new-hosts/provisioned.ts';
 import type { AnsiblePlan } from './plan.ts';
@@ -57,6 +58,7 @@ export async function prepare(
   });
   return {
     tags,
+    usage: () => ({ version: versionOf(plan.provisioner), marks: readEntry(entry).marks }),
     open: (how) => {
       const platform = dockerPlatform({ ...options, ...how }, clusterFrom(entry, options));
       return {
@@ -89,7 +91,7 @@ const clusterFrom =
       const hangs = known.way !== 'image' && codeOf(error) === 'TIMEOUT';
       throw hangs ? new UnusableClones(['their boot did not end']) : error;
     });
-    const { start, running, notes, written, filesRead } = await restore(booted, saved, known);
+    const { start, running, notes, written, marks } = await restore(booted, saved, known);
     const blank = booted.guests.filter(({ machine }) => isNewHost(plan, machine.name));
     if (blank.length > 0) await setUpMachines({ ...booted, guests: blank });
     if (start.way !== known.way) writeStart(entry, start);
@@ -98,7 +100,7 @@ const clusterFrom =
       notes: [...notes, ...noteOn(start), ...idleSocketNotes(saved.state.machines)],
       playbook: playbookPart(booted, {
         written,
-        filesRead,
+        marks,
         revisionOf: (key) => ansiblePlan(revisions?.get(key)),
       }),
     };

@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
+import type { Usage } from '../../core/history/usage.ts';
 import type { Journal } from '../../core/model/journal.ts';
 import type { Platform } from '../../core/model/platform.ts';
 import type { Topology } from '../../core/model/topology.ts';
@@ -48,6 +49,8 @@ export interface PrepareOptions
 export interface PreparedPlatform {
   /** The digest of the user's image for each service, which a gate compares. */
   readonly imageDigests?: ReadonlyMap<string, string>;
+  /** What the playbooks have used to provision the machines, now or for the cache. */
+  usage?(): Usage;
   open(options: OpenOptions): Platform;
   /** What will run besides Blackstart's own images, for the header. */
   readonly versions?: Readonly<Record<string, string>>;

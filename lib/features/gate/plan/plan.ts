@@ -1,5 +1,5 @@
 import type { ChangedSetting } from '../../../configuration/changes/settings.ts';
-import type { Difference } from '../../../core/user-files/difference.ts';
+import type { ChangedParts } from '../../../core/deployment/changed-parts.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Margin } from './margin.ts';
 
@@ -31,11 +31,10 @@ export interface GatePlan {
   /** What need not be healthy under the candidate, as `mayStayUnhealthy` names it. */
   readonly retired?: readonly string[];
   /** The changed files that the playbooks get. */
-  readonly changedFiles?: {
-    /** How each is judged if none is read. */
-    readonly ifUnread: readonly Difference[];
-    /** Whether the runs of both arms are otherwise the same. */
-    readonly isWholeChange: boolean;
+  readonly changedParts?: {
+    readonly topologies: readonly ChangedParts[];
+    /** Whether nothing else differs, and no sample runs a playbook. */
+    readonly isDecidedEarly: boolean;
   };
 }
 

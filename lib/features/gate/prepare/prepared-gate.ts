@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import type { Usage } from '../../../core/history/usage.ts';
 import { newRunId } from '../../../run/run-id.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { GatePlan } from '../plan/plan.ts';
@@ -17,7 +18,10 @@ export interface PreparedGate extends TrialSources {
  *
  * @throws UsageError if the baseline's cannot
  */
-export type Provision = (arm: Arm, options: TrialRunOptions) => Promise<string | undefined>;
+export type Provision = (
+  arm: Arm,
+  options: TrialRunOptions & { readonly onUsage?: (usage: Usage) => void },
+) => Promise<string | undefined>;
 
 /** The options of every kind of gate. */
 export interface GateOptions

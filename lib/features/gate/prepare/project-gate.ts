@@ -4,11 +4,10 @@ import { distinct } from '../../../core/lists.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
-import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
-import { type AcceptPattern, withAccepted } from '../diff/accept.ts';
+import { withAccepted } from '../diff/accept.ts';
 import {
   exercised,
   type ProjectArm,
@@ -19,10 +18,8 @@ import { neverStarted } from '../diff/project/held-back.ts';
 import { SHARED } from '../diff/project/shared-inputs.ts';
 import { describeAccepted, describeNotJudged, inOrder } from '../diff/summary.ts';
 import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
-import type { GatePlan } from '../plan/plan.ts';
 import { planSampling } from '../plan/sampling.ts';
 import type { TrialRunOptions } from '../run/trial-runner.ts';
-import { NOT_READ } from '../verdict/unread-files.ts';
 import {
   createGate,
   type GateOptions,
@@ -30,6 +27,7 @@ import {
   type PreparedGate,
 } from './prepared-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
+import { planChangedParts } from './project-parts.ts';
 import { prepareVersion, provisionerOf } from './project-platform.ts';
 import { isProvisioned, planRehearsals, removedIn } from './project-rehearsal.ts';
 import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
@@ -122,9 +120,7 @@ function partsOf(
         ...retired,
         ...arms.flatMap((one) => Object.values(removedIn(one)).flat()),
       ]),
-      ...(hasMachines && {
-        changedFiles: changedFilesOf(differences, files, accept),
-      }),
+      ...planChangedParts({ arms, topologies: distinctArms(arms), differences, files, accept }),
       outOfSight: notJudged === undefined ? [] : [notJudged],
     },
     scenarios: arms.map((one) => one.candidate),
@@ -139,21 +135,6 @@ function partsOf(
     },
     ...(hasMachines && { provision: provisionerOf(distinctArms(arms), baseline) }),
   };
-}
-
-function changedFilesOf(
-  differences: readonly Difference[],
-  files: readonly string[],
-  accept: readonly AcceptPattern[],
-): NonNullable<GatePlan['changedFiles']> {
-  // Both arms get the same scenarios, so their file changes nothing that is compared.
-  const change = differences.filter(
-    ({ file, status }) => status === 'exercised' && file !== PROJECT_FILE,
-  );
-  const ifUnread = change
-    .filter(({ file }) => files.includes(file))
-    .map((one) => withAccepted({ ...one, status: 'not judged', reason: NOT_READ }, accept));
-  return { ifUnread, isWholeChange: ifUnread.length === change.length };
 }
 
 const sharedIn = (differences: readonly Difference[]): readonly string[] =>

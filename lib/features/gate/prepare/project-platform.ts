@@ -28,7 +28,10 @@ export const provisionerOf =
     const progress: TrialRunOptions['progress'] = (activity, detail) =>
       options.progress?.(`${arm}: ${activity}`, detail);
     try {
-      for (const one of arms) await prepareVersion(one[arm], { ...options, progress });
+      for (const one of arms) {
+        const { usage } = await prepareVersion(one[arm], { ...options, progress });
+        if (usage !== undefined) options.onUsage?.(usage());
+      }
       return undefined;
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;

@@ -41,7 +41,12 @@ export function gateJson(report: GateReport) {
     candidate: report.candidate,
     ...(report.versions && { versions: report.versions }),
     ...(report.besideVersions && { besideVersions: report.besideVersions }),
-    plan: { ...plan, budgetMs: report.budgetMs ?? null, expectedMs: expectedMs(plan) },
+    plan: {
+      ...plan,
+      changedParts: undefined,
+      budgetMs: report.budgetMs ?? null,
+      expectedMs: expectedMs(plan),
+    },
     ...(report.judgement.kind === 'pass' && { conditions: gateConditions(report) }),
     ...(plan.rollouts && { rollouts: rehearsalValues(report) }),
     endedBy: report.endedBy,

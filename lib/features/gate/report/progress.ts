@@ -37,6 +37,8 @@ export function showProgress(plan: GatePlan, display: Display): GateEvents {
   };
   return {
     onRollout: progress,
+    onUnused: (because) =>
+      warn(`So far, ${because}. That rules out a pass. The samples may still show a regression.`),
     onPair: ({ scenario, pair }) => say(`${scenario.name}: forming clusters, pair ${pair + 1}`),
     onActivity: (key, activity) => {
       doing.set(nameOfRun(key), `${key.arm}: ${activity}`);

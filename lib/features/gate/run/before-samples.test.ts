@@ -6,7 +6,6 @@ import { measures } from '../../../judge/measures/index.ts';
 import { runInMemory } from '../../../platforms/simulated/run-in-memory.ts';
 import { virtualClock } from '../../../platforms/simulated/virtual-clock.ts';
 import { playbook } from '../../../scenario/faults/steps/playbook.ts';
-import { gateReportOf } from '../execute.ts';
 import type { GatePlan, PlannedRollout } from '../plan/plan.ts';
 import { gateConsole } from '../report/console.ts';
 import { gateHtml } from '../report/html.ts';
@@ -117,52 +116,6 @@ test.for([
       kind: 'pass',
       because: expect.stringMatching(words),
     });
-  },
-);
-
-test.for([
-  [
-    'none is read',
-    ['site.yml'],
-    'not judged',
-    true,
-    'unknown',
-    /any of its files: README.md, vars.yml$/,
-  ],
-  [
-    'none is read, and all are accepted',
-    ['site.yml'],
-    'accepted',
-    true,
-    'pass',
-    /Not tested, .*: README.md, vars.yml$/,
-  ],
-  [
-    'none is read, and an option differs',
-    ['site.yml'],
-    'not judged',
-    false,
-    'pass',
-    /Not tested, .*: README.md, vars.yml$/,
-  ],
-  ['one is read', ['vars.yml'], 'not judged', true, 'pass', /Not tested, .*: README.md$/],
-] as const)(
-  'of the changed files, %s',
-  async ([, filesRead, status, isWholeChange, kind, words]) => {
-    const ifUnread = ['README.md', 'vars.yml'].map((file) => ({
-      file,
-      change: 'changed',
-      status,
-      reason: '',
-    }));
-    const { report, ...judgement } = await gate({
-      more: { changedFiles: { ifUnread, isWholeChange } },
-      trial: { filesRead },
-    });
-    expect(judgement).toMatchObject({ kind, because: expect.stringMatching(words) });
-    const before = ifUnread.map((one) => ({ ...one, status: 'exercised' as const }));
-    const { differences } = gateReportOf({ ...report, differences: before }, report, 0);
-    expect(differences.some((one) => one.status === 'not judged')).toBe(kind === 'unknown');
   },
 );
 

@@ -38,7 +38,11 @@ export async function* beforeSamples(options: BeforeSamplesOptions): AsyncGenera
 
 /** Takes the runs that the rehearsals still need, as long as they are wanted. */
 export async function* rehearse(
-  { plan: { rollouts = [], seed }, run, onRollout = () => {} }: BeforeSamplesOptions,
+  {
+    plan: { rollouts = [], seed },
+    run,
+    onRollout = () => {},
+  }: Omit<BeforeSamplesOptions, 'provision'>,
   earlier: readonly GateTrial[],
   isWanted: (next: NextRun) => boolean,
 ): AsyncGenerator<GateTrial> {

@@ -1,8 +1,11 @@
 import type { Clock } from '../../../core/async/clock.ts';
 import { failedToBegin } from '../../../core/errors/errors.ts';
+import type { Usage } from '../../../core/history/usage.ts';
+import type { Arm } from '../diff/arms.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { PredictedTime } from '../plan/predicted-times.ts';
 import type { Share } from '../plan/share.ts';
+import { describeUnused } from '../verdict/exercised/unused.ts';
 import { runsOf } from '../verdict/groups.ts';
 import { type GateRuns, judgeGate } from '../verdict/judge.ts';
 import type { GateJudgement } from '../verdict/judgement.ts';
@@ -23,11 +26,17 @@ import { usefulNeeds } from './useful-needs.ts';
 export interface GateEvents extends PairEvents, Pick<BeforeSamplesOptions, 'onRollout'> {
   readonly onSample?: (sample: Sample, judgement: GateJudgement) => void;
   readonly onTrial?: (trial: GateTrial, judgement: GateJudgement) => void;
+  /** Called before the samples, if the playbooks have not used all of the change. */
+  readonly onUnused?: (because: string) => void;
   /** Called once, as soon as the gate's speed so far suggests that it needs more than its budget. */
   readonly onOverBudget?: (times: Readonly<Record<'neededMs' | 'budgetMs', number>>) => void;
 }
 
-export interface RunGateOptions extends GateEvents, BeforeSamplesOptions {
+export interface RunGateOptions extends GateEvents, Omit<BeforeSamplesOptions, 'provision'> {
+  /** See `PreparedGate`. */
+  readonly provision?:
+    | ((arm: Arm, onUsage: (usage: Usage) => void) => Promise<string | undefined>)
+    | undefined;
   readonly predictions?: readonly PredictedTime[];
   /** For a shard: the pairs that it takes. */
   readonly share?: Share | undefined;
@@ -38,7 +47,7 @@ export interface RunGateOptions extends GateEvents, BeforeSamplesOptions {
   readonly goesOn?: ((judgement: GateJudgement) => boolean) | undefined;
 }
 
-export interface GateResult {
+export interface GateResult extends Pick<GateRuns, 'provisioned'> {
   readonly trials: readonly GateTrial[];
   /** Runs that do not count: this host was too slow to form both clusters at once. */
   readonly setAside: readonly GateTrial[];
@@ -63,11 +72,13 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     return gate.result(ranOutOf);
   };
   if (gate.cannotPass) return gate.result('pairs');
-  for await (const trial of beforeSamples({ ...options, run })) {
+  const provision = async (arm: Arm) => options.provision?.(arm, (usage) => gate.addUsage(usage));
+  for await (const trial of beforeSamples({ ...options, provision, run })) {
     gate.addTrial(trial);
     if (gate.cannotPass) return gate.result('pairs');
     if (options.clock.now() > gate.endBy) return followUp('budget');
   }
+  if (gate.cannotPass) return gate.result('pairs');
   gate.beginSampling();
   const ranOutOf = await samplePairs({
     ...options,
@@ -89,7 +100,7 @@ class GateState {
   readonly #startedAt: number;
   readonly #budgetMs: number;
   readonly #setAside: GateTrial[] = [];
-  #runs: Required<GateRuns>;
+  #runs: GateRuns & { readonly live: readonly Sample[] };
   #judgement: GateJudgement;
   #samplingFrom: number;
   #isOverBudget = false;
@@ -128,7 +139,13 @@ class GateState {
     return [...useful, ...(goesOn?.(this.#judgement) ? moreOfCompared(plan) : [])];
   }
 
+  addUsage(usage: Usage): void {
+    this.#update({ provisioned: [...(this.#runs.provisioned ?? []), usage] });
+  }
+
   beginSampling(): void {
+    const unused = describeUnused(this.#runs);
+    if (unused !== undefined) this.#options.onUnused?.(unused);
     this.#samplingFrom = this.#options.clock.now();
   }
 
@@ -158,11 +175,18 @@ class GateState {
 
   result(ranOutOf: 'pairs' | 'budget'): GateResult {
     const { plan, predictions = [] } = this.#options;
-    const { trials } = this;
+    const { trials, provisioned } = this.#runs;
     const endedBy = this.#judgement.isSure ? 'sure' : ranOutOf;
     const spent = this.#spent();
-    const judgement = withNextStep(this.#judgement, { plan, predictions, trials, endedBy, spent });
-    return { trials, setAside: this.#setAside, endedBy, judgement };
+    const judgement = withNextStep(this.#judgement, {
+      plan,
+      predictions,
+      trials,
+      provisioned,
+      endedBy,
+      spent,
+    });
+    return { trials, provisioned, setAside: this.#setAside, endedBy, judgement };
   }
 
   #update(changes: Partial<GateRuns>): void {

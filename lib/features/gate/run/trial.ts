@@ -84,7 +84,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
 
 function playbookEffectsIn({
   history,
-}: Report): Pick<GateTrial, 'restarted' | 'changedNothing' | 'filesRead'> {
+}: Report): Pick<GateTrial, 'restarted' | 'changedNothing' | 'usages'> {
   const played = history.events
     .of('healed')
     .flatMap(({ index, results = [] }) => (index === 0 ? results : []))
@@ -94,10 +94,10 @@ function playbookEffectsIn({
     own.map((service) => `${machine}/${service}`),
   );
   const isIdle = restarted.length === 0 && played.every(({ changed }) => changed === false);
-  const filesRead = played.flatMap((result) => result.filesRead ?? []);
+  const usages = played.flatMap(({ usage }) => usage ?? []);
   return {
     restarted,
-    ...(filesRead.length > 0 && { filesRead }),
+    ...(usages.length > 0 && { usages }),
     ...(isIdle && { changedNothing: true }),
   };
 }

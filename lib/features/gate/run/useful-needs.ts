@@ -11,7 +11,7 @@ import type { Need } from '../verdict/regressions.ts';
  */
 export function usefulNeeds(
   { needs, unshown, comparisons, regressions }: GateJudgement,
-  { plan, trials, live }: Required<GateRuns>,
+  { plan, trials, live = [] }: GateRuns,
 ): readonly Need[] {
   if (plan.pairs !== UNLIMITED_PAIRS) return needs;
   const lacking = [

@@ -10,6 +10,7 @@ import { blocksPass, type Comparison, compare } from './comparison.ts';
 import { conclude, type Found } from './conclude.ts';
 import { splitIfDependent } from './dependence.ts';
 import { earlyVerdict } from './early-verdict.ts';
+import { type UsingRuns, withUnusedParts } from './exercised/unused.ts';
 import { type Group, groupsOf, nameOf, paired } from './groups.ts';
 import type { GateJudgement } from './judgement.ts';
 import { missingEvidenceIn } from './missing-evidence.ts';
@@ -21,20 +22,17 @@ import { isRollout, rolloutResults, withRollouts } from './rehearsal/results.ts'
 import { comparedSeries, countedSeries } from './series.ts';
 import { withTotalLosses } from './total-losses.ts';
 import type { GateTrial } from './trial.ts';
-import { withUnreadFiles } from './unread-files.ts';
 import { unrecoveredRuns } from './unrecovered-runs.ts';
 import { violationsOfBaseline } from './violations.ts';
 
 /** What a gate has measured so far. */
-export interface GateRuns {
-  readonly plan: GatePlan;
-  readonly trials: readonly GateTrial[];
+export interface GateRuns extends UsingRuns {
   /** The samples of clusters that are still running. */
   readonly live?: readonly Sample[];
 }
 
 /** Folds all runs and samples into one verdict. It is a pure function, and may be called after every sample. */
-export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement {
+export function judgeGate({ plan, trials, live = [], provisioned }: GateRuns): GateJudgement {
   const sampled = comparableRuns(
     trials.filter((trial) => !isRollout(trial, plan)),
     plan.sampling,
@@ -43,10 +41,10 @@ export function judgeGate({ plan, trials, live = [] }: GateRuns): GateJudgement 
     withTotalLosses(judgeSamples({ plan, trials: sampled, live }), plan, sampled),
     rolloutResults(plan, trials),
   );
-  return withUnreadFiles(judgement, plan, trials);
+  return withUnusedParts(judgement, { plan, trials, provisioned });
 }
 
-function judgeSamples({ plan, trials, live }: Required<GateRuns>): GateJudgement {
+function judgeSamples({ plan, trials, live = [] }: GateRuns): GateJudgement {
   const groups = plan.sampling.flatMap((scenario) => groupsOf(scenario, trials, live));
   const found = findingsOf(groups, plan, trials);
   const few = earlyVerdict(trials, plan, found.regressions);

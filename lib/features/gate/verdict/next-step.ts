@@ -3,6 +3,7 @@ import { AMPLE_PAIRS, MIN_SAMPLES, UNLIMITED_PAIRS } from '../plan/plan.ts';
 import type { PredictedTime } from '../plan/predicted-times.ts';
 import { isLonger } from '../plan/sampling.ts';
 import { blocksPass } from './comparison.ts';
+import { describeUnused } from './exercised/unused.ts';
 import { type GateRuns, judgeGate } from './judge.ts';
 import type { GateJudgement } from './judgement.ts';
 import { rolloutResults } from './rehearsal/results.ts';
@@ -48,11 +49,11 @@ export function withNextStep(judgement: GateJudgement, ended: Ended): GateJudgem
   return { ...judgement, enough, next };
 }
 
-function whyNoPass({ plan, trials }: Ended): string | undefined {
+function whyNoPass({ plan, trials, provisioned }: Ended): string | undefined {
   const rollout = rolloutResults(plan, trials).find(({ kind }) => kind === 'unknown');
   const reason = rollout
     ? `the ${rollout.planned.name} is unknown: ${rollout.because}. ${rollout.next}`
-    : plan.outOfSight?.[0];
+    : (plan.outOfSight?.[0] ?? describeUnused({ plan, trials, provisioned }));
   return reason && `More samples cannot give a pass, because ${reason}`;
 }
 

@@ -1,4 +1,5 @@
 import type { EffectiveSettings } from '../../../core/history/format/run-events.ts';
+import type { Usage } from '../../../core/history/usage.ts';
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Outcome, Results, Sample } from './outcome.ts';
@@ -47,8 +48,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly notInEffect?: EffectiveSettings['others'];
   /** If it ran a playbook: the services that were restarted or stopped, as `machine/service`. */
   readonly restarted?: readonly string[];
-  /** The project's files that its provisioning and its playbooks have read, if that is known. */
-  readonly filesRead?: readonly string[];
+  /** What its playbooks have used on the running cluster. */
+  readonly usages?: readonly Usage[];
   /** Set if that playbook reported no change, and restarted nothing. */
   readonly changedNothing?: true;
   /** Set if it began by applying a revision. */

@@ -40,7 +40,7 @@ import {
 /** The results of `gate --shard`. */
 export type ShardGate = SampledGate | GateWithoutRuns;
 
-interface SampledGate {
+interface SampledGate extends Pick<GateResult, 'provisioned'> {
   readonly preview: GatePreview;
   readonly trials: readonly GateTrial[];
   readonly endedBy?: GateResult['endedBy'];
@@ -77,14 +77,14 @@ export async function runShardGate(
       : [];
   const soFar = [...earlier];
   const events = showProgress(plan, options);
-  const { trials, judgement, endedBy } = await runGate({
+  const { trials, provisioned, judgement, endedBy } = await runGate({
     ...events,
     plan,
     share,
     earlier,
     clock,
     run,
-    provision: provision && ((arm) => provision(arm, options)),
+    provision: provision && ((arm, onUsage) => provision(arm, { ...options, onUsage })),
     predictions: preview.predictions,
     budgetMs: preview.budgetMs,
     onTrial: (trial, judged) => {
@@ -93,7 +93,13 @@ export async function runShardGate(
       events.onTrial?.(trial, judged);
     },
   });
-  return open.finish(judgement.kind, { preview, trials, endedBy, because: judgement.because });
+  return open.finish(judgement.kind, {
+    preview,
+    trials,
+    provisioned,
+    endedBy,
+    because: judgement.because,
+  });
 }
 
 /** A pair that lacks a run is taken again, unless its other run has failed. A rollout has no other run. */
@@ -165,12 +171,13 @@ function ofSamples(
   const trials = renumbered(shards.map(({ results }) => results?.trials ?? [])).map((trial) =>
     movedTo(folder, trial),
   );
-  const judged = judgeGate({ plan, trials });
+  const provisioned = shards.flatMap(({ results }) => results?.provisioned ?? []);
+  const judged = judgeGate({ plan, trials, provisioned });
   const ranOutOf = shards.some(({ results }) => results?.endedBy === 'budget') ? 'budget' : 'pairs';
   const endedBy = judged.isSure ? 'sure' : ranOutOf;
   const totalMs = Math.max(...shards.map(({ durationMs }) => durationMs));
   const spent = { budgetMs, totalMs, samplingMs: totalMs };
-  const advised = withNextStep(judged, { plan, predictions, trials, endedBy, spent });
+  const advised = withNextStep(judged, { plan, predictions, trials, provisioned, endedBy, spent });
   const { verdict, because } = conclude({ verdict: advised.kind, because: advised.because });
   const next =
     verdict === advised.kind
@@ -180,6 +187,7 @@ function ofSamples(
     preview,
     {
       trials,
+      provisioned,
       setAside: [],
       endedBy,
       judgement: { ...advised, kind: gateKindOf(verdict), because, next },

@@ -92,6 +92,7 @@ export function addContents(
   addVaultFiles(archive, provisioner, OWN);
   addPrograms(archive, {
     ...settings,
+    workingFolder: inProject(workingFolder),
     // A playbook has it as an argument.
     limit: commands.length > 0 ? limit : undefined,
     links: [

@@ -14,6 +14,7 @@ import { homedir } from 'node:os';
 import { extname, join } from 'node:path';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
+import type { Outline } from '../changes/outline.ts';
 import { linksOf, programFiles } from '../controller/contents.ts';
 import type { Provisioner } from '../plan.ts';
 import type { Question } from './container.ts';
@@ -36,10 +37,17 @@ const refusals = new Map<string, ErrorReply>();
  *
  * @throws UsageError if it rejects the project
  */
-export function inventoryOf(provisioner: Provisioner, wanted?: string): Inventory {
-  const path = join(answersFolder(), `${keyOf({ provisioner, wanted })}.json`);
+export const inventoryOf = (provisioner: Provisioner, wanted?: string): Inventory =>
+  answerTo({ provisioner, wanted });
+
+/** The same for the plays, tasks and variables in some of its files. */
+export const outlineOf = (provisioner: Provisioner, changed: readonly string[]): Outline =>
+  answerTo<{ outline: Outline }>({ provisioner, changed }).outline;
+
+function answerTo<Answer extends object>(question: Question): Answer {
+  const path = join(answersFolder(), `${keyOf(question)}.json`);
   if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
-  const reply = refusals.get(path) ?? ask<Inventory>('inventory', { provisioner, wanted });
+  const reply = refusals.get(path) ?? ask<Answer>('inventory', question);
   if ('code' in reply) {
     const error = errorOfReply(reply);
     if (error instanceof UsageError) refusals.set(path, reply);
@@ -49,7 +57,7 @@ export function inventoryOf(provisioner: Provisioner, wanted?: string): Inventor
   return reply;
 }
 
-function keyOf({ provisioner, wanted }: Question): string {
+function keyOf({ provisioner, wanted, changed }: Question): string {
   const { workingFolder, playbooks, commands, inventories, limit, environment } = provisioner;
   const texts = [join(IMAGES_FOLDER, 'ansible', 'Dockerfile'), ...vaultFiles(provisioner)].map(
     (path) => readFileSync(path, 'latin1'),
@@ -58,7 +66,7 @@ function keyOf({ provisioner, wanted }: Question): string {
     [texts, programFiles(), provisioner.controller, imageId(provisioner)],
     [workingFolder, playbooks, commands, inventories, limit, provisioner.arguments, environment],
     // A command that misses an absolute path still has an answer.
-    [copyDigest(provisioner), commands.length > 0 && linksOf(provisioner), wanted],
+    [copyDigest(provisioner), commands.length > 0 && linksOf(provisioner), wanted, changed],
   ];
   return createHash('sha256').update(JSON.stringify(all)).digest('hex');
 }
@@ -92,11 +100,11 @@ function ask<Reply>(what: 'inventory' | 'image', question: Question): Reply | Er
   );
 }
 
-function keep(path: string, inventory: Inventory): void {
+function keep(path: string, answer: object): void {
   const folder = answersFolder();
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const draft = `${path}.${process.pid}`;
-  writeFileSync(draft, JSON.stringify(inventory), { mode: 0o600, flush: true });
+  writeFileSync(draft, JSON.stringify(answer), { mode: 0o600, flush: true });
   renameSync(draft, path);
   const timeOf = (one: string) => statSync(one, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const newestFirst = readdirSync(folder)

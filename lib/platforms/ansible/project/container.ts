@@ -5,6 +5,7 @@ import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { exec } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
+import type { Outline } from '../changes/outline.ts';
 import {
   addContents,
   containerOptions,
@@ -24,6 +25,8 @@ export interface Question {
   readonly provisioner: Provisioner;
   /** Asks for only this variable, also in the plays whose hosts are known only when they run. */
   readonly wanted?: string | undefined;
+  /** Asks for the outline of these files instead. They are relative to the working folder. */
+  readonly changed?: readonly string[];
 }
 
 const LIMIT_SECONDS = 600;
@@ -44,7 +47,7 @@ export async function askInContainer(
   docker: Docker,
   image: Docker.ImageInspectInfo,
   question: Question,
-): Promise<Inventory> {
+): Promise<Inventory | { outline: Outline }> {
   const { provisioner } = question;
   const container = await docker.createContainer({
     ...containerOptions(provisioner, image, LIFE_SECONDS),
@@ -70,10 +73,10 @@ export async function askInContainer(
       withinMs: LIFE_SECONDS * 1_000,
     });
     if (exitCode !== 0) throw noAnswer(exitCode, output);
-    const answer: { inventory: Inventory } | { refusal: Refused } = JSON.parse(
-      (await exec(docker, container, ['cat', `${OWN}/answer`])).output,
-    );
+    const answer: { inventory: Inventory } | { outline: Outline } | { refusal: Refused } =
+      JSON.parse((await exec(docker, container, ['cat', `${OWN}/answer`])).output);
     if ('inventory' in answer) return answer.inventory;
+    if ('outline' in answer) return answer;
     const { variables = [] } = answer.refusal;
     throw refusalError(
       { ...answer.refusal, variables: [...variables, ...Object.entries(provisioner.environment)] },
@@ -84,12 +87,13 @@ export async function askInContainer(
   }
 }
 
-function forProgram({ provisioner, wanted }: Question): object {
+function forProgram({ provisioner, wanted, changed }: Question): object {
   const { commands, inventories, limit, arguments: more } = provisioner;
   return {
     root: PROJECT,
     maxHosts: MAX_HOSTS,
     wanted,
+    changed,
     stages: commands.map((one) => ['bash', '-c', one, 'bash', ...more]),
     playbooks: playbookArguments(provisioner),
     hasInventory: inventories.length > 0,

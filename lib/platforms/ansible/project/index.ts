@@ -1,4 +1,5 @@
 import type { DeploymentPlatform } from '../../../core/deployment/platform.ts';
+import { changedParts } from '../changes/changed-parts.ts';
 import { newMachines } from '../new-hosts/compare.ts';
 import { sideFiles } from '../side-files/unused.ts';
 import { ansibleInit } from './init.ts';
@@ -20,5 +21,6 @@ export const ansibleDeployment: DeploymentPlatform<ProjectOptions, ProjectPlan> 
   sideFiles,
   compare: compareProjects,
   newMachines,
+  changedParts,
   shardParts,
 };

@@ -65,7 +65,7 @@ test('init writes a file that run and gate take, for any names and several subne
   const gate = await runInProcess(['gate', '--baseline', 'HEAD', '--budget', '1s'], { cwd });
   expect
     .soft(gate.stdout, gate.stderr)
-    .toMatch(/not judged: group_vars.other.yml: .*no playbook read it/);
+    .toMatch(/not judged: group_vars.other.yml line 1: motto: .*nothing used it/);
   const reports = readdirSync(join(cwd, 'reports'), { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => [name, readFileSync(join(parentPath, name), 'utf8')] as const);

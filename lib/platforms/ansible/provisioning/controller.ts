@@ -93,6 +93,7 @@ function archiveOf(
   addContents(archive, provisioner, {
     image,
     absent: provisioner.absent,
+    newHosts: plan.heldBack,
     mayFail: provisioner.mayFail,
     hostSysctls: hostSysctls(),
     newer: newer.map(inProject),

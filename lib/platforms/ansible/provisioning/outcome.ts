@@ -27,6 +27,7 @@ const eventSchema = z.discriminatedUnion('type', [
   z.object({ type: z.literal('failed'), ...place, error: z.string() }),
   z.object({ type: z.literal('allowed'), ...place, error: z.string() }),
   z.object({ type: z.literal('impossible'), ...place, what: z.string() }),
+  z.object({ type: z.literal('used'), marks: z.array(z.string()) }),
   z.object({ type: z.literal('recap'), hosts: z.array(z.string()), changed: z.array(z.string()) }),
 ]);
 

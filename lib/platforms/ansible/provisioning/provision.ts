@@ -14,8 +14,8 @@ export const resultSchema = z.object({
   /** The services that provisioning has started, by machine. */
   running: z.array(z.tuple([z.string(), z.array(z.string())])),
   notes: z.array(z.string()),
-  /** See `Controller`. */
-  filesRead: z.array(z.string()),
+  /** See `Usage`. */
+  marks: z.array(z.string()),
   /** See `AnsibleResult`. */
   secrets: z.array(z.string()),
 });
@@ -32,12 +32,12 @@ export const ENDS_WITHIN_MS = 4 * 3_600_000;
 export async function provision(booted: Booted): Promise<Provisioned> {
   const fresh = await setUpMachines(booted);
   const outcome = await runProvisioner(booted, undefined);
-  const { written, filesRead, secrets } = outcome;
+  const { written, marks, secrets } = outcome;
   return {
     ...(await recordMachines(booted, fresh)),
     notes: [...notesOn(outcome)],
     written,
-    filesRead,
+    marks,
     secrets,
   };
 }

@@ -6,6 +6,7 @@ import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import { exec, startIn } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
+import { marksOf } from '../changes/usage.ts';
 import { playbookArguments } from '../controller/contents.ts';
 import type { Provisioner } from '../plan.ts';
 import { type Booted, inContainer } from './booted.ts';
@@ -32,7 +33,8 @@ export interface AnsibleOptions extends ControllerOptions {
 /** See `Controller` for the files. */
 export interface AnsibleResult extends Outcome {
   readonly written: Buffer;
-  readonly filesRead: string[];
+  /** See `Usage`. */
+  readonly marks: string[];
   readonly untouched: string[];
   /** Those that only the running Ansible has reported. */
   readonly secrets: string[];
@@ -83,7 +85,7 @@ export async function runAnsible(booted: Booted, options: AnsibleOptions): Promi
     requests,
     logFile,
     written,
-    filesRead,
+    marks: marksOf(events, filesRead),
     untouched,
     failedUnits: units,
     secrets: masks.learned(),

@@ -1,12 +1,12 @@
 import { readFileSync, statSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Progress } from '../../../core/async/progress.ts';
 import { beginWait } from '../../../core/async/waits.ts';
 import type { PlaybookRequest, RunPlaybook } from '../../../core/cluster/playbook.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { isWithin } from '../../../core/user-files/paths.ts';
 import { serviceShares } from '../../docker/machines/cpu-shares.ts';
+import { filesIn, versionOf } from '../changes/usage.ts';
 import { isCollectionPlaybook } from '../controller/options.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
 import { sourceOf } from '../project/layout.ts';
@@ -16,8 +16,8 @@ import { runAnsible } from './run-ansible.ts';
 
 export interface StepOptions {
   readonly written: Buffer;
-  /** By provisioning. */
-  readonly filesRead: readonly string[];
+  /** Those of provisioning. See `Usage`. */
+  readonly marks: readonly string[];
   readonly revisionOf: (key: string) => AnsiblePlan;
 }
 
@@ -55,11 +55,6 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
       recaps.length === 0 ? undefined : [...new Set(recaps.flatMap((one) => one[list]))];
     // A step's own command may only call an API. A rollout that enters no machine has applied nothing.
     const isIdle = request.command === undefined && !hasLoggedIn(outcome);
-    const read = [
-      ...options.filesRead,
-      ...outcome.filesRead,
-      ...[booted.plan, plan].flatMap(clientFiles),
-    ];
     return {
       exitCode,
       output: [
@@ -72,7 +67,8 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
         .map(({ task, host, error }) => ({ task, host, error })),
       hosts: inRecaps('hosts') ?? (isIdle ? [] : undefined),
       changedHosts: inRecaps('changed'),
-      filesRead: outcome.filesRead.length === 0 ? undefined : [...new Set(read)],
+      filesRead: filesIn([...options.marks, ...outcome.marks]),
+      usage: { version: versionOf(plan.provisioner), marks: outcome.marks },
     };
   };
   return Object.assign(run, { hostsOf: (key: string) => presentHosts(options.revisionOf(key)) });
@@ -80,14 +76,6 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
 
 const presentHosts = ({ hosts, heldBack = [] }: AnsiblePlan): readonly string[] =>
   hosts.map(({ name }) => name).filter((name) => !heldBack.includes(name));
-
-/** Docker reads these, to build the user's own clients. */
-const clientFiles = ({ clientFolders, provisioner }: AnsiblePlan): readonly string[] =>
-  provisioner.files
-    .filter((file) =>
-      clientFolders.values().some((one) => isWithin(sourceOf(provisioner, file), one)),
-    )
-    .map((file) => relative(provisioner.workingFolder, file));
 
 /** What a step runs: its playbook, its command, the project's rollout, or else all of provisioning. */
 export function requested(

@@ -47,7 +47,7 @@ const bothStages = (): readonly Stage[] =>
       digest: stageDigest(inputsWith(), index, usage),
       hasLoggedIn: true,
       notes: [],
-      filesRead: [],
+      marks: [],
     };
   });
 

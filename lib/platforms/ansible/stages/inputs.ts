@@ -20,7 +20,7 @@ export const stageSchema = z.object({
   digest: z.string(),
   hasLoggedIn: z.boolean(),
   notes: names,
-  filesRead: names,
+  marks: names,
 });
 
 /** A stage that has succeeded. */

@@ -161,7 +161,7 @@ const resultOf = async (
   secrets,
   written,
   notes: [...distinct(stages.flatMap(({ notes }) => notes))],
-  filesRead: [...distinct(stages.flatMap(({ filesRead }) => filesRead))],
+  marks: [...distinct(stages.flatMap(({ marks }) => marks))],
 });
 
 /** Keeps the disks, and adds to the error how the user can go on. */
@@ -202,7 +202,7 @@ function stageOf(outcome: AnsibleResult, inputs: Inputs, index: number): Stage {
     digest: stageDigest(inputs, index, usage),
     hasLoggedIn: hasLoggedIn(outcome),
     notes: [...notesOn(outcome)],
-    filesRead: outcome.filesRead,
+    marks: outcome.marks,
   };
 }
 

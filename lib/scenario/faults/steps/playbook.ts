@@ -127,6 +127,7 @@ export async function play(
       // There is one output for all machines.
       ...(index === 0 && fieldsOf(result)),
       ...(index === 0 && result.filesRead && { filesRead: result.filesRead }),
+      ...(index === 0 && result.usage && { usage: result.usage }),
       restarted: own,
       ...(result.changedHosts && { changed: result.changedHosts.includes(machine) }),
       ...(failures.get(machine) ?? outcomeOfRestarts(own, settings)),

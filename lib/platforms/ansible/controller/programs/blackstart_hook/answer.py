@@ -10,6 +10,7 @@ from ansible.errors import AnsibleError
 from . import FOLDER
 from .common import LOCALHOST, SETTINGS, emit, leaves
 from .errors import Refusal, explain, unread, vaulted
+from .outline import outline
 from .passwords import of_secret_files, variables_in
 from .variables import Variables, compile_once, templar_for
 
@@ -34,6 +35,9 @@ def answer(executor, playbooks):
     from ansible.vars.hostvars import HostVars
 
     loader, inventory, manager = executor._loader, executor._inventory, executor._variable_manager
+    if "changed" in QUESTION:
+        emit("answer", files=outline(QUESTION["changed"], loader, inventory))
+        return 0
     # Ansible would continue with the hosts above a syntax error.
     if unread and not inventory._inventory.processed_sources:
         raise Refusal("invalid", "; ".join(unread))

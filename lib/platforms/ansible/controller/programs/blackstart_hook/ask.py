@@ -55,6 +55,15 @@ def ask():
     return {"inventory": inventory}
 
 
+def ask_outline():
+    """Only some Ansibles of a command may have the inventory, or the password of a vault."""
+    answers = of_type("answer", [event for words in QUESTION["stages"] for event in run(words, {})])
+    if QUESTION["arguments"] or not answers:
+        answers += of_type("answer", run_directly())
+    files = [pair for answer in answers for pair in answer["files"].items()]
+    return {"outline": dict(sorted(files, key=lambda pair: pair[1]["isAnsible"]))}
+
+
 def small_texts():
     for folder, _, names in os.walk(QUESTION["root"]):
         for path in sorted(os.path.join(folder, name) for name in names):
@@ -134,4 +143,4 @@ def merged(answers, with_machines):
 
 
 with open(f"{FOLDER}/answer", "w") as output:
-    json.dump(ask(), output)
+    json.dump(ask_outline() if "changed" in QUESTION else ask(), output)

@@ -3,6 +3,7 @@
 import functools
 import json
 import re
+import sys
 from collections.abc import Mapping
 
 from . import FOLDER
@@ -10,6 +11,7 @@ from . import FOLDER
 with open(f"{FOLDER}/settings.json", encoding="utf-8") as given:
     SETTINGS = json.load(given)
 
+PROJECT = "/project"
 LOCALHOST = ("localhost", "127.0.0.1", "::1")
 MAGIC = re.compile(
     r"(vars|hostvars|groups|group_names|omit|environment|play_hosts|playbook_dir|role_(names?|path|uuid)"
@@ -45,6 +47,15 @@ def leaves(path, value):
             yield from leaves(f"{path}.{key}", part)
     elif value is not None and not isinstance(value, bool):
         yield path, str(value)
+
+
+def position_of(source):
+    """The file, the line and the column from which Ansible has parsed a value."""
+    origins = sys.modules.get("ansible._internal._datatag._tags")
+    if origins is None:  # before core 2.19
+        return getattr(source, "ansible_pos", (None, None, None))
+    origin = source if isinstance(source, origins.Origin) else origins.Origin.get_tag(source)
+    return (origin.path, origin.line_num, origin.col_num) if origin else (None, None, None)
 
 
 def is_template(text):

@@ -15,10 +15,9 @@ import tarfile
 import time
 
 from . import FOLDER
-from .common import SETTINGS
+from .common import PROJECT, SETTINGS
 
 PROGRAMS = "/opt/blackstart"
-PROJECT = "/project"
 NOT_KEPT = {"/run", "/proc", "/sys", "/dev", "/opt/ansible", PROGRAMS, "/root/.ansible/tmp", "/etc/hosts", "/etc/resolv.conf"}
 
 

@@ -5,7 +5,7 @@ import io
 import os
 import re
 
-from .common import around, emit
+from .common import around, emit, position_of
 
 # The values of the vault. An error is masked with those that are known by then.
 vaulted = []
@@ -107,13 +107,7 @@ def explain(error):
 
 
 def place_of(source):
-    try:
-        from ansible._internal._datatag._tags import Origin
-
-        origin = source if isinstance(source, Origin) else Origin.get_tag(source)
-        path, line = (origin.path, origin.line_num) if origin else (None, None)
-    except ImportError:  # before core 2.19
-        path, line, _ = getattr(source, "ansible_pos", (None, None, None))
+    path, line, _ = position_of(source)
     return path and near(path) + (f":{line}" if line else "")
 
 

@@ -19,6 +19,10 @@ def use_ssh_program(module):
 
 
 def adapt(module):
+    from .parts import watch_inventories
+
+    watch_inventories()
+
     @around(module.CLI, "post_process_args")
     def without_prompts(process, cli, options):
         for prompt in ("ask_pass", "become_ask_pass", "ask_vault_pass"):

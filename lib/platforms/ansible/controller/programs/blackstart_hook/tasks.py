@@ -3,6 +3,7 @@ import re
 import stat
 from pathlib import Path
 
+from . import usage
 from .common import SETTINGS, around, emit
 from .launch import outside
 
@@ -88,7 +89,9 @@ def tolerate(module):
         elif result.get('failed') and may_fail():
             emit('allowed', error='hidden by no_log' if task.no_log else error_of(result), **place)
         else:
+            usage.note_item(result)
             return result
+        usage.note_item({'skipped': True})
         result.pop('exception', None)
         result.pop('failed_when_result', None)
         return {**result, 'failed': False, **({'rc': 0} if 'rc' in result else {})}
@@ -96,6 +99,7 @@ def tolerate(module):
 
 def report(module):
     last_failures = {}
+    usage.watch(module.TaskQueueManager)
 
     @around(module.TaskQueueManager, 'send_callback')
     def reporting(send, manager, name, *args, **kwargs):

@@ -1,0 +1,20 @@
+import { z } from 'zod';
+
+/**
+ * What happened to a place in a project. `handled`: it ran as a handler, or only because another task
+ * reported a change. A variable has the outcome of the task that evaluated it.
+ */
+export type Use = 'ran' | 'handled' | 'skipped' | 'changed' | 'read' | 'parsed';
+
+/** What a playbook has used of its project. It has no values. */
+export const usageSchema = z.object({
+  version: z.string().describe('The digest of the project’s files.'),
+  marks: z
+    .array(z.string())
+    .readonly()
+    .describe(
+      'Each is `ran`, `handled`, `skipped`, `changed`, `read` or `parsed`, and the place of a task, a variable or a file.',
+    ),
+});
+
+export type Usage = z.infer<typeof usageSchema>;

@@ -1,0 +1,55 @@
+import type { Part } from './outline.ts';
+
+export interface PartOfFile extends Part {
+  readonly file: string;
+}
+
+/** One part in the baseline and in the candidate. */
+export type Pair =
+  | { readonly old: PartOfFile | undefined; readonly now: PartOfFile }
+  | { readonly old: PartOfFile; readonly now: undefined };
+
+/** Finds each part again, also under another name or in another file. The pairs are in the candidate's order. */
+export function pairsOf(
+  before: readonly PartOfFile[],
+  after: readonly PartOfFile[],
+): readonly Pair[] {
+  const left = new Set(before);
+  const found = new Map<PartOfFile, PartOfFile>();
+  for (const likeness of LIKENESSES) {
+    const keyOf = (part: PartOfFile) => JSON.stringify([identityOf(part), likeness(part)]);
+    const open = Map.groupBy(left, keyOf);
+    for (const now of after) {
+      const old = found.has(now) ? undefined : open.get(keyOf(now))?.shift();
+      if (old === undefined) continue;
+      found.set(now, old);
+      left.delete(old);
+    }
+  }
+  return [
+    ...after.map((now) => ({ old: found.get(now), now })),
+    ...[...left].map((old) => ({ old, now: undefined })),
+  ];
+}
+
+const contentOf = ({ meaning, condition, items }: Part): unknown => [meaning, condition, items];
+
+/** From the closest to the loosest. */
+const LIKENESSES: readonly ((part: PartOfFile) => unknown)[] = [
+  (part) => [contentOf(part), part.file, part.name],
+  (part) => [contentOf(part), part.file],
+  (part) => [contentOf(part), part.name],
+  contentOf,
+  ({ file, name, meaning }) => [file, name, meaning],
+  ({ file, meaning }) => [file, meaning],
+  ({ file, name }) => [file, name],
+];
+
+/** Ansible reads these as one, whether they are a file or a folder. */
+const ONE_SOURCE = /((?:group|host)_vars\/[^/]+?|(?:defaults|vars)\/main)(?:\.ya?ml|\.json|\/.*)?$/;
+
+/** The file of a variable decides its precedence and its hosts. */
+const identityOf = ({ kind, name, scope, file }: PartOfFile): unknown =>
+  kind === 'variable' || kind === 'rest'
+    ? [kind, name, scope, file.replace(ONE_SOURCE, '$1')]
+    : kind;
