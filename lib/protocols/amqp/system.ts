@@ -24,7 +24,7 @@ import { quorumChecks } from './quorum-check.ts';
 import { execBeside } from './quorum-status.ts';
 import { drain } from './read-all.ts';
 import { openSession } from './session.ts';
-import { rabbitmqRedundancy, seesAll, watchNode } from './watch.ts';
+import { rabbitmqRedundancy, seesAll, watchNode, withGrownQueue } from './watch.ts';
 
 const MANAGEMENT_TLS_PORT = 15671;
 const BACK_OFF_MS = 250;
@@ -105,11 +105,13 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
     redundancy: staysUnknown((observations) => {
       if ('missing' in api) return allUp(observations);
       const most = Math.max(copies, ...observations.values().map(({ members: own }) => own.length));
-      // While a node is replaced, there may be one more.
-      if (!changes?.hasAny()) copies = most;
-      return rabbitmqRedundancy(changes?.hasAny() ? Math.min(most, nodes.length) : most)(
-        observations,
-      );
+      if (changes?.hasAny()) {
+        // While a node is replaced, there may be one more.
+        const found = rabbitmqRedundancy(Math.min(most, nodes.length))(observations);
+        return withGrownQueue(found, observations);
+      }
+      copies = most;
+      return rabbitmqRedundancy(copies)(observations);
     }),
     redundancyWithoutLoad: (observations) =>
       'missing' in api ? allUp(observations) : clustered(observations),

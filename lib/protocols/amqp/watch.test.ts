@@ -2,7 +2,13 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
 import { type ClusterStatus, fetchClusterStatus, type QueueStatus } from './node-status.ts';
-import { isIsolatedLeader, observationOf, rabbitmqRedundancy, watchNode } from './watch.ts';
+import {
+  isIsolatedLeader,
+  observationOf,
+  rabbitmqRedundancy,
+  watchNode,
+  withGrownQueue,
+} from './watch.ts';
 
 const names = ['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3'];
 const mirrored: QueueStatus = {
@@ -84,6 +90,17 @@ test('a queue without a type may have more than one copy', () => {
     full: true,
     detail: '3 of 3 nodes see all, 1 leader, 3 of 3 copies in sync',
   });
+});
+
+test.each([
+  [1, false],
+  [2, false],
+  [3, true],
+])('a quorum queue with %i members after nodes have joined', (voters, full) => {
+  const copies = names.slice(0, voters);
+  const seen = all({ ...mirrored, copies, synchronised: copies, voters, isMirrored: false });
+  const found = withGrownQueue(rabbitmqRedundancy(voters)(seen), seen);
+  expect([found.full, found.detail.includes('rabbitmq-queues grow')]).toEqual([full, !full]);
 });
 
 test('redundancy reports what is missing', () => {

@@ -94,6 +94,7 @@ export function observationOf(
     leader: queue?.leader ?? null,
     copies: queue?.copies.join(' ') ?? null,
     synchronised: queue?.synchronised.join(' ') ?? null,
+    ...(queue?.voters ? { voters: queue.voters } : {}),
     ...(queue?.lacksPositions && { lacksPositions: true }),
   };
   const known = {
@@ -163,6 +164,23 @@ export const rabbitmqRedundancy =
       ...(leader?.state['lacksPositions'] === true && { known: false }),
     };
   };
+
+/**
+ * A quorum queue does not grow by itself. With fewer than three members it survives the loss of none, however many
+ * nodes have joined.
+ */
+export function withGrownQueue(
+  redundancy: Redundancy,
+  observations: ReadonlyMap<string, Observation>,
+): Redundancy {
+  const voters = observations.values().find(({ role }) => role === 'primary')?.state['voters'];
+  if (!redundancy.full || typeof voters !== 'number' || voters >= 3 || observations.size < 3)
+    return redundancy;
+  return {
+    full: false,
+    detail: `the quorum queue has ${plural(voters, 'member')} on ${observations.size} nodes; run rabbitmq-queues grow`,
+  };
+}
 
 /** Whether a node sees all nodes running and reports no partition. */
 export const seesAll = ({ reachable, state }: Observation, nodes: number): boolean =>
