@@ -25,9 +25,12 @@ export interface RecordSource<C> {
   read(connection: C, range: IdRange): Promise<readonly DataRecord[]>;
 }
 
-/** Reads one MiB at a time. After an error the node must catch up again, because it may have restarted. */
+/** A larger page outlives V8's young generation, which `useShortGcPauses` keeps small, and piles up as garbage. */
+const PAGE_BYTES = MIB / 4;
+
+/** Reads one page at a time. After an error the node must catch up again, because it may have restarted. */
 export function pagesOf<C extends Connection>(source: RecordSource<C>): BulkData['read'] {
-  const size = MIB / source.recordBytes;
+  const size = Math.ceil(PAGE_BYTES / source.recordBytes);
   return async function* (machine, options) {
     const catchUp = async (): Promise<unknown> =>
       options.asItIs ?? source.catchUp?.(machine, options);

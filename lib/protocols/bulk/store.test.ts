@@ -15,7 +15,7 @@ type Line = ReturnType<typeof connection>;
 
 const storeWith = (parts: Partial<RecordStore<Line>>) =>
   bulkOver<Line>({
-    recordBytes: MIB / 2,
+    recordBytes: MIB / 8,
     writers: () => ['first', 'second'].map((name) => async () => connection(name)),
     write: async ({ name }) => Promise.reject(new Error(`${name} refuses`)),
     reader: async () => connection('node'),
