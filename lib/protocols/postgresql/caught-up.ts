@@ -17,6 +17,9 @@ import { describeProbe, type StreamProbe, streamProber } from './stream-probe.ts
 
 const NO_PRIMARY = { state: 'no primary shows whether it has caught up' };
 
+/** Such a commit is already visible on the other standbys, but not on the primary. */
+const WAITING_COMMITS = "SELECT 1 FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+
 /** Reads one table on a node, once the node has caught up. */
 export function caughtUpReader(
   nodes: readonly Server[],
@@ -35,7 +38,7 @@ export function caughtUpReader(
           return work({ ...sql, query: async () => [] });
         });
         hadTable.add(one);
-        return { ...status, data };
+        return { ...status, data, hidesCommits: (await sql.query(WAITING_COMMITS)).length > 0 };
       });
     const ofPrimaries = async <Answer extends Status>(ask: (one: Server) => Promise<Answer>) => {
       const asked = nodes
@@ -50,6 +53,8 @@ export function caughtUpReader(
       if (primaries.length === 0) return NO_PRIMARY;
       if (primaries.some(({ data }) => isDeepStrictEqual(data, own.data)))
         return { done: own.data };
+      if (primaries.some(({ hidesCommits }) => hidesCommits))
+        return { state: 'commits on the primary still wait for a synchronous standby' };
       // It has replayed all that the primary has, so the difference is damage.
       if (isLate && own.receives && primaries.every(({ applied }) => own.applied === applied))
         return { done: own.data };
