@@ -96,7 +96,26 @@ describe('old data', () => {
     ]);
   });
 
+  const edited: Options = {
+    bulk: () => ({ editedBy: /exit 0/ }),
+    setup: [{ step: exec({ command: 'exit 0' }), target: named('toy-1') }],
+    damage: loseAll,
+  };
+
   test.each<[string, Options, string, string]>([
+    ['a step changes it on purpose', edited, 'pass', 'because a step changes them'],
+    [
+      'that step reaches one node',
+      { ...edited, damage: (nodes) => nodes.get('toy-2')?.clear() },
+      'fail',
+      '8 missing on toy-2',
+    ],
+    [
+      'the scenario expects it back',
+      { ...edited, expect: [{ measure: 'lost-old-data', atMost: 0 }] },
+      'fail',
+      '8 of 8',
+    ],
     [
       'a node cannot be read',
       { bulk: unread(new Error('lags')) },

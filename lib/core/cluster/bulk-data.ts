@@ -35,6 +35,8 @@ export interface BulkData {
   readonly evicts?: (machine: Machine) => Promise<string | undefined>;
   /** Why `evicts` cannot be determined. A loss is then unknown. */
   readonly mayEvict?: (machine: Machine) => Promise<string | undefined>;
+  /** Set if the manual offers the records to a user's steps. It matches a command that changes them on purpose. */
+  readonly editedBy?: RegExp;
   /** All data of a node that Blackstart did not write and that does not expire, after it has caught up. */
   readonly inventory?: (machine: Machine) => Promise<readonly Collection[]>;
 }

@@ -83,6 +83,8 @@ async function formAndSetUp(
   const steps = checkSetup(scenario, faults);
   // The steps may be what forms a user's cluster. Others rely on a formed one, so they cannot run first.
   const mayFormLater = provisioned.isUsersDeployment && steps.length > 0;
+  if (mayFormLater)
+    progress('the setup steps wait until the clusters have formed, or for startWithin');
   const timeout = await formSystems(context, provisioned).catch((error: unknown) => {
     if (mayFormLater && codeOf(error) === 'TIMEOUT') return error;
     throw error;

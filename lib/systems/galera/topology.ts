@@ -81,11 +81,14 @@ function galeraCluster({
     name: GALERA,
     form: formGalera,
     preloadMiB,
-    bulk: sqlBulk({
-      ...access,
-      admin: account,
-      fronts: (all) => (through ? [{ name: through.name, address: through.address(all) }] : all),
-    }),
+    bulk: {
+      ...sqlBulk({
+        ...access,
+        admin: account,
+        fronts: (all) => (through ? [{ name: through.name, address: through.address(all) }] : all),
+      }),
+      editedBy: /\b(UPDATE|DELETE|REPLACE|TRUNCATE|DROP|RENAME)\b[^;]*\bpreloaded\b/i,
+    },
     stop: stopGalera,
     watch: watchGalera,
     redundancy: galeraRedundancy(nodes + voters.length),

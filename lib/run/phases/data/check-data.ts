@@ -23,6 +23,8 @@ type Check = EventOf<'data-check'>;
 interface CheckOptions extends Pick<Check, 'pass'> {
   readonly bulk: BulkData;
   readonly machines: readonly Machine[];
+  /** Whether a step changes the records on purpose. The nodes must then only agree. */
+  readonly isEdited?: boolean;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -89,9 +91,19 @@ interface Reads extends CheckOptions {
   readonly evicts: string | undefined;
 }
 
+const EDITED: Partial<DataTally> = {
+  lost: 0,
+  windowMs: 0,
+  details: [],
+  unchecked: 'a step changes them, and all nodes have kept the same ones',
+};
+
+const agree = ([first, ...others]: readonly NodeData[]): boolean =>
+  first !== undefined && others.every(({ states }) => Buffer.compare(states, first.states) === 0);
+
 function talliesOf(
   { batches, oldBatches, dump }: Contents,
-  { bulk, read, isWhole, evicts }: Reads,
+  { bulk, read, isWhole, evicts, isEdited }: Reads,
 ): DataTally[] {
   const limits = {
     ...(!isWhole && { unknown: `no node${read.length > 0 ? ' of one shard' : ''} was read` }),
@@ -102,6 +114,7 @@ function talliesOf(
     of,
     ...tallyRecords(read, { batches: own, perBatch: MIB / bulk.recordBytes, countsMissing }),
     ...limits,
+    ...(isEdited && agree(read) && EDITED),
   });
   const tallies = [
     ofRecords('preload', batches.slice(0, oldBatches)),

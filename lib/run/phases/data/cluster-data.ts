@@ -3,6 +3,7 @@ import type { Machine } from '../../../core/cluster/machine.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import type { EventOf } from '../../../core/history/history.ts';
 import type { WriteData } from '../../../core/model/fault.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { whyNotFilled } from '../../../core/verdict/stored-data.ts';
 import type { RunContext } from '../context.ts';
@@ -23,7 +24,10 @@ export interface ClusterData {
   checkBeforeRebuild(system: string, machine: Machine): Promise<void>;
 }
 
-type Options = Pick<RunContext, 'clock' | 'timeline' | 'recorder' | 'progress' | 'signal'>;
+type Options = Pick<
+  RunContext,
+  'scenario' | 'clock' | 'timeline' | 'recorder' | 'progress' | 'signal'
+>;
 
 interface Store {
   /** Its machines change if a node joins or retires. */
@@ -126,9 +130,17 @@ async function write(
 async function check(
   { placed: { machines }, name, bulk, contents }: Store,
   pass: EventOf<'data-check'>['pass'],
-  { timeline, recorder, progress, signal }: Options,
+  { scenario, timeline, recorder, progress, signal }: Options,
 ): Promise<void> {
   progress(`checking the data of ${name}`);
-  const found = await checkData(contents, { bulk, machines, pass, signal });
+  const isEdited = edits(scenario, bulk);
+  const found = await checkData(contents, { bulk, machines, pass, signal, isEdited });
   recorder.record({ t: timeline.now(), type: 'data-check', system: name, pass, ...found });
 }
+
+/** A scenario that asserts on old data itself expects it back, as after a restore. */
+const edits = ({ setup = [], schedule, expect }: Scenario, { editedBy }: BulkData): boolean =>
+  !expect.some(({ measure }) => measure === 'lost-old-data') &&
+  [...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)].some(({ settings }) =>
+    editedBy?.test(`${settings['command'] ?? settings['argv']}`),
+  );
