@@ -15,9 +15,10 @@ export interface DownNode extends DownService {
 
 /** Every service that did not come back. One that was down both before and after the final restart is listed once. */
 export function downNodesIn(
-  { events }: History,
+  history: History,
   counts: (node: DownNode) => boolean = () => true,
 ): readonly DownNode[] {
+  const { events } = history;
   const all = [...events.recorded('phase'), ...events.recorded('end')]
     .flatMap(({ event: { type, t, down = [] }, position }) =>
       down.map((one): DownNode => {
@@ -25,9 +26,24 @@ export function downNodesIn(
         return { ...one, after, untilMs: t, evidence: position };
       }),
     )
-    .filter((node) => counts(node) && !cameBackLate(node, events));
+    .filter((node) => counts(node) && !cameBackLate(node, events) && !takesWrites(node, history));
   return all.filter((one) => all.find((other) => nameOf(other) === nameOf(one)) === one);
 }
+
+/** A node without a role may still serve, as the donor of a state transfer does. */
+const takesWrites = (node: DownNode, { header, events }: History): boolean =>
+  node.state === 'no-primary' &&
+  node.outside === undefined &&
+  header.workloads
+    .filter(({ nodes }) => nodes?.includes(nameOf(node)))
+    .flatMap(({ name }) => Array.from(events.operations(name)))
+    .some(
+      ({ f, outcome, machine, invokedAt }) =>
+        f === 'add' &&
+        outcome === 'ok' &&
+        machine === node.machine &&
+        invokedAt > Math.max(node.sinceMs, node.untilMs - header.stabilityMs),
+    );
 
 /**
  * A running process counts as hung only after this long, because a scenario may wait only briefly

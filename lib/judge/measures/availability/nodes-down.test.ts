@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import type { DownService } from '../../../core/history/format/run-events.ts';
 import type { HistoryEvent } from '../../../core/history/history.ts';
+import { stayingDown } from '../../../core/verdict/down-nodes.ts';
 import { reportOf } from '../../../core/verdict/report.ts';
 import { rto } from '../assertions.ts';
 import { measures } from '../index.ts';
+import { workloadWith } from '../testing/literal-faults.ts';
 import { faultAt, goodProbes, literalHistory, probeEvents } from '../testing/literal-history.ts';
 import { nodesDown } from './nodes-down.ts';
 
@@ -134,4 +136,20 @@ test.each([
     usedPercent: 7,
   });
   expect(reportOf(history, measures, [rto.all.atMost(30_000)]).verdict.kind).toBe(kind);
+});
+
+test.each([
+  ['a', 0],
+  ['b', 1],
+])('a node without a role, while %s acknowledges writes, counts as %i down', (machine, count) => {
+  const history = literalHistory(
+    [
+      ...probeEvents(goodProbes(59_000, 60_000)).map((one) =>
+        one.type === 'ok' ? { ...one, machine } : one,
+      ),
+      { t: 60_000, type: 'phase', phase: 'final', down: [{ ...node, state: 'no-primary' }] },
+    ],
+    { workloads: [workloadWith({ nodes: ['a/db', 'b/db'] })] },
+  );
+  expect(stayingDown(history)).toHaveLength(count);
 });
