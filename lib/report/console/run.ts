@@ -61,7 +61,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     ...firstOf('settings', ignoredSettings(history)),
     ...repairsOf(history).map((repair) => `  repair: ${shortened(repair)}`),
     ...firstOf('restart', finalRestartProblems(history)),
-    ...(wasJudged ? verdict.judgements.flatMap((judgement) => evidence(report, judgement)) : []),
+    ...(wasJudged ? openOf(report).flatMap((judgement) => evidence(report, judgement)) : []),
     ...circumstanceLines(report).map((line) => `  ${line}`),
     ...logExplanationLines(report),
     ...(verdict.hint === undefined ? [] : [`  next:   ${verdict.hint}`]),
@@ -83,7 +83,7 @@ function results(report: Report, { mark, verbose }: ResultOptions): readonly str
   const services = servicesTable(report, mark);
   // Without services or assertions, only the full table shows what was measured.
   const isFull = verbose || services === undefined || judgements.length === 0;
-  const open = judgements.filter(({ verdict }) => verdict !== 'pass');
+  const open = openOf(report);
   const slow = open
     .filter(({ measure }) => measure.name === 'rto.all')
     .map(({ finding }) => finding.subject);
@@ -93,6 +93,23 @@ function results(report: Report, { mark, verbose }: ResultOptions): readonly str
     ...outageLines(report, verbose ? undefined : slow),
     ...(verbose ? notApplicable.map((one) => `  not applicable: ${formatNotApplicable(one)}`) : []),
   ];
+}
+
+/** The assertions that did not pass. An outage or a loss that several faults share stands once, for the likeliest. */
+function openOf({ verdict: { judgements } }: Report): readonly Judgement[] {
+  const open = judgements.filter(({ verdict }) => verdict !== 'pass');
+  const likeliest = open.filter(({ finding }) => !finding.hasLikelierCause);
+  const endOf = ({ status, evidence }: Judgement['finding']): number | undefined =>
+    status === 'censored' ? undefined : evidence.at(-1);
+  const isRepeated = ({ measure, verdict, finding }: Judgement): boolean =>
+    likeliest.some(
+      (one) =>
+        one.measure === measure &&
+        one.verdict === verdict &&
+        one.finding.subject.workload === finding.subject.workload &&
+        endOf(one.finding) === endOf(finding),
+    );
+  return open.filter((one) => !one.finding.hasLikelierCause || !isRepeated(one));
 }
 
 const OPEN_SHOWN = 10;

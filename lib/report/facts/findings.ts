@@ -1,5 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import { byLikelierCause, type Finding, type Measure } from '../../core/verdict/measure.ts';
+import {
+  amountOf,
+  byLikelierCause,
+  type Finding,
+  type Measure,
+} from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 
 /** The findings of one measure, whether or not it has an assertion. */
@@ -49,7 +54,8 @@ export function shownFinding(
   const rank = ({ outages }: Finding): number =>
     outages?.some(({ isCounted, isFromFault }) => isCounted && isFromFault) === false ? 1 : 0;
   const ordered = findings.toSorted(
-    (one, other) => rank(one) - rank(other) || byLikelierCause(one, other),
+    (one, other) =>
+      amountOf(other) - amountOf(one) || rank(one) - rank(other) || byLikelierCause(one, other),
   );
   return worstOf(ordered.filter(hasFailed)) ?? worstOf(ordered);
 }

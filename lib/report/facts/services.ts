@@ -1,6 +1,7 @@
 import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { History } from '../../core/history/events.ts';
 import type { WorkloadFacts } from '../../core/history/format/header.ts';
+import { sum } from '../../core/lists.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { plural } from '../../core/text/plural.ts';
 import { downNodesIn, nameOf } from '../../core/verdict/down-nodes.ts';
@@ -15,7 +16,7 @@ import { asJudged, limitOf, shownFinding, worstOf } from './findings.ts';
 /** The findings of one measure for one service, over all faults. */
 export interface ServiceCell {
   readonly measure: Measure;
-  /** The finding that is shown: see `shownFinding`. */
+  /** The finding that is shown: see `shownFinding`. Lost writes add up, with those of write steps. */
   readonly worst: Finding;
   readonly findings: number;
   /** The fault of that finding, if there are several and it is above 0: `fault 2`. */
@@ -106,9 +107,13 @@ function cellOf(report: Report, name: string, workload: WorkloadFacts): ServiceC
   const verdicts = report.verdict.judgements
     .filter((one) => one.measure.name === name && isOf(one.finding.subject, workload))
     .map(({ verdict }) => verdict);
+  const judged = asJudged(report, measure, worst);
   return {
     measure,
-    worst: asJudged(report, measure, worst),
+    worst:
+      name === 'lost-writes' && judged.status === 'known'
+        ? { ...judged, value: sum(findings, amountOf) }
+        : judged,
     findings: findings.length,
     fault:
       findings.length > 1 && worst.subject.faultIndex !== undefined && amountOf(worst) > 0

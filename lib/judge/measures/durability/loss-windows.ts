@@ -3,13 +3,13 @@ import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import { intervalsIn, type Period, runningPeriods } from '../../../core/history/load-changes.ts';
 import { type InjectedFault, injectedFaults, isFault } from '../history/injections.ts';
 import { firstDueFrom, type Probe, probesOf } from '../history/probes.ts';
-import { type Outage, outagesWithCauses } from '../recovery/outage-causes.ts';
+import { type Outage, outagesOfWorkload } from '../recovery/outage-causes.ts';
 
 /** A period whose acknowledged writes were lost, all or some. Times are on the history's clock. */
 export interface LossWindow extends Loss {
   /** The faults and steps that may have caused it. There is at least one, if the run had any. */
   readonly suspects: readonly InjectedFault[];
-  /** The last fault among them that began before its end. */
+  /** The last fault among them that began before its end, or else the last such step. */
   readonly likeliest: InjectedFault | undefined;
 }
 
@@ -44,7 +44,7 @@ export function lossWindows(
   const probes = probesOf(history, workload);
   const run: Run = {
     entries: injectedFaults(history),
-    outages: outagesWithCauses(history, workload, probes),
+    outages: outagesOfWorkload(history, workload),
     probes,
     nearMs: Math.max(NEAR_MS, 2 * Math.max(...intervalsIn(history, workload))),
     running: runningPeriods(history, workload.name),
@@ -59,9 +59,9 @@ export function lossWindows(
       until: Math.max(...parts.map(({ until }) => until)),
     };
     const suspects = suspectsOf(loss, run);
-    const likeliest = suspects.findLast(
-      (one) => isFault(one) && one.from <= loss.until + run.nearMs,
-    );
+    const likeliest =
+      suspects.findLast((one) => isFault(one) && one.from <= loss.until + run.nearMs) ??
+      suspects.findLast((one) => one.from <= loss.until);
     return { ...loss, suspects, likeliest };
   });
 }

@@ -68,6 +68,15 @@ test('the verdict names the fault that ended a loss, and not a pause within it',
   expect(because).toContain('fault 2');
 });
 
+test('without a fault, it names the last step of a loss, and not the backup at its start', () => {
+  const history = scriptedHistory({
+    entries: [entry('exec', 2, 3), entry('exec', 14, 16)],
+    losses: [span(2, 20)],
+    endMs: 30_000,
+  });
+  expect(rpo.of(history).map((one) => one.hasLikelierCause)).toEqual([true, undefined]);
+});
+
 test('under an AppArmor profile of the host, a failure is unknown and a pass stands', () => {
   const confined = [{ service: 'a/mysql', profile: '/usr/sbin/mysqld' }];
   const history = scriptedHistory({

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { faultEvents } from '../testing/literal-faults.ts';
 import {
   faultAt,
   goodProbes,
@@ -42,6 +43,16 @@ test('an outage that begins after the next fault belongs to that fault', () => {
     ...goodProbes(4_700, 7_000),
   ];
   expect(measure(probes, injections)).toMatchObject([{ value: 205 }, { value: 605 }]);
+});
+
+test('an outage during several steps names the one that it followed', () => {
+  const steps = [F, 4_000, 6_000].flatMap((from, index) =>
+    faultEvents({ fault: 'exec', index, from, until: 8_000 }),
+  );
+  const probes = [...goodProbes(0, 4_100), ...failing(4_100, 8_000), ...goodProbes(8_000, 12_000)];
+  const found = longestOutage.of(literalHistory([...steps, ...probeEvents(probes)]));
+  expect(found.map(({ hasLikelierCause }) => hasLikelierCause)).toEqual([true, undefined, true]);
+  expect(found[2]?.note).toContain('began earlier');
 });
 
 test('a probe in flight counts only from the time of the fault', () => {

@@ -7,7 +7,7 @@ import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { eachFault } from '../history/each-fault.ts';
 import { type InjectedFault, subjectOf } from '../history/injections.ts';
 import { type Probe, probesAffectedAt } from '../history/probes.ts';
-import { effectiveAt, isWithinDeadline } from './outage-causes.ts';
+import { effectiveAt, isWithinDeadline, outagesOfWorkload } from './outage-causes.ts';
 import { type OutageSpan, outageSpans } from './outages.ts';
 
 /**
@@ -44,10 +44,7 @@ function finding(
   lastDue: number,
 ): Finding {
   const lengthOf = ({ from, until }: OutageSpan): number =>
-    Math.max(
-      0,
-      (until?.settledAt ?? lastDue) - Math.max(effectiveAt(injection.at, from), from.due),
-    );
+    Math.max(0, (until?.settledAt ?? lastDue) - Math.max(effectiveAt(injection, from), from.due));
   const longest = spans.toSorted((one, other) => lengthOf(other) - lengthOf(one))[0];
   const subject = { ...subjectOf(injection), workload: workload.name };
   const intervalMs = intervalAt(
@@ -71,11 +68,19 @@ function finding(
   }
   const { from, until } = longest;
   const late = until === undefined ? 0 : Math.max(0, until.invokedAt - until.due);
+  const whole = outagesOfWorkload(history, workload).findLast((one) => one.from.due <= from.due);
+  const isOfAnother = whole !== undefined && whole.cause.evidence !== injection.evidence;
+  const after = afterEntry(subjectOf(injection), history);
+  const start =
+    isOfAnother && whole.from.due < from.due
+      ? `began earlier, and counts only ${after}`
+      : `began ${(Math.max(0, from.due - injection.at) / 1_000).toFixed(2)} s ${after}`;
   const found = {
     ...base,
     resolution: roundToMicrosecond(base.resolution + late),
     evidence: [injection.evidence, ...evidenceOf(from), ...evidenceOf(until)],
-    note: noteOf(injection, longest, spans.length, history),
+    note: noteOf(start, longest, spans.length),
+    ...(isOfAnother && { hasLikelierCause: true as const }),
   };
   // An outage that has not ended may still become the longest, however short it is so far.
   const lasting = spans.some((span) => span.until === undefined);
@@ -87,13 +92,7 @@ function finding(
 const evidenceOf = (probe: Probe | undefined): readonly number[] =>
   probe === undefined ? [] : [probe.settled];
 
-function noteOf(
-  injection: InjectedFault,
-  { from, until }: OutageSpan,
-  spans: number,
-  history: History,
-): string {
-  const start = `began ${(Math.max(0, from.due - injection.at) / 1_000).toFixed(2)} s ${afterEntry(subjectOf(injection), history)}`;
+function noteOf(start: string, { until }: OutageSpan, spans: number): string {
   const which = spans === 1 ? 'the only outage' : `the longest of ${spans} outages`;
   return until === undefined
     ? `${start}, not recovered when the recording ended`

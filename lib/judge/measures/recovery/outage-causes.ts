@@ -2,7 +2,8 @@ import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import { type InjectedFault, injectedFaults, isFault } from '../history/injections.ts';
 import { loadPeriods, probesDueIn } from '../history/load-periods.ts';
-import { type Probe, probesAffectedAt } from '../history/probes.ts';
+import { memoizePerWorkload } from '../history/memoize.ts';
+import { type Probe, probesAffectedAt, probesOf } from '../history/probes.ts';
 import { type OutageSpan, outageSpans } from './outages.ts';
 
 /** An outage, and the one fault or step that it is attributed to. Times are on the history's clock. */
@@ -49,13 +50,18 @@ export function outagesWithCauses(
       };
       const cause = causeOf(onset) ?? first;
       const isFromCause = countsFrom(cause, onset);
-      const start = isFromCause ? effectiveAt(cause.at, from) : from.due;
+      const start = isFromCause ? effectiveAt(cause, from) : from.due;
       const end = Math.max(start, until?.settledAt ?? own.at(-1)?.due ?? start);
       outages.push({ ...span, cause, isFromCause, start, end });
     }
   }
   return outages;
 }
+
+/** The outages in all probes of a workload. */
+export const outagesOfWorkload = memoizePerWorkload((history, workload) =>
+  outagesWithCauses(history, workload, probesOf(history, workload)),
+);
 
 /** The beginning of an outage, and what has happened since the run last found the cluster steady. */
 interface Onset {
@@ -106,11 +112,17 @@ function countsFrom(cause: InjectedFault, { t, suspects, earlier, stabilityMs }:
   return t < cause.endsAt && earlier.length === 0 && !hasRival;
 }
 
+/** A probe that has waited this long was held, and not merely in flight. */
+const HELD_MS = 100;
+
 /**
- * The latest time at which a fault took effect: its injection time, or an earlier failure of the
- * probe.
+ * When a fault took effect for a bad probe: its injection time, or an earlier failure of the probe. A server that
+ * stops cleanly may also hold its clients from the signal until it exits.
  */
-export const effectiveAt = (at: number, { settledAt }: Probe): number => Math.min(at, settledAt);
+export function effectiveAt({ at, from }: InjectedFault, { due, settledAt }: Probe): number {
+  const [earliest, latest] = [Math.max(from, due), Math.min(at, settledAt)];
+  return latest - earliest > HELD_MS ? earliest : latest;
+}
 
 /** Whether a probe could still have been good at `t`: due later, or in flight and not overdue. */
 export const isWithinDeadline = (

@@ -33,7 +33,7 @@ export function outagesAfter(
     if (isWithinDeadline(outage.from, injection.nextFrom, workload.deadlineMs)) return [];
     const from = outage.bad.find(({ settledAt }) => settledAt > injection.from);
     if (from === undefined) return [];
-    const at = effectiveAt(injection.at, from);
+    const at = effectiveAt(injection, from);
     const start = Math.max(outage.start, at);
     return { ...outage, from, start, end: Math.max(start, outage.end), isFromCause: start === at };
   });
@@ -58,6 +58,9 @@ export function rtoFinding(measured: Measured, all: readonly Outage[]): Finding 
     subject,
     resolution: roundToMicrosecond(sum(counted, blurOf)),
     evidence: [injection.evidence, ...new Set([...counted, ...open].flatMap(evidenceOf))],
+    ...(counted.every(({ cause }) => cause.evidence !== injection.evidence) && {
+      hasLikelierCause: true as const,
+    }),
     outages: outages.map((one) => ({
       from: one.start,
       until: one.end,

@@ -29,6 +29,18 @@ test('RTO ends with the completion of the first probe of the stable period', () 
   expect(found).toMatchObject({ status: 'known', value: 405, resolution: 101 });
 });
 
+test('a clean stop counts from when it holds its clients, and not from its exit', () => {
+  const stop = { ...faultAt(1_400), orderedAt: F };
+  const probes = [
+    ...goodProbes(0, F),
+    { due: F, after: 400, type: 'info' as const },
+    ...goodProbes(2_000, 6_000),
+  ];
+  const history = literalHistory([stop, ...probeEvents(probes)]);
+  for (const { of } of [rtoAll, longestOutage])
+    expect(of(history)).toMatchObject([{ value: 1_005 }]);
+});
+
 test('a failure within the timing uncertainty of the next fault belongs to that fault', () => {
   const next = 5_000;
   const met = { due: next - 50, after: 40, type: 'info' as const };
