@@ -39,7 +39,7 @@ const exec = (machine: string, command: string): string =>
 
 const SHOW = exec(
   'db',
-  'echo $(uname -n; ls /conf/* /named/* /layer 2>/dev/null; getent hosts only-old only-new | grep -o "only-..." | sort -u)',
+  'echo $(uname -n; ls /conf/* /named/* /layer 2>/dev/null || true; getent hosts only-old only-new | grep -o "only-..." | sort -u)',
 );
 
 const SCHEDULE = `
