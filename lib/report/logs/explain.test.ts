@@ -48,6 +48,16 @@ const shown = (...made: Parameters<typeof failed>) =>
   logExplanation(failed(...made))?.lines.map(({ text }) => text);
 
 describe('which lines are shown', () => {
+  test('a start without data explains a loss, and the logins of Ansible do not', () => {
+    const lines = [
+      log(11, 'sudo: pam_limits(sudo:session): Could not set limit: Operation not permitted'),
+      log(12, 'The server is ready for its clients'),
+      log(29, 'Assuming we need to initialise from scratch'),
+    ];
+    expect(shown(lines, {}, 'lost-writes')?.[0]).toContain('from scratch');
+    expect(shown(lines)?.join()).not.toContain('pam_limits');
+  });
+
   test('lines that differ in numbers are one, with their first node, time and count', () => {
     const report = failed([
       log(12, '2026-01-01 10:00:12 [ERROR] cannot open segment 17 of a3f9-01bc'),

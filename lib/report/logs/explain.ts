@@ -101,12 +101,17 @@ function withoutArtefacts({ events }: History): readonly EventOf<'log'>[] {
   });
   return events
     .of('log')
+    .filter(({ line }) => !OF_LOGIN.test(line))
     .filter(({ t, machine, line }) =>
       t < formedAt
         ? !/\bblackstart_[a-z]/.test(line)
         : !cuts.some((cut) => isWithin(t, cut) && cut.machines.includes(machine)),
     );
 }
+
+/** What a machine's journal has whenever Ansible logs in. */
+const OF_LOGIN =
+  /^(?:systemd-logind: |sshd: Accepted |\S+ pam_\w+\(\S+:session\)|sudo: .*BECOME-SUCCESS|systemd: .*(?:cgroup|User (?:\w+ )?(?:Slice|Directory|Manager)))/;
 
 /** Products log addresses, and the rest of a report has names. */
 function withMachineNames(text: string, { events }: History): string {

@@ -34,7 +34,8 @@ export const REASONS = {
 export const TOPICS = {
   loss: anyOf(`
     roll(?:ed|ing)? ?back, discard*, truncated, truncating, (?:was|were) lost, data loss,
-    full resync*, unsynchroni*`),
+    full resync*, unsynchroni*, initiali[sz]ing database, will be initialized, from scratch,
+    creating (?:\\w+ ){0,2}(?:base file|database)`),
   'split brain': anyOf(`
     promot*, (?:new|becom*|became|enter*|elected|switch*) (?:\\w+ )?(?:master|primary|leader),
     tak* over`),
