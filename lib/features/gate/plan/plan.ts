@@ -62,6 +62,8 @@ export interface PlannedRollout {
 }
 
 export interface PlannedScenario {
+  /** The systems to which the candidate adds a node. */
+  readonly grown?: readonly string[];
   readonly name: string;
   /** The name of its topology. Only clusters of one topology run at the same time. */
   readonly topology?: string;

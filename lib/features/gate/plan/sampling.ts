@@ -10,7 +10,7 @@ import { type PredictedTime, timeOf } from './predicted-times.ts';
 import { canRepeat, comparedTimes, isSoakTest, limitsOf } from './repetition.ts';
 
 /** A scenario with the recovery times that its files predict. */
-export interface Predicted {
+export interface Predicted extends Pick<PlannedScenario, 'grown'> {
   readonly scenario: Scenario;
   readonly times: readonly PredictedTime[];
 }
@@ -35,7 +35,7 @@ export function planSampling(
 }
 
 function planScenario(
-  { scenario, times }: Predicted,
+  { scenario, times, grown = [] }: Predicted,
   losses: readonly DurabilityChange[],
 ): PlannedScenario {
   const isSoak = isSoakTest(scenario);
@@ -59,6 +59,7 @@ function planScenario(
     topology: scenario.topology.name,
     repeats: canRepeat(scenario),
     ...(scenario.schedule.some(({ fault }) => isUntargeted(fault.kind)) && { addsLoad: true }),
+    ...(grown.length > 0 && { grown }),
     clusterMs: clusterMsOf(scenario),
     faults,
   };

@@ -27,6 +27,7 @@ import {
   type PreparedGate,
 } from './prepared-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
+import { grownSystems } from './project-hosts.ts';
 import { planChangedParts } from './project-parts.ts';
 import { prepareVersion, provisionerOf } from './project-platform.ts';
 import { isProvisioned, planRehearsals, removedIn } from './project-rehearsal.ts';
@@ -110,7 +111,7 @@ function partsOf(
     preview: { baseline, candidate, changes, differences },
     plan: {
       ...planSampling(
-        arms.map((one) => ({ scenario: one.candidate, times: [] })),
+        arms.map((one) => ({ scenario: one.candidate, times: [], grown: grownSystems(one) })),
         [],
       ),
       isProject: true,

@@ -34,6 +34,13 @@ export function withNewHosts(pair: ScenarioArms): WithNewHosts {
   }
 }
 
+/** The systems that have more nodes under the candidate. */
+export const grownSystems = ({ baseline, candidate }: ScenarioArms): readonly string[] =>
+  candidate.topology.systems.flatMap(({ name, parts }) => {
+    const before = baseline.topology.systems.find((one) => one.name === name)?.parts;
+    return before && parts && parts.nodes.length > before.nodes.length ? name : [];
+  });
+
 /** The baseline's systems, with the servers that the candidate's have on these machines. A group has them already. */
 function withNewNodes({ baseline, candidate }: ScenarioArms, machines: readonly string[]): unknown {
   const services = deploymentIn(candidate.topology).plan.containers.filter(({ machine }) =>

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { gateOf, type LiteralRun, times, unmeasured } from '../testing/literal-samples.ts';
+import { gateOf, type LiteralRun, planOf, times, unmeasured } from '../testing/literal-samples.ts';
 import { figure, together } from '../testing/simulated-gate.ts';
 
 const usual = figure('rto.all', 0, 5_000, 20_000);
@@ -96,4 +96,17 @@ test('good repetitions on one cluster do not hide a slow first failover', () => 
 test('anomalies are counted by runs, and not again by samples', () => {
   const runs = times(4, beside('phantoms', 0));
   expect(gateOf(runs, runs).rates).toEqual([]);
+});
+
+test.each([
+  ['db', 'pass'],
+  ['other', 'fail'],
+])('with a further node in %s, a later redundancy of db is a %s', (system, kind) => {
+  const runs = (ms: number) => {
+    const subject = { faultIndex: 0, system: 'db' };
+    const findings = figure('rto.redundancy', 0, ms).findings.map((one) => ({ ...one, subject }));
+    return times(5, { sample: together([usual, { assertions: [], findings }]) });
+  };
+  const sampling = planOf({ a: 1 }).sampling.map((one) => ({ ...one, grown: [system] }));
+  expect(gateOf(runs(6_000), runs(14_000), { sampling }).kind).toBe(kind);
 });

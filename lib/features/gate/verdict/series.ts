@@ -15,8 +15,15 @@ export function comparedSeries(group: Group): readonly Series[] {
   );
   return seriesOf(group)
     .filter((one) => isTime(one) || failedByBoth.some(({ assertion }) => isSame(assertion, one)))
+    .filter((one) => !needsMoreNodes(one, group))
     .map((one) => (group.fault?.isSoak && isTime(one) ? { ...one, hasAssertion: false } : one));
 }
+
+/** Full redundancy with a further node is more than the baseline ever has, and may take longer. */
+const needsMoreNodes = ({ measure, subject, hasAssertion }: Series, { planned }: Group): boolean =>
+  measure.name === 'rto.redundancy' &&
+  !hasAssertion &&
+  planned.grown?.some((one) => one === subject.system) === true;
 
 /** Two times are made of the same outages as `rto.all`, so they count only if they have a limit. */
 const isTime = ({ measure: { name }, hasAssertion }: Series): boolean =>
