@@ -11,9 +11,11 @@ import { showProgress } from '../report/progress.ts';
 import {
   type Cost,
   figure,
+  rehearsed,
   type SimulatedFault,
   type Simulation,
   simulatedPlan,
+  simulatedRollout,
   simulatedRuns,
 } from '../testing/simulated-gate.ts';
 import { judgeGate } from '../verdict/judge.ts';
@@ -262,6 +264,20 @@ describe('a harmful change', () => {
     expect(judgement.kind).toBe('fail');
     expect(trials.map(({ scenario }) => scenario).join('')).toBe('aaaaaaaa');
   });
+});
+
+test('a problem of the rehearsal that may be chance waits only for the quickest scenario', async () => {
+  const simulation = { scenarios: { a: [watched()], b: [failover()] } };
+  const plan = simulatedPlan(simulation, { rollouts: [{ name: 'r', limits: [], canRun: true }] });
+  const clock = virtualClock();
+  const run: RunGateOptions['run'] = async (key, control) => {
+    if (key.scenario !== 'r') return simulatedRuns(simulation, clock)(key, control);
+    const rehearsal = key.arm === 'baseline' ? rehearsed() : rehearsed({ isCertain: false });
+    return { ...simulatedRollout(key, 'fail'), rehearsal };
+  };
+  const { judgement, trials } = await clock.run(() => runGate({ plan, clock, run }));
+  expect(judgement.kind).toBe('fail');
+  expect(trials.map(({ scenario }) => scenario).join('')).toMatch(/^raar+$/);
 });
 
 describe('a soak test', () => {

@@ -12,7 +12,7 @@ import type { GateJudgement } from '../verdict/judgement.ts';
 import { withNextStep } from '../verdict/next-step.ts';
 import type { Sample } from '../verdict/outcome.ts';
 import type { Need } from '../verdict/regressions.ts';
-import type { NextRun } from '../verdict/rehearsal/next-run.ts';
+import { type NextRun, nextRun } from '../verdict/rehearsal/next-run.ts';
 import { timeLeftMs } from '../verdict/time-left.ts';
 import type { GateTrial } from '../verdict/trial.ts';
 import { type BeforeSamplesOptions, beforeSamples, rehearse } from './before-samples.ts';
@@ -80,9 +80,18 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
   }
   if (gate.cannotPass) return gate.result('pairs');
   gate.beginSampling();
-  const ranOutOf = await samplePairs({
+  const { plan } = options;
+  if (plan.sampling.length > 1 && plan.rollouts?.some((one) => nextRun(one, gate.trials))) {
+    // The quickest scenario may decide sooner than more rehearsals. The others would take longer.
+    const quickest = { ...plan, sampling: plan.sampling.slice(0, 1) };
+    await followUp(await takeSamples(gate, { ...options, run, plan: quickest }));
+  }
+  return followUp(await takeSamples(gate, { ...options, run }));
+}
+
+function takeSamples(gate: GateState, options: RunGateOptions): Promise<'pairs' | 'budget'> {
+  return samplePairs({
     ...options,
-    run,
     endBy: gate.endBy,
     needs: () => gate.needs(),
     trials: () => gate.trials,
@@ -91,7 +100,6 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
     onTrial: (trial) => gate.addTrial(trial),
     onSetAside: (runs) => gate.setAside(runs),
   });
-  return followUp(ranOutOf);
 }
 
 /** What a running gate has measured, how that is judged, and how much time it has taken. */
