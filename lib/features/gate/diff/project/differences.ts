@@ -85,7 +85,10 @@ export function projectDifferences(
     ...inProject.differences,
     ...images,
     ...accepted,
-    ...files.map(({ path, change }) => exercised({ file: path, change })),
+    ...files.map(({ path, change }) => ({
+      ...exercised({ file: path, change }),
+      ...(platform.changedParts && { reason: 'if the playbooks use it, which the runs will show' }),
+    })),
   ];
   return {
     differences: [

@@ -55,7 +55,7 @@ export function differencesAsUsed(
   const files = new Set(parts.map(({ file }) => file));
   const early = (one: Difference): Difference =>
     one.status === 'not judged'
-      ? { ...one, reason: `${one.reason}, but the candidate was not provisioned` }
+      ? { ...one, reason: `${one.reason}; the gate ended before the candidate had new machines` }
       : one;
   return inOrder([
     ...differences.filter(({ file, status }) => status !== 'exercised' || !files.has(file)),
