@@ -11,6 +11,7 @@ import {
 } from '../testing/literal-samples.ts';
 import { rehearsed } from '../testing/simulated-gate.ts';
 import { judgeGate } from './judge.ts';
+import { nextRun } from './rehearsal/next-run.ts';
 
 const planned: PlannedRollout = { name: 'rollout', limits: [], canRun: true };
 const broken: LiteralRun = { verdict: 'error', error: { code: 'ENGINE_GONE', message: '' } };
@@ -68,4 +69,14 @@ test('an inconclusive rollout does not end the gate before the final read', () =
   expect(
     judgeGate({ plan: { ...planOf({ a: 1 }), rollouts: [planned] }, trials: [], live }),
   ).toMatchObject({ kind: 'unknown', isSure: false });
+});
+
+test('a rehearsal whose data could not be judged is run once more', () => {
+  const spoilt: LiteralRun = {
+    verdict: 'unknown',
+    rehearsal: { ...rehearsed(), unread: { db: 'a sync' } },
+  };
+  const next = (...runs: LiteralRun[]) => nextRun(planned, trialsOf([], runs, 'rollout'))?.arm;
+  expect([next(spoilt), next(spoilt, spoilt)]).toEqual(['candidate', undefined]);
+  expect([gate([spoilt, spoilt]).kind, gate([spoilt, {}]).kind]).toEqual(['unknown', 'pass']);
 });

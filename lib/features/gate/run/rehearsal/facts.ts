@@ -38,7 +38,14 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
       [...findingsOf(report, 'lost-writes'), ...oldData].flatMap((one) =>
         one.status === 'known'
           ? []
-          : [[systemOf(one, history), one.status === 'unknown' ? one.reason : one.note]],
+          : [
+              [
+                systemOf(one, history),
+                one.status === 'unknown'
+                  ? one.reason
+                  : `more writes may be lost than were counted (${one.note})`,
+              ],
+            ],
       ),
     ),
     kept: oldData

@@ -4,6 +4,7 @@ import { isHarnessError } from '../early-verdict.ts';
 import { ofArm } from '../groups.ts';
 import type { GateTrial, TrialKey } from '../trial.ts';
 import { blame } from './blame.ts';
+import { isDataLoss } from './facts.ts';
 
 /** A further run that a rehearsal needs. The arm `baseline` is the control. */
 export interface NextRun extends Pick<TrialKey, 'arm' | 'variant' | 'recreate'> {
@@ -47,8 +48,12 @@ export function nextRun(
     return { arm: 'baseline', variant, recreate: facts.recreated, isUrgent };
   }
 
+  const isUnread = Object.keys(facts.unread).length > 0;
+  const failsAlways = ({ rehearsal }: GateTrial) => rehearsal?.problems[0]?.kind === 'step';
+  if (open.every(({ problem }) => problem.kind === 'health') && runs.every(failsAlways))
+    return undefined;
   // A cluster that cannot even be read will not come back from a power cut without help.
-  const mayReturn = hasRunbook === true || Object.keys(facts.unread).length === 0;
+  const mayReturn = hasRunbook === true || !isUnread;
   if (controls.length > 0 && runs.every(({ rehearsal }) => rehearsal?.isStuck)) {
     if (open.length === 0 && mayReturn)
       return { ...again, variant: { ...variant, skipsRecovery: true } };
@@ -56,6 +61,8 @@ export function nextRun(
   }
   const canBeDecided = open.some(({ tally }) => tally.baseline.n > 0 || controls.length < 2);
   if (canBeDecided) return own.length < PAIRS_WITH_OUTLIER ? again : undefined;
-  const wasHeldUp = blamed.length === 0 && last.verdict !== 'pass' && last.onSlowHost;
-  return wasHeldUp && own.length === 1 ? again : undefined;
+  // A slow host, or a `sync` of another program, may have spoilt the only run. Its problems still count.
+  const isDown = facts.problems.some((one) => !isDataLoss(one));
+  const mayBeSpoilt = isUnread || (facts.doubt !== undefined && last.onSlowHost);
+  return mayBeSpoilt && !isDown && own.length === 1 ? again : undefined;
 }

@@ -65,13 +65,17 @@ function resultOf(
     return { kind: 'pass', because, next: '', trial };
   }
   if (shared.length === 0) return { ...unknown, because: doubt, ...unfinished };
-  const because = `it could not have failed, because ${doubt}. ${describeShared(shared)}`;
-  return { ...unknown, because, next: NEXT_SHARED, ...unfinished };
+  const isEarly = trial.rehearsal?.reached === 0;
+  const why = isEarly ? 'the baseline does not recover from being applied either' : doubt;
+  const because = `it could not have failed, because ${why}. ${describeShared(shared)}`;
+  return { ...unknown, because, next: isEarly ? NEXT_ROLLOUT : NEXT_SHARED, ...unfinished };
 }
 
 const NEXT_MORE_RUNS = 'More runs are needed to decide this. Raise --budget.';
+const NEXT_ROLLOUT =
+  'Give the topology a `rollout` that your cluster survives, such as one node at a time (docs/rehearsal.md).';
 const NEXT_SHARED =
-  'The baseline has this problem without the change. Fix that first, or give the gate your own `rollout` or your recovery runbook (docs/rehearsal.md).';
+  'The baseline has this problem without the change. Fix that first, or give the gate your recovery runbook (docs/rehearsal.md).';
 
 /** Only a workload can show what a service needed of the files that it has lost. */
 function uncheckedStorage(
@@ -130,7 +134,7 @@ const SHARED_SHOWN = 3;
 
 const describeShared = (shared: readonly Blamed[]): string =>
   `The same happens without the change: ${shortList(
-    shared.map(({ problem }) => problem.words),
+    [...new Set(shared.map(({ problem }) => problem.words))],
     SHARED_SHOWN,
   )}`;
 
