@@ -39,10 +39,6 @@ export const stepResultSchema = z.object({
   unnamedStorage: names.describe(
     'For `apply` on Compose: the mounts that became anonymous volumes, which `down` discards.',
   ),
-  notApplied: z
-    .literal(true)
-    .optional()
-    .describe('For `apply`: it failed because a run cannot apply this revision.'),
   filesRead: z
     .array(z.string())
     .readonly()

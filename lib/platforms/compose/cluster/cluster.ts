@@ -172,7 +172,8 @@ function watchMembers(
   const byName = new Map(members.map((one) => [placeOf(one.planned).name, one]));
   const noteRestart = findRestarts((name, exit) => {
     const member = byName.get(name);
-    if (member !== undefined)
+    // `up` runs a finished job again.
+    if (member !== undefined && !services.get(member)?.isFinished())
       onRestart?.({ machine: member.machine, service: member.name, ...exit });
   });
   return watchContainers(docker, { label: [`${labels.run}=${run}`] }, (name, event) => {

@@ -105,7 +105,6 @@ async function applyToHosts(
 const refused = (why: string): Outcome => ({
   ...failed(`the revision cannot be applied in a run: ${why}`),
   notTried: true,
-  notApplied: true,
 });
 
 async function applyToContainers(

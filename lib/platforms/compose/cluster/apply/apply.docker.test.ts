@@ -87,7 +87,8 @@ test('a revision is applied as on a server, survives a power cut, and is rolled 
     ),
   );
   expect(release).toEqual(['db', 'only-new', 'only-old', '/named of db']);
-  expect(rollback).toEqual(['db,same', 'only-old', 'only-new', '/named of db']);
+  // The anonymous volume of a removed service does not return with it.
+  expect(rollback).toEqual(['db,same', 'only-old', 'only-new', '/named of db,/data of only-old']);
   expect(readdirSync(join(root, 'old', 'conf'))).toEqual(['old']);
   expect(readdirSync(join(root, 'new', 'conf'))).toEqual(['new']);
 });
