@@ -1,6 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { silent } from '../../../core/async/progress.ts';
+import { galera } from '../../../index.ts';
 import { exec } from '../api/exec.ts';
 import { helperRun } from '../api/labels.ts';
 import { removeRun } from '../cleanup/leftovers.ts';
@@ -23,7 +24,11 @@ test('the disk store notices each sync of the host, and not that of a machine', 
   const common = { docker, run, labels, image: images.get('machine') ?? '' };
   await using made = new AsyncDisposableStack();
   made.defer(() => removeRun(docker, run));
-  const diskStore = made.use(await startDiskStore({ ...common, medium: 'memory', disks: 'plain' }));
+  // Its disks are resized.
+  const topology = galera({ preloadMiB: 1 });
+  const diskStore = made.use(
+    await startDiskStore({ ...common, topology, medium: 'memory', disks: 'plain' }),
+  );
   const machine = { machine: 'm1', name: `blackstart-${run}-m1`, folders: 0 };
   const disk = await dockerDisk({ ...common, ...machine, diskStore, barriers: 'on' });
   await disk.tryWrite();

@@ -207,6 +207,8 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
 async function mountIdleDisk(agent: Agent, run: string): Promise<string> {
   const device = `/dev/loop${await runInDiskStore(agent, ['rack', 'attach', run, '+idle'])}`;
   await runInDiskStore(agent, ['mount', '-t', 'ext4', '-o', 'noinit_itable', device, '/srv']);
+  // The first mount after a resize leaves a transaction, whose commit would look like a sync of the host.
+  await runInDiskStore(agent, ['sync', '--file-system', '/srv']);
   return device;
 }
 
