@@ -46,7 +46,7 @@ export function composeCommand(source: ComposeSource): readonly [string, ...stri
     throw new UsageError(
       `expected Docker Compose ${OLDEST.major}.${OLDEST.minor} or later, found none`,
       {
-        hint: 'Install the package docker-compose (Debian 13), docker-compose-v2 (Ubuntu) or docker-compose-plugin (from Docker).',
+        hint: 'Install the package docker-compose (Debian 13), docker-compose-v2 (Ubuntu) or docker-compose-plugin (from Docker). Only the first docker-compose in PATH is tried.',
       },
     );
   }
