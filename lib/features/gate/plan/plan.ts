@@ -33,7 +33,9 @@ export interface GatePlan {
   /** The changed files that the playbooks get. */
   readonly changedParts?: {
     readonly topologies: readonly ChangedParts[];
-    /** Whether nothing else differs, and no sample runs a playbook. */
+    /** Whether nothing else differs. */
+    readonly isWholeChange: boolean;
+    /** Whether that is so, and no sample runs a playbook. */
     readonly isDecidedEarly: boolean;
   };
 }

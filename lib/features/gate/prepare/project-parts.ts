@@ -30,13 +30,16 @@ export function planChangedParts(options: ChangedPartsOptions): Pick<GatePlan, '
     const parts = platform.changedParts?.(deploymentIn(baseline.topology).plan, plan, ofFiles);
     return parts === undefined ? [] : withAcceptedParts(parts, accept);
   });
+  const isWholeChange = topologies.every((one) => one.files.length === change.length);
   const isDecidedEarly =
-    topologies.every((one) => one.files.length === change.length) &&
+    isWholeChange &&
     !arms.some(
       ({ candidate }) =>
         candidate.setup?.length || candidate.schedule.some(({ fault }) => isStep(fault.kind)),
     );
-  return topologies.length === 0 ? {} : { changedParts: { topologies, isDecidedEarly } };
+  return topologies.length === 0
+    ? {}
+    : { changedParts: { topologies, isWholeChange, isDecidedEarly } };
 }
 
 function withAcceptedParts(

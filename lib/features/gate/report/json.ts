@@ -44,6 +44,10 @@ export function gateJson(report: GateReport) {
     plan: {
       ...plan,
       changedParts: undefined,
+      changedFiles: plan.changedParts && {
+        ifUnread: plan.changedParts.topologies[0]?.files.map(({ difference }) => difference) ?? [],
+        isWholeChange: plan.changedParts.isWholeChange,
+      },
       budgetMs: report.budgetMs ?? null,
       expectedMs: expectedMs(plan),
     },

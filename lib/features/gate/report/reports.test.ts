@@ -218,6 +218,24 @@ test('every report names a pair that was discarded after running side by side, w
   ]);
 });
 
+test('the plan in gate.json lists the changed files, and not their parts', () => {
+  const difference = {
+    file: 'site.yml',
+    change: 'changed',
+    status: 'not judged',
+    reason: '',
+  } as const;
+  const topologies = [
+    { versions: { baseline: 'a', candidate: 'b' }, files: [{ difference, before: [], after: [] }] },
+  ];
+  const changedParts = { topologies, isWholeChange: true, isDecidedEarly: false };
+  const { plan } = gateJson(literalGate({ plan: { ...literalGate().plan, changedParts } }));
+  expect([plan.changedFiles, plan.changedParts]).toEqual([
+    { ifUnread: [difference], isWholeChange: true },
+    undefined,
+  ]);
+});
+
 test('a dry run of a change that cannot pass gives no time to a pass', () => {
   const plan = { ...literalGate().plan, outOfSight: ['no run shows a'] };
   const preview = previewReport(literalGate({ plan }), plain);

@@ -59,6 +59,7 @@ async function gate({
     rollouts: [{ name: 'rollout', limits: [], canRun: true }],
     changedParts: {
       topologies: [{ versions: { baseline: 'baseline', candidate: 'candidate' }, files }],
+      isWholeChange: true,
       isDecidedEarly,
     },
   });
