@@ -1,5 +1,5 @@
 // Compose resolves these projects. No container of theirs is started.
-import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
@@ -32,7 +32,9 @@ function projectWith(text: string) {
     writeFileSync(join(folder, 'compose.yaml'), 'services: { server: { image: redis } }\n');
     writeFileSync(join(folder, 'blackstart.yaml'), scenario('usual', 'compose.yaml'));
   }
-  appendFileSync(join(candidate, 'blackstart.yaml'), '\n# edited\n');
+  const edited = JSON.parse(scenario('usual', 'compose.yaml'));
+  edited.expect.push({ measure: 'rto.all', atMost: '9s' });
+  writeFileSync(join(candidate, 'blackstart.yaml'), JSON.stringify(edited));
   writeFileSync(file, text);
   const choose = (...more: readonly string[]) =>
     projectArms(projectScenariosIn(candidate), { baseline, candidate, scenario: [file, ...more] });
