@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { hasPower } from '../../../core/cluster/machine.ts';
 import type { Applied, ApplyRevision, MountOf } from '../../../core/cluster/revision.ts';
 import type { Service } from '../../../core/cluster/service.ts';
@@ -72,7 +73,12 @@ async function applyTo(
   const outcomes = await (context.apply
     ? applyToContainers(context.apply, context, settings)
     : applyToHosts(context, settings));
-  if (!outcomes.some(({ notTried }) => notTried)) revisions?.use(revision);
+  if (outcomes.some(({ notTried }) => notTried)) return outcomes;
+  revisions?.use(revision);
+  // The next power cut comes long after a release. One within seconds would leave its new files empty.
+  await allAfterSettled(
+    [...machines, ...others].filter(hasPower).map(async ({ disk }) => disk?.sync()),
+  );
   return outcomes;
 }
 
