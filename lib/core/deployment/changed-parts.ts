@@ -16,6 +16,22 @@ interface Changed {
   readonly difference: Difference;
   readonly before: Place;
   readonly after: Place;
+  readonly pieces?: readonly ChangedPiece[];
+}
+
+/** A branch of a template, a key of a dictionary, or a fact of `set_fact`. It may be unused in something that is used. */
+export interface ChangedPiece extends Pick<Changed, 'before' | 'after'> {
+  readonly kind: 'branch' | 'value';
+  /** As in a sentence: `its key tls.port`. */
+  readonly name: string;
+  /** The branch around it. */
+  readonly within: Place;
+  readonly only?: 'condition';
+  /**
+   * Set if only these variables decide the branch, and each has one value on every host. For those that
+   * no changed file defines, the baseline must show that they were `unset`.
+   */
+  readonly options?: { readonly names: readonly string[]; readonly unset: readonly Place[] };
 }
 
 export interface ChangedFile extends Changed {
@@ -23,6 +39,10 @@ export interface ChangedFile extends Changed {
   readonly parts?: readonly ChangedPart[];
   /** Set if it may be another program's file. Its parts then count only if a playbook parses it. */
   readonly mayBeData?: true;
+  /** Set for a template or a role's file. Another program that reads it may only have copied it. */
+  readonly needsTask?: true;
+  /** It is `rendered` if the running Ansible has found the branches that the `pieces` refer to. */
+  readonly shape?: Place;
 }
 
 export interface ChangedPart extends Changed {

@@ -2,9 +2,19 @@ import { z } from 'zod';
 
 /**
  * What happened to a place in a project. `handled`: it ran as a handler, or only because another task
- * reported a change. A variable has the outcome of the task that evaluated it.
+ * reported a change. A variable, a branch or a file has the outcome of the task that used it. `read`: any
+ * program read the file. `stored`: `set_fact` evaluated the variable. `unset`: the variable was not defined.
  */
-export type Use = 'ran' | 'handled' | 'skipped' | 'changed' | 'read' | 'parsed';
+export type Use =
+  | 'ran'
+  | 'handled'
+  | 'skipped'
+  | 'changed'
+  | 'read'
+  | 'parsed'
+  | 'rendered'
+  | 'stored'
+  | 'unset';
 
 /** What a playbook has used of its project. It has no values. */
 export const usageSchema = z.object({
@@ -13,7 +23,7 @@ export const usageSchema = z.object({
     .array(z.string())
     .readonly()
     .describe(
-      'Each is `ran`, `handled`, `skipped`, `changed`, `read` or `parsed`, and the place of a task, a variable or a file.',
+      'Each is a use, such as `ran`, `skipped` or `read`, and the place of a task, a variable or a file.',
     ),
 });
 

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { Readable } from 'node:stream';
 import type Docker from 'dockerode';
 import { pack } from 'tar-stream';
@@ -6,12 +6,13 @@ import { expect, test } from 'vitest';
 import { silent } from '../../../core/async/progress.ts';
 import type { Usage } from '../../../core/history/usage.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import type { Difference } from '../../../core/user-files/difference.ts';
 import { judgeParts } from '../../../features/gate/verdict/exercised/parts.ts';
 import { exec } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import { setUp } from '../../docker/setup/set-up.ts';
-import { addContents, containerOptions, OWN } from '../controller/contents.ts';
+import { addContents, containerOptions, OWN, program } from '../controller/contents.ts';
 import type { Provisioner } from '../plan.ts';
 import { findFiles } from '../project/provisioner.ts';
 import { parseEvent } from '../provisioning/outcome.ts';
@@ -20,14 +21,15 @@ import { UNUSED } from './compare-parts.ts';
 import { filesOf } from './testing/two-versions.ts';
 import { marksOf, versionOf } from './usage.ts';
 
-const COMMAND = 'ansible-playbook -i hosts site.yml';
+/** As a wrapper may, it runs a copy of a role. */
+const COMMAND =
+  'python3 -m tarfile -c /tmp/all.tar kept && python3 -m tarfile -e /tmp/all.tar /tmp && ANSIBLE_ROLES_PATH=/tmp/kept ansible-playbook -i hosts site.yml';
 
 const EXPECTED = {
-  'a playbook read it': 'roles/db/files/data.yml, roles/db/templates/used.j2',
-  'its tasks or variables could not be compared': 'roles/db/tasks/plain.json',
-  'no playbook read it': 'README.md, roles/db/templates/unused.j2',
+  'its tasks or variables could not be compared': 'plain.json',
+  'no playbook read it': 'README.md, unused.j2',
   'a task used it':
-    'ansible_user, by_lookup, by_vars, direct, in_template, inner, of_host, of_play, package, parameter, secret',
+    'ansible_user, by_lookup, by_vars, data.yml, direct, in_template, inner, of_host, of_play, package, parameter, piped.txt, secret, used.j2',
   'a task of the baseline used it': 'dropped',
   'it decided whether a task ran': 'switch',
   'nothing used it': 'ansible_usr, in_dead_branch, in_title, misspelt, spare',
@@ -48,6 +50,31 @@ const EXPECTED = {
   'under the baseline, it was skipped, or cannot work in a container': 'Removed and skipped',
   'it never ran': 'Not included, Rescue, Start, Tagged',
   'Ansible reads the same tasks and variables': 'Moved',
+};
+
+const OPEN_PIECES = {
+  'no host took the branch in line 1':
+    'condition.j2, fallback.j2, included.j2, macro.j2, on-a-fact.j2',
+  'no host took the branch in line 2': 'header.j2',
+  'no host took the branch in line 4': 'branch.j2',
+  'no host took the branch in line 1 of the baseline': 'removed.j2',
+  'no host took its branch on big': 'Inline, chosen',
+  'its branches could not be compared': 'delimiters.j2',
+  'it was read or copied, but no task used it': 'copied.j2, stored.j2',
+  'nothing used its key spare': 'looped, partly, through_fact',
+  'nothing used its key b.port': 'nested',
+  'nothing used its key port': 'combined',
+  'nothing used its fact unread': 'Facts',
+  'it only went into a fact that nothing used': 'for_chain, for_unread',
+  'nothing used it': 'behind_branch, behind_key, not_by_action',
+};
+
+const JUDGED_PIECES = {
+  'a task used it':
+    'as_argument, as_environment, as_json, by_action, by_filter, by_get, by_own_lookup, comment.j2, for_fact, for_include, iterated, literal.j2, new_port, new_switch, of_hostvars, printed, taken.j2, without_key',
+  'a task used it; the branch in line 1 has no effect: new_switch turns it off': 'switch.j2',
+  'a task used it; the branch in line 1 of the baseline has no effect: old_option turns it off':
+    'dropped.j2',
 };
 
 test.for([
@@ -84,18 +111,29 @@ test.for([
       ),
     ]);
     const judged = judgeParts(parts, { onNewMachines, onRunningCluster: [rolledOut] });
-    const byReason = [...Map.groupBy(judged, ({ reason }) => reason)].map(([reason, same]) => [
-      reason,
-      same
-        .map(({ setting, file }) => setting ?? file)
-        .toSorted()
-        .join(', '),
-    ]);
-    expect(Object.fromEntries(byReason)).toEqual(EXPECTED);
+    const isPiece = ({ file }: Difference) => file.startsWith('kept/');
+    expect.soft(byReason(judged.filter((one) => !isPiece(one)))).toEqual(EXPECTED);
+    expect
+      .soft(byReason(judged.filter((one) => isPiece(one) && one.status === 'not judged')))
+      .toEqual(OPEN_PIECES);
+    expect
+      .soft(byReason(judged.filter((one) => isPiece(one) && one.status !== 'not judged')))
+      .toEqual(JUDGED_PIECES);
     // Neither the value in the vault, nor a digest of any value.
     expect(JSON.stringify([parts, rolledOut])).not.toMatch(/Zq81xw|[\da-f]{20}/);
   },
 );
+
+const byReason = (all: readonly Difference[]) =>
+  Object.fromEntries(
+    [...Map.groupBy(all, ({ reason }) => reason)].map(([reason, same]) => [
+      reason,
+      same
+        .map(({ setting, file }) => setting ?? basename(file))
+        .toSorted()
+        .join(', '),
+    ]),
+  );
 
 /** The project's only host is the controller itself. */
 async function play(docker: Docker, tag: string, provisioner: Provisioner): Promise<Usage> {
@@ -111,7 +149,7 @@ async function play(docker: Docker, tag: string, provisioner: Provisioner): Prom
   archive.finalize();
   await container.putArchive(Readable.from(archive), { path: '/' });
   await container.start();
-  const script = `if ${COMMAND} > /tmp/log 2>&1; then cat ${OWN}/events; else cat /tmp/log; false; fi`;
+  const script = `if (${program('container')} for_running && ${COMMAND}) > /tmp/log 2>&1; then cat ${OWN}/events; else cat /tmp/log; false; fi`;
   const { exitCode, output } = await exec(docker, container, ['sh', '-c', script], {
     withinMs: 600_000,
   });
@@ -120,5 +158,7 @@ async function play(docker: Docker, tag: string, provisioner: Provisioner): Prom
     .trim()
     .split('\n')
     .map((line) => parseEvent(line, new Map()));
-  return { version: versionOf(provisioner), marks: marksOf(events, []) };
+  const read = await exec(docker, container, ['sh', '-c', `${program('container')} files_read`]);
+  const files = read.output.split('\0').map((path) => path.replace('/project/', ''));
+  return { version: versionOf(provisioner), marks: marksOf(events, files) };
 }

@@ -1,4 +1,4 @@
-import { realpathSync } from 'node:fs';
+import { readFileSync, realpathSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ChangedFile, ChangedParts, Place } from '../../../core/deployment/changed-parts.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
@@ -10,6 +10,7 @@ import { copiedFiles } from '../project/copy.ts';
 import { sourceOf } from '../project/layout.ts';
 import { taskMasker } from '../provisioning/task-names.ts';
 import { compareParts, UNUSED } from './compare-parts.ts';
+import { comparePieces, type Side, type Sides } from './compare-pieces.ts';
 import type { Outline } from './outline.ts';
 import { nearName, versionOf } from './usage.ts';
 
@@ -27,12 +28,14 @@ export function changedParts(
   const names = changed.map(({ file }) => file);
   const [old, now] = [parse(baseline.provisioner, names), parse(candidate.provisioner, names)];
   const split = names.filter((file) =>
-    [old, now].every((one) => !one.places.has(file) || one.outline[file]),
+    [old, now].every((one) => !one.places.has(file) || one.outline[file]?.parts),
   );
-  const partsIn = ({ outline }: Parsed) =>
-    split.flatMap((file) => outline[file]?.parts.map((part) => ({ ...part, file })) ?? []);
-  const parts = compareParts(partsIn(old), partsIn(now), {
-    mentions: searchIn(candidate.provisioner),
+  const sides = {
+    old: sideOf(baseline.provisioner, old, split),
+    now: sideOf(candidate.provisioner, now, split),
+  };
+  const parts = compareParts({
+    ...sides,
     inOneVersion: new Set(
       split
         .filter((file) => old.places.has(file) !== now.places.has(file))
@@ -51,10 +54,12 @@ export function changedParts(
           .filter(({ difference }) => difference.file === file)
           .map(({ difference, ...part }) => ({
             ...part,
+            pieces: (part.pieces ?? []).map((one) => ({ ...one, name: mask(one.name) })),
             difference: { ...difference, setting: mask(difference.setting ?? '') },
           })),
       }),
-      ...(![old, now].some(({ outline }) => outline[file]?.isAnsible) && { mayBeData: true }),
+      ...(![old, now].some(({ outline }) => outline[file]?.isAnsible) &&
+        asData(file, [old, now], sides)),
     }),
   );
   return {
@@ -78,9 +83,6 @@ interface Parsed {
   readonly outline: Outline;
 }
 
-/** No Ansible is started for these. */
-const IS_TEXT = /\.(j2|md|rst)$/;
-
 function parse(provisioner: Provisioner, names: readonly string[]): Parsed {
   const copies = Map.groupBy(
     provisioner.files.filter((file) => names.includes(nearName(provisioner, file))),
@@ -92,8 +94,50 @@ function parse(provisioner: Provisioner, names: readonly string[]): Parsed {
       .map((same) => same.map((file) => nearName(provisioner, file)))
       .flatMap((same) => same.map((name) => [name, same] as const)),
   );
-  const wanted = [...places.keys()].filter((name) => !IS_TEXT.test(name));
+  const wanted = [...copies].flatMap(([path, same]) =>
+    isPlainText(path) ? [] : same.map((file) => nearName(provisioner, file)),
+  );
   return { places, outline: wanted.length === 0 ? {} : outlineOf(provisioner, wanted) };
+}
+
+/** No Ansible is started for these. */
+const isPlainText = (path: string): boolean =>
+  /\.(md|rst)$/.test(path) && !/\{[{%]/.test(readFileSync(path, 'utf8'));
+
+function sideOf(provisioner: Provisioner, { outline }: Parsed, split: readonly string[]): Side {
+  const parts = split.flatMap(
+    (file) => outline[file]?.parts?.map((part) => ({ ...part, file })) ?? [],
+  );
+  const templates = Object.values(outline).flatMap(
+    ({ isAnsible, template }) => (!isAnsible && template) || [],
+  );
+  return {
+    parts,
+    pieces: [...parts, ...templates].flatMap(({ pieces = [] }) => pieces),
+    mentions: searchIn(provisioner),
+  };
+}
+
+const FOR_TASKS = /\.j2$|(^|\/)(templates|roles\/.+\/files)\//;
+const NO_BRANCHES = '?';
+
+/** What must be used of a file if it is a template or the data of a task. */
+function asData(
+  file: string,
+  [old, now]: readonly [Parsed, Parsed],
+  sides: Sides,
+): Pick<ChangedFile, 'mayBeData' | 'needsTask' | 'shape' | 'pieces'> {
+  const ownerIn = ({ outline, places }: Parsed) => ({
+    pieces: outline[file]?.template?.pieces,
+    place: places.get(file) ?? [],
+  });
+  const shape = now.outline[file]?.template?.shape ?? NO_BRANCHES;
+  return {
+    mayBeData: true,
+    ...(FOR_TASKS.test(file) && { needsTask: true }),
+    shape: ownerIn(now).place.map((name) => name + shape),
+    pieces: comparePieces(ownerIn(old), ownerIn(now), sides),
+  };
 }
 
 function searchIn(provisioner: Provisioner): (pattern: RegExp) => boolean {

@@ -1,23 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ChangedPart, Place } from '../../../core/deployment/changed-parts.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
+import { comparePieces, type Side, type Sides, word } from './compare-pieces.ts';
 import { type Pair, type PartOfFile, pairsOf } from './pairs.ts';
 
-export interface Surroundings {
-  /** Whether any file of the candidate matches. */
-  readonly mentions: (pattern: RegExp) => boolean;
+export interface Surroundings extends Sides {
   /** The base names of the added and the removed files. */
   readonly inOneVersion: ReadonlySet<string>;
   readonly placeOf: (file: string) => Place;
 }
 
 /** The plays, tasks and variables that differ in more than their spelling. */
-export function compareParts(
-  before: readonly PartOfFile[],
-  after: readonly PartOfFile[],
-  surroundings: Surroundings,
-): readonly ChangedPart[] {
-  const pairs = pairsOf(before, after);
+export function compareParts(surroundings: Surroundings): readonly ChangedPart[] {
+  const pairs = pairsOf(surroundings.old.parts, surroundings.now.parts);
   const context = { ...surroundings, pairs };
   return pairs.flatMap(({ old, now }): ChangedPart | [] => {
     const part = now === undefined ? old : now;
@@ -27,18 +22,24 @@ export function compareParts(
     if (found === undefined || (surroundings.inOneVersion.has(onlyIncludes) && !(old && now)))
       return [];
     const { change, ...needs } = found;
+    const ownerOf = (one: PartOfFile | undefined) => ({
+      pieces: one?.pieces,
+      place: one ? placeOf(one, surroundings) : [],
+    });
+    const [before, after] = [ownerOf(old), ownerOf(now)];
     return {
       ...needs,
       kind: kind === 'variable' || kind === 'rest' ? kind : 'task',
       ...(kind === 'variable' && { name: [`$${name}`] }),
-      before: old ? placeOf(old, surroundings) : [],
-      after: now ? placeOf(now, surroundings) : [],
+      before: before.place,
+      after: after.place,
+      pieces: comparePieces(before, after, surroundings),
       difference: {
         file,
         ...(now?.line && { line: now.line }),
         setting: name,
         change: kind === 'rest' ? change : `${kind} ${change}`,
-        ...(now === undefined && isForgotten(part, surroundings) ? FORGOTTEN : UNUSED),
+        ...(now === undefined && isForgotten(part, surroundings.now) ? FORGOTTEN : UNUSED),
       },
     };
   });
@@ -68,7 +69,7 @@ function changeOf(
     isDeepStrictEqual(new Set(one), new Set(now.onChange)),
   );
   const doesTheSame = old.meaning === now.meaning && isDeepStrictEqual(old.items, now.items);
-  if (!doesTheSame || !reactsAlike || listensOtherwise(old, now, context)) {
+  if (!doesTheSame || !reactsAlike || listensOtherwise(old, now, context.now)) {
     const items = (now.items ?? []).flatMap((item, index) =>
       old.items?.includes(item) === false
         ? [placeOf(now, context).map((one) => `${one}[${index}]`)]
@@ -92,7 +93,7 @@ const precedes = (one: PartOfFile, other: PartOfFile): boolean =>
   one.file === other.file && one.kind === other.kind && (one.line ?? 0) < (other.line ?? 0);
 
 /** A handler may be renamed together with all that notify it. */
-function listensOtherwise(old: PartOfFile, now: PartOfFile, { mentions }: Surroundings): boolean {
+function listensOtherwise(old: PartOfFile, now: PartOfFile, { mentions }: Side): boolean {
   const [before, after] = [topicsOf(old), topicsOf(now)];
   return (
     before.some((topic) => !after.includes(topic) && mentions(notifying(topic))) ||
@@ -111,12 +112,8 @@ const notifying = (topic: string): RegExp =>
   );
 
 /** Whether nothing is left that could use a removed handler or variable, on any host. */
-function isForgotten(part: PartOfFile, { mentions }: Surroundings): boolean {
+function isForgotten(part: PartOfFile, { mentions }: Side): boolean {
   const { kind, name } = part;
   if (kind === 'handler') return !topicsOf(part).map(notifying).some(mentions);
-  return (
-    kind === 'variable' &&
-    !name.startsWith('ansible_') &&
-    !mentions(new RegExp(`\\b${RegExp.escape(name)}\\b`))
-  );
+  return kind === 'variable' && !name.startsWith('ansible_') && !mentions(word(name));
 }

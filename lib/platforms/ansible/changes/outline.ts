@@ -1,8 +1,11 @@
-/** What outline.py reports, by the name of each file that Ansible can parse. */
+/** What outline.py reports, by the name of each file. */
 export type Outline = Readonly<Record<string, OutlinedFile>>;
 
 interface OutlinedFile {
-  readonly parts: readonly Part[];
+  /** Absent unless Ansible can parse it. */
+  readonly parts?: readonly Part[];
+  /** Its branches, in case it is rendered. In a mark, `shape` follows the name of the file. */
+  readonly template?: { readonly shape: string; readonly pieces: readonly Piece[] };
   /** False if it may be the YAML of another program. */
   readonly isAnsible: boolean;
 }
@@ -28,4 +31,24 @@ export interface Part {
   readonly scope?: string;
   /** The base name of a file that it includes, without a condition or any other keyword. */
   readonly onlyIncludes?: string;
+  /** Whether a variable's value has no template. */
+  readonly isLiteral?: boolean;
+  readonly pieces?: readonly Piece[];
+}
+
+/** See `ChangedPiece`. A `fallback` is the argument of the filter `default`. */
+export interface Piece {
+  readonly kind: 'then' | 'else' | 'fallback' | 'key' | 'fact';
+  readonly name: string;
+  /** In a mark, this follows the place of its owner, unless it `isInline`. */
+  readonly place: string;
+  /** Set for a branch in the text of a task or a variable. */
+  readonly isInline?: true;
+  /** The place of the branch around it. */
+  readonly within?: string;
+  /** The digest of its condition, or of its name. */
+  readonly identity: string;
+  readonly meaning: string;
+  /** The variables that decide a branch, or the name of a key or a fact. */
+  readonly names: readonly string[];
 }

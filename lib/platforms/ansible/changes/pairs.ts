@@ -5,19 +5,31 @@ export interface PartOfFile extends Part {
 }
 
 /** One part in the baseline and in the candidate. */
-export type Pair =
-  | { readonly old: PartOfFile | undefined; readonly now: PartOfFile }
-  | { readonly old: PartOfFile; readonly now: undefined };
+export type Pair<One = PartOfFile> =
+  | { readonly old: One | undefined; readonly now: One }
+  | { readonly old: One; readonly now: undefined };
 
-/** Finds each part again, also under another name or in another file. The pairs are in the candidate's order. */
-export function pairsOf(
+/** Finds each part again, also under another name or in another file. */
+export const pairsOf = (
   before: readonly PartOfFile[],
   after: readonly PartOfFile[],
-): readonly Pair[] {
+): readonly Pair[] =>
+  pairsBy(
+    before,
+    after,
+    LIKENESSES.map((likeness) => (part: PartOfFile) => [identityOf(part), likeness(part)]),
+  );
+
+/** Each likeness pairs what the earlier ones have left. The pairs are in the candidate's order. */
+export function pairsBy<One extends object>(
+  before: readonly One[],
+  after: readonly One[],
+  likenesses: readonly ((one: One) => unknown)[],
+): readonly Pair<One>[] {
   const left = new Set(before);
-  const found = new Map<PartOfFile, PartOfFile>();
-  for (const likeness of LIKENESSES) {
-    const keyOf = (part: PartOfFile) => JSON.stringify([identityOf(part), likeness(part)]);
+  const found = new Map<One, One>();
+  for (const likeness of likenesses) {
+    const keyOf = (one: One) => JSON.stringify(likeness(one));
     const open = Map.groupBy(left, keyOf);
     for (const now of after) {
       const old = found.has(now) ? undefined : open.get(keyOf(now))?.shift();

@@ -4,14 +4,18 @@ import type {
   ChangedParts,
   Place,
 } from '../../../../core/deployment/changed-parts.ts';
-import type { Usage, Use } from '../../../../core/history/usage.ts';
 import type { Difference } from '../../../../core/user-files/difference.ts';
-
-/** What the playbooks of both versions have used. */
-export interface Usages {
-  readonly onNewMachines: readonly Usage[];
-  readonly onRunningCluster: readonly Usage[];
-}
+import { withPieces } from './pieces.ts';
+import {
+  type Both,
+  exercised,
+  type Finding,
+  hasRun,
+  notJudged,
+  type Seen,
+  seenIn,
+  type Usages,
+} from './seen.ts';
 
 /** A difference for each changed task, variable or other file. One that was used covers no other. */
 export function judgeParts(
@@ -27,41 +31,22 @@ export function judgeParts(
     if (parts === undefined || (mayBeData && !isParsed))
       return listed(difference, ofFile(file, seen));
     if (parts.length === 0) return listed(difference, SAME);
-    return parts.map((part) => listed(part.difference, RULES[part.kind](part, seen)));
+    return parts.map((part) =>
+      listed(part.difference, withPieces(RULES[part.kind](part, seen), part.pieces ?? [], seen)),
+    );
   });
 }
 
-/** Whether a changed task or variable has acted on any machine, even if that is too little to judge it. */
+/** Whether a changed task, variable or file has acted on any machine, even if that is too little to judge it. */
 export function hasAnyEffect({ versions, files }: ChangedParts, usages: Usages): boolean {
   const [old, now] = [seenIn(usages, versions.baseline), seenIn(usages, versions.candidate)];
   return files
-    .flatMap(({ parts = [] }) => parts)
+    .flatMap<ChangedFile | ChangedPart>((file) => file.parts ?? file)
     .some(({ before, after }) =>
       (['ran', 'handled'] as const).some(
         (use) => old.anywhere(use, before) || now.anywhere(use, after),
       ),
     );
-}
-
-type Lookup = (use: Use, place: Place) => boolean;
-type Seen = Readonly<Record<keyof Usages | 'anywhere', Lookup>>;
-type Both = Readonly<Record<'old' | 'now', Seen>>;
-type Finding = Pick<Difference, 'status' | 'reason'>;
-
-function seenIn(usages: Usages, version: string): Seen {
-  const lookUp = (all: readonly Usage[]): Lookup => {
-    const marks = new Set(all.flatMap((one) => (one.version === version ? one.marks : [])));
-    return (use, place) => place.some((name) => marks.has(`${use} ${name}`));
-  };
-  const [onNewMachines, onRunningCluster] = [
-    lookUp(usages.onNewMachines),
-    lookUp(usages.onRunningCluster),
-  ];
-  return {
-    onNewMachines,
-    onRunningCluster,
-    anywhere: (use, place) => onNewMachines(use, place) || onRunningCluster(use, place),
-  };
 }
 
 /** What is accepted or harmless without a use stays so. */
@@ -75,23 +60,36 @@ const SAME: Finding = {
   status: 'same meaning',
   reason: 'Ansible reads the same tasks and variables',
 };
-const exercised = (reason: string): Finding => ({ status: 'exercised', reason });
-const notJudged = (reason: string): Finding => ({ status: 'not judged', reason });
+const ONLY_HANDLED = notJudged(
+  'only a handler on new machines used it, and none on the cluster with data',
+);
 
 const RULES: Readonly<Record<ChangedPart['kind'], (part: ChangedPart, seen: Both) => Finding>> = {
   task: ofTask,
   variable: ofVariable,
-  rest: ofFile,
+  rest: ofRead,
 };
 
-function ofFile({ before, after }: ChangedFile | ChangedPart, { old, now }: Both): Finding {
-  const isRead = after.length > 0 ? now.anywhere('read', after) : old.anywhere('read', before);
-  return isRead ? exercised('a playbook read it') : notJudged('no playbook read it');
+function ofFile(file: ChangedFile, seen: Both): Finding {
+  const { before, after, needsTask, shape = [], pieces = [] } = file;
+  const { old, now } = seen;
+  const [own, place] = after.length > 0 ? [now, after] : [old, before];
+  const isRendered = now.anywhere('rendered', after) || old.anywhere('rendered', before);
+  if (hasRun(own, place)) {
+    if (now.anywhere('rendered', after) && !now.anywhere('rendered', shape))
+      return notJudged('its branches could not be compared');
+    return withPieces(exercised('a task used it'), isRendered ? pieces : [], seen);
+  }
+  if (own.anywhere('handled', place)) return ONLY_HANDLED;
+  return (needsTask || isRendered) && own.anywhere('read', place)
+    ? notJudged('it was read or copied, but no task used it')
+    : ofRead(file, seen);
 }
 
-/** A task may be only for installing. A handler will meet the data one day, so new machines do not test it. */
-const hasRun = (seen: Seen, place: Place): boolean =>
-  seen.anywhere('ran', place) || seen.onRunningCluster('handled', place);
+function ofRead({ before, after }: ChangedFile | ChangedPart, { old, now }: Both): Finding {
+  const isRead = after.length > 0 ? now.anywhere('read', after) : old.anywhere('read', before);
+  return isRead ? exercised('Ansible or a command read it') : notJudged('no playbook read it');
+}
 
 function ofTask(part: ChangedPart, { old, now }: Both): Finding {
   const { before, after, only, overtaken = [], items = [], needsChange } = part;
@@ -134,12 +132,13 @@ function ofVariable({ before, after, name = [] }: ChangedPart, { old, now }: Bot
   if (own.anywhere('handled', place))
     return own === old && now.onRunningCluster('handled', name)
       ? exercised('a handler ran without it')
-      : notJudged('only a handler on new machines used it, and none on the cluster with data');
+      : ONLY_HANDLED;
   if (own.anywhere('skipped', place))
     return hasRun(other, name)
       ? exercised('it decided whether a task ran')
       : notJudged('only skipped tasks used it');
+  if (hasRun(own, name)) return notJudged('the tasks used another definition of it');
   return notJudged(
-    hasRun(own, name) ? 'the tasks used another definition of it' : 'nothing used it',
+    own.anywhere('stored', name) ? 'it only went into a fact that nothing used' : 'nothing used it',
   );
 }

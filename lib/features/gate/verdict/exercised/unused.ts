@@ -7,7 +7,8 @@ import { inOrder, notJudged } from '../../diff/summary.ts';
 import type { GatePlan } from '../../plan/plan.ts';
 import type { GateJudgement } from '../judgement.ts';
 import type { GateTrial } from '../trial.ts';
-import { hasAnyEffect, judgeParts, type Usages } from './parts.ts';
+import { hasAnyEffect, judgeParts } from './parts.ts';
+import type { Usages } from './seen.ts';
 
 export interface UsingRuns {
   readonly plan: GatePlan;

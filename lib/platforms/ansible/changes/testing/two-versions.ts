@@ -1,5 +1,8 @@
-/** A project in two versions: `«old|new»` marks each change. `NEW` is set on new machines. */
+import { PIECES } from './pieces.ts';
+
+/** A project in two versions: `«old|new»` marks each change, and `| name` is a filter. `NEW` is set on new machines. */
 const PROJECT: Readonly<Record<string, string>> = {
+  ...PIECES,
   'ansible.cfg': '[defaults]\ngathering = explicit\nvault_password_file = password',
   password: 'made-up',
   hosts: `[db]
@@ -29,6 +32,7 @@ reformatted: «"{{a}}"|'{{ a }}'»
   vars: { of_play: «1|2» }
   roles:
     - { role: db, parameter: «1|2» }
+    - pieces
     «|- { role: idle }»`,
   'roles/idle/tasks/main.yml': '- { debug: , when: false }',
   'roles/base/tasks/main.yml': '- debug:',
@@ -46,6 +50,7 @@ reformatted: «"{{a}}"|'{{ a }}'»
 «- { name: Obsolete, debug: }|»`,
   'roles/db/tasks/plain.json': '[{"debug": "msg=«a|b»", "when": false}]',
   'roles/db/files/data.yml': 'key: «a|b»',
+  'roles/db/files/piped.txt': 'piped «a|b»',
   'roles/db/tasks/roll.yml': '- { name: In a handler, debug: msg=«a|b» }',
   'roles/db/tasks/RedHat.yml': `
 «- { name: Wait, command: wait }|»
@@ -63,7 +68,7 @@ reformatted: «"{{a}}"|'{{ a }}'»
       - "{{ direct }}"
       - "{{ outer }} {{ hostvars.m1.of_host }} {{ lookup('vars', 'by_' + 'lookup') }} {{ vars['by_' + 'vars'] }}"
       - "{{ overridden }} {{ dropped | default(0) }} {{ of_play }} {{ parameter }} {{ package }} {{ secret }}"
-      - "{{ lookup('template', 'used.j2') }} {{ lookup('file', 'data.yml') }}"
+      - "{{ lookup('template', 'used.j2') }} {{ lookup('file', 'data.yml') }} {{ lookup('pipe', 'cat roles/db/files/*.txt') }}"
   changed_when: lookup('env', 'NEW') != ''
   register: config
   notify: [Restart, Roll]
@@ -94,6 +99,6 @@ export const filesOf = (version: 'baseline' | 'candidate'): Readonly<Record<stri
   Object.fromEntries(
     Object.entries(PROJECT).map(([name, text]) => [
       name,
-      text.replaceAll(/«(.*?)\|(.*?)»/g, version === 'baseline' ? '$1' : '$2'),
+      text.replaceAll(/«(.*?)\|(?! \w)(.*?)»/g, version === 'baseline' ? '$1' : '$2'),
     ]),
   );

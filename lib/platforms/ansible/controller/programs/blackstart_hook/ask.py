@@ -61,7 +61,7 @@ def ask_outline():
     if QUESTION["arguments"] or not answers:
         answers += of_type("answer", run_directly())
     files = [pair for answer in answers for pair in answer["files"].items()]
-    return {"outline": dict(sorted(files, key=lambda pair: pair[1]["isAnsible"]))}
+    return {"outline": dict(sorted(files, key=lambda pair: (pair[1]["isAnsible"], len(pair[1]))))}
 
 
 def small_texts():

@@ -5,9 +5,11 @@ import os
 import re
 from collections.abc import Mapping
 
-from .common import SETTINGS, is_template, position_of
+from . import pieces
+from .common import MOST_TEMPLATE_BYTES, SETTINGS, is_template, position_of
 from .meaning import as_list, call_of, conditions, meaning_of
 from .parts import BRANCHES, SECTIONS, definitions, entries, included_by, inventories, is_meta, place_of, role_of, role_place
+from .values import texts_in
 
 CONDITIONS = ("changed_when", "failed_when", "until")
 # They decide in which order the hosts get a change.
@@ -17,23 +19,37 @@ OF_ANSIBLE = re.compile(r"/(tasks|handlers|defaults|vars|group_vars|host_vars|me
 
 
 def outline(names, loader, inventory):
-    """A file that Ansible cannot parse or decrypt is left out."""
+    """A file that Ansible cannot parse or decrypt has no parts."""
     found = {}
     for name in names:
         path = os.path.realpath(os.path.join(SETTINGS["workingFolder"], name))
+        found[name] = {"isAnsible": False}
         # It may be any text or data.
+        with contextlib.suppress(Exception):
+            if os.path.getsize(path) <= MOST_TEMPLATE_BYTES:
+                found[name]["template"] = pieces.of_template(loader._get_file_contents(path)[0].decode())
+        if name.endswith(".j2"):
+            continue
         with contextlib.suppress(Exception):
             data = None if path in inventories else loader.load_from_file(path)
             parts = [*others_in(path, data, inventory), *variables_in(path, data)]
             has_plays = any(one["kind"] == "play" for one in parts)
             is_ansible = (has_plays or OF_ANSIBLE.search(path)) and not DEPLOYED.search(path)
-            found[name] = {"parts": parts, "isAnsible": path in inventories or bool(is_ansible)}
+            found[name].update(parts=parts, isAnsible=path in inventories or bool(is_ansible))
     return found
 
 
 def variables_in(path, data):
+    with open(path, "rb") as file:
+        hidden = {"name": "one of its keys"} if file.read(14) == b"$ANSIBLE_VAULT" else {}
     for place, scope, name, value in definitions(path, data):
-        yield {**part("variable", name, name, place), "scope": scope, "meaning": meaning_of(value)}
+        yield {
+            **part("variable", name, name, place),
+            "scope": scope,
+            "meaning": meaning_of(value),
+            "isLiteral": not any(is_template(text) for _, text in texts_in(value)),
+            "pieces": [*({**one, **hidden} for one in pieces.keys(value)), *pieces.inline_branches(value)],
+        }
 
 
 def part(kind, name, source, place):
@@ -81,6 +97,8 @@ def task_part(task, section, blocks):
         keywords.pop("vars", None)
         if not blocks and keywords.keys() <= {"name", "tags"} and "file" in arguments:
             more["onlyIncludes"] = os.path.basename(arguments["file"])
+    evaluated = [value for key, value in keywords.items() if key in ("vars", "environment", "loop") or key.startswith("with_")]
+    more["pieces"] = [*pieces.facts(arguments if module == "set_fact" else {}), *pieces.inline_branches([arguments, evaluated])]
     if items := pop_items(keywords):
         more["items"] = [meaning_of(one) for one in items]
     if section == "handlers":

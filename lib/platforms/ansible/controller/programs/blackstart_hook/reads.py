@@ -1,15 +1,17 @@
 """Sees which variables Ansible evaluates: in a template, through hostvars or vars, or as its own settings."""
 
 import re
-from collections import ChainMap
 
-from .common import around
+from .common import MAGIC, around
+from .plugins import is_for_plugin, noted
+from .probes import use_member, use_whole
+from .trace import trace
+from .values import is_all_variables
 
 INTERPRETER = re.compile(r"ansible_\w+_interpreter$")
 
 
-def watch_reads(note):
-    """Calls `note` with the variables and the name."""
+def watch_reads():
     from ansible.plugins.lookup.vars import LookupModule
     from ansible.vars.hostvars import HostVarsVars
     from ansible.vars.manager import VariableManager
@@ -20,47 +22,44 @@ def watch_reads(note):
     except ImportError:  # before core 2.19
         from ansible.template import AnsibleEnvironment, Templar as Engine
 
-    # What is being templated, from the outside in: the engine, and whether it is only the name of a task.
-    stack, titles = [], set()
-
-    def read(name, variables=None):
-        if stack and not any(is_title for _, is_title in stack):
-            note(stack[-1][0].available_variables if variables is None else variables, name)
+    titles = set()
 
     def templating(template, engine, *args, **kwargs):
         text = args[0] if args and isinstance(args[0], str) else ""
-        stack.append((engine, not stack and text in titles))
-        try:
+        with trace.templating(engine, text, titles):
             # Before core 2.19, a number or a boolean does not reach Jinja.
             if single := re.fullmatch(r"{{\s*(\w+)\s*}}\n?", text):
                 read(single[1])
-            return template(engine, *args, **kwargs)
-        finally:
-            stack.pop()
+            result = template(engine, *args, **kwargs)
+            return use_whole(result) if isinstance(result, (dict, list)) and is_for_plugin() else result
 
     for method in ("template", "do_template", "evaluate_expression"):
         if hasattr(Engine, method):
             around(Engine, method)(templating)
-    watch_names(read)
+    watch_names()
 
-    def of_vars(get, environment, owner, key):
-        if isinstance(owner, dict) and isinstance(key, str) and "playbook_dir" in owner:
+    def of_dictionary(get, environment, owner, key):
+        if is_all_variables(owner) and isinstance(key, str):
             read(key)
-        return get(environment, owner, key)
+        value = get(environment, owner, key)
+        if isinstance(owner, dict) and isinstance(key, (str, int, float)):
+            use_member(owner, key, value)
+        return value
 
-    around(AnsibleEnvironment, "getitem")(of_vars)
-    around(AnsibleEnvironment, "getattr")(of_vars)
+    around(AnsibleEnvironment, "getitem")(of_dictionary)
+    around(AnsibleEnvironment, "getattr")(of_dictionary)
 
     @around(HostVarsVars, "__getitem__")
     def of_host(get, host, name):
-        read(name, host._vars)
-        return get(host, name)
+        if trace.steps:
+            trace.read(host._vars, name)
+        return noted(host._vars, name, get(host, name))
 
     @around(LookupModule, "run")
     def of_lookup(run, lookup, terms, variables=None, **kwargs):
         for term in terms:
             if isinstance(term, str):
-                note(variables or {}, term)
+                trace.read(variables or {}, term)
         return run(lookup, terms, variables, **kwargs)
 
     @around(VariableManager, "get_vars")
@@ -69,12 +68,26 @@ def watch_reads(note):
         return get_vars(*args, **kwargs)
 
 
-def watch_names(read):
+def read(name):
+    if trace.steps:
+        trace.read(trace.step.engine.available_variables, name)
+
+
+def watch_names():
     """Jinja looks up all names at the start of a template. Only the compiled code knows which ones it reaches."""
     from jinja2 import Environment
     from jinja2.compiler import CodeGenerator
+    from jinja2.runtime import Context
 
     Environment.blackstart_read = staticmethod(read)
+
+    @around(Context, "resolve_or_missing")
+    def looking_up(resolve, context, name):
+        if not trace.steps or MAGIC.match(str(name)):
+            return resolve(context, name)
+        variables = trace.step.engine.available_variables
+        trace.examine(variables, name)
+        return noted(variables, name, resolve(context, name))
 
     @around(CodeGenerator, "visit_Name")
     def reporting(visit, generator, node, frame):
@@ -95,10 +108,3 @@ def settings_among(variables):
     known = {one["name"] for option in options for one in option.get("vars") or ()}
     known.update(*constants.MAGIC_VARIABLE_MAPPING.values())
     return [name for name in variables if name in known or INTERPRETER.match(str(name))]
-
-
-def definition_in(variables, name):
-    """The value before templating. Raises KeyError if there is none."""
-    if isinstance(variables, ChainMap):
-        return definition_in(next((one for one in variables.maps if name in one), {}), name)
-    return dict.__getitem__(variables, name) if isinstance(variables, dict) else variables[name]

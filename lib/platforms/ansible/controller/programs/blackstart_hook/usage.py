@@ -1,73 +1,100 @@
-"""Reports which tasks ran, and which definitions of variables they used. core/history/usage.ts has the form.
-
-Tasks run in forked workers, so the notes meet in a file. The digests of values never leave this container.
-"""
+"""Reports which tasks ran, and which definitions of variables they used. core/history/usage.ts has the form."""
 
 import contextlib
-import functools
 import json
 import os
 import re
+import sys
+import time
 from collections.abc import Mapping
 
-from . import FOLDER
-from .common import MAGIC, PROJECT, SETTINGS, around, emit, position_of
-from .meaning import as_list, digest
+from .branches import short_name
+from .common import SETTINGS, around, emit, is_template, position_of
+from .flow import Flow
+from .meaning import as_list
+from .origins import first_read_since, in_project, originals
 from .parts import definitions, inventories, place_of, role_place
-from .reads import definition_in, settings_among, watch_reads
+from .plugins import watch_plugins
+from .probes import use_by, use_key, use_whole, watch_templates
+from .reads import settings_among, watch_reads
+from .trace import NOTES, note, trace, value_of
+from .values import is_among, settings_in, texts_in
 
-NOTES = f"{FOLDER}/usage-{os.getpid()}"
 AFTER_CHANGE = re.compile(r"""(\.|\[['"]|\bis\s+|\|\s*)changed\b""")
+# They only store, print or check a dictionary.
+WITHOUT_EFFECT = ("set_fact", "debug", "validate_argument_spec")
+STARTED = time.time()
 
-written = set()
 # For the position of a play, the entries that have imported it.
 importers = {}
-# For the task of a worker: the variables that it has evaluated, and for each item whether it ran.
-current = None
-
-
-def note(how, path, place, value=None):
-    line = json.dumps([how, path and os.path.realpath(path), place, value])
-    if line not in written:
-        written.add(line)
-        with open(NOTES, "ab", buffering=0) as notes:
-            notes.write(line.encode() + b"\n")
 
 
 def watch(queue):
     from ansible.executor.task_executor import TaskExecutor
     from ansible.plugins.strategy import StrategyBase
 
-    watch_reads(note_read)
+    watch_reads()
+    watch_templates()
+    watch_plugins()
+    watch_arguments(TaskExecutor)
     watch_files()
+
+    @around(queue, "run")
+    def before_workers(run, *args, **kwargs):
+        """Each worker would list the files again."""
+        originals()
+        return run(*args, **kwargs)
 
     @around(TaskExecutor, "run")
     def in_worker(run, executor):
-        global current
-        current = {"reads": {}, "items": []}
         task = executor._task
+        trace.begin(task)
+        for path, text in texts_in(task.args if short_name(task.action) == "set_fact" else None):
+            if is_template(text) and not is_template(path[0]) and not path[0].endswith("_params"):
+                trace.facts_of[text] = (*trace.facts_of.get(text, ()), path[0])
         result = run(executor)
-        if any(current["items"]):
+        if any(trace.items):
             for name in settings_among(executor._job_vars):
-                note_read(executor._job_vars, name)
+                trace.read(executor._job_vars, name)
+                use_whole(executor._job_vars[name])
         note_task(task, executor._host, result)
         return result
 
     @around(StrategyBase, "_execute_meta")
     def in_strategy(execute, strategy, task, play_context, iterator, target_host):
-        global current
-        current = {"reads": {}, "items": []}
+        trace.begin(task)
         results = execute(strategy, task, play_context, iterator, target_host)
         for one in results:
             note_item(one._return_data if hasattr(one, "_return_data") else one._result)
         note_task(task, target_host, {})
-        current = None
+        trace.begin(None)
         return results
 
     @around(queue, "cleanup")
     def at_end(cleanup, manager):
         emit("used", marks=sorted(set(marks(manager._loader))))
         return cleanup(manager)
+
+
+def watch_arguments(executor_class):
+    """A module may use each key that it gets, and so may the lookup of a loop."""
+    from ansible.playbook.task import Task
+
+    @around(Task, "post_validate")
+    def of_module(validate, task, *args, **kwargs):
+        validate(task, *args, **kwargs)
+        if short_name(task.action) not in WITHOUT_EFFECT:
+            use_whole([dict(task.args), task.environment, task.module_defaults])
+
+    @around(executor_class, "_get_loop_items")
+    def of_loop(get_items, executor):
+        items, task = get_items(executor), executor._task
+        if short_name(task.loop_with) == "subelements":
+            for _, text in texts_in(task.loop):
+                use_key(text)
+        elif task.loop_with and use_by(task.loop_with) is use_whole:
+            use_whole([raw for raw, _ in trace.digests.values()])
+        return items
 
 
 def watch_files():
@@ -77,18 +104,19 @@ def watch_files():
     @around(DataLoader, "load")
     def parsing(load, loader, data, file_name=None, *args, **kwargs):
         if file_name and os.path.isfile(file_name):
-            note("parsed", os.fsdecode(file_name), "")
+            note("parsed", os.fsdecode(file_name))
         return load(loader, data, *([file_name] if file_name else []), *args, **kwargs)
 
     # The access times also show what other programs read, but not every file system has them.
     def reading(read, loader, *args, **kwargs):
         result = read(loader, *args, **kwargs)
         for path in args[:1]:
-            note("read", loader.path_dwim(path), "")
+            note("read", loader.path_dwim(path))
         return result
 
     around(DataLoader, "get_real_file")(reading)
     around(DataLoader, "_get_file_contents")(reading)
+    sys.addaudithook(note_opened)
 
     @around(PlaybookInclude, "load")
     def importing(load, data, *args, **kwargs):
@@ -98,37 +126,22 @@ def watch_files():
         return playbook
 
 
-def note_read(variables, name):
-    if MAGIC.match(str(name)):
-        return
-    try:
-        found = [definition_in(variables, name)]
-    except KeyError:
-        found = []
-    reads = current["reads"] if current else {}
-    key = (name, *map(id, found))
-    if key not in reads:
-        # A template may change the value later. It is kept, so that no other gets its id.
-        reads[key] = (value_of(found[0]) if found else None, found)
-    if not current:
-        note("ran", None, f"${name}", reads[key][0])
-
-
-def value_of(raw):
-    from ansible import constants
-
-    if isinstance(raw, Mapping) and constants.DEFAULT_HASH_BEHAVIOUR == "merge":
-        return "merged"
-    # Ansible decides whether a value that cannot be decrypted or templated is an error.
-    with contextlib.suppress(Exception):
-        return digest(raw)
-    return None
+def note_opened(event, arguments):
+    """Jinja and plugins open files without Ansible's loader."""
+    if event == "open" and trace.is_on and not isinstance(arguments[0], int) and not arguments[2] & (os.O_CREAT | os.O_NOATIME):
+        path = os.fsdecode(arguments[0])
+        if not path.endswith(".pyc"):
+            trace.opened.append(path)
+            trace.scope.files.add(path)
 
 
 def note_item(result):
     """`creates` and `removes` skip a command with the result ok."""
-    if current:
-        current["items"].append(not result.get("skipped") and not str(result.get("msg")).startswith("Did not run command"))
+    if trace.task:
+        trace.items.append(not result.get("skipped") and not str(result.get("msg")).startswith("Did not run command"))
+        if short_name(trace.task.action) == "set_fact":
+            for name, value in result.get("ansible_facts", {}).items():
+                trace.facts.setdefault(str(name), []).append(value_of(value))
 
 
 def note_task(task, host, result):
@@ -148,13 +161,12 @@ def note_task(task, host, result):
     is_new = host.name in SETTINGS.get("newHosts", ())
     if is_new and is_handler:
         return
-    how = "skipped" if not any(current["items"]) else "handled" if is_handler else "ran"
-    for (name, *_), (value, _) in current["reads"].items():
-        note(how, None, f"${name}", value)
+    how = "skipped" if not any(trace.items) else "handled" if is_handler else "ran"
     own = getattr(task, "_ds", None)
     if task.loop is not None:
-        for index, has_run in enumerate(current["items"]):
+        for index, has_run in enumerate(trace.items):
             note_at(how if has_run else "skipped", own, f"[{index}]")
+    trace.end(how, **links_of(task, sources, result))
     # An include has run if one of its tasks has.
     if isinstance(task, TaskInclude) and how != "skipped":
         return
@@ -170,6 +182,19 @@ def note_task(task, host, result):
             note_at("changed", source)
 
 
+def links_of(task, sources, result):
+    """A loop passes its items to the tasks that it includes, and to those that read its result."""
+    own = getattr(task, "_ds", None)
+    file = position_of(own)[0] and in_project(position_of(own)[0])
+    results = result.get("results", []) if task.loop is not None else [result]
+    return {
+        "place": file and file + place_of(own),
+        "within": [str(position_of(one)) for one in sources if position_of(one) != position_of(own)],
+        "passes": [str(one) for one in (task.register, position_of(own)) if one and (task.loop is not None or trace.facts)],
+        "isCacheable": bool(trace.facts) and any(one.get("_ansible_facts_cacheable") for one in results),
+    }
+
+
 def note_at(how, source, suffix=""):
     if path := position_of(source)[0]:
         note(how, path, place_of(source) + suffix)
@@ -177,43 +202,28 @@ def note_at(how, source, suffix=""):
 
 def marks(loader):
     for path in inventories:
-        note("parsed", path, "")
-    notes, uses = set(), {}
+        note("parsed", path)
+    lines = []
     with contextlib.suppress(FileNotFoundError), open(NOTES) as file:
-        notes = {tuple(json.loads(line)) for line in file}
-    for how, path, place, value in notes:
-        if value:
-            uses.setdefault(place, []).append((value, how))
+        lines = file.readlines()
+    flow = Flow(json.loads(line) for line in reversed(lines) if line.startswith("{"))
+    yield from flow.marks
+    notes = [json.loads(line) for line in set(lines) if line.startswith("[")]
+    by_ansible = flow.opened | {in_project(path) for how, path, _ in notes if how == "read"}
+    # A task may start another program, such as rsync.
+    yield from (f"ran {name}" for name in first_read_since(STARTED) if name not in by_ansible)
+    for how, path, place in notes:
         if not path or in_project(path):
             yield f"{how} {in_project(path) if path else ''}{place}"
-    for path in (path for how, path, _, _ in notes if how == "parsed" and in_project(path)):
-        # It may have any data.
-        with contextlib.suppress(Exception):
-            for place, _, name, raw in definitions(path, None if path in inventories else loader.load_from_file(path)):
-                hows = [how for value, how in uses.get(f"${name}", ()) if value == value_of(raw)]
-                yield from (f"{how} {in_project(path)}{place}" for how in hows)
+            if how == "parsed":
+                # It may have any data.
+                with contextlib.suppress(Exception):
+                    yield from marks_of_variables(path, loader, flow)
 
 
-@functools.lru_cache(None)
-def in_project(path):
-    """The name of a file in the project. pip or a wrapper may have copied it to another place."""
-    if not path.startswith(f"{PROJECT}/"):
-        named = files_by_name().get(os.path.basename(path), ()) if os.path.isfile(path) else ()
-        same = [one for one in named if os.path.isfile(one) and is_copy(path, one)]
-        path = max(same, key=lambda one: len(os.path.commonprefix([one[::-1], path[::-1]])), default=None)
-    return path and os.path.relpath(path, SETTINGS["workingFolder"])
-
-
-def is_copy(path, original):
-    """The original must not count as read."""
-    with open(path, "rb") as one, open(os.open(original, os.O_NOATIME), "rb") as other:
-        return one.read() == other.read()
-
-
-@functools.lru_cache(None)
-def files_by_name():
-    found = {}
-    for folder, _, names in os.walk(PROJECT):
-        for name in names:
-            found.setdefault(name, []).append(os.path.join(folder, name))
-    return found
+def marks_of_variables(path, loader, flow):
+    for place, _, name, raw in definitions(path, None if path in inventories else loader.load_from_file(path)):
+        uses = flow.uses[name, value_of(raw)] if name in flow.uses else ()
+        yield from (f"{how} {in_project(path)}{place}" for how, _ in uses)
+        for index, setting in enumerate(settings_in(raw) if uses else ()):
+            yield from (f"{how} {in_project(path)}{place}#{index}" for how, keys in uses if is_among(keys, *setting))
