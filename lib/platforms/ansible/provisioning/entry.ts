@@ -1,7 +1,6 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { type Provisioned, resultSchema } from './provision.ts';
 
 const startSchema = z.object({
   /** `boot` of the clones, `repeat` of provisioning on them, or provisioning from the `image`. */
@@ -12,18 +11,6 @@ const startSchema = z.object({
 
 /** How a run brings its machines into the provisioned state. */
 export type Start = z.infer<typeof startSchema>;
-
-/** Writes the files of a cache entry, other than its disks. */
-export function writeEntry(folder: string, { written, ...result }: Provisioned): void {
-  writeFile(folder, 'result.json', JSON.stringify(result));
-  writeFile(folder, 'written.tar', written);
-  writeStart(folder, { way: 'boot', reasons: [] });
-}
-
-export const readEntry = (folder: string): Provisioned => ({
-  ...resultSchema.parse(readJson(folder, 'result.json')),
-  written: readFileSync(join(folder, 'written.tar')),
-});
 
 export const writeStart = (folder: string, start: Start): void =>
   writeFile(folder, 'start.json', JSON.stringify(start));

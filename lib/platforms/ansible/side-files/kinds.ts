@@ -36,6 +36,14 @@ export const SIDE_PATTERNS: readonly string[] = SIDE_KINDS.flatMap(({ common, ra
   ...rare,
 ]);
 
+/** Those that configure no server, even if a program copies them to one. */
+export const INERT_PATTERNS: readonly string[] = words(
+  `*.md *.rst *.adoc *.png *.jpg *.svg README* LICENSE* CHANGELOG COPYING NOTICE AUTHORS CONTRIBUTORS CODEOWNERS
+  changelogs/ releasenotes/ mkdocs.yml .readthedocs.y*ml .github/ .gitignore .gitattributes .gitreview .gitlab-ci.yml
+  .gitlab/ .travis.yml .circleci/ .drone.yml .zuul.yaml zuul.d/ Jenkinsfile .*lint* .pre-commit-config.yaml
+  .editorconfig .flake8 .prettier* .devcontainer/ renovate.json* molecule/ Vagrantfile .kitchen.yml`,
+);
+
 export const ROLE_META = /(^|\/)meta\/main\.ya?ml$/;
 
 /** The key of that file which only Ansible Galaxy reads. */

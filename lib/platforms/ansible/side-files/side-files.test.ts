@@ -1,16 +1,20 @@
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { contentsDigest } from '../../../core/user-files/mounted-files.ts';
 import { deploymentTopology } from '../../../deployment/topology.ts';
 import type { AcceptPattern } from '../../../features/gate/diff/accept.ts';
 import { projectDifferences } from '../../../features/gate/diff/project/differences.ts';
 import { deploymentIn } from '../../index.ts';
+import { copiedFiles } from '../project/copy.ts';
 import { ansibleDeployment } from '../project/index.ts';
 import type { ProjectOptions } from '../project/options.ts';
 import { findFiles } from '../project/provisioner.ts';
 import { readProject } from '../project/read.ts';
 import { hostAt, inventoryWith } from '../project/testing/literal-inventory.ts';
+import { writeCheckpoint } from '../stages/checkpoint.ts';
 import { proposedPatterns } from './propose.ts';
+import { sideFiles } from './unused.ts';
 
 type Files = Readonly<Record<string, string>>;
 
@@ -84,6 +88,55 @@ test.for([
   ['roles/kv/molecule/default/converge.yml', 'include_tasks: ../molecule/default/converge.yml'],
 ])('an accepted %s is run with the task `%s`', ([name = '', task = '']) => {
   expect(needsRuns({ [name]: 'new' }, { [TASKS]: task })).toBe(true);
+});
+
+test.for<Files>([
+  { [TASKS]: 'shell: cat */*.c*\ndelegate_to: localhost' },
+  { [TASKS]: `content: "{{ lookup('ansible.builtin.pipe', 'collect') }}"` },
+  { [TASKS]: 'with_fileglob: "{{ found.path }}/*"' },
+  { [TASKS]: 'src: "{{ found.path }}/kv.conf"' },
+  { 'action_plugins/collect.py': '' },
+])('%j may find an accepted file without its path, and a README still needs no run', (files) => {
+  expect(needsRuns({ 'docs/kv.conf': 'new' }, files)).toBe(true);
+  expect(needsRuns({ 'roles/kv/README.md': 'new' }, files)).toBe(false);
+});
+
+test('so may a command, and a value that only Ansible can read may name any file', () => {
+  const plan = {
+    provisioner: findFiles(optionsOf({})).provisioner,
+    clientFolders: new Map(),
+    inventory: inventoryWith({}),
+  };
+  const unusedWith = (more: Partial<typeof plan>) =>
+    sideFiles.unused({ ...plan, ...more }, { patterns: [], texts: [] });
+  const inert = ['roles/kv/README.md', 'roles/kv/molecule/default/converge.yml'];
+  const hosts = [{ ...hostAt('kv1'), variables: { site: '/project/docs' } }];
+  expect(unusedWith({})).toEqual(['docs/index.html', ...inert]);
+  expect(unusedWith({ provisioner: { ...plan.provisioner, commands: ['deploy'] } })).toEqual(inert);
+  expect(unusedWith({ inventory: inventoryWith({ hosts }) })).toEqual(inert);
+});
+
+test.for([
+  ['ran', true],
+  ['read', false],
+] as const)('if the cached provisioning says `%s` of a README, it is run: %s', ([use, isRun]) => {
+  const cache = temporaryFolder({ 'blackstart/machines/entry/result.json': '' });
+  vi.stubEnv('XDG_CACHE_HOME', cache);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const stage = { untouched: [], tasks: [], hosts: [], digest: '', hasLoggedIn: true, notes: [] };
+  writeCheckpoint(join(cache, 'blackstart/machines/entry'), {
+    kind: 'complete',
+    fresh: [],
+    byHand: [],
+    project: '',
+    stages: [{ ...stage, marks: [`${use} roles/kv/README.md`] }],
+    files: copiedFiles(findFiles(optionsOf({})).provisioner).map(([name, file]) => [
+      name,
+      contentsDigest(file),
+    ]),
+  });
+  expect(needsRuns({ 'roles/kv/README.md': 'new' })).toBe(isRun);
+  expect(needsRuns({ 'roles/kv/README.md': 'new' }, { [TASKS]: '- ping:' })).toBe(false);
 });
 
 test('a file is run if an accepted file that is in use names it', () => {

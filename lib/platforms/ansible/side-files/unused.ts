@@ -6,13 +6,17 @@ import type { SideFiles } from '../../../core/deployment/versions.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { namesFile } from '../../../core/user-files/names-file.ts';
 import { foldersAbove, isWithin } from '../../../core/user-files/paths.ts';
-import type { AnsiblePlan, Provisioner } from '../plan.ts';
+import type { Provisioner } from '../plan.ts';
 import { copiedFiles } from '../project/copy.ts';
 import { sourceOf } from '../project/layout.ts';
-import { GALAXY_INFO, ROLE_META, SIDE_PATTERNS } from './kinds.ts';
+import type { ProjectPlan } from '../project/read.ts';
+import { GALAXY_INFO, INERT_PATTERNS, ROLE_META, SIDE_PATTERNS } from './kinds.ts';
+import { readByTasks } from './recorded.ts';
 
-export const sideFiles: SideFiles<Pick<AnsiblePlan, 'provisioner' | 'clientFolders'>> = {
-  unused: ({ provisioner, clientFolders }, { patterns, texts }) => {
+export const sideFiles: SideFiles<
+  Pick<ProjectPlan, 'provisioner' | 'clientFolders' | 'inventory'>
+> = {
+  unused: ({ provisioner, clientFolders, inventory }, { patterns, texts }) => {
     const near = (name: string) => relative(provisioner.workingFolder, name);
     const all = [...SIDE_PATTERNS, ...patterns];
     const offered = provisioner.files.filter(
@@ -21,7 +25,17 @@ export const sideFiles: SideFiles<Pick<AnsiblePlan, 'provisioner' | 'clientFolde
         !isFoundByAnsible(name, provisioner) &&
         !clientFolders.values().some((folder) => isWithin(sourceOf(provisioner, name), folder)),
     );
-    return unnamedAmong(offered, provisioner, texts).map(near);
+    const read = readByTasks(provisioner, offered);
+    // Ansible has decrypted and templated these.
+    const values = [
+      ...inventory.hosts.flatMap(({ variables }) => Object.entries(variables)),
+      ...inventory.replaced,
+    ].map(([, value]) => value);
+    return unnamedAmong(
+      offered.filter((name) => !read.has(name)),
+      provisioner,
+      [...texts, ...values],
+    ).map(near);
   },
   unusedSetting: (path, before, after) => {
     if (!ROLE_META.test(path)) return undefined;
@@ -59,9 +73,22 @@ const wayTo = (name: string): readonly string[] => [...foldersAbove([name]), nam
 const WHOLE_FOLDER =
   /(\bsrc[:=] *["']?\.\.?|\b(playbook_dir|inventory_dir|role_path)( *\| *\w+)* *(\}\}|\)))(\/\.\.?)*(\/\*?)?(["'\s,}]|$)/;
 
-const TOOL_FILES = 'tox.ini pyproject.toml *.lock Pipfile *requirements*';
+/** A task that runs a program on the controller, or that takes files from a folder which only a run can name. */
+const FINDS_FILES =
+  /\blocal_action\b|\bdelegate_to:.*(localhost|127\.0\.0\.1)|connection[:=] *["']?local|\bhosts:.*localhost|(\bwith_|\(\s*["'])[\w.]*?(pipe|lines|fileglob|filetree)\b/;
+const OWN_PLUGIN = /(^|\/)((action|lookup|vars)_plugins|plugins\/(action|lookup|vars))\//;
 
-/** The offered files that nothing else names, directly or through another offered file. */
+const hasPrograms = ({ commands, rollout, files }: Provisioner): boolean =>
+  commands.length > 0 ||
+  rollout !== undefined ||
+  files.some((name) => OWN_PLUGIN.test(name) && !name.includes('ansible_collections/'));
+
+const isInert = (name: string): boolean => INERT_PATTERNS.some((one) => namesFile(one, name));
+
+/**
+ * The offered files that nothing else names, directly or through another offered file. A program needs no
+ * name to find a file, so then only inert files are left.
+ */
 function unnamedAmong(
   offered: readonly string[],
   provisioner: Provisioner,
@@ -88,8 +115,6 @@ function unnamedAmong(
     ...texts,
     ...commands,
     rollout,
-    // A command may start a tool that finds these by itself.
-    commands.length > 0 || rollout ? TOOL_FILES : '',
     ...provisioner.arguments,
     ...Object.values(environment),
   ];
@@ -101,7 +126,12 @@ function unnamedAmong(
       .join('\n');
     if (WHOLE_FOLDER.test(text)) return [];
     const isNamed = namesIn(text);
-    used = [...unused].filter((name) => namesFor(name).some(isNamed));
+    const isOpen = hasPrograms(provisioner) || FINDS_FILES.test(text);
+    // A fact may give the folder.
+    const mayBeFound = (name: string) => isOpen || text.includes(`}}/${basename(name)}`);
+    used = [...unused].filter(
+      (name) => namesFor(name).some(isNamed) || (!isInert(name) && mayBeFound(name)),
+    );
     for (const name of used) unused.delete(name);
   } while (used.length > 0);
   return [...unused];

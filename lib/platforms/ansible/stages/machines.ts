@@ -9,7 +9,7 @@ import { type Guests, startGuests } from '../machines/start-guests.ts';
 import type { AnsiblePlan } from '../plan.ts';
 import type { Booted } from '../provisioning/booted.ts';
 import { cached } from '../provisioning/cache.ts';
-import { readEntry } from '../provisioning/entry.ts';
+import { readEntry } from '../provisioning/entry-result.ts';
 
 export type Machines = Booted & Pick<Guests, 'save'>;
 

@@ -8,7 +8,7 @@ import type { PrepareOptions } from '../../docker/driver.ts';
 import type { AnsiblePlan } from '../plan.ts';
 import { awaitState } from '../provisioning/await-state.ts';
 import { cached } from '../provisioning/cache.ts';
-import { readEntry, writeEntry } from '../provisioning/entry.ts';
+import { readEntry, writeEntry } from '../provisioning/entry-result.ts';
 import { refuseNestedHosts } from '../provisioning/nested-hosts.ts';
 import { failureOf, hasLoggedIn, notesOn, type Outcome } from '../provisioning/outcome.ts';
 import {
