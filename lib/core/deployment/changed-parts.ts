@@ -1,3 +1,4 @@
+import type { Use } from '../history/usage.ts';
 import type { Difference } from '../user-files/difference.ts';
 
 /** The changed files of a platform whose runs report their `Usage`. */
@@ -29,9 +30,12 @@ export interface ChangedPiece extends Pick<Changed, 'before' | 'after'> {
   readonly only?: 'condition';
   /**
    * Set if only these variables decide the branch, and each has one value on every host. For those that
-   * no changed file defines, the baseline must show that they were `unset`.
+   * the change drops, the baseline's marks must confirm that.
    */
-  readonly options?: { readonly names: readonly string[]; readonly unset: readonly Place[] };
+  readonly options?: {
+    readonly names: readonly string[];
+    readonly inBaseline: readonly (readonly [Use, Place])[];
+  };
 }
 
 export interface ChangedFile extends Changed {

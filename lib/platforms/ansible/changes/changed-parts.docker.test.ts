@@ -57,7 +57,7 @@ const OPEN_PIECES = {
     'condition.j2, fallback.j2, included.j2, macro.j2, on-a-fact.j2',
   'no host took the branch in line 2': 'header.j2',
   'no host took the branch in line 4': 'branch.j2',
-  'no host took the branch in line 1 of the baseline': 'removed.j2',
+  'no host took the branch in line 1 of the baseline': 'elsewhere.j2, removed.j2',
   'no host took its branch on big': 'Inline, chosen',
   'its branches could not be compared': 'delimiters.j2',
   'it was read or copied, but no task used it': 'copied.j2, stored.j2',
@@ -70,6 +70,10 @@ const OPEN_PIECES = {
 };
 
 const JUDGED_PIECES = {
+  'no file names it any more': 'on_redhat',
+  'a task of the baseline used it': 'was_off',
+  'a task used it; the branch in line 1 of the baseline has no effect: was_off turns it off':
+    'was-off.j2',
   'a task used it':
     'as_argument, as_environment, as_json, by_action, by_filter, by_get, by_own_lookup, comment.j2, for_fact, for_include, iterated, literal.j2, new_port, new_switch, of_hostvars, printed, taken.j2, without_key',
   'a task used it; the branch in line 1 has no effect: new_switch turns it off': 'switch.j2',

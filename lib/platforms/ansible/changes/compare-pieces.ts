@@ -1,4 +1,5 @@
 import type { ChangedPiece, Place } from '../../../core/deployment/changed-parts.ts';
+import type { Use } from '../../../core/history/usage.ts';
 import type { Piece } from './outline.ts';
 import { type Pair, type PartOfFile, pairsBy } from './pairs.ts';
 
@@ -85,8 +86,10 @@ function optionsOf({ old, now }: Pair<Piece>, sides: Sides): Pick<ChangedPiece, 
     added.every(
       (name) => definitionsOf(name, sides.now).length > 0 && isFixed(name, sides.now, sides.old),
     );
-  const unset = dropped.filter((name) => definitionsOf(name, sides.old).length === 0);
-  return areFixed && names.length > 0
-    ? { options: { names, unset: unset.map((name) => [`$${name}`]) } }
-    : {};
+  // A definition that these hosts did not use may turn the branch on for others.
+  const inBaseline = dropped.map((name): readonly [Use, Place] => {
+    const places = definitionsOf(name, sides.old).map(({ file, place }) => file + place);
+    return places.length > 0 ? ['ran', places] : ['unset', [`$${name}`]];
+  });
+  return areFixed && names.length > 0 ? { options: { names, inBaseline } } : {};
 }

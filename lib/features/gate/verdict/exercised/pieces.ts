@@ -10,7 +10,7 @@ export function withPieces(whole: Finding, pieces: readonly ChangedPiece[], seen
   const unused = pieces.filter((one) => !isUsed(one, seen));
   const outermost = unused.filter((one) => !unused.some((other) => isWithin(one, other)));
   const open = outermost.filter(
-    ({ options }) => !options?.unset.every((name) => seen.old.anywhere('unset', name)),
+    ({ options }) => !options?.inBaseline.every((mark) => seen.old.anywhere(...mark)),
   );
   if (open.length > 0) return notJudged(shortList(distinct(open.map((one) => fateOf(one, seen)))));
   const off = outermost.map(

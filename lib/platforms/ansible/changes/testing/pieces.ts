@@ -1,6 +1,6 @@
 const TEMPLATES: Readonly<Record<string, string>> = {
   'branch.j2': '«a|b»\n{% if not big %}\n«c|d»\n{% elif small %}\n«e|f»\n{% endif %}',
-  'taken.j2': '{% if big %}a{% elif small %}«b|c»{% else %}d{% endif %}',
+  'taken.j2': '{% if big %}\n{% elif small %}«b|c»{% else %}d{% endif %}',
   'condition.j2': '{% if small > «5|6» %}a{% endif %}',
   'removed.j2': 'a«{% if big %}gone{% endif %}|»',
   'on-a-fact.j2': 'a«|{% if ansible_bond0 is defined %}b{% endif %}»',
@@ -13,6 +13,8 @@ const TEMPLATES: Readonly<Record<string, string>> = {
   'literal.j2': 'port «1|{{ new_port | default(1) }}»',
   'switch.j2': `sync «yes|{{ 'yes' if new_switch else 'no' }}»`,
   'dropped.j2': 'a«{% if old_option is defined %}{{ old_option }}{% endif %}|»',
+  'elsewhere.j2': 'a«{% if on_redhat is defined %}b{% endif %}|»',
+  'was-off.j2': 'a«{% if was_off %}b{% endif %}|»',
   'keys.j2': `{{ partly.port }} {{ nested.a.port }} {{ nested.b.host }} {{ by_get.get('got') }} {{ printed }}
 {{ as_json | to_json }} {{ (combined | combine({'port': 9})).port }} {{ without_key.kept }}
 {% for key, value in iterated.items() %}{{ key }} {{ value }}{% endfor %}`,
@@ -24,9 +26,11 @@ const ROLE: Readonly<Record<string, string>> = {
   'templates/copied.j2': 'copied «a|b»',
   'templates/stored.j2': 'stored «a|b»',
   'templates/delimiters.j2': '<< «1|2» if big else 3 >>',
+  'vars/RedHat.yml': 'other: 1\n«on_redhat: true|»',
   'defaults/main.yml': `
 big: false
 small: 1
+«was_off: false|»
 «|new_port: 1»
 «|new_switch: true»
 chosen: "{{ big | ternary(«1|2», 3) }}"

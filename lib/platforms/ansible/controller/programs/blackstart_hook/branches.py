@@ -18,7 +18,7 @@ def branches_in(tree):
     found, elifs = [], set()
     for node in tree.find_all(nodes.Node):
         elifs.update(map(id, getattr(node, "elif_", ())))
-        found += [] if id(node) in elifs else [one for one in branches_of(node) if one.body]
+        found += [] if id(node) in elifs else [one for one in branches_of(node) if not all(map(is_blank, one.body))]
     return found
 
 
@@ -40,6 +40,11 @@ def branches_of(node):
     elif isinstance(node, nodes.Filter) and names_in(node.node):
         arms = {"ternary": ("then", "else"), "default": ("fallback",), "d": ("fallback",)}.get(short_name(node.name), ())
         yield from (Branch(node, arm, [node.node], [body]) for arm, body in zip(arms, node.args))
+
+
+def is_blank(node):
+    """With trim_blocks, such a node does not exist."""
+    return isinstance(node, nodes.Output) and all(isinstance(one, nodes.TemplateData) and not one.data.strip() for one in node.nodes)
 
 
 def short_name(plugin):
