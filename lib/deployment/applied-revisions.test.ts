@@ -51,7 +51,9 @@ test('clients have the password of the revision in use, and both are masked', ()
   const { plan, systems, revisions } = runOf(having('Xk3-first'), having('Zq9-second'));
   const { members, options } = firstOf(systems);
   const login = currentLogin(members, options, (now, own) => now.credential(own.password ?? ''));
+  expect(revisions.newLoginsOf('next')).toEqual([members.name]);
   revisions.use('next');
+  expect(revisions.newLoginsOf('next')).toEqual([]);
   expect(login()).toBe('Zq9-second');
   revisions.use(undefined);
   expect(login()).toBe('Xk3-first');

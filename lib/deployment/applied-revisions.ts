@@ -54,6 +54,13 @@ export function withRevisions(
     }),
     revisions: {
       refusalOf: (key) => refusals.get(key),
+      newLoginsOf: (key) =>
+        run.systems.flatMap((system) => {
+          const [before, after] = [inUse, key].map((one) =>
+            loginOf(counterpartOf(system, all.get(one ?? '')) ?? system),
+          );
+          return isDeepStrictEqual(before, after) ? [] : system.members.name;
+        }),
       inUse: () => inUse,
       use: (key) => {
         inUse = key;
@@ -80,6 +87,11 @@ const counterpartOf = (
   revision?.systems.find(
     (one) => one.members.name === members.name && one.options.protocol === options.protocol,
   );
+
+const loginOf = ({ members, options, secrets }: PlannedSystem): readonly unknown[] => [
+  options.user && members.credential(options.user),
+  ...secrets,
+];
 
 function extended(run: Deployed, revision: Deployed, room: Room | undefined): Deployed {
   const project: UserProject = {

@@ -26,7 +26,11 @@ export const START_WITHIN_MS = 120_000;
 /** A project on machines, and its systems. */
 export interface PlannedProject {
   readonly plan: DeploymentPlan;
-  readonly systems: readonly { readonly members: Members; readonly options: SystemOptions }[];
+  readonly systems: readonly {
+    readonly members: Members;
+    readonly options: SystemOptions;
+    readonly secrets: readonly string[];
+  }[];
 }
 
 /**
@@ -117,7 +121,7 @@ export function planProject(
   });
   return {
     plan,
-    systems: systems.map(({ name, own, servers: planned }) => {
+    systems: systems.map(({ name, own, servers: planned, secrets }) => {
       let running: readonly Machine[] = [];
       const followed = (server: Server): Server => ({
         ...server,
@@ -147,7 +151,7 @@ export function planProject(
         credential: (reference, of = servers.nodes) =>
           naming(name, () => credential(reference, of)),
       };
-      return { members, options: own };
+      return { members, options: own, secrets };
     }),
   };
 }

@@ -43,6 +43,8 @@ export interface MountOf {
 export interface Revisions {
   /** Why a run cannot apply this one, if that is known in advance. */
   refusalOf(revision: string): string | undefined;
+  /** The systems whose clients would get another user or password from it. */
+  newLoginsOf(revision: string | undefined): readonly string[];
   /** From now on, new connections use its login, and playbooks its files. Undefined is the run's own. */
   use(revision: string | undefined): void;
   inUse(): string | undefined;

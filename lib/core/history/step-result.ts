@@ -39,6 +39,7 @@ export const stepResultSchema = z.object({
   unnamedStorage: names.describe(
     'For `apply` on Compose: the mounts that became anonymous volumes, which `down` discards.',
   ),
+  newLogins: names.describe('For `apply`: the systems whose clients got another login at its end.'),
   filesRead: z
     .array(z.string())
     .readonly()

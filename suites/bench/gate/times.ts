@@ -1,6 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { z } from 'zod';
+import { setUpCompose } from '../../../lib/cli/testing/compose-examples.ts';
 import { UsageError } from '../../../lib/core/errors/errors.ts';
 import { sum } from '../../../lib/core/lists.ts';
 import { fixtureFolder, packageFolder } from '../../../lib/core/package-folder.ts';
@@ -34,6 +35,7 @@ export async function gateTimes(
   const prefixes = chosen.filter((one) => !folders.includes(one));
   const names = new Set(chosen.length === 0 ? all : prefixes.flatMap((one) => matching(one, all)));
   for (const folder of folders) console.log(`${folder}\n${await describeGate(folder)}`);
+  if ([...names].some((name) => name.startsWith('compose-'))) await setUpCompose();
   // A new folder has no results and no samples of a baseline to reuse.
   const top = join('reports', `bench-${newRunId(new Date())}`);
   for (const name of names) {

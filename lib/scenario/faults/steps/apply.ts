@@ -74,12 +74,13 @@ async function applyTo(
     ? applyToContainers(context.apply, context, settings)
     : applyToHosts(context, settings));
   if (outcomes.some(({ notTried }) => notTried)) return outcomes;
+  const newLogins = [...(revisions?.newLoginsOf(revision) ?? [])];
   revisions?.use(revision);
   // The next power cut comes long after a release. One within seconds would leave its new files empty.
   await allAfterSettled(
     [...machines, ...others].filter(hasPower).map(async ({ disk }) => disk?.sync()),
   );
-  return outcomes;
+  return outcomes.map((one) => ({ ...one, ...(newLogins.length > 0 && { newLogins }) }));
 }
 
 /** The hosts of the revision that were held back join. */

@@ -8,7 +8,15 @@ import { amountOf } from '../../../../core/verdict/measure.ts';
 import type { Report } from '../../../../core/verdict/report.ts';
 import { unhealthyPartsIn } from '../../../../core/verdict/unhealthy.ts';
 import type { Problem, RehearsalFacts } from '../../verdict/rehearsal/facts.ts';
-import { findingsOf, problemsIn, reachedIn, resultsOf, systemOf } from './problems.ts';
+import {
+  exceededLimits,
+  findingsOf,
+  mayBeLockedOut,
+  problemsIn,
+  reachedIn,
+  resultsOf,
+  systemOf,
+} from './problems.ts';
 
 /** What a run has shown that begins with the step `apply`. */
 export function rehearsalFactsOf(given: Report): RehearsalFacts {
@@ -91,7 +99,9 @@ function allowingDownTargets(report: Report): Report {
   return { ...report, verdict: judge({ history, measures, inconclusiveReasons }) };
 }
 
-function doubtOf({ verdict, history }: Report, problems: readonly Problem[]): string | undefined {
+function doubtOf(report: Report, problems: readonly Problem[]): string | undefined {
+  const { verdict, history } = report;
+  const lockedOut = exceededLimits(report).find(({ finding }) => mayBeLockedOut(finding, history));
   const { kind, because, inconclusiveReasons, judgements } = verdict;
   // `unread` has those reasons, because they do not matter for a cache.
   const isAboutData = judgements.some(
@@ -102,6 +112,8 @@ function doubtOf({ verdict, history }: Report, problems: readonly Problem[]): st
     inconclusiveReasons[0] ??
     confinementIn(history) ??
     (problems.some((one) => one.kind === 'step') ? 'a step has failed' : undefined) ??
+    (lockedOut &&
+      `${lockedOut.because}, but its clients got their new login only at the end of that step`) ??
     judgements.find((one) => one.verdict === 'unknown' && one.measure.name === 'longest-outage')
       ?.because ??
     (isExplained ? undefined : because)

@@ -160,10 +160,22 @@ function groupOf(path: string, { header }: History): string | undefined {
   return workload && `${workload.system}/redundancy`;
 }
 
-const longOutages = ({ verdict, history }: Report): readonly Problem[] =>
-  verdict.judgements
-    .filter((one) => one.measure.name === 'longest-outage' && one.verdict === 'fail')
+export const exceededLimits = ({ verdict }: Report): Report['verdict']['judgements'] =>
+  verdict.judgements.filter(
+    (one) => one.measure.name === 'longest-outage' && one.verdict === 'fail',
+  );
+
+/** The clients get a new login only at the end of a step. The user's own may get it sooner, and have no such outage. */
+export const mayBeLockedOut = (finding: Finding, history: History): boolean =>
+  resultsOf(history, finding.subject.faultIndex ?? 0).some(({ newLogins }) =>
+    newLogins?.includes(systemOf(finding, history)),
+  );
+
+const longOutages = (report: Report): readonly Problem[] =>
+  exceededLimits(report)
+    .filter(({ finding }) => !mayBeLockedOut(finding, report.history))
     .map(({ finding, because }) => {
+      const { history } = report;
       const { workload: of = '', faultIndex: at = 0 } = finding.subject;
       const words = `${of} was down for too long in ${entryAt(history, at)}: ${because}`;
       const [amount, isCertain] = [amountOf(finding), isOrderly(history, at)];

@@ -195,6 +195,15 @@ test.for<readonly [string, Case, RegExp]>([
     /^RC fail: .*down for too long in the release/,
   ],
   [
+    'it is unknown if the clients may only have lacked a new password',
+    {
+      apply: restartAll,
+      planned: { limits: [{ workload: 'set', atMostMs: 3_000 }] },
+      result: { newLogins: ['toy'] },
+    },
+    /^Rs* unknown: .*got their new login only at the end/,
+  ],
+  [
     'a node that the release stops fails, although a boot would start it',
     { apply: (on) => on.isChange && stop(on.machines.slice(2)) },
     /^RC fail: .*after the release, toy-3\/toyd stayed down/,
