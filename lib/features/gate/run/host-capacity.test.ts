@@ -153,3 +153,10 @@ test.each([
   host.noteSamples(kill, [sample], { pairs, needs });
   expect(host.pairsOf(kill)).toBe(left);
 });
+
+test('an estimate from the first faults is withdrawn if later ones need more CPU', () => {
+  const host = hostFor(2);
+  expect(host.fits(pause, [kill])).toBe(true);
+  host.noteEstimate(kill, 1);
+  expect(host.fits(pause, [kill])).toBe(false);
+});

@@ -63,8 +63,10 @@ export class HostCapacity {
     if (scenario.faults.some(({ isSoak }) => isSoak)) return;
     const room = this.#roomOf(scenario);
     // The estimate rests on a mean, which hides the peaks of a restart.
-    if (room.samples.slice(-2).some(({ heldUp }) => heldUp !== undefined)) return;
-    if (room.pairs === 1) room.pairs = Math.max(1, Math.min(pairs, room.limit));
+    const isBlurred = room.samples.slice(-2).some(({ heldUp }) => heldUp !== undefined);
+    // A later estimate has seen more kinds of fault, so it may also be lower.
+    if (room.pairs > 0)
+      room.pairs = Math.max(1, Math.min(pairs, isBlurred ? room.pairs : room.limit));
   }
 
   /** This many pairs have overloaded the host. */
