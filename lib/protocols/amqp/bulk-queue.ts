@@ -5,7 +5,7 @@ import { firstOf, type Server, serverOn } from '../servers.ts';
 import { type AmqpBulkAccess, amqpBulk } from './bulk.ts';
 import type { Amqp } from './connection.ts';
 import { countingQueues, withFurtherQueues } from './further-queues.ts';
-import { fetchQueueSettings } from './node-status.ts';
+import { fetchQueueSettings, mayDropMessages } from './node-status.ts';
 import type { AmqpOptions } from './options.ts';
 
 interface BulkQueueOptions extends Pick<AmqpBulkAccess, 'apiOf'>, Pick<AmqpOptions, 'queueType'> {
@@ -64,7 +64,8 @@ export function withBulkQueue(system: ProtocolSystem, options: BulkQueueOptions)
     bulk: {
       ...bulk,
       mayEvict: async (machine) =>
-        (await policiesOn(machine)).every((one) => one === undefined)
+        (await policiesOn(machine)).every((one) => one === undefined) &&
+        (await mayDropMessages(apiOf(machine)))
           ? 'a policy may have dropped them, and the management API does not report the policy of the queue'
           : undefined,
       evicts: async (machine) => (await bulk.evicts?.(machine)) ?? lacksMirrors(machine),

@@ -144,3 +144,17 @@ export async function fetchQueueSettings(
   const { data } = settingsSchema.safeParse(found);
   return { type: data?.type, policy: data?.effective_policy_definition };
 }
+
+const policiesSchema = z.array(z.object({ definition: z.record(z.string(), z.unknown()) }));
+
+/** False if no policy of the virtual host drops messages. A queue that is gone no longer has a policy to report. */
+export async function mayDropMessages(api: ManagementApi | undefined): Promise<boolean> {
+  const found = await Promise.all(
+    ['policies', 'operator-policies'].map((kind) =>
+      api?.get(`${kind}/${vhostPathOf(api)}`).catch(() => undefined),
+    ),
+  );
+  const { data } = policiesSchema.safeParse(found.flat());
+  const keys = data?.flatMap(({ definition }) => Object.keys(definition));
+  return keys?.some((key) => /^(message-ttl|expires|max-length|delivery-limit)/.test(key)) ?? true;
+}
