@@ -11,6 +11,7 @@ import {
   inProject,
   OWN,
   PROGRAMS,
+  PROJECT,
   program,
 } from '../controller/contents.ts';
 import { controllerImage, installedFiles } from '../controller/image.ts';
@@ -33,7 +34,7 @@ export interface Controller {
   readonly container: Docker.Container;
   readonly publicKey: string;
   written(): Promise<Buffer>;
-  /** The files of the copy that any program has read, relative to the working folder. Empty with `noatime`. */
+  /** The files of the copy that any program has read, relative to the working folder. */
   filesRead(): Promise<string[]>;
   /** Those of the provisioner's `files` that, for certain, no program has read or changed. */
   untouched(): Promise<string[]>;
@@ -56,11 +57,12 @@ export async function startController(
       NetworkMode: `container:${namespace.name}`,
       CpuShares: options.cpuShares,
       CgroupParent: await cgroupParent(docker),
+      Mounts: [projectMount(labels)],
     },
   });
   cleanUp.defer(() => container.remove({ force: true, v: true }));
-  await container.putArchive(await archiveOf(booted, options, image), { path: '/' });
   await container.start();
+  await container.putArchive(await archiveOf(booted, options, image), { path: '/' });
   booted.onContainer(container.id, `${namespace.planned.machine}/ansible`);
   const run = (action: string, purpose: string): Promise<Buffer> =>
     inContainer(docker, container, { purpose, script: `${program('container')} ${action}` });
@@ -83,6 +85,21 @@ export async function startController(
     written: () => run('written', 'keep the files that Ansible wrote'),
   };
 }
+
+/**
+ * Access times show which files were read. A tmpfs always has them, while `cp` leaves none on Docker's overlay or
+ * with reflinks. It is a volume, so that an archive can be put into it.
+ */
+const projectMount = (labels: Booted['labels']): Docker.MountSettings => ({
+  Type: 'volume',
+  Source: '',
+  Target: PROJECT,
+  VolumeOptions: {
+    NoCopy: true,
+    Labels: { ...labels },
+    DriverConfig: { Name: 'local', Options: { type: 'tmpfs', device: 'tmpfs', o: 'mode=755' } },
+  },
+});
 
 function archiveOf(
   { plan, env }: Booted,

@@ -18,7 +18,8 @@ const [FIRST, SECOND] = ['sh first.sh', 'ansible-playbook site.yml'];
 const FILES = {
   ...TINY_PROJECT,
   'group_vars/all.yml': `api_password: ${SECRET}`,
-  'first.sh': 'echo generated > token; ssh web1 mkdir /first',
+  'first.sh': 'cp seed token; ssh web1 mkdir /first',
+  seed: 'generated\n',
   'site.yml': playbookOf(`
     - { fail: { msg: ignored }, ignore_errors: true }
     - { block: [{ fail: { msg: rescued } }], rescue: [{ debug: {} }] }
@@ -97,4 +98,9 @@ test('a failed stage can be repaired by hand, and only --continue uses that repa
   const made = await prepare(topology, { ...options, signal }).then(() => ran.splice(0));
   await prepare(topology, { ...options, signal, isJudged: true });
   expect([made, ran]).toEqual([[SECOND], [FIRST, SECOND]]);
+
+  // A file that a stage has only copied is one of its inputs.
+  writeFileSync(join(folder, 'seed'), 'changed');
+  await prepare(topology, { ...options, signal });
+  expect(ran.slice(2)).toEqual([FIRST, SECOND]);
 });

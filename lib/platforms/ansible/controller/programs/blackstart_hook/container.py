@@ -127,12 +127,7 @@ def files_read():
 
 
 def untouched():
-    """Prints the files that no program has read or changed. With noatime, that is known of none."""
-    with open(f"{FOLDER}/key.pub") as probe:
-        os.utime(probe.name, (0, 0))
-        probe.read()
-    if os.stat(probe.name).st_atime == 0:
-        return
+    """Prints the files that no program has read or changed."""
     started = os.stat(f"{FOLDER}/started").st_mtime_ns
     for entry in entries(PROJECT):
         if entry.is_file(follow_symlinks=False) and entry.stat().st_atime == 0 and entry.stat().st_ctime_ns <= started:

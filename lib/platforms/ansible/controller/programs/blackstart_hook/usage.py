@@ -107,7 +107,7 @@ def watch_files():
             note("parsed", os.fsdecode(file_name))
         return load(loader, data, *([file_name] if file_name else []), *args, **kwargs)
 
-    # The access times also show what other programs read, but not every file system has them.
+    # The access times also show what other programs read, but not for which task.
     def reading(read, loader, *args, **kwargs):
         result = read(loader, *args, **kwargs)
         for path in args[:1]:
