@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { GatewayError } from '../clients/gateway.ts';
+import { GatewayError } from '../../protocols/gateway/request.ts';
 import { classify } from './errors.ts';
 import { ceph } from './topology.ts';
 

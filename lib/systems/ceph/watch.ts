@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { hasPower, type Machine } from '../../core/cluster/machine.ts';
 import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { connectJsonLines, type JsonConnection } from '../../protocols/gateway/json-lines.ts';
+import { requestGateway } from '../../protocols/gateway/request.ts';
 import { pollOver, unreachable } from '../../protocols/polling.ts';
-import { requestGateway } from '../clients/gateway.ts';
-import { connectJsonLines, type JsonConnection } from '../clients/json-lines-connection.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT, hasMonitor, MON_STATUS_PORT } from './constants.ts';
 
 const monSchema = z.object({

@@ -2,8 +2,8 @@ import type { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
-import { type GatewayRequest, requestGateway } from './gateway.ts';
-import { connectJsonLines, type JsonConnection } from './json-lines-connection.ts';
+import { connectJsonLines, type JsonConnection } from '../../protocols/gateway/json-lines.ts';
+import { type GatewayRequest, requestGateway } from '../../protocols/gateway/request.ts';
 
 /** A reusable connection to a gateway, for polling. */
 export interface GatewayConnection {

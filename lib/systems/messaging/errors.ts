@@ -1,6 +1,6 @@
 import { messageOf } from '../../core/errors/errors.ts';
 import type { OperationError } from '../../core/history/format/values.ts';
-import { GatewayError } from '../clients/gateway.ts';
+import { GatewayError } from '../../protocols/gateway/request.ts';
 
 /**
  * Classifies an error. The outcome is always unknown. A server acknowledges a message before it

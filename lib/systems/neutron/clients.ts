@@ -2,8 +2,12 @@ import { z } from 'zod';
 import { type Machine, machineNamed } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
 import type { DataModel } from '../../core/model/system.ts';
-import { type GatewayRequest, requestGateway, requestOnce } from '../clients/gateway.ts';
-import { openGatewayClient } from '../clients/gateway-client.ts';
+import { openGatewayClient } from '../../protocols/gateway/client.ts';
+import {
+  type GatewayRequest,
+  requestGateway,
+  requestOnce,
+} from '../../protocols/gateway/request.ts';
 import { GUEST, OUTSIDE, PORTS } from './names.ts';
 
 const resultSchema = z.string().nullable();

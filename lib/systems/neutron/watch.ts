@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Status } from '../../core/model/plain-system.ts';
-import { requestOnce } from '../clients/gateway.ts';
+import { requestOnce } from '../../protocols/gateway/request.ts';
 import { GATEWAY, GUEST_MAC, NETWORK_NODES, PORTS } from './names.ts';
 
 const withinMs = 500;

@@ -11,7 +11,7 @@ import {
   untilRedundant,
 } from '../../core/model/forming.ts';
 import type { FormOptions } from '../../core/model/system.ts';
-import { requestOnce } from '../clients/gateway.ts';
+import { requestOnce } from '../../protocols/gateway/request.ts';
 import { NODE_PORT, PACEMAKER } from './names.ts';
 import { pacemakerRedundancy } from './redundancy.ts';
 import { watchNode } from './watch.ts';

@@ -8,14 +8,14 @@ import type { DataModel } from '../../core/model/system.ts';
 import { readEach } from '../../protocols/bulk/pages.ts';
 import { bulkOver, onlyOn } from '../../protocols/bulk/store.ts';
 import { FINAL_READ_LIMITS } from '../../protocols/final-read.ts';
-import { timeToReadMs } from '../../protocols/long-read.ts';
-import { requestGateway, requestOnce } from '../clients/gateway.ts';
 import {
   asUnknownOutcome,
   type GatewayOperation,
   openGatewayClient,
-} from '../clients/gateway-client.ts';
-import { connectJsonLines, type JsonConnection } from '../clients/json-lines-connection.ts';
+} from '../../protocols/gateway/client.ts';
+import { connectJsonLines, type JsonConnection } from '../../protocols/gateway/json-lines.ts';
+import { requestGateway, requestOnce } from '../../protocols/gateway/request.ts';
+import { timeToReadMs } from '../../protocols/long-read.ts';
 import { CLIENT_MACHINE, CLIENT_PORT, INVENTORY_PORT, NODES } from './names.ts';
 import { inventoriesOf, undeliveredTo } from './watch.ts';
 

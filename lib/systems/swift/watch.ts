@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { sum } from '../../core/lists.ts';
 import type { Status } from '../../core/model/plain-system.ts';
-import { requestOnce } from '../clients/gateway.ts';
+import { requestOnce } from '../../protocols/gateway/request.ts';
 import { CLIENT_MACHINE, INVENTORY_PORT, NODES } from './names.ts';
 
 const POLL_WITHIN_MS = 2_000;

@@ -3,9 +3,9 @@ import { type BulkData, MIB } from '../../../core/cluster/bulk-data.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import { readEach } from '../../../protocols/bulk/pages.ts';
 import { bulkOver, onlyOn } from '../../../protocols/bulk/store.ts';
+import { connectJsonLines, type JsonConnection } from '../../../protocols/gateway/json-lines.ts';
+import { requestGateway } from '../../../protocols/gateway/request.ts';
 import { CONNECT_WITHIN_MS } from '../../../protocols/members.ts';
-import { requestGateway } from '../../clients/gateway.ts';
-import { connectJsonLines, type JsonConnection } from '../../clients/json-lines-connection.ts';
 import { GATEWAY_PORT, osdOf, POOL } from '../constants.ts';
 import { clientMachine, requestOnce } from './gateway.ts';
 

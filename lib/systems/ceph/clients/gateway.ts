@@ -1,8 +1,8 @@
 import type { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Client, WorkloadClientOptions } from '../../../core/model/system.ts';
-import * as gateway from '../../clients/gateway.ts';
-import { type GatewayOperation, openGatewayClient } from '../../clients/gateway-client.ts';
+import { type GatewayOperation, openGatewayClient } from '../../../protocols/gateway/client.ts';
+import * as gateway from '../../../protocols/gateway/request.ts';
 import { CLIENT_MACHINE, GATEWAY_PORT } from '../constants.ts';
 import { classify } from '../errors.ts';
 

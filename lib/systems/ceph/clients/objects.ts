@@ -2,9 +2,9 @@ import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Json } from '../../../core/history/format/values.ts';
 import type { DataModel, Operation } from '../../../core/model/system.ts';
+import type { JsonConnection } from '../../../protocols/gateway/json-lines.ts';
+import { requestGateway } from '../../../protocols/gateway/request.ts';
 import { timeToReadMs } from '../../../protocols/long-read.ts';
-import { requestGateway } from '../../clients/gateway.ts';
-import type { JsonConnection } from '../../clients/json-lines-connection.ts';
 import { CLIENT_MACHINE, osdOf, POOL } from '../constants.ts';
 import { clientMachine, openCephClient, requestOnce } from './gateway.ts';
 

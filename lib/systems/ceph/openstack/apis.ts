@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { Host } from '../../../core/cluster/machine.ts';
+import { type GatewayRequest, requestOnce } from '../../../protocols/gateway/request.ts';
 import { type HttpRequest, requestJson } from '../../../protocols/http/request.ts';
-import { type GatewayRequest, requestOnce } from '../../clients/gateway.ts';
 import { PORTS } from './names.ts';
 
 /** Ceph blocks during a fault, and so do its clients. This is longer than any recovery that is measured. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { DataModel } from '../../../core/model/system.ts';
-import { requestGateway, requestOnce } from '../../clients/gateway.ts';
-import { openGatewayClient } from '../../clients/gateway-client.ts';
+import { openGatewayClient } from '../../../protocols/gateway/client.ts';
+import { requestGateway, requestOnce } from '../../../protocols/gateway/request.ts';
 import { classify } from '../errors.ts';
 import { CALLERS, LINES_PORT } from '../names.ts';
 

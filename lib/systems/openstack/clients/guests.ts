@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Host } from '../../../core/cluster/machine.ts';
 import { codeOf } from '../../../core/errors/errors.ts';
 import type { DataModel, Outcome } from '../../../core/model/system.ts';
-import { requestOnce } from '../../clients/gateway.ts';
+import { requestOnce } from '../../../protocols/gateway/request.ts';
 import { cinderApi, HYPERVISOR, HYPERVISOR_PORT } from '../daemons.ts';
 import type { Infrastructure } from '../infrastructure.ts';
 import { serversWith } from '../resources/servers.ts';

@@ -2,8 +2,8 @@ import type { Host } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
 import type { Json, OperationError } from '../../core/history/format/values.ts';
 import type { Client, Operation, WorkloadClientOptions } from '../../core/model/system.ts';
-import { openFailoverClient, type Session } from '../../protocols/failover-client.ts';
-import { connectJsonLines, type JsonConnection } from './json-lines-connection.ts';
+import { openFailoverClient, type Session } from '../failover-client.ts';
+import { connectJsonLines, type JsonConnection } from './json-lines.ts';
 
 const BACK_OFF_MS = 50;
 

@@ -1,6 +1,6 @@
 import type { Host } from '../../core/cluster/machine.ts';
-import * as lines from '../../protocols/line-connection.ts';
-import type { Connection } from '../../protocols/session.ts';
+import * as lines from '../line-connection.ts';
+import type { Connection } from '../session.ts';
 
 /** A JSON Lines connection: each request and each response is one line of JSON. */
 export interface JsonConnection extends Connection {
