@@ -26,6 +26,8 @@ export interface CacheLossPolicy {
 export interface CacheLoss {
   readonly heldSectors: number;
   readonly lostSectors: number;
+  /** The same for the machine's further disks, by device. */
+  readonly further?: ReadonlyMap<string, CacheLoss | undefined>;
 }
 
 export const nothingCached: CacheLoss = { heldSectors: 0, lostSectors: 0 };
@@ -51,8 +53,24 @@ export interface MachineData {
   moveTo(target: MachineData): Promise<void>;
 }
 
-/** The disk of one machine. */
-export interface MachineDisk {
+/** What `device` of a fault calls the disk with the operating system. */
+export const ROOT_DISK = 'root';
+
+/** A disk besides the one with the operating system. */
+export interface FurtherDisk extends Drive {
+  /** Its path in the machine. */
+  readonly device: string;
+  /** All that it has, with its partitions and file systems. */
+  readonly data: Pick<MachineData, 'exists' | 'erase'>;
+  /** Whether its first MiB has only zeroes. */
+  isBlank(): Promise<boolean>;
+  /** Whether one is mounted for writing. */
+  hasFileSystem(): Promise<boolean>;
+}
+
+/** The disk of one machine. `data` and `sync` also cover its further disks. */
+export interface MachineDisk extends Drive {
+  readonly further?: readonly FurtherDisk[];
   readonly data: MachineData;
   /** Makes all writes so far durable. */
   sync(): Promise<void>;
@@ -60,6 +78,10 @@ export interface MachineDisk {
    * Ticks for each flush that the drive completes. Absent if the machine has no drive of its own.
    */
   readonly flushes?: TickSource;
+}
+
+/** The faults of one disk, and the tests that prove them. */
+export interface Drive {
   /** Changes how the disk behaves. Available only if the run requested `faulty-disks`. */
   turn(dials: DiskBehaviour): Promise<void>;
   /** Uses up all free space. */

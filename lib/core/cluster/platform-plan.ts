@@ -12,8 +12,10 @@ export interface PlatformPlan {
   readonly parts: PlatformParts;
   /** What its machines need of the host besides disks, whatever the faults. */
   readonly needs?: readonly Capability[];
-  /** The size of a machine's disk, if the user sets it. */
+  /** The size of a machine's disks, if the user sets it. */
   readonly diskMiB?: number;
+  /** The devices of a machine's further disks. */
+  devicesOf?(machine: string): readonly string[];
   /** The images that Blackstart builds for it. By default, those that the services name. */
   readonly images?: readonly string[];
   /**

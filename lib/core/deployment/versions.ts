@@ -57,7 +57,7 @@ export interface SideFiles<Plan> {
 /** What the machines of a baseline lack for a candidate. */
 export interface NewMachines {
   readonly names: readonly string[];
-  /** The options of a topology that add them as blank machines. */
+  /** The options of a topology that add them as blank machines, and new disks as blank ones. */
   readonly options: Readonly<Record<string, unknown>>;
   /** The baseline's machines that get another address, as `db3 at 10.0.0.14`. */
   readonly moved: readonly string[];

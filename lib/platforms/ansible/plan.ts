@@ -65,9 +65,17 @@ export interface PlannedHost {
   /** An entry of the plan's `images`, or a user's image with the prefix `OWN_IMAGE`. */
   readonly image: string;
   readonly diskMiB: number;
+  /** Those besides the root disk, if it has any. */
+  readonly disks?: readonly PlannedDisk[];
   /** The account and the port that the inventory names for SSH. */
   readonly user: string;
   readonly sshPort: number;
+}
+
+export interface PlannedDisk {
+  /** Its path, as the inventory has it. */
+  readonly device: string;
+  readonly mib: number;
 }
 
 /** What leads to production if it is looked up outside a run. */

@@ -24,6 +24,16 @@ const on = (topology: Scenario['topology']) =>
     schedule: faults.map((fault) => at(0, fault, one())),
   });
 
+test('a fault on a disk that its target lacks is rejected', () => {
+  const stalling = (device: string) => () =>
+    checkDiskFaults({
+      ...on(controlPlane()),
+      schedule: [at(0, diskStall({ lasts: 1, device }), one())],
+    });
+  expect(stalling('/dev/sdb')).toThrow("found '/dev/sdb'; it has none");
+  expect(stalling('root')).not.toThrow();
+});
+
 test('every disk fault is rejected if no machine has data, but a power cut is not', () => {
   expect(() => checkDiskFaults(on(edge()))).toThrow(
     /^fault 1, disk-stall: .* none in edge\nfault 3, disk-full/,

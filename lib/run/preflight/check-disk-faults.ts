@@ -1,11 +1,14 @@
+import { ROOT_DISK } from '../../core/cluster/disk.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { faultsAndSteps } from '../../scenario/faults/index.ts';
+import { possibleTargets } from '../phases/chaos/plan-faults.ts';
 
 /**
  * Rejects a disk fault on machines that store no data. The run would pass without testing anything.
  */
 export function checkDiskFaults({ schedule, topology }: Scenario): void {
+  checkDevices({ schedule, topology });
   const problems = schedule.flatMap(({ fault: { kind }, target: { system } }, index) => {
     const hasData = topology.machines
       .filter(({ services }) => services.some((one) => one.system === (system ?? one.system)))
@@ -17,4 +20,21 @@ export function checkDiskFaults({ schedule, topology }: Scenario): void {
   throw new UsageError(problems.join('\n'), {
     hint: 'For services without data, use cpu-starve, memory-squeeze, degrade or pause.',
   });
+}
+
+/** Each machine that a target can select must have the disk that its fault names. */
+function checkDevices({ schedule, topology }: Pick<Scenario, 'schedule' | 'topology'>): void {
+  for (const [index, { fault, target }] of schedule.entries()) {
+    const { device } = fault.settings;
+    if (typeof device !== 'string' || (device === ROOT_DISK && fault.kind !== 'disk-wipe'))
+      continue;
+    for (const machine of possibleTargets(target, topology)) {
+      const own = topology.platform?.devicesOf?.(machine) ?? [];
+      if (own.includes(device)) continue;
+      throw new UsageError(
+        `fault ${index + 1}, ${fault.kind}: expected a further disk of ${machine}, found '${device}'; it has ${own.join(', ') || 'none'}`,
+        { hint: 'List it in `disks` of an Ansible project, or target only machines that have it.' },
+      );
+    }
+  }
 }

@@ -13,7 +13,7 @@ export interface WithNewHosts {
   readonly gap?: PlannedRollout['gap'];
 }
 
-/** The baseline's topology, with a blank machine for each host that the candidate adds. */
+/** The baseline's topology, with a blank machine or disk for each one that the candidate adds. */
 export function withNewHosts(pair: ScenarioArms): WithNewHosts {
   const { topology } = pair.baseline;
   const { platform, plan } = deploymentIn(topology);
@@ -23,7 +23,7 @@ export function withNewHosts(pair: ScenarioArms): WithNewHosts {
     'The gate cannot give a running machine another address or name. Review that part of the change yourself.';
   if (moved.length > 0)
     return { topology, gap: { because: `the baseline has no machine ${moved.join(', ')}`, next } };
-  if (names.length === 0) return { topology };
+  if (Object.keys(options).length === 0) return { topology };
   try {
     const all = { ...optionsOf(pair.baseline), ...options, systems: withNewNodes(pair, names) };
     return { topology: deploymentTopology(platform).recipe.make(all) };

@@ -185,10 +185,12 @@ function withoutRetired(before: Options, now: unknown, isGone: (name: string) =>
   );
 }
 
-/** A new system, a longer list or another login takes nothing from a test. */
+/** A new system or disk, a longer list or another login takes nothing from a test. */
 function isTrusted({ path, before, after }: ChangedKey): boolean {
   // A longer list here would hide a restart policy that the same change removes, or a whole node.
   if (path[0] === 'operatorStarts' || path[0] === 'heldBack') return false;
+  // The candidate's playbook needs its own devices. Only another size could hide something.
+  if (path[0] === 'disks') return typeof before !== 'string';
   if (Array.isArray(after)) {
     const old: readonly unknown[] = Array.isArray(before) ? before : [];
     return isDeepStrictEqual(

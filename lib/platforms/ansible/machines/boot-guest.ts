@@ -4,13 +4,13 @@ import { harnessAddress } from '../../../core/cluster/addresses.ts';
 import type { Identity, Skew } from '../../../core/cluster/machine.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { exec } from '../../docker/api/exec.ts';
-import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import { setSkew } from '../../docker/machines/clock-skew.ts';
 import { giveWay } from '../../docker/machines/limits.ts';
 import { machinePower } from '../../docker/machines/power.ts';
 import type { Namespace } from '../../docker/private-network/namespace.ts';
 import type { PrivateNetworks } from '../../docker/private-network/networks.ts';
+import type { GuestDisks } from '../disks/attach.ts';
 import type { AnsiblePlan, PlannedHost } from '../plan.ts';
 import { guestData } from './data.ts';
 import { BUSYBOX, ENTER, type Guest, launcherName } from './guest.ts';
@@ -21,7 +21,7 @@ export interface BootOptions extends Building {
   readonly plan: AnsiblePlan;
   readonly host: PlannedHost;
   readonly networks: PrivateNetworks;
-  readonly disk: PoweredDisk;
+  readonly disk: GuestDisks;
   readonly clockVolume: string | undefined;
   readonly firstBoot: BootUnits;
 }
@@ -58,14 +58,7 @@ export async function bootGuest(
 
   const boot = async (which: BootUnits): Promise<void> => {
     if (skew !== undefined) await setSkew(namespace.agent, skew);
-    const own = await launch({
-      ...options,
-      ...which,
-      namespace,
-      before,
-      givesWay,
-      diskVolume: disk.volume,
-    });
+    const own = await launch({ ...options, ...which, namespace, before, givesWay });
     launcher = own;
     before = namespace.planned;
     void own.ended.then((how) => {
@@ -138,7 +131,10 @@ export async function bootGuest(
         plan.reachable,
         before.interfaces[0]?.address ?? '',
       ),
-      disk: { ...disk, data: guestData({ ...options, machine: name, folders }) },
+      disk: {
+        ...disk,
+        data: disk.more?.dataIn(folders) ?? guestData({ ...options, machine: name, folders }),
+      },
       power: {
         isOn: power.isOn,
         cut: (how) => next(() => power.cut(how)),

@@ -10,6 +10,7 @@ import type { Building } from '../../docker/docker-platform.ts';
 
 /** A container that makes, copies or changes disks. */
 export interface DiskHelper extends AsyncDisposable {
+  readonly container: Docker.Container;
   /** Resolves to the output of a command, and rejects if it fails. */
   run(command: readonly string[], input?: NodeJS.ReadableStream): Promise<string>;
 }
@@ -28,6 +29,7 @@ export async function startDiskHelper(
   });
   await container.start();
   return {
+    container,
     run: async (command, input) => {
       const what = command.slice(0, 2).join(' ');
       const { process, stream } = await startIn(container, command, monotonicClock, {

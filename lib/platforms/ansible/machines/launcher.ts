@@ -16,6 +16,8 @@ import { FAKE_CLOCK_FOLDER, fakeClockEnvironment } from '../../docker/machines/c
 import { sharesOf } from '../../docker/machines/limits.ts';
 import { deviceSysctls, SERVER_SYSCTLS } from '../../docker/network/server-sysctls.ts';
 import { type Namespace, RESOLVER } from '../../docker/private-network/namespace.ts';
+import type { GuestDisks } from '../disks/attach.ts';
+import { PROGRAM } from '../disks/programs.ts';
 import type { PlannedHost } from '../plan.ts';
 import { IMAGE_NAMES } from '../project/images.ts';
 import { BUSYBOX, ENTER, launcherName } from './guest.ts';
@@ -32,7 +34,7 @@ export interface LaunchOptions extends Building, BootUnits {
   readonly namespace: Namespace;
   /** The names and addresses that the files on the disk have. */
   readonly before: PlannedNamespace;
-  readonly diskVolume: string;
+  readonly disk: GuestDisks;
   readonly clockVolume: string | undefined;
   readonly givesWay: boolean;
 }
@@ -51,9 +53,10 @@ const ENDS: Readonly<Record<number, 'reboot' | 'killed'>> = { 129: 'reboot', 137
 
 /** Boots a machine, and waits until systemd answers. */
 export async function launch(options: LaunchOptions): Promise<Launcher> {
-  const { docker, host, onContainer } = options;
+  const { docker, host, disk, onContainer } = options;
   const container = await createLauncher(options);
   onContainer(container.id, host.name);
+  await disk.more?.install(container);
   await startUntilReady(docker, container, host.name).catch((cause: unknown) => {
     const lacking = /\blacks ([\w ]+)/.exec(messageOf(cause))?.[1];
     if (lacking === undefined) throw cause;
@@ -73,6 +76,7 @@ export async function launch(options: LaunchOptions): Promise<Launcher> {
       cause,
     });
   });
+  disk.more?.follow(agent);
   const unlessOff = (command: readonly string[]) =>
     agent.exec(command).catch(() => 'it has shut down by itself');
   return {
@@ -94,21 +98,21 @@ export async function launch(options: LaunchOptions): Promise<Launcher> {
 }
 
 async function createLauncher(options: LaunchOptions): Promise<Docker.Container> {
-  const { docker, run, host, labels, namespace, diskVolume, clockVolume } = options;
+  const { docker, run, host, labels, namespace, disk, clockVolume } = options;
   const name = launcherName(run, host.name);
   // That of the last boot is tied to the last network namespace.
   await docker.getContainer(name).remove({ force: true }).catch(unlessGone);
   const settings: Docker.HostConfig & { CgroupnsMode: string } = {
     NetworkMode: `container:${namespace.name}`,
     Binds: [
-      `${diskVolume}:/disk:nocopy`,
+      `${disk.volume}:/disk:nocopy`,
       ...(clockVolume === undefined ? [] : [`${clockVolume}:${FAKE_CLOCK_FOLDER}:ro`]),
     ],
     Tmpfs: { '/run': 'mode=755' },
     CapAdd: ['SYS_ADMIN', 'SYS_PTRACE', ...optionalCapabilities(docker)],
     SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
     // /dev/net/tun, which makes interfaces in the machine's own network namespace.
-    DeviceCgroupRules: ['c 10:200 rwm'],
+    DeviceCgroupRules: ['c 10:200 rwm', ...(disk.more?.deviceRules ?? [])],
     CgroupnsMode: 'private',
     CgroupParent: await cgroupParent(docker),
     CpuShares: await sharesOf(docker, options.givesWay),
@@ -117,7 +121,7 @@ async function createLauncher(options: LaunchOptions): Promise<Docker.Container>
     name,
     Image: options.imageOf('machine'),
     Labels: { ...labels, [labelNames.machine]: host.name },
-    Entrypoint: ['launch-guest'],
+    Entrypoint: disk.more ? [PROGRAM, 'launch'] : ['launch-guest'],
     Env: Object.entries(variablesOf(options)).map((entry) => entry.join('=')),
     HostConfig: settings,
   });

@@ -6,6 +6,7 @@ import { messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { DiskStore } from '../../docker/disks/store.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import { imageDigest } from '../../docker/images/digest.ts';
+import { named, storedName } from '../disks/device-names.ts';
 import type { PlannedHost } from '../plan.ts';
 import { type DiskHelper, startDiskHelper } from './disk-helper.ts';
 
@@ -20,7 +21,11 @@ export interface DisksOptions extends Building {
 }
 
 const ROOT = '/place/root.disk';
-const savedFile = ({ name }: PlannedHost): string => `/place/${name}.disk`;
+const savedFile = (disk: string): string => `/place/${disk}.disk`;
+const disksOf = ({ name, disks = [] }: PlannedHost): readonly string[] => [
+  name,
+  ...named(disks).map((disk) => storedName(name, disk)),
+];
 
 /** Puts a disk with the files of its image into the disk store, for each machine. */
 export async function loadImages(
@@ -43,7 +48,7 @@ export async function loadImages(
         'guest-disk',
         'load',
         ROOT,
-        ...same.map((host) => storedFile(store, host)),
+        ...same.map(({ name }) => storedFile(store, name)),
       ]);
     }
   }
@@ -87,8 +92,9 @@ async function makeRoot(
 /** Copies the disks that `saveSnapshots` has written into the disk store. */
 export async function loadSaved(from: string, options: DisksOptions): Promise<void> {
   const { store, hosts } = options;
+  const disks = hosts.flatMap(disksOf);
   await using helper = await besideStore(`${from}:/place:ro`, options);
-  const neededMiB = Number(await helper.run(['guest-disk', 'used', ...hosts.map(savedFile)]));
+  const neededMiB = Number(await helper.run(['guest-disk', 'used', ...disks.map(savedFile)]));
   const freeMiB = Math.round(freemem() / 2 ** 20);
   if (store.medium === 'memory' && neededMiB > freeMiB)
     throw new UsageError(
@@ -98,8 +104,8 @@ export async function loadSaved(from: string, options: DisksOptions): Promise<vo
       },
     );
   await allAfterSettled(
-    hosts.map((host) =>
-      helper.run(['guest-disk', 'load', savedFile(host), storedFile(store, host)]),
+    disks.map((disk) =>
+      helper.run(['guest-disk', 'load', savedFile(disk), storedFile(store, disk)]),
     ),
   );
 }
@@ -111,16 +117,17 @@ export async function saveSnapshots(
   onTaken?: () => void,
 ): Promise<void> {
   const { store, hosts } = options;
+  const disks = hosts.flatMap(disksOf);
   await using helper = await besideStore(`${to}:/place`, options);
   // A machine that reboots during the copy would go back to a snapshot with the usual name.
   const suffix = randomUUID();
-  const taken = (host: PlannedHost): string => `${storedFile(store, host)}.${suffix}`;
+  const taken = (disk: string): string => `${storedFile(store, disk)}.${suffix}`;
   await allAfterSettled(
-    hosts.map((host) => helper.run(['mv', `${storedFile(store, host)}.cut`, taken(host)])),
+    disks.map((disk) => helper.run(['mv', `${storedFile(store, disk)}.cut`, taken(disk)])),
   );
   onTaken?.();
   await allAfterSettled(
-    hosts.map((host) => helper.run(['guest-disk', 'save', taken(host), savedFile(host)])),
+    disks.map((disk) => helper.run(['guest-disk', 'save', taken(disk), savedFile(disk)])),
   );
 }
 
@@ -133,5 +140,4 @@ const besideStore = (bind: string, options: DisksOptions): Promise<DiskHelper> =
     SecurityOpt: ['apparmor=unconfined'],
   });
 
-const storedFile = (store: DiskStore, { name }: PlannedHost): string =>
-  `/proc/1/root${store.fileOf(name)}`;
+const storedFile = (store: DiskStore, disk: string): string => `/proc/1/root${store.fileOf(disk)}`;

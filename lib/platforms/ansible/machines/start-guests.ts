@@ -8,6 +8,7 @@ import {
   type PrivateNetworks,
   startPrivateNetworks,
 } from '../../docker/private-network/networks.ts';
+import { type GuestDisks, withFurtherDisks } from '../disks/attach.ts';
 import { isNewHost } from '../new-hosts/provisioned.ts';
 import type { AnsiblePlan, PlannedHost } from '../plan.ts';
 import { type Surroundings, startSurroundings } from '../surroundings/start.ts';
@@ -103,12 +104,12 @@ async function withStore(options: GuestsOptions): Promise<DisksOptions> {
 
 async function createDisks(
   options: GuestsOptions,
-): Promise<readonly { host: PlannedHost; disk: PoweredDisk }[]> {
+): Promise<readonly { host: PlannedHost; disk: GuestDisks }[]> {
   const { docker, run, labels, from, cachedRoot } = options;
   const stored = await withStore(options);
   const { store, hosts } = stored;
   // A full store would give a machine I/O errors before its own disk is full.
-  await store.grow(sum(hosts, ({ diskMiB }) => diskMiB));
+  await store.grow(sum(hosts, ({ diskMiB, disks = [] }) => diskMiB + sum(disks, ({ mib }) => mib)));
   const blank = hosts.filter(({ name }) => from === undefined || isNewHost(options.plan, name));
   await loadImages({ ...stored, hosts: blank }, cachedRoot);
   if (from !== undefined)
@@ -125,7 +126,7 @@ async function createDisks(
         labels: { ...labels, [labelNames.machine]: host.name },
         folders: 0,
         barriers: 'on',
-      }),
+      }).then((root) => withFurtherDisks(root, host, stored)),
     })),
   );
 }

@@ -1,10 +1,11 @@
 import { isHostIn, subnetsOf } from '../../../core/cluster/addresses.ts';
 import type { NewMachines } from '../../../core/deployment/versions.ts';
+import { disksForRelease } from '../disks/option.ts';
 import type { ProjectPlan } from '../project/read.ts';
 import { addressVariables } from '../project/subnets.ts';
 import type { NewHost } from './option.ts';
 
-/** The hosts and the addresses that only the candidate's inventory has. */
+/** The hosts, the addresses and the disks that only the candidate has. */
 export function newMachines(baseline: ProjectPlan, candidate: ProjectPlan): NewMachines {
   const { hosts, groups } = candidate.inventory;
   const subnets = subnetsOf(candidate.networks);
@@ -40,7 +41,9 @@ export function newMachines(baseline: ProjectPlan, candidate: ProjectPlan): NewM
         .filter((address) => !known.includes(address))
         .map((address) => `${one.name} at ${address}`);
     });
-  return { names: newHosts.map(({ name }) => name), options: { newHosts }, moved };
+  const disks = disksForRelease(baseline.hosts, candidate.hosts);
+  const options = { ...(newHosts.length > 0 && { newHosts }), ...(disks && { disks }) };
+  return { names: newHosts.map(({ name }) => name), options, moved };
 }
 
 const interfacesOf = ({ namespaces }: ProjectPlan, name: string) =>

@@ -34,6 +34,15 @@ test.for([
   expect(inputsDigest(provisionedPart(plan), [])).toBe(inputsDigest(planOf([old]), []));
 });
 
+test('the baseline gets the disks that the candidate adds, and keeps its own', () => {
+  const hosts = [hostAt('a', '10.0.0.11')];
+  const baseline = planOf(hosts, { disks: { kv: { '/dev/sdb': '1GiB' } } });
+  const { options } = newMachines(baseline, planOf(hosts, { disks: { a: ['/dev/sdc'] } }));
+  expect(options).toEqual({ disks: { a: { '/dev/sdb': '1GiB', '/dev/sdc': '16GiB' } } });
+  expect(inputsDigest(planOf(hosts, options), [])).not.toBe(inputsDigest(baseline, []));
+  expect(newMachines(baseline, baseline).options).toEqual({});
+});
+
 test('a host with another address is no new host', () => {
   expect(
     newMachines(planOf([hostAt('a', '10.0.0.11')]), planOf([hostAt('a', '10.0.0.12')])),

@@ -10,7 +10,9 @@ import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { isCollectionPlaybook } from '../controller/options.ts';
 import { withOwnAnsible } from '../controller/propose.ts';
+import { proposedDisks } from '../disks/propose.ts';
 import { proposedPatterns } from '../side-files/propose.ts';
+import { inventoryOf } from './answers.ts';
 import { ansibleOptions, type ProjectOptions } from './options.ts';
 import { findFiles } from './provisioner.ts';
 import { readProject } from './read.ts';
@@ -27,7 +29,9 @@ export const ansibleInit: PlatformInit = {
   servicesKey: 'units',
   propose: (paths, flags) => {
     const given = writtenOptions(paths, flags);
-    const written = withOwnAnsible(given, parsed(given));
+    const own = withOwnAnsible(given, parsed(given));
+    const inventory = inventoryOf(findFiles(parsed(own)).provisioner);
+    const written = { ...own, ...(!('disks' in own) && proposedDisks(inventory)) };
     const options = parsed(written);
     return {
       options,

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { fileOrFolder } from '../../../core/schema/folder.ts';
 import { controllerOptions, playbook } from '../controller/options.ts';
+import { diskSize, disksOption } from '../disks/option.ts';
 import { newHostsOption } from '../new-hosts/option.ts';
 import { IMAGE_NAMES } from './images.ts';
 
@@ -94,11 +95,10 @@ export const ansibleOptions = z.strictObject({
     .min(1)
     .exactOptional()
     .describe(`${IMAGE_NAMES}, or any image with systemd. Default: debian-12.`),
-  diskSize: z
-    .string()
-    .regex(/^[1-9]\d{0,2} ?GiB$/, { error: 'expected a size from 1GiB to 999GiB' })
+  diskSize: diskSize
     .exactOptional()
-    .describe('The size of each machine’s disk. Default: 8GiB.'),
+    .describe('The size of each machine’s root disk. Default: 8GiB.'),
+  disks: disksOption,
   networks: z
     .record(
       z.string(),

@@ -5,8 +5,10 @@ import type { PlatformPlan, Refusal } from '../../../core/cluster/platform-plan.
 import type { CommonPlan } from '../../../core/deployment/plan.ts';
 import type { UserProject } from '../../../core/deployment/project.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { sum } from '../../../core/lists.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { isCollectionPlaybook } from '../controller/options.ts';
+import { withDisks } from '../disks/option.ts';
 import { ENTER, launcherName } from '../machines/guest.ts';
 import { withNewHosts } from '../new-hosts/option.ts';
 import { newHostsOf } from '../new-hosts/provisioned.ts';
@@ -44,7 +46,7 @@ export function readProject(
   const newMachines = (options.newHosts ?? []).map(({ name }) => name);
   const { provisioner, trees, keys } =
     inventory.keys.length === 0 ? found : findFiles(options, inventory.keys);
-  const hosts = planHosts(inventory.hosts, options);
+  const hosts = withDisks(planHosts(inventory.hosts, options), inventory, options.disks);
   const folder = sourceOf(provisioner, provisioner.workingFolder);
   const { units = [], image } = options;
   const files = copiedFiles(provisioner).map(([, file]) => file);
@@ -120,7 +122,11 @@ function completed(plan: CommonPlan, parts: Parts): ProjectPlan {
     images: ['ansible', ...new Set(builtIn), ...clientFolders.values()],
     startsServices: true,
     isRouted: true,
-    diskMiB: Math.min(...hosts.map(({ diskMiB }) => diskMiB)),
+    diskMiB: Math.min(
+      ...hosts.map(({ diskMiB, disks = [] }) => diskMiB + sum(disks, ({ mib }) => mib)),
+    ),
+    devicesOf: (machine) =>
+      hosts.find(({ name }) => name === machine)?.disks?.map(({ device }) => device) ?? [],
     refusePlaybook: (file) => refusePlaybook(file, provisioner),
     source: { ...storedPart(provisioner), hosts },
     notes: [...notes, ...readingNotes(inventory, { provisioner, keys })].map((note) =>

@@ -4,6 +4,7 @@ import { distinct } from '../../../core/lists.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { controllerRemedy } from '../controller/remedy.ts';
+import { diskRemedy } from '../disks/kernel-features.ts';
 import { remedyForPull, remedyForRefused } from '../surroundings/remedy.ts';
 import type { ProxyRequest } from './proxy.ts';
 
@@ -110,6 +111,7 @@ function withRemedy(outcome: Outcome): HarnessError {
     controllerRemedy(cause) ??
     definition(cause) ??
     confinement(cause) ??
+    diskRemedy(cause) ??
     remedyForPull(cause);
   if (remedy !== undefined) return new UsageError(message, { hint: `${remedy} ${log}` });
   const down = requests.find(

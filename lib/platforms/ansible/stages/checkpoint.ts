@@ -64,8 +64,8 @@ export const checkpoints = (env: Environment): readonly Kept[] =>
 export const projectKey = ({ provisioner, hosts, namespaces }: AnsiblePlan): string =>
   digest([
     join(provisioner.root, provisioner.workingFolder),
-    hosts.map(({ name, image, diskMiB }) => [
-      [name, image, diskMiB],
+    hosts.map(({ name, image, diskMiB, disks = [] }) => [
+      [name, image, diskMiB, ...disks],
       namespaces.find(({ id }) => id === name)?.interfaces[0]?.address,
     ]),
   ]);

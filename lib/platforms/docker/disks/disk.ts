@@ -119,7 +119,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
       volumes.push(added);
       return added;
     },
-    ...diskProbes(inMounter),
+    ...diskProbes(inMounter, ON_FILE_SYSTEM),
     flushes: watchCounter(async () => flushesOf(disk.device)),
     turn: (dials) => disk.dial(dialText(dials)),
     failFileSystem: () => disk.failFileSystem(),
@@ -286,10 +286,26 @@ export function outcomeOf(exitCode: number, output: string): string {
     : (reasons[reason] ?? '');
 }
 
+/** Operands of dd, and a command that removes what was written. */
+interface ProbePlaces {
+  readonly read: string;
+  readonly write: string;
+  readonly remove?: readonly string[];
+}
+
+const ON_FILE_SYSTEM: ProbePlaces = {
+  read: `if=${READ}`,
+  write: `of=${TRIAL}`,
+  remove: ['rm', '-f', TRIAL],
+};
+
 /**
  * Test reads and writes. They run in the helper container, so the services' images need no tools.
  */
-function diskProbes(inMounter: InMounter): Pick<MachineDisk, 'tryWrite' | 'tryWrites' | 'tryRead'> {
+export function diskProbes(
+  inMounter: InMounter,
+  places: ProbePlaces,
+): Pick<MachineDisk, 'tryWrite' | 'tryWrites' | 'tryRead'> {
   const timed = async (command: string): Promise<DiskProbeResult> => {
     const script = `from=$EPOCHREALTIME; said=$(${command} 2>&1); code=$?; to=$EPOCHREALTIME
       echo "$said"; echo "$code $(( \${to/./} - \${from/./} ))"`;
@@ -301,8 +317,8 @@ function diskProbes(inMounter: InMounter): Pick<MachineDisk, 'tryWrite' | 'tryWr
     return { outcome: outcomeOf(Number(code), output), tookMs: Number(took) / 1_000 };
   };
   const write = async (how: string): Promise<DiskProbeResult> => {
-    const made = await timed(`dd if=/dev/zero of=${TRIAL} ${how}`);
-    await inMounter(['rm', '-f', TRIAL]);
+    const made = await timed(`dd if=/dev/zero ${places.write} ${how}`);
+    if (places.remove) await inMounter(places.remove);
     return made;
   };
   return {
@@ -310,7 +326,7 @@ function diskProbes(inMounter: InMounter): Pick<MachineDisk, 'tryWrite' | 'tryWr
     tryWrites: ({ kib, writes }) =>
       write(`bs=${kib / writes}K count=${writes} oflag=direct iflag=fullblock`),
     tryRead: (options) => {
-      const read = `dd if=${READ} of=/dev/null bs=4K iflag=direct`;
+      const read = `dd ${places.read} of=/dev/null bs=4K iflag=direct`;
       return timed(options === undefined ? read : withReadTimeout(options.withinMs, read));
     },
   };

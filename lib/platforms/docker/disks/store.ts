@@ -40,6 +40,9 @@ export function diskStoreMedium(env: Environment): DiskStoreMedium {
 export interface StoredDisk {
   /** Its path on the Docker host, for example /dev/loop123456. */
   readonly device: string;
+  /** In the disk store's container: its contents, and the same behind its faults and its cache. */
+  readonly image: string;
+  readonly drive: string;
   /**
    * Records what a power cut would leave now, for the next `swap`. Also clears its fault settings.
    */
@@ -66,8 +69,8 @@ export interface DiskStore extends Disposable {
   fileOf(machine: string): string;
   /** Makes room for larger disks than the usual ones. */
   grow(byMiB: number): Promise<void>;
-  /** The disk is empty, unless its image is there already. */
-  attach(machine: string): Promise<StoredDisk>;
+  /** The disk is empty, unless its image is there already. With `rawMiB`, it has no file system. */
+  attach(machine: string, options?: { readonly rawMiB: number }): Promise<StoredDisk>;
 }
 
 /** The maximum size of all disks of a run together. Only written data takes space. */
@@ -165,12 +168,15 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
     hostSyncs: syncs.times,
     fileOf,
     grow,
-    attach: async (machine) => {
-      const number = await runInDiskStore(agent, ['rack', 'attach', run, machine, ...kind]);
+    attach: async (machine, size) => {
       const file = fileOf(machine);
+      if (size) await runInDiskStore(agent, ['truncate', `--size=${size.rawMiB}M`, file]);
+      const number = await runInDiskStore(agent, ['rack', 'attach', run, machine, ...kind]);
       const dials = `/dials/${machine}/dials`;
       return {
         device: `/dev/loop${number}`,
+        image: file,
+        drive: disks === 'faulty' ? file.replace('/rack', `/dials/${machine}`) : file,
         snapshot: async (cache) => {
           const loss = cache && (await cutCache(agent, dials, cache));
           if (cache === undefined) await agent.clone(file, `${file}.cut`);

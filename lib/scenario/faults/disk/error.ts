@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { workingDisk } from '../../../core/cluster/disk.ts';
-import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { startAttendedServices } from '../proofs.ts';
+import { deviceOption, drivesOf, proofsOfUse, type TargetDrive } from './drives.ts';
 import { proofOfTrial, proofOfWriting, remount } from './proofs.ts';
 
 const settingsSchema = z.strictObject({
@@ -17,10 +17,12 @@ const settingsSchema = z.strictObject({
 /** Makes disk requests on every machine of the target fail with EIO for `lasts` ms. */
 export const diskError = recipe({
   word: 'disk-error',
-  options: settingsSchema.partial().extend({ lasts: duration.describe('How long it lasts.') }),
-  make: ({ lasts, error = 'all' }): FaultSpec => ({
+  options: settingsSchema
+    .partial()
+    .extend({ lasts: duration.describe('How long it lasts.'), device: deviceOption }),
+  make: ({ lasts, error = 'all', ...device }): FaultSpec => ({
     kind: 'disk-error',
-    settings: { error },
+    settings: { error, ...device },
     lastsMs: lasts,
   }),
 });
@@ -35,40 +37,43 @@ export const diskErrorFault = fault({
   affects: 'machines',
   needs: ['disks', 'faulty-disks', 'power'],
   needsData: true,
-  settings: settingsSchema,
-  inject: async ({ clock, machines }, { error }) => {
-    const tryDisk = async ({ disk }: MachineWith<'disk'>) => ({
+  settings: settingsSchema.extend({ device: deviceOption }),
+  inject: async ({ clock, machines }, { error, device }) => {
+    const drives = drivesOf(machines, device);
+    const used = await proofsOfUse(drives);
+    const tryDisk = async ({ disk }: TargetDrive) => ({
       write: await disk.tryWrite(),
       read: await disk.tryRead(),
     });
-    const before = await allAfterSettled(machines.map(tryDisk));
+    const before = await allAfterSettled(drives.map(tryDisk));
     const from = clock.now();
-    await allAfterSettled(machines.map(({ disk }) => disk.turn({ ...workingDisk, error })));
+    await allAfterSettled(drives.map(({ disk }) => disk.turn({ ...workingDisk, error })));
     const tried = error === 'all' ? (['read', 'write'] as const) : [error];
     return {
       ...between(from, clock.now()),
       prove: async () => {
-        const proofs: Proof[] = [];
-        for (const [index, machine] of machines.entries()) {
+        const proofs: Proof[] = [...used];
+        for (const [index, drive] of drives.entries()) {
           const was = before[index];
           for (const what of tried) {
             // Read first, because a write may make the file system fail completely.
-            const now = await (what === 'read' ? machine.disk.tryRead() : machine.disk.tryWrite());
+            const now = await (what === 'read' ? drive.disk.tryRead() : drive.disk.tryWrite());
             const unknown = { outcome: 'not tried', tookMs: 0 };
             const wanted = what === 'read' ? ['EIO'] : ['EIO', 'EROFS'];
-            proofs.push(proofOfTrial(machine, what, was?.[what] ?? unknown, now, wanted));
+            proofs.push(proofOfTrial(drive, what, was?.[what] ?? unknown, now, wanted));
           }
         }
         return proofs;
       },
-      proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
+      proveHealed: () => allAfterSettled(drives.map(proofOfWriting)),
     };
   },
-  heal: async ({ machines, services }) => {
+  heal: async ({ machines, services }, { device }) => {
     for (const machine of machines) {
-      await machine.disk.turn(workingDisk);
-      const { outcome } = await machine.disk.tryWrite();
-      if (outcome !== 'ok') await remount(machine);
+      const drives = drivesOf([machine], device);
+      await allAfterSettled(drives.map(({ disk }) => disk.turn(workingDisk)));
+      const writes = await allAfterSettled(drives.map(({ disk }) => disk.tryWrite()));
+      if (writes.some(({ outcome }) => outcome !== 'ok')) await remount(machine);
     }
     await startAttendedServices(services);
   },

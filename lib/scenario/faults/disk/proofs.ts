@@ -1,18 +1,20 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
-import { type DiskProbeResult, type MachineDisk, NO_ANSWER } from '../../../core/cluster/disk.ts';
+import { type DiskProbeResult, type Drive, NO_ANSWER } from '../../../core/cluster/disk.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import type { ActiveFault, FaultContext } from '../../../core/model/fault.ts';
 import { seenInTime } from '../proofs.ts';
+import { proofsOfUse, type TargetDrive } from './drives.ts';
 
 const OBSERVER = 'a process that uses the disk';
 
 export interface DiskChange {
-  readonly change: (disk: MachineDisk) => Promise<void>;
+  readonly drives: readonly TargetDrive[];
+  readonly change: (disk: Drive) => Promise<void>;
   /** The test read or write, before and after the change. */
-  readonly probe: (disk: MachineDisk) => Promise<DiskProbeResult>;
+  readonly probe: (disk: Drive) => Promise<DiskProbeResult>;
   readonly what: 'write' | 'read';
   /** The outcomes of the probe that prove the change. */
   readonly wanted: readonly string[];
@@ -20,23 +22,26 @@ export interface DiskChange {
 
 /** Changes the disks of all targets at once. */
 export async function changeDisks(
-  { clock, machines }: FaultContext<'disk'>,
-  { change, probe, what, wanted }: DiskChange,
+  { clock }: FaultContext<'disk'>,
+  { drives, change, probe, what, wanted }: DiskChange,
 ): Promise<ActiveFault> {
+  const used = await proofsOfUse(drives);
   const before = await allAfterSettled(
-    machines.map(async (machine) => ({ machine, was: await probe(machine.disk) })),
+    drives.map(async (drive) => ({ drive, was: await probe(drive.disk) })),
   );
   const from = clock.now();
-  await allAfterSettled(machines.map(({ disk }) => change(disk)));
+  await allAfterSettled(drives.map(({ disk }) => change(disk)));
   return {
     ...between(from, clock.now()),
-    prove: () =>
-      allAfterSettled(
-        before.map(async ({ machine, was }) =>
-          proofOfTrial(machine, what, was, await probe(machine.disk), wanted),
+    prove: async () => [
+      ...used,
+      ...(await allAfterSettled(
+        before.map(async ({ drive, was }) =>
+          proofOfTrial(drive, what, was, await probe(drive.disk), wanted),
         ),
-      ),
-    proveHealed: () => allAfterSettled(machines.map(proofOfWriting)),
+      )),
+    ],
+    proveHealed: () => allAfterSettled(drives.map(proofOfWriting)),
   };
 }
 
@@ -62,7 +67,7 @@ export function proofOfTrial(
 }
 
 /** Verifies that the disk accepts writes again. */
-export async function proofOfWriting({ name, disk }: MachineWith<'disk'>): Promise<Proof> {
+export async function proofOfWriting({ name, disk }: TargetDrive): Promise<Proof> {
   const { outcome } = await disk.tryWrite();
   return {
     statement: `the disk of ${name} accepts writes again`,

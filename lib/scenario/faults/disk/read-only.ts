@@ -4,6 +4,7 @@ import { type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { startAttendedServices } from '../proofs.ts';
+import { deviceOption, deviceSettings, drivesOf } from './drives.ts';
 import { changeDisks, remount } from './proofs.ts';
 
 /**
@@ -11,8 +12,12 @@ import { changeDisks, remount } from './proofs.ts';
  */
 export const diskReadOnly = recipe({
   word: 'disk-read-only',
-  options: z.strictObject({ lasts: duration.describe('How long it lasts.') }),
-  make: ({ lasts }): FaultSpec => ({ kind: 'disk-read-only', settings: {}, lastsMs: lasts }),
+  options: z.strictObject({ lasts: duration.describe('How long it lasts.'), device: deviceOption }),
+  make: ({ lasts, ...settings }): FaultSpec => ({
+    kind: 'disk-read-only',
+    settings,
+    lastsMs: lasts,
+  }),
 });
 
 /**
@@ -25,9 +30,10 @@ export const diskReadOnlyFault = fault({
   affects: 'machines',
   needs: ['disks', 'faulty-disks', 'power'],
   needsData: true,
-  settings: z.strictObject({}),
-  inject: (context) =>
+  settings: deviceSettings,
+  inject: (context, { device }) =>
     changeDisks(context, {
+      drives: drivesOf(context.machines, device),
       change: (disk) => disk.failFileSystem(),
       probe: (disk) => disk.tryWrite(),
       what: 'write',

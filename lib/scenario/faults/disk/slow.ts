@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { type DiskProbeResult, workingDisk } from '../../../core/cluster/disk.ts';
-import type { Machine } from '../../../core/cluster/machine.ts';
-import type { MachineWith } from '../../../core/cluster/parts.ts';
 import type { Proof } from '../../../core/history/format/fault-events.ts';
 import { between } from '../../../core/history/instant.ts';
 import { type FaultSpec, fault } from '../../../core/model/fault.ts';
@@ -10,11 +8,13 @@ import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { plural } from '../../../core/text/plural.ts';
 import { seenInTime, startAttendedServices } from '../proofs.ts';
+import { deviceOption, drivesOf, proofsOfUse, type TargetDrive } from './drives.ts';
 
 const settingsSchema = z
   .strictObject({
     delayMs: z.number().min(0).max(60_000),
     kibPerSecond: z.number().positive().nullable(),
+    device: deviceOption,
   })
   .refine(({ delayMs, kibPerSecond }) => delayMs > 0 || kibPerSecond !== null, {
     error: 'expected a delayMs or a kibPerSecond',
@@ -31,15 +31,16 @@ const options = z.strictObject({
     .number()
     .optional()
     .describe('The throughput limit for reads and writes together. Default: no limit.'),
+  device: deviceOption,
 });
 
 /** Slows the disk of every machine of the target down for `lasts` ms. */
 export const diskSlow = recipe({
   word: 'disk-slow',
   options,
-  make: ({ lasts, delayMs = 0, kibPerSecond }): FaultSpec => ({
+  make: ({ lasts, delayMs = 0, kibPerSecond, ...device }): FaultSpec => ({
     kind: 'disk-slow',
-    settings: { delayMs, kibPerSecond: kibPerSecond ?? null },
+    settings: { delayMs, kibPerSecond: kibPerSecond ?? null, ...device },
     lastsMs: lasts,
   }),
 });
@@ -73,29 +74,34 @@ export const diskSlowFault = fault({
   needsData: true,
   settings: settingsSchema,
   inject: async ({ clock, machines }, settings) => {
-    const before = await allAfterSettled(machines.map((machine) => timeWrites(machine, settings)));
+    const drives = drivesOf(machines, settings.device);
+    const used = await proofsOfUse(drives);
+    const before = await allAfterSettled(drives.map((drive) => timeWrites(drive, settings)));
     const from = clock.now();
     const { delayMs, kibPerSecond } = settings;
     const dials = { ...workingDisk, delayMs, kibPerSecond: kibPerSecond ?? undefined };
-    await allAfterSettled(machines.map(({ disk }) => disk.turn(dials)));
+    await allAfterSettled(drives.map(({ disk }) => disk.turn(dials)));
     const compare = async (isHealed: boolean): Promise<readonly Proof[]> => {
       const proofs: Proof[] = [];
-      for (const [index, machine] of machines.entries()) {
-        const was = before[index];
-        if (was === undefined) continue;
-        const now = await timeWrites(machine, settings);
-        proofs.push(...(isHealed ? healthy : slowed)(machine, settings, was, now));
+      for (const machine of machines) {
+        // One after another, the tests of many disks would outlast the fault.
+        const own = drivesOf([machine], settings.device).map(async (drive) => {
+          const was = before[drives.findIndex(({ name }) => name === drive.name)];
+          const now = await timeWrites(drive, settings);
+          return was === undefined ? [] : (isHealed ? healthy : slowed)(drive, settings, was, now);
+        });
+        proofs.push(...(await allAfterSettled(own)).flat());
       }
       return proofs;
     };
     return {
       ...between(from, clock.now()),
-      prove: () => compare(false),
+      prove: async () => [...used, ...(await compare(false))],
       proveHealed: () => compare(true),
     };
   },
-  heal: async ({ machines, services }) => {
-    await allAfterSettled(machines.map(({ disk }) => disk.turn(workingDisk)));
+  heal: async ({ machines, services }, { device }) => {
+    await allAfterSettled(drivesOf(machines, device).map(({ disk }) => disk.turn(workingDisk)));
     await startAttendedServices(services);
   },
 });
@@ -110,7 +116,7 @@ interface WriteTimes {
 const kibOf = ({ kibPerSecond }: Settings): number =>
   BLOCK_KIB * Math.max(1, Math.round(((kibPerSecond ?? 0) * SIZED_MS) / 1_000 / BLOCK_KIB));
 
-async function timeWrites({ disk }: MachineWith<'disk'>, settings: Settings): Promise<WriteTimes> {
+async function timeWrites({ disk }: TargetDrive, settings: Settings): Promise<WriteTimes> {
   const trials: DiskProbeResult[] = [];
   const writes = writesFor(settings);
   for (let trial = 0; trial < TRIALS; trial += 1) {
@@ -132,7 +138,7 @@ async function timeWrites({ disk }: MachineWith<'disk'>, settings: Settings): Pr
 }
 
 function slowed(
-  { name }: Machine,
+  { name }: TargetDrive,
   settings: Settings,
   before: WriteTimes,
   now: WriteTimes,
@@ -166,7 +172,7 @@ function slowed(
 }
 
 function healthy(
-  { name }: Machine,
+  { name }: TargetDrive,
   settings: Settings,
   before: WriteTimes,
   now: WriteTimes,

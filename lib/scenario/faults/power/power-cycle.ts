@@ -100,7 +100,10 @@ async function cutPower(
       simultaneously(context.machines, context.clock, async (machine, when) => {
         const cache = fateOf(kind, context.random);
         const { cacheLoss, ...instant } = await machine.power.cut({ ...when, cache });
-        if (cache !== undefined) ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
+        if (cache === undefined) return instant;
+        ofDrives.push(proofOfCache(machine.name, cache, cacheLoss));
+        for (const [device, loss] of cacheLoss?.further ?? [])
+          ofDrives.push(proofOfCache(`${machine.name} (${device})`, cache, loss));
         return instant;
       }),
     atBoot,

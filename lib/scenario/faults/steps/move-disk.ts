@@ -38,6 +38,8 @@ export const moveDiskStep = fault({
 
 async function move(source: Machine, target: Machine): Promise<Outcome> {
   const [from, to] = [partOf(source, 'disk').data, partOf(target, 'disk').data];
+  if (source.disk?.further ?? target.disk?.further)
+    return { ...failed('a machine with further disks cannot give or take a disk'), notTried: true };
   const states = await statesOf([...source.services, ...target.services]);
   const running = [...states].flatMap(([service, state]) => (state.running ? nameOf(service) : []));
   if (running.length > 0) return failed(`a disk is in use by ${running.join(', ')}`);

@@ -3,7 +3,7 @@ import type { Topology } from '../../../../core/model/topology.ts';
 import { helperRun } from '../../../docker/api/labels.ts';
 import { removeRun } from '../../../docker/cleanup/leftovers.ts';
 import { startDiskStore } from '../../../docker/disks/store.ts';
-import type { AnsiblePlan, Provisioner } from '../../plan.ts';
+import type { AnsiblePlan, PlannedDisk, Provisioner } from '../../plan.ts';
 import { type Guests, type GuestsOptions, startGuests } from '../start-guests.ts';
 
 export interface LiteralOptions
@@ -12,6 +12,7 @@ export interface LiteralOptions
   readonly addresses: readonly string[];
   readonly image?: string;
   readonly diskMiB?: number;
+  readonly disks?: readonly PlannedDisk[];
   readonly needs?: readonly Capability[];
 }
 
@@ -53,7 +54,12 @@ export async function literalGuests(
   return { ...building, ...(await startGuests(building, cleanUp)) };
 }
 
-function planOf({ addresses, image = 'host', diskMiB = 8_192 }: LiteralOptions): AnsiblePlan {
+function planOf({
+  addresses,
+  image = 'host',
+  diskMiB = 8_192,
+  disks,
+}: LiteralOptions): AnsiblePlan {
   const machines = addresses.map((address, index) => ({
     name: `m${index + 1}`,
     address,
@@ -68,7 +74,14 @@ function planOf({ addresses, image = 'host', diskMiB = 8_192 }: LiteralOptions):
     startWithinMs: 300_000,
     isRouted: true,
     reachable: addresses,
-    hosts: machines.map(({ name }) => ({ name, image, diskMiB, user: 'root', sshPort: 22 })),
+    hosts: machines.map(({ name }) => ({
+      name,
+      image,
+      diskMiB,
+      user: 'root',
+      sshPort: 22,
+      ...(disks && { disks }),
+    })),
     networks: networks.map((name) => ({
       name,
       gateway: name,

@@ -1,0 +1,130 @@
+import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
+import type { CacheLoss, CacheLossPolicy, MachineDisk } from '../../../core/cluster/disk.ts';
+import type { ExecResult } from '../../../core/cluster/service.ts';
+import { HarnessError } from '../../../core/errors/errors.ts';
+import { exec } from '../../docker/api/exec.ts';
+import type { PoweredDisk } from '../../docker/disks/disk.ts';
+import type { Agent } from '../../docker/machines/agent.ts';
+import { launcherName } from '../machines/guest.ts';
+import type { DisksOptions } from '../machines/saved-disks.ts';
+import type { PlannedHost } from '../plan.ts';
+import { dataOnDisks } from './data.ts';
+import { named, storedName } from './device-names.ts';
+import { type AttachedDisk, driveOf, SPARE_MIB } from './drive.ts';
+import { accessTo, type DiskAccess, PROGRAM } from './programs.ts';
+
+/** The disks of a whole machine. They lose power, and are flushed and saved, together. */
+export interface GuestDisks extends PoweredDisk {
+  /** Set if it has further disks. */
+  readonly more?: DiskAccess & {
+    /** Takes the agent of each new launcher. */
+    follow(agent: Agent): void;
+    dataIn(folders: readonly string[]): MachineDisk['data'];
+  };
+}
+
+/** Adds the further disks of a host to its root disk. They are blank, unless the disk store has their images. */
+export async function withFurtherDisks(
+  root: PoweredDisk,
+  host: PlannedHost,
+  options: DisksOptions,
+): Promise<GuestDisks> {
+  if (host.disks === undefined) return root;
+  const { docker, store } = options;
+  const disks = await allAfterSettled(
+    named(host.disks).map(async (disk) => ({
+      ...disk,
+      stored: await store.attach(storedName(host.name, disk), { rawMiB: disk.mib + SPARE_MIB }),
+    })),
+  );
+  const { ask, freeze, follow } = launcherOf(host.name, options);
+  const mounts = {};
+  // A boot may not have mounted all yet, so earlier mounts are kept.
+  const readMounts = async () => Object.assign(mounts, JSON.parse((await ask('mounts')) ?? '{}'));
+  let isCut = false;
+  const all: PoweredDisk = {
+    ...root,
+    sync: async () => {
+      await allAfterSettled([root.sync(), ask('sync'), readMounts()]);
+      await allAfterSettled(disks.map(({ stored }) => stored.flush()));
+    },
+    snapshot: async (cache) => {
+      // Otherwise one disk could have a write without the earlier one on another disk, such as its log entry.
+      await freeze('1');
+      const loss = await snapshotAll(root, disks, cache).finally(() => freeze('0'));
+      await readMounts();
+      return loss;
+    },
+    cut: () => {
+      isCut = true;
+      return root.cut();
+    },
+    mount: async () => {
+      const swapped = isCut ? disks : [];
+      isCut = false;
+      await allAfterSettled([root.mount(), ...swapped.map(({ stored }) => stored.swap())]);
+    },
+  };
+  const access = accessTo(disks);
+  const data = dataOnDisks({ ...options, machine: host.name, disk: all, access, mounts });
+  const inStore = (command: readonly string[]) => exec(docker, store.container, command);
+  return {
+    ...all,
+    further: disks.map((disk) => ({
+      ...driveOf(disk, { inStore, ask }),
+      data: data.ofDisk(disk.name),
+    })),
+    more: { ...access, follow, dataIn: data.inFolders },
+  };
+}
+
+async function snapshotAll(
+  root: PoweredDisk,
+  disks: readonly AttachedDisk[],
+  cache: CacheLossPolicy | undefined,
+): Promise<CacheLoss | undefined> {
+  const [loss, further] = await allAfterSettled([
+    root.snapshot(cache),
+    allAfterSettled(
+      disks.map(async ({ device, stored }) => [device, await stored.snapshot(cache)] as const),
+    ),
+  ]);
+  return loss && { ...loss, further: new Map(further) };
+}
+
+interface InLauncher {
+  ask(...words: readonly string[]): Promise<string | undefined>;
+  /** Within milliseconds, so that the machine cannot flush what a power cut must lose. */
+  freeze(state: '1' | '0'): Promise<unknown>;
+  follow(agent: Agent): void;
+}
+
+/** A machine may shut down by itself at any time. Its disks are then unmounted, and nothing is left to do. */
+function launcherOf(machine: string, { docker, run }: DisksOptions): InLauncher {
+  const container = docker.getContainer(launcherName(run, machine));
+  let agent: Agent | undefined;
+  const unlessOff = async (act: (own: Agent) => Promise<ExecResult>) => {
+    const own = agent;
+    if (own === undefined) return undefined;
+    const { exitCode, output } = await act(own).catch((error: unknown) => ({
+      exitCode: -1,
+      output: String(error),
+    }));
+    if (exitCode === 0) return output.trim();
+    const isOn = await own.exec(['true']).then(
+      () => true,
+      () => false,
+    );
+    if (!isOn) return undefined;
+    throw new HarnessError('DISK', `the disks of ${machine}: ${output.trim().split('\n').at(-1)}`, {
+      hint: 'Another disk fault may be active on this machine.',
+    });
+  };
+  return {
+    ask: (...words) => unlessOff(() => exec(docker, container, [PROGRAM, ...words])),
+    freeze: (state) => unlessOff((own) => own.exec(['freeze-guest', state])),
+    follow: (own) => {
+      agent = own;
+    },
+  };
+}
