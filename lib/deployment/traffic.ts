@@ -1,5 +1,5 @@
 import { allAfterSettled } from '../core/async/all-after-settled.ts';
-import { machineNamed } from '../core/cluster/machine.ts';
+import { machineNamed, type ReceivedBytes } from '../core/cluster/machine.ts';
 import { sum } from '../core/lists.ts';
 import type { Traffic } from '../core/model/system.ts';
 import type { Members } from '../protocols/members.ts';
@@ -24,14 +24,20 @@ export function trafficOf({ nodes, entries }: Members): Traffic | undefined {
             machine,
             own: 0,
             virtual: 0,
+            loopback: 0,
             ...(await machineNamed(machines, machine).receivedBytes?.(filter)),
           };
         }),
       );
       // A proxy on a node's machine may have the same port on the virtual IP. That address counts only
       // if its bytes are not passed on to a node.
-      const most = (kind: 'own' | 'virtual') => Math.max(...counts.map((one) => one[kind]));
-      const kind = 2 * most('own') >= most('virtual') ? 'own' : 'virtual';
+      const most = (kind: keyof ReceivedBytes) => Math.max(...counts.map((one) => one[kind]));
+      const outer = 2 * most('own') >= most('virtual') ? 'own' : 'virtual';
+      // Local health checks use loopback too, so it counts only if nothing else arrives.
+      const kind = most(outer) > 0 || hasOwnClient ? outer : 'loopback';
+      // The bytes on a Unix socket cannot be counted, but a proxy has no other node to choose.
+      if (most(kind) === 0 && nodes.length === 1 && !hasOwnClient)
+        return new Map(nodes.map(({ machine }) => [machine, 1]));
       const byMachine = Map.groupBy(counts, ({ machine }) => machine);
       return new Map(
         [...byMachine].map(([machine, own]) => [machine, Math.max(...own.map((one) => one[kind]))]),

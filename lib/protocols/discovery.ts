@@ -23,6 +23,8 @@ export interface Discovery {
   sendLarge?(access: Access, number: number): Promise<unknown>;
   /** Such a request as bytes, if it needs no login. */
   largeMessage?(access: Access, number: number): string;
+  /** The TCP port of the server that answers, if it gets the request over a Unix socket, and so from a proxy. */
+  portBehindSocket?(access: Access): Promise<number | undefined>;
   /** The places for the workload's data, the best first. `ports` has every port of the first node. */
   places?(
     nodes: readonly Access[],

@@ -61,10 +61,11 @@ export interface TrafficFilter {
   readonly notFrom?: readonly string[];
 }
 
-/** Bytes that arrived at a machine's own addresses, and at those that its services have added. */
+/** Bytes that arrived at a machine's own addresses, at those that its services have added, and at loopback. */
 export interface ReceivedBytes {
   readonly own: number;
   readonly virtual: number;
+  readonly loopback: number;
 }
 
 /** The power supply of a machine. */

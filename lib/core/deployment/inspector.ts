@@ -22,6 +22,7 @@ export interface ContainerView {
 export interface TraceOptions {
   /** The id of the container whose traffic is watched. */
   readonly from: string;
+  /** Here, an address may also be a subnet, or `::1`. */
   readonly to: readonly SocketAddress[];
   /** Connections to these are refused meanwhile. */
   readonly blocked: readonly SocketAddress[];

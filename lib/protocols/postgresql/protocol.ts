@@ -55,6 +55,13 @@ export const postgresql = {
       postgresqlConnector(members, login).use(server, inRun, (sql) =>
         sql.query('SELECT length(?)', [PADDING]),
       ),
+    portBehindSocket: ({ server, login, members, inRun }) =>
+      postgresqlConnector(members, login).use(server, inRun, async (sql) => {
+        const [row] = await sql.query(
+          "SELECT current_setting('port') WHERE inet_server_port() IS NULL",
+        );
+        return row && Number(row[0]);
+      }),
     places: databaseChoices,
   },
 } satisfies WireProtocol<PostgresqlOptions>;

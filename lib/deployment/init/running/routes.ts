@@ -37,7 +37,8 @@ export async function traceRoutes(options: RouteOptions, links: readonly Link[])
     if (isStateless(one) && isStatusPage(one)) continue;
     // A web proxy may pass on only the requests for some virtual hosts.
     for (const login of isStateless(one) ? loginsFor([one], candidates) : [logins.get(one)]) {
-      const reached = await reachedFrom(one, [], { ...options, logins: new Map([[one, login]]) });
+      const traced = await reachedFrom(one, [], { ...options, logins: new Map([[one, login]]) });
+      const reached = traced.length > 0 ? traced : await behindSocket(one, options);
       if (reached.every((server) => isPeerOf(one, server))) continue;
       routes.set(one, reached);
       logins.set(one, login);
@@ -62,6 +63,19 @@ export async function traceRoutes(options: RouteOptions, links: readonly Link[])
   return routes;
 }
 
+/** No packet shows a request on a Unix socket, so the server is asked. Containers may share a socket in a volume. */
+async function behindSocket(proxy: Listener, options: RouteOptions): Promise<readonly Listener[]> {
+  const login = options.logins.get(proxy);
+  if (login === undefined) return [];
+  const asked = proxy.protocol.discovery.portBehindSocket?.(accessTo(proxy, login, options));
+  const port = await asked?.catch(() => undefined);
+  const all = options.listeners.filter((one) => one.spoken === proxy.spoken && one.port === port);
+  const near = all.length === 1 ? all : all.filter(({ machine }) => machine === proxy.machine);
+  return near.filter(({ id }) => id !== proxy.id);
+}
+
+const LOOPBACK: readonly string[] = ['127.0.0.0/8', '::1'];
+
 /** The listeners to which requests for this one are passed on, while some are blocked. */
 export async function reachedFrom(
   proxy: Listener,
@@ -71,8 +85,10 @@ export async function reachedFrom(
   const { listeners, inspector, clock, signal } = options;
   const others = listeners.filter(({ id, spoken }) => id !== proxy.id && spoken === proxy.spoken);
   if (others.length === 0) return [];
+  const addressesOf = ({ addresses, machine }: Listener) =>
+    machine === proxy.machine ? [...addresses, ...LOOPBACK] : addresses;
   const socketsOf = (all: readonly Listener[]) =>
-    all.flatMap(({ addresses, port }) => addresses.map((address) => ({ address, port })));
+    all.flatMap((one) => addressesOf(one).map((address) => ({ address, port: one.port })));
   const reached = await inspector.trace(
     {
       from: proxy.id,
@@ -89,8 +105,8 @@ export async function reachedFrom(
       await clock.sleep(blocked.length > 0 ? 1_000 : 50, signal);
     },
   );
-  return others.filter(({ addresses, port }) =>
-    reached.some((one) => one.port === port && addresses.includes(one.address)),
+  return others.filter((one) =>
+    reached.some(({ address, port }) => port === one.port && addressesOf(one).includes(address)),
   );
 }
 

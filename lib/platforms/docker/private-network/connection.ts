@@ -62,8 +62,8 @@ export function connection(options: ConnectionOptions): Connection {
           }),
         ),
       );
-      const totalOf = (kind: 'own' | 'virtual') => sum(all, (one) => one[kind]);
-      return { own: totalOf('own'), virtual: totalOf('virtual') };
+      const totalOf = (kind: 'own' | 'virtual' | 'loopback') => sum(all, (one) => one[kind]);
+      return { own: totalOf('own'), virtual: totalOf('virtual'), loopback: totalOf('loopback') };
     },
     identity: async () => {
       const all = await allAfterSettled(namespaces.map((namespace) => namespace.identity()));

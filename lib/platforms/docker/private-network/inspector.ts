@@ -138,7 +138,7 @@ export async function trace(
   act: () => Promise<unknown>,
 ): Promise<readonly SocketAddress[]> {
   const rule = ({ address, port }: SocketAddress, what: string) =>
-    `add rule ${TABLE} output ip daddr ${address} tcp dport ${port} ${what}`;
+    `add rule ${TABLE} output ${address.includes(':') ? 'ip6' : 'ip'} daddr ${address} tcp dport ${port} ${what}`;
   await agent.nft(
     [
       `add table ${TABLE}`,

@@ -22,14 +22,15 @@ export async function countReceived(
   { port, forMs, own, gateways, ignored }: CountOptions,
 ): Promise<ReceivedBytes> {
   const ports = port === undefined ? await listeningPorts(agent) : [port];
-  if (ports.length === 0 || own.length === 0) return { own: 0, virtual: 0 };
+  if (ports.length === 0 || own.length === 0) return { own: 0, virtual: 0, loopback: 0 };
   tables += 1;
   const table = `inet blackstart_count_${tables}`;
   const set = (all: readonly (string | number)[]) => `{ ${[...new Set(all)].join(', ')} }`;
   const rules = [
     `tcp dport != ${set(ports)} return`,
     ...(ignored.length === 0 ? [] : [`ip saddr ${set(ignored)} return`]),
-    'ip daddr 127.0.0.0/8 return',
+    'ip daddr 127.0.0.0/8 counter return',
+    'ip6 daddr ::1 counter return',
     `ip saddr ${set(gateways)} ip daddr ${set(own)} return`,
     `ip protocol tcp ip daddr ${set(own)} counter return`,
     'ip protocol tcp counter',
@@ -45,10 +46,10 @@ export async function countReceived(
   const { output } = await agent.exec(['nft', 'list', 'table', ...table.split(' ')]);
   // A service that flushes its firewall rules has removed the table.
   await agent.nft(`add table ${table}; delete table ${table}`);
-  const [toOwn = 0, virtual = 0] = [...output.matchAll(/ bytes (\d+)/g)].map(([, bytes]) =>
-    Number(bytes),
-  );
-  return { own: toOwn, virtual };
+  const [overIpv4 = 0, overIpv6 = 0, toOwn = 0, virtual = 0] = [
+    ...output.matchAll(/ bytes (\d+)/g),
+  ].map(([, bytes]) => Number(bytes));
+  return { own: toOwn, virtual, loopback: overIpv4 + overIpv6 };
 }
 
 async function listeningPorts(agent: Agent): Promise<readonly number[]> {
