@@ -4,26 +4,76 @@ import { isStateless } from '../../../protocols/index.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import type { ConfigureOptions } from './configure.ts';
 import type { Group } from './groups.ts';
-import { endpointAt } from './project.ts';
+import { endpointAt, type Listener } from './project.ts';
 
-/** Leaves out the ports at which a script reports the health of a database to its proxy, such as Galera's clustercheck. */
+/** Such as clustercheck, mysqlchk and pg-health, but not checkout. */
+const NAMED_AS_CHECK = /(check|chk|health)(?![a-z])/i;
+
+/** HAProxy checks every 2 s by default, and deployments raise that. */
+const POLLED_WITHIN_MS = 12_500;
+const TRACE_MS = 2_500;
+
+/** Leaves out the ports that report the health of a database to its proxy, such as Galera's clustercheck. */
 export async function withoutHealthChecks(
   groups: readonly Group[],
   options: ConfigureOptions,
+  endpointOf = (one: Listener): Endpoint => endpointAt(one, undefined, options),
 ): Promise<readonly Group[]> {
-  if (groups.every(isStateless)) return groups;
-  const keep = async (group: Group): Promise<readonly Group[]> => {
-    const { nodes, entries } = group;
-    if (!isStateless(group) || entries.length > 0) return [group];
-    if (!(await ignoresRequests(endpointAt(firstOf(nodes), undefined, options)))) return [group];
-    for (const { service, port } of nodes)
-      options.reasons.set(
-        service,
-        `a health check at port ${port}: it answers without an HTTP request`,
-      );
-    return [];
+  const stores = groups.filter((one) => !isStateless(one));
+  const left = new Set(groups);
+  const leaveOut = (group: Group, why: string): void => {
+    left.delete(group);
+    for (const { service, port } of group.nodes)
+      options.reasons.set(service, `a health check at port ${port}: ${why}`);
   };
-  return (await Promise.all(groups.map(keep))).flat();
+  // A port to which a proxy passes requests is a web site, whatever else it is.
+  const suspects = () => [...left].filter((one) => isPlainWeb(one) && one.entries.length === 0);
+  await Promise.all(
+    suspects().map(async (group) => {
+      const first = firstOf(group.nodes);
+      const isNamed = NAMED_AS_CHECK.test(first.service);
+      if (isNamed && stores.some((store) => isBeside(group, store)))
+        leaveOut(group, 'it is named so, and runs beside a database');
+      else if ((isNamed || stores.length > 0) && (await ignoresRequests(endpointOf(first))))
+        leaveOut(group, 'it answers without an HTTP request');
+    }),
+  );
+  for (const store of stores) {
+    const [proxy] = store.entries;
+    if (proxy === undefined) continue;
+    const beside = suspects().filter((one) => isBeside(one, store));
+    for (const group of await polledBy(proxy, beside, options))
+      leaveOut(group, `${proxy.id} polls it, and passes no request on to it`);
+  }
+  return [...left];
+}
+
+/** Nothing is known of such servers, so their load has to be searched for. */
+const isPlainWeb = ({ protocol }: Group): boolean => protocol.discovery.findLoad !== undefined;
+
+const isBeside = ({ nodes }: Group, store: Group): boolean =>
+  nodes.every(({ machine }) => store.nodes.some((one) => one.machine === machine));
+
+/** The groups to whose nodes a proxy connects by itself. On its own machine, that could be any program. */
+async function polledBy(
+  proxy: Listener,
+  groups: readonly Group[],
+  { inspector, clock, signal }: ConfigureOptions,
+): Promise<readonly Group[]> {
+  const remoteIn = ({ nodes }: Group) => nodes.filter(({ machine }) => machine !== proxy.machine);
+  let silent = groups.flatMap(remoteIn);
+  for (let ms = 0; ms < POLLED_WITHIN_MS && silent.length > 0; ms += TRACE_MS) {
+    const to = silent.flatMap(({ addresses, port }) =>
+      addresses.map((address) => ({ address, port })),
+    );
+    const how = { from: proxy.id, to, blocked: [], leastBytes: 0 };
+    const reached = await inspector.trace(how, () => clock.sleep(TRACE_MS, signal));
+    silent = silent.filter(
+      ({ addresses, port }) =>
+        !reached.some((one) => one.port === port && addresses.includes(one.address)),
+    );
+  }
+  return groups.filter((group) => remoteIn(group).some((one) => !silent.includes(one)));
 }
 
 /** A web server waits for a request, and rejects one that is no HTTP. */
