@@ -238,3 +238,34 @@ test('only what is held back can join, and without a join it is no target and is
   ]);
   expect(neverStarted([one('kill', 'one'), one('join', 'two')])).toEqual([]);
 });
+
+const withSystem = (own: object) =>
+  deploymentTopology(hosts)({
+    vars: varsIn({ vars: 'LOGIN=first-7f3a\nHOST=db.test' }),
+    systems: { own: { protocol: 'http', nodes: db.nodes, ...own } },
+  });
+
+const client = { protocol: 'client', client: 'load' };
+
+test.for([
+  { request: { headers: { 'X-Session': 'id $LOGIN' } } },
+  { request: { body: { auth: ['$LOGIN'] } } },
+  { request: { body: 'password=$LOGIN&user=demo-user' } },
+  { ...client, environment: { PGPASSWORD: '$LOGIN', PGHOST: '$HOST', PGPORT: 5432 } },
+])('the secret in %j is masked', (own) => {
+  expect(withSystem(own).platform).toMatchObject({ secrets: ['first-7f3a'] });
+});
+
+test.for([
+  [{ request: { headers: { Authorization: 'Bearer plain-7f3a' } } }, 'a secret itself'],
+  [{ request: { body: { user: { password: 'plain-7f3a' } } } }, 'a secret itself'],
+  [{ request: { body: 'user=$HOST&password=plain-7f3a' } }, 'a secret itself'],
+  [{ ...client, environment: { PGPASSWORD: 'plain-7f3a' } }, 'a secret itself'],
+  [{ ...client, environment: { URL: 'pg://app:plain-7f3a@$HOST' } }, 'a secret itself'],
+  [{ ...client, environment: { PGHOST: '$NOWHERE' } }, 'own: expected a value for $NOWHERE'],
+  [{ request: { headers: { Accept: 'a\nb' } } }, 'one line of ASCII in the header Accept'],
+  [{ request: { method: 'HEAD', text: 'ok' } }, 'no text with HEAD'],
+] as const)('%j is refused before the run', ([own, message]) => {
+  expect(() => withSystem(own)).toThrow(message);
+  expect(() => withSystem(own)).not.toThrow('plain-7f3a');
+});

@@ -167,6 +167,7 @@ function passwordsOf(
   const all = [
     [options.password, nodes],
     [protocolOf(options).monitors?.given(options).password, monitors],
+    ...(protocolOf(options).secretsIn?.(options) ?? []).map((one) => [one, nodes] as const),
   ] as const;
   return all.flatMap(([reference, of]) => {
     const why = whyNoReference(reference);

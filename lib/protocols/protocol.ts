@@ -24,6 +24,8 @@ export interface Protocol<Options extends SystemOptions = SystemOptions> {
   /** The MiB that a node must miss to outrun the product's default log, if `init`'s usual size does not. */
   readonly missedMiB?: number;
   readonly monitors?: Monitors<Options>;
+  /** The references besides `password` whose values no report may show. Throws a `UsageError` for a literal secret. */
+  secretsIn?(options: Options): readonly Reference[];
   /** The login, the roles, the sessions and the final read. */
   system(members: Members, options: Options): ProtocolSystem;
 }

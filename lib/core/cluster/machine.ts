@@ -179,8 +179,9 @@ export interface ClientProcess {
   close(): void;
 }
 
-/** Starts a process in a client container. `onLine` returns false for a line that is no answer. */
+/** Starts a process in a client container, with further variables. `onLine` returns false for a line that is no answer. */
 export type StartClient = (
   service: string,
   onLine: (line: string) => boolean,
+  environment: Readonly<Record<string, string>>,
 ) => Promise<ClientProcess>;

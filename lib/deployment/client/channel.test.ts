@@ -5,17 +5,23 @@ import { openChannel } from './channel.ts';
 const ADD = { f: 'add', value: 1 };
 
 /** A channel to processes that the test plays. */
-function played() {
-  const processes: { sent: string[]; print: (line: string) => boolean; exit: () => void }[] = [];
+function played(environment = () => ({})) {
+  const processes: {
+    sent: string[];
+    print: (line: string) => boolean;
+    exit: () => void;
+    variables: object;
+  }[] = [];
   const channel = openChannel(
-    async (_, print) => {
+    async (_, print, variables) => {
       const { promise: ended, resolve: exit } = Promise.withResolvers<void>();
       const sent: string[] = [];
-      processes.push({ sent, print, exit });
+      processes.push({ sent, print, exit, variables });
       return { ended, send: (line) => void sent.push(line), close: exit };
     },
     'client',
     monotonicClock,
+    environment,
   );
   const asked = async (process: number, requests: number) => {
     await expect.poll(() => processes[process]?.sent.length, { timeout: 10_000 }).toBe(requests);
@@ -57,4 +63,17 @@ test('the request to a client that exits is unknown, and the client is started a
   const second = channel.ask(ADD, 10_000);
   (await asked(1, 1))?.print('{"id":2,"type":"ok"}');
   expect((await second).type).toBe('ok');
+});
+
+test('a client is started again if a revision changes its variables', async () => {
+  let password = 'old';
+  const { channel, asked } = played(() => ({ password }));
+  const first = channel.ask(ADD, 10_000);
+  (await asked(0, 1))?.print('{"id":1,"type":"ok"}');
+  await first;
+  password = 'new';
+  const second = channel.ask(ADD, 10_000);
+  const process = await asked(1, 1);
+  process?.print('{"id":2,"type":"ok"}');
+  expect([process?.variables, (await second).type]).toEqual([{ password: 'new' }, 'ok']);
 });

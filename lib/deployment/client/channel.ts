@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
 import type { Clock } from '../../core/async/clock.ts';
 import { FifoLock } from '../../core/async/fifo-lock.ts';
@@ -35,17 +36,20 @@ const RESTART_AFTER_MS = 1_000;
 
 /**
  * A client that does not answer in time is not restarted, and gets no further request until it has
- * answered: how long its driver hangs is what is measured. One that exits is started again.
+ * answered: how long its driver hangs is what is measured. One that exits is started again, and so is
+ * one whose variables a revision has changed.
  */
 export function openChannel(
   startClient: StartClient,
   service: string,
   clock: Clock,
+  environment: () => Readonly<Record<string, string>>,
 ): ClientChannel {
   const turns = new FifoLock();
   let pending: { readonly id: number; readonly settle: (answer: ClientAnswer) => void } | undefined;
   let process: Promise<ClientProcess> | undefined;
   let startedAt = Number.NEGATIVE_INFINITY;
+  let startedWith = environment();
   let isClosed = false;
   let lastId = 0;
   const onLine = (line: string): boolean => {
@@ -57,7 +61,8 @@ export function openChannel(
   const start = async (): Promise<ClientProcess> => {
     await clock.sleep(startedAt + RESTART_AFTER_MS - clock.now());
     startedAt = clock.now();
-    const started = await startClient(service, onLine);
+    startedWith = environment();
+    const started = await startClient(service, onLine, startedWith);
     if (isClosed) started.close();
     void started.ended.then(() => {
       process = undefined;
@@ -71,6 +76,9 @@ export function openChannel(
   };
   const exchange = async (request: ClientRequest): Promise<ClientAnswer> => {
     try {
+      const outdated = isDeepStrictEqual(startedWith, environment()) ? undefined : await process;
+      outdated?.close();
+      await outdated?.ended;
       process ??= start();
       const running = await process;
       const { promise, resolve: settle } = Promise.withResolvers<ClientAnswer>();

@@ -3,13 +3,16 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModel, Observation, Outcome, Redundancy } from '../../core/model/system.ts';
+import { isSecretName } from '../../core/text/masker.ts';
 import { shortLine } from '../../core/text/short-line.ts';
+import { currentLogin } from '../../protocols/login.ts';
 import { timeToReadMs } from '../../protocols/long-read.ts';
 import type { Members, ProtocolSystem } from '../../protocols/members.ts';
 import { commonOptions } from '../../protocols/options.ts';
 import { allUp, CONTAINER_POLL_MS, unreachable, watchContainers } from '../../protocols/polling.ts';
 import type { Protocol } from '../../protocols/protocol.ts';
 import { firstOf, serverOn } from '../../protocols/servers.ts';
+import { fill, referencesIn, template } from '../../protocols/template.ts';
 import {
   type ClientAnswer,
   type ClientChannel,
@@ -29,6 +32,15 @@ const clientOptions = z.strictObject({
   protocol: z.literal('client'),
   ...commonOptions,
   client: z.string().describe('The service that generates the load; see docs/compose-client.md.'),
+  environment: z
+    .record(
+      z.string().regex(/^[A-Za-z_]\w*$/, { error: 'expected the name of a variable' }),
+      template,
+    )
+    .exactOptional()
+    .describe(
+      'Variables for the client. Values may have references, such as $db_password. Default: no further variables.',
+    ),
   roles: z
     .boolean()
     .exactOptional()
@@ -46,17 +58,33 @@ export const ownClient = {
   storesData: true,
   systemName: 'store',
   workload: 'set',
+  // A masked host or port would spoil the logs. The platform masks the variables that it knows as secret.
+  secretsIn: ({ environment = {} }) =>
+    Object.entries(environment).flatMap(([name, given]) =>
+      referencesIn(name, given).filter((one) => isSecretName(name) || typeof one !== 'string'),
+    ),
   system: clientSystem,
 } satisfies Protocol<ClientOptions>;
 
-function clientSystem(
-  { name, nodes, mask }: Members,
-  { client, roles = false }: ClientOptions,
-): ProtocolSystem {
-  const open = ({ startClient }: Machine): ClientChannel => {
+function channelOpener(
+  members: Members,
+  options: ClientOptions,
+): (machine: Machine) => ClientChannel {
+  const variables = currentLogin(members, options, ({ credential }, { environment = {} }) =>
+    Object.fromEntries(
+      Object.entries(environment).map(([name, one]) => [name, fill(one, credential)]),
+    ),
+  );
+  return ({ startClient }) => {
     if (startClient === undefined) throw new RangeError('this platform starts no clients');
-    return openChannel(startClient, client, monotonicClock);
+    return openChannel(startClient, options.client, monotonicClock, variables);
   };
+}
+
+function clientSystem(members: Members, options: ClientOptions): ProtocolSystem {
+  const { name, nodes, mask } = members;
+  const { client, roles = false } = options;
+  const open = channelOpener(members, options);
   const errorOf = ({ type, error = `it answered ${type}` }: ClientAnswer): string =>
     shortLine(
       mask(typeof error === 'string' ? error : JSON.stringify(error))

@@ -1,9 +1,11 @@
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
+import type { Json } from '../../core/history/format/values.ts';
 import type { Client, Outcome, WorkloadClientOptions } from '../../core/model/system.ts';
+import { isRecord } from '../../core/text/json.ts';
 import type { Endpoint } from '../endpoint.ts';
 import { openFailoverClient, type Session } from '../failover-client.ts';
 import { connectHttp } from './connection.ts';
-import type { HttpResponse } from './request.ts';
+import type { HttpRequest, HttpResponse } from './request.ts';
 
 const BACK_OFF_MS = 50;
 
@@ -16,15 +18,14 @@ const ANSWER_WITHIN_MS = 60_000;
 /** What a client asks one server, and how it judges the response. */
 export interface HttpTarget {
   readonly endpoint: Endpoint;
-  /** Default: the value of the operation. */
-  readonly path?: string;
-  readonly headers?: Readonly<Record<string, string>>;
+  /** Default: a GET of that path, or of `/`. */
+  readonly requestFor?: (path: string | undefined) => HttpRequest;
   /** The backends that may respond, if they are known. */
   readonly expected?: readonly string[];
   outcomeOf(response: HttpResponse): Outcome;
 }
 
-/** GET requests over one persistent connection, as in a pool. If it breaks, the client goes to the next server. */
+/** Requests over one persistent connection, as in a pool. If it breaks, the client goes to the next server. */
 export const openHttpClient = <One>(
   servers: readonly One[] | (() => readonly One[]),
   { clock, timeoutMs }: WorkloadClientOptions,
@@ -39,21 +40,22 @@ export const openHttpClient = <One>(
       openHttpSession(targetOf(server), Math.min(withinMs, RECONNECT_WITHIN_MS)),
   });
 
-export async function openHttpSession(
-  { endpoint, path, headers = {}, expected, outcomeOf }: HttpTarget,
-  withinMs: number,
-): Promise<Session> {
+export async function openHttpSession(target: HttpTarget, withinMs: number): Promise<Session> {
+  const { endpoint, expected, outcomeOf } = target;
   const connection = await connectHttp(endpoint, withinMs);
   return {
     get broken() {
       return connection.closed;
     },
     destroy: connection.destroy,
-    ping: () => connection.ask({ path: path ?? '/', headers }, ANSWER_WITHIN_MS),
+    ping: () => {
+      const { path, headers = {} } = requestOf(target, null);
+      return connection.ask({ path, headers }, ANSWER_WITHIN_MS);
+    },
     execute: async (operation) => {
       try {
-        const request = { path: path ?? String(operation.value ?? '/'), headers };
-        return outcomeOf(await connection.ask(request, ANSWER_WITHIN_MS));
+        const request = requestOf(target, operation.value);
+        return naming(request, outcomeOf(await connection.ask(request, ANSWER_WITHIN_MS)));
       } catch (thrown) {
         connection.destroy();
         const value = { backend: null, status: null, ...(expected && { expected: [...expected] }) };
@@ -63,19 +65,17 @@ export async function openHttpSession(
   };
 }
 
-/** For a server of which only the status is understood. After a bad one, the request may have been processed. */
-export function outcomeByStatus(
-  status: number,
-  {
-    machine,
-    goodBelow,
-    message,
-  }: { readonly machine: string; readonly goodBelow: number; readonly message: string },
-): Outcome {
-  const value = { backend: null, status };
-  if (status < goodBelow) return { type: 'ok', machine, value };
-  return { type: 'info', machine, value, error: { code: `HTTP_${status}`, message } };
-}
+/** The request for an operation with this value. */
+export const requestOf = (
+  { requestFor = (path = '/') => ({ path }) }: HttpTarget,
+  value: Json,
+): HttpRequest => requestFor(value === null ? undefined : String(value));
+
+/** A success records its request, so that a pass can name it. */
+const naming = ({ method = 'GET', path }: HttpRequest, outcome: Outcome): Outcome =>
+  outcome.type === 'ok' && isRecord(outcome.value)
+    ? { ...outcome, value: { ...outcome.value, request: `${method} ${path}` } }
+    : outcome;
 
 /**
  * Classifies an error on an open connection as indeterminate: the request may have been sent and

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import type { Server } from '../servers.ts';
 import type { HttpTarget } from './client.ts';
 import { answersAsNow } from './health-check.ts';
+import { outcomeFor } from './own-request.ts';
 
 test.each([
   [[200, 200], [200, 503], 'web2 answers with status 503 instead of 200'],
@@ -23,7 +24,11 @@ test.each([
   const endpoint = { name: 'web', address: '127.0.0.1', port: (web.address() as AddressInfo).port };
   const all = ['web1', 'web2'].map((id) => ({ id, machine: id }) as Server);
   const servers = all.slice(0, before.length);
-  const targetOf = ({ id }: Server) => ({ endpoint, path: `/${id}` }) as HttpTarget;
+  const targetOf = ({ id }: Server): HttpTarget => ({
+    endpoint,
+    requestFor: () => ({ path: `/${id}` }),
+    outcomeOf: (response) => outcomeFor({}, response, id),
+  });
   const { check } = await answersAsNow('web/nodes', servers, targetOf);
   statuses = after;
   servers.splice(0, 2, ...all.slice(0, after.length));

@@ -7,9 +7,10 @@ import { loginOptions, reference, wireOptions } from '../options.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../polling.ts';
 import type { WireProtocol } from '../protocol.ts';
 import { firstOf, type Server } from '../servers.ts';
-import { type HttpTarget, openHttpClient, outcomeByStatus } from './client.ts';
+import { type HttpTarget, openHttpClient } from './client.ts';
 import { connectHttp } from './connection.ts';
 import { answersAsNow } from './health-check.ts';
+import { outcomeFor, ownRequest, referencesOf, resolveRequest } from './own-request.ts';
 import { basicAuth } from './request.ts';
 import { findWebLoad, httpRequest, largeRequest } from './web-load.ts';
 
@@ -20,6 +21,11 @@ const httpOptions = z.strictObject({
   vhost: reference
     .exactOptional()
     .describe('The virtual host, for the Host header. Default: the name that clients connect to.'),
+  request: ownRequest
+    .exactOptional()
+    .describe(
+      'What the load sends, and what the answer must be (docs/protocols/http.md). Default: GET, and a status below 400.',
+    ),
 });
 
 type HttpOptions = z.output<typeof httpOptions>;
@@ -31,6 +37,7 @@ export const http = {
   storesData: false,
   systemName: 'web',
   workload: 'requests',
+  secretsIn: ({ request = {} }) => referencesOf(request),
   system: httpSystem,
   servers: 'stateless',
   signature: {
@@ -61,25 +68,32 @@ export const http = {
   },
 } satisfies WireProtocol<HttpOptions>;
 
-/** GET requests. A status below 400 is a success, so a wrong path or password is no pass. */
 function httpSystem(members: Members, options: HttpOptions): ProtocolSystem {
   const { name, nodes, entries, endpointOf } = members;
-  const headers = currentLogin(members, options, ({ credential }, { user, password, vhost }) => ({
-    ...(user !== undefined &&
-      basicAuth({ user: credential(user), password: credential(password ?? '') })),
-    ...(vhost !== undefined && { host: credential(vhost) }),
-  }));
+  const current = currentLogin(members, options, ({ credential }, own) => {
+    const { user, password = '', vhost, request = {} } = own;
+    const resolved = resolveRequest(request, credential);
+    const headers = {
+      ...(user !== undefined &&
+        basicAuth({ user: credential(user), password: credential(password) })),
+      ...(vhost !== undefined && { host: credential(vhost) }),
+      ...resolved.headers,
+    };
+    return { request, sent: { ...resolved, headers } };
+  });
   const targetAt = (server: Server, inRun: Host): HttpTarget => {
-    const { machine, host, port } = server;
+    const { machine, port } = server;
+    const host = port === 80 || port === 443 ? server.host : `${server.host}:${port}`;
+    // A connection has one request at a time, whose answer is judged by the same revision.
+    let asked = current();
     return {
       endpoint: endpointOf(server, inRun),
-      get headers() {
-        return { host: port === 80 || port === 443 ? host : `${host}:${port}`, ...headers() };
+      requestFor: (path) => {
+        asked = current();
+        const { sent } = asked;
+        return { ...sent, path: path ?? sent.path, headers: { host, ...sent.headers } };
       },
-      outcomeOf: ({ status }) => {
-        const message = `the server answers with status ${status}`;
-        return outcomeByStatus(status, { machine, goodBelow: 400, message });
-      },
+      outcomeOf: (response) => outcomeFor(asked.request, response, machine),
     };
   };
   return {
@@ -89,11 +103,10 @@ function httpSystem(members: Members, options: HttpOptions): ProtocolSystem {
     minPollIntervalMs: CONTAINER_POLL_MS,
     redundancy: allUp,
     healthChecks: (machines, [first]) => {
-      const path = String(first?.value ?? '/');
-      const targetOf = (server: Server) => ({ ...targetAt(server, firstOf(machines)), path });
+      const targetOf = (server: Server) => targetAt(server, firstOf(machines));
       return Promise.all([
-        answersAsNow(`${name}/nodes`, nodes, targetOf),
-        answersAsNow(`${name}/proxies`, entries, targetOf),
+        answersAsNow(`${name}/nodes`, nodes, targetOf, first?.value),
+        answersAsNow(`${name}/proxies`, entries, targetOf, first?.value),
       ]);
     },
     roles: [],

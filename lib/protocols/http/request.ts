@@ -64,7 +64,9 @@ export function requestHttp(
       clearTimeout(late);
       reject(error);
     };
-    const asked = request({ host, port, path, method, agent, headers: { ...headers } });
+    // Node.js states no length for the body of a GET or a DELETE.
+    const length = body !== undefined && { 'content-length': Buffer.byteLength(body) };
+    const asked = request({ host, port, path, method, agent, headers: { ...headers, ...length } });
     asked.on('response', (response) => {
       let text = '';
       response.setEncoding('utf8');

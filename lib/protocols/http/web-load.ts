@@ -1,5 +1,6 @@
 import { monotonicClock } from '../../core/async/clock.ts';
 import { type Access, exchange, type FoundLoad, type LoadSearch, PADDING } from '../discovery.ts';
+import type { Line } from '../line.ts';
 import { firstOf } from '../servers.ts';
 
 /** A page of an application costs far more than an insert. The second rate is for a slow or rate-limited one. */
@@ -24,37 +25,52 @@ export async function findWebLoad(search: LoadSearch): Promise<FoundLoad | strin
     await clock.sleep(attempt === 0 ? 0 : RECOVERS_WITHIN_MS, signal);
     for (const request of [...paths].flatMap((path) => hosts.map((host) => ({ ...host, path })))) {
       const { path, vhost } = request;
-      const failure = await firstFailure({ ...front, login: request }, 2 * ratePerSecond, search);
+      const { failure, status } = await tryLoad(
+        { ...front, login: request },
+        2 * ratePerSecond,
+        search,
+      );
       if (failure === undefined && (await reachesNodes(request)))
         return {
-          load: { path, ratePerSecond },
-          lines: vhost ? [{ key: 'vhost', value: vhost }] : [],
+          load: { ratePerSecond },
+          lines: [...(vhost ? [{ key: 'vhost', value: vhost }] : []), requestLine(path, status)],
         };
       problem = `GET ${path} at ${server.id} ${failure ?? 'is answered without asking the nodes'}`;
     }
   }
-  return `${problem}; the workload \`requests\` needs another \`path\``;
+  return `${problem}; set \`request\` to one that the nodes serve (docs/protocols/http.md)`;
 }
 
-async function firstFailure(
+/** A server gives a redirect or a list of versions without doing its work. */
+function requestLine(path: string, status: number): Line {
+  const advice = 'name a request that does real work, such as a login (docs/protocols/http.md)';
+  const line = { key: 'request', value: { path } };
+  return status < 300
+    ? { ...line, comment: `a proposal: ${advice}` }
+    : { ...line, todo: `GET ${path} gets only status ${status}; ${advice}` };
+}
+
+/** Resolves to the first failure, and the highest status of a success. */
+async function tryLoad(
   access: Access,
   ratePerSecond: number,
   { clock, signal }: LoadSearch,
-): Promise<string | undefined> {
+): Promise<{ readonly failure: string | undefined; readonly status: number }> {
+  let highest = 0;
   let failure: string | undefined;
   const sent: Promise<void>[] = [];
   while (failure === undefined && sent.length < LOAD_SECONDS * ratePerSecond) {
     sent.push(
       exchange(access.endpoint, largeRequest(access)).then((answer) => {
         const [, status] = answer.split(/\s/);
-        if (!(Number(status) < 400))
-          failure ??= status ? `gets status ${status}` : 'gets no answer';
+        if (Number(status) < 400) highest = Math.max(highest, Number(status));
+        else failure ??= status ? `gets status ${status}` : 'gets no answer';
       }),
     );
     await clock.sleep(1_000 / ratePerSecond, signal);
   }
   await Promise.all(sent);
-  return failure;
+  return { failure, status: highest };
 }
 
 export function largeRequest({ server, login }: Access): string {

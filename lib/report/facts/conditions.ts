@@ -12,6 +12,7 @@ import { plural } from '../../core/text/plural.ts';
 import { shortList } from '../../core/text/short-list.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { dataSizeOf } from '../../core/verdict/stored-data.ts';
+import { httpAnswersOf } from './http-answers.ts';
 
 /** The line of a pass that says what it holds for. Other verdicts have none. */
 export const conditionLines = ({ history, verdict }: Report): readonly string[] =>
@@ -57,7 +58,8 @@ function loadOf(history: History, workload: WorkloadFacts): string {
   );
   const range = [...new Set([isAlways ? Math.min(...rates) : 0, Math.max(...rates)])].join(' to ');
   const paused = consumerPauses(history, name).length > 0 ? ' (consumers stopped at times)' : '';
-  return `${name} ${closedLoop ? 'in a closed loop' : `at ${range} operations/s`} from ${plural(clientCount, 'client')}${paused}`;
+  const answers = shortList(httpAnswersOf(history, workload));
+  return `${name} ${closedLoop ? 'in a closed loop' : `at ${range} operations/s`} from ${plural(clientCount, 'client')}${paused}${answers && ` (${answers})`}`;
 }
 
 const inSeconds = (ms: number): string => `${Math.max(0, Math.round(ms / 1_000))} s`;

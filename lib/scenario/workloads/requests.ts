@@ -9,7 +9,9 @@ const optionsSchema = loadOptions.extend({
     .string()
     .nullable()
     .exactOptional()
-    .describe("The path to request. Default: the system's own default path."),
+    .describe(
+      "The path to request. A system of your own sets the method, headers, body and answer in its `request`. Default: the system's own default path.",
+    ),
   to: z
     .enum(['virtual-address', 'each-machine', 'each-backend'])
     .exactOptional()

@@ -155,9 +155,10 @@ services:
       port: 8080,
       through: 'front:8000',
       vhost: 'shop.test',
+      request: { path: '/' },
     },
   });
-  expect(text).toContain('ratePerSecond: 3, clients: 3, path: / }');
+  expect(text).toContain('ratePerSecond: 3, clients: 3 }');
   expect(output).toContain('left out status: a single http server at port 8080');
   expect(output).toContain('left out store: no built-in protocol answers at port 9042');
   expect(output).toContain('left out worker: no TCP port is open');

@@ -57,7 +57,7 @@ test('init writes a file that run and gate take, for any names and several subne
   git('add', '.');
   git('commit', '-qm', 'first');
   expect(await blackstart('init', '--ci', 'gitlab')).toContain('wrote .gitlab-ci.yml');
-  await blackstart('run', 'blackstart.yaml#blackout');
+  expect(await blackstart('run', 'blackstart.yaml#blackout')).toMatch(/GET\s+\/\s+answered\s+200/);
   expect(await blackstart('gate', '--baseline', 'HEAD')).toContain('identical');
 
   // This budget ends the gate after the rollout.

@@ -49,7 +49,7 @@ export async function startClients({
       return { service, container, command: [entrypoint ?? [], args ?? []].flat() };
     }),
   );
-  return (name, onLine) => {
+  return (name, onLine, environment) => {
     const client = clients.find(({ service }) => service === name);
     if (client === undefined) throw new RangeError(`${name} is not a client`);
     // It becomes a part of the name of a file.
@@ -58,6 +58,7 @@ export async function startClients({
       ...client,
       docker,
       onLine,
+      environment,
       onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
     });
   };

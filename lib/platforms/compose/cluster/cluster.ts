@@ -299,7 +299,7 @@ const clientStarter =
     members: readonly Member[],
     { docker, plan, images, onLog }: ProjectClusterOptions,
   ): StartClient =>
-  (service, onLine) => {
+  (service, onLine, environment) => {
     const member = members.find(({ planned }) => planned.service === service);
     const image = images.get(service);
     if (member === undefined || image === undefined)
@@ -309,6 +309,7 @@ const clientStarter =
       docker,
       container: member.container,
       onLine,
+      environment,
       command: [
         ...(entrypoint?.map(unescaped) ?? [image.programs.Entrypoint ?? []].flat()),
         // As in Docker, another entry point also drops the image's command.

@@ -9,6 +9,7 @@ export interface ClientProcessOptions {
   readonly docker: Docker;
   readonly container: Docker.Container;
   readonly command: readonly string[];
+  readonly environment: Readonly<Record<string, string>>;
   /** Returns false for a line that is no answer. */
   readonly onLine: (line: string) => boolean;
   /** Gets all other output. */
@@ -17,8 +18,11 @@ export interface ClientProcessOptions {
 
 /** Runs the entry point and the command of a client service once more, in its idle container. */
 export async function startClientProcess(options: ClientProcessOptions): Promise<ClientProcess> {
-  const { docker, container, command, onLine, onLog } = options;
-  const { stream } = await startIn(container, command, monotonicClock, { input: 'open' });
+  const { docker, container, command, environment, onLine, onLog } = options;
+  const { stream } = await startIn(container, command, monotonicClock, {
+    input: 'open',
+    environment,
+  });
   const outputs = demultiplex(docker, stream).map((input, index) => {
     const lines = createInterface({ input }).on('line', (line) => {
       if (index > 0 || !onLine(line)) onLog(line);

@@ -43,6 +43,8 @@ interface StartOptions {
   readonly input?: 'none' | 'open';
   /** By default, the user of the container. */
   readonly user?: string;
+  /** Added to the variables of the container. */
+  readonly environment?: Readonly<Record<string, string>>;
 }
 
 /**
@@ -54,7 +56,7 @@ export async function startIn(
   container: Pick<Docker.Container, 'exec' | 'inspect'>,
   command: readonly string[],
   clock: Clock,
-  { input = 'none', user }: StartOptions = {},
+  { input = 'none', user, environment }: StartOptions = {},
 ): Promise<{ readonly process: Docker.Exec; readonly stream: Duplex }> {
   const until = clock.now() + ENDS_WITHIN_MS;
   for (;;) {
@@ -62,6 +64,7 @@ export async function startIn(
       const process = await createExec(container, {
         Cmd: [...command],
         ...(user !== undefined && { User: user }),
+        ...(environment && { Env: Object.entries(environment).map((pair) => pair.join('=')) }),
         AttachStdin: input === 'open',
         AttachStdout: true,
         AttachStderr: true,

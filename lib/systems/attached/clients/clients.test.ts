@@ -57,7 +57,7 @@ test.each([200, 204, 301, 404, 499])(
     expect(await request(status)).toEqual({
       type: 'ok',
       machine: 'web',
-      value: { backend: null, status },
+      value: { backend: null, status, request: 'GET /health?deep=1' },
     });
   },
 );

@@ -1,6 +1,6 @@
 import type { AttachedProject } from '../../../core/cluster/attached-project.ts';
-import type { DataModel, WorkloadSettings } from '../../../core/model/system.ts';
-import { openHttpClient, outcomeByStatus } from '../../../protocols/http/client.ts';
+import type { DataModel, Outcome, WorkloadSettings } from '../../../core/model/system.ts';
+import { openHttpClient } from '../../../protocols/http/client.ts';
 import {
   type Destination,
   dataModelAt,
@@ -24,17 +24,19 @@ export const httpRequests = (project: AttachedProject): DataModel =>
         options,
         (endpoint) => ({
           endpoint,
-          path,
-          headers: { host },
-          outcomeOf: ({ status }) =>
-            outcomeByStatus(status, {
-              machine: endpoint.name,
-              goodBelow: 500,
-              message: 'error response from the server',
-            }),
+          requestFor: () => ({ path, headers: { host } }),
+          outcomeOf: ({ status }) => outcomeOf(status, endpoint.name),
         }),
       ),
   );
+
+/** After a bad status, the request may have been processed. */
+function outcomeOf(status: number, machine: string): Outcome {
+  const value = { backend: null, status };
+  if (status < 500) return { type: 'ok', machine, value };
+  const error = { code: `HTTP_${status}`, message: 'error response from the server' };
+  return { type: 'info', machine, value, error };
+}
 
 interface RequestTarget {
   readonly destination: Destination;
