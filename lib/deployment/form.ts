@@ -7,6 +7,7 @@ import { pathOf } from '../core/deployment/plan.ts';
 import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
 import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
+import { TLS_ERROR } from '../protocols/endpoint.ts';
 import { LoginRefused, type Members, type ProtocolSystem } from '../protocols/members.ts';
 import type { Protocol } from '../protocols/protocol.ts';
 import { firstOf, type Server } from '../protocols/servers.ts';
@@ -92,9 +93,6 @@ export const healthChecksOf =
     return [...own, ...logins];
   };
 
-/** Node's codes for a certificate that is not accepted, and for a peer that does not speak TLS. */
-const TLS_ERROR = /CERT|SIGNATURE|^ERR_SSL_|^HANDSHAKE_(NO_)?SSL/;
-
 async function untilLoggedIn(
   server: Server,
   inRun: Machine,
@@ -106,7 +104,7 @@ async function untilLoggedIn(
   const place = `${server.id}:${server.port}`;
   const keys = members.monitors.includes(server)
     ? `\`${protocol.monitors?.keys.password}\``
-    : '`user`, `password`';
+    : (protocol.loginKeys ?? '`user`, `password`');
   let refusal: { readonly since: number; readonly state: string } | undefined;
   const refused = (state: string) =>
     new HarnessError(

@@ -20,6 +20,8 @@ import { endpoints } from './directory.ts';
 import { assertSomeStart, heldBackIn, presentServers } from './held-back.ts';
 import { protocolOf, type SystemServers, serversOfSystem } from './members.ts';
 import { type CommonOptions, whyNoReference } from './options.ts';
+import { runFiles } from './run-files.ts';
+import { serversAt, urlAddresses } from './url-hosts.ts';
 
 export const START_WITHIN_MS = 120_000;
 
@@ -103,6 +105,9 @@ export function planProject(
       ...new Set([
         ...firstAddresses,
         ...systems.flatMap(({ servers }) => servers.entries.map(({ address }) => address)),
+        ...(systems.some(({ own }) => protocolOf(own).followsUrls)
+          ? urlAddresses({ networks, namespaces }, names)
+          : []),
       ]),
     ],
     storesData: systems
@@ -140,6 +145,8 @@ export function planProject(
         name,
         ...presentServers(servers),
         endpointOf,
+        ...(protocolOf(own).followsUrls && { serversAt: serversAt(plan, names) }),
+        files: runFiles(read, [...planned.monitors, ...planned.nodes], () => running),
         mask: plan.mask,
         follow: (machines) => {
           running = machines;

@@ -10,9 +10,9 @@ import type { Server } from '../protocols/servers.ts';
  * the bytes at the nodes' port are counted. The port of a user's own client is not known, so all bytes
  * from outside the cluster are.
  */
-export function trafficOf({ nodes, entries }: Members): Traffic | undefined {
+export function trafficOf({ nodes, entries, serversAt }: Members): Traffic | undefined {
   const hasOwnClient = nodes.every(({ port }) => port === 0);
-  if (entries.length === 0 && !hasOwnClient) return undefined;
+  if (entries.length === 0 && serversAt === undefined && !hasOwnClient) return undefined;
   const notFrom = nodes.map(({ machine }) => machine);
   return {
     includesPolls: hasOwnClient,

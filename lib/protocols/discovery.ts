@@ -3,7 +3,7 @@ import type { Host } from '../core/cluster/machine.ts';
 import type { FormOptions } from '../core/model/system.ts';
 import { connectTo, type Endpoint } from './endpoint.ts';
 import type { Line } from './line.ts';
-import type { Members } from './members.ts';
+import type { Members, RunFiles } from './members.ts';
 import type { TlsOptions } from './options.ts';
 import type { Server } from './servers.ts';
 
@@ -32,6 +32,8 @@ export interface Discovery {
   ): Promise<readonly (readonly Line[])[]>;
   /** Replaces the search for a login and a place. Resolves to the reason if no load is served. */
   findLoad?(search: LoadSearch): Promise<FoundLoad | string>;
+  /** Replaces every login before the systems are known, and the search for the login and for `tls`. */
+  findSettings?(search: SettingsSearch): Promise<FoundSettings>;
 }
 
 /** The values of a login. For an absent one, the protocol's default applies. */
@@ -73,6 +75,33 @@ export interface LoadSearch extends Pick<FormOptions, 'clock' | 'signal'> {
   /** The health check of the first node. */
   readonly healthCheck: string;
   reachesNodes(login: Login): Promise<boolean>;
+}
+
+export interface SettingsSearch extends Pick<Members, 'credential'> {
+  /** The first node, without a login. */
+  readonly node: Access;
+  readonly files: RunFiles;
+  /** The logins in the project that this node accepts. */
+  logins(): AsyncIterable<readonly Line[]>;
+  /** The first certificate authority of the project that is accepted, or else `insecure`. */
+  tlsLine(isAccepted: (tls: TlsOptions) => Promise<boolean>): Promise<Line>;
+  /** Forms the system with these settings, and sends an operation. Resolves to the problem, if there is one. */
+  attempt(lines: readonly Line[], workload?: string): Promise<string | undefined>;
+}
+
+export interface FoundSettings {
+  readonly lines: readonly Line[];
+  readonly problem?: string | undefined;
+  readonly furtherLoads?: readonly FurtherLoad[];
+  readonly warnings?: readonly string[];
+}
+
+/** A workload that `init` proposes beside that of the protocol. */
+export interface FurtherLoad {
+  readonly workload: string;
+  readonly load?: FoundLoad['load'];
+  /** A measure of it that must be 0. */
+  readonly neverMeasure?: string;
 }
 
 /** Makes a request so large that `init` can follow its packets through a proxy. */

@@ -10,6 +10,9 @@ export interface Endpoint extends Host {
   readonly tls?: ConnectionOptions | undefined;
 }
 
+/** Node's codes for a certificate that is not accepted, and for a peer that does not speak TLS. */
+export const TLS_ERROR = /CERT|SIGNATURE|^ERR_SSL_|^HANDSHAKE_(NO_)?SSL/;
+
 /** Starts to connect. The socket emits `readyEvent` when it can be used. */
 export function connectTo({ address: host, port, tls }: Endpoint): {
   readonly socket: Socket;

@@ -13,6 +13,7 @@ const answers: Readonly<Record<string, string>> = {
   memcached: 'END\r\n',
   etcd: 'HTTP/1.0 200 OK\r\nContent-Length: 17\r\n\r\n{"health":"true"}',
   s3: 'HTTP/1.1 403 Forbidden\r\nX-Amz-Request-Id: 1\r\n',
+  openstack: 'HTTP/1.1 404 NOT FOUND\r\nVary: X-Auth-Token\r\nx-openstack-request-id: req-1\r\n',
   http: 'HTTP/1.1 404 Not Found\r\n',
 };
 

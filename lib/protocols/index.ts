@@ -4,6 +4,7 @@ import { http } from './http/protocol.ts';
 import { memcached } from './memcached/protocol.ts';
 import { mongodb } from './mongodb/protocol.ts';
 import { mysql } from './mysql/protocol.ts';
+import { openstack } from './openstack/protocol.ts';
 import { postgresql } from './postgresql/protocol.ts';
 import type { Signature, WireProtocol } from './protocol.ts';
 import { redis } from './redis/protocol.ts';
@@ -21,6 +22,7 @@ const [first, ...others] = [
   memcached,
   s3,
   etcd,
+  openstack,
   http,
 ] as const;
 

@@ -13,6 +13,9 @@ export interface Members {
   /** The proxies or the virtual IP. Empty if clients connect to the nodes. */
   readonly entries: readonly Server[];
   readonly endpointOf: EndpointOf;
+  /** With `followsUrls`: the servers of the run that the host of a URL means. Empty for any other host. */
+  readonly serversAt?: (host: string, port: number) => readonly Server[];
+  readonly files?: RunFiles;
   /** Resolves a reference in the environment of these servers, by default of the nodes. */
   credential(reference: Reference, of?: readonly Server[]): string;
   /** From now on, a server also has the names and addresses that its machine gets when it is replaced. */
@@ -21,6 +24,14 @@ export interface Members {
   readonly changes?: MemberChanges;
   /** The same system in the revision that the run has applied last, if it has applied another one. */
   revised?(): { readonly members: Members; readonly options: SystemOptions } | undefined;
+}
+
+/** The files that provisioning has written beside the machines, those of the project, and those on the nodes. */
+export interface RunFiles {
+  /** The different texts at this path, in that order of places. Their secrets are not masked. */
+  read(path: string): Promise<readonly string[]>;
+  /** The paths that match. On the nodes, only these folders are searched, which are patterns of the shell. */
+  find(pattern: RegExp, folders: readonly string[]): Promise<readonly string[]>;
 }
 
 /** What `join` and `retire` have done in the current run. */

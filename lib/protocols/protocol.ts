@@ -15,6 +15,10 @@ export interface Protocol<Options extends SystemOptions = SystemOptions> {
   readonly storesData: boolean;
   /** The remedy, if these last lines of a node's log show why its cluster does not form. */
   remedyIn?(lines: readonly string[]): string | undefined;
+  /** Set if clients go to the URLs that its servers announce. These may be at any address of the project. */
+  readonly followsUrls?: true;
+  /** The options to check after a refused login, if there are more than `user` and `password`. */
+  readonly loginKeys?: string;
   /** The name that `init` gives to a system. A built-in product's name would be refused. */
   readonly systemName: string;
   /** The name of the workload that `init` proposes. */
@@ -36,8 +40,9 @@ export interface WireProtocol<Options extends SystemOptions = SystemOptions>
   /**
    * What makes several servers one system. `replicating` ones keep connections to each other. Of `sharded` ones, only
    * the clients know. `stateless` ones share a proxy or a virtual IP, and a single one may be just a status page.
+   * Those `on-database` keep their data in another system.
    */
-  readonly servers: 'replicating' | 'sharded' | 'stateless';
+  readonly servers: 'replicating' | 'sharded' | 'stateless' | 'on-database';
   readonly signature: Signature;
   readonly hints: Hints;
   readonly discovery: Discovery;

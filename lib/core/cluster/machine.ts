@@ -68,6 +68,12 @@ export interface ReceivedBytes {
   readonly loopback: number;
 }
 
+/** Files by the paths that the user's playbooks have for them. A relative path starts at the project's folder. */
+export interface WrittenFiles {
+  paths(): Promise<readonly string[]>;
+  read(path: string): Promise<string | undefined>;
+}
+
 /** The power supply of a machine. */
 export interface MachinePower {
   /**
@@ -130,6 +136,8 @@ export interface Machine extends Optional<MachineParts> {
   readonly missingData?: (fault?: 'wipe') => Promise<readonly Proof[]>;
   /** Checks for what is active on it now besides its services, such as timers and containers. */
   readonly healthChecks?: () => Promise<readonly HealthCheck[]>;
+  /** What provisioning has written outside the machines. All machines of a run have the same. */
+  readonly writtenFiles?: WrittenFiles | undefined;
   /** Ticks for each of its packets that matches a pcap-filter(7) expression. */
   readonly packets?: (filter: string) => TickSource;
   /** Counts the bytes that its servers receive, except the harness's status checks. */

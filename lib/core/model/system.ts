@@ -170,7 +170,7 @@ export interface DataModel {
    * Reads all data from this machine itself, after it has caught up with its peers. Absent if the
    * data model stores nothing for a final read.
    */
-  readonly readAll?: (machine: Machine) => Promise<readonly Json[]>;
+  readonly readAll?: (machine: Machine, settings?: WorkloadSettings) => Promise<readonly Json[]>;
   /**
    * Like `readAll`, but does not wait for the peers. It reads a node that is about to be rebuilt.
    * Without it, the assertions on such a node's data are unknown.

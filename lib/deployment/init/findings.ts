@@ -1,11 +1,11 @@
 import type { DeploymentPlatform, Proposal } from '../../core/deployment/platform.ts';
-import type { FoundLoad } from '../../protocols/discovery.ts';
+import type { FoundLoad, FoundSettings } from '../../protocols/discovery.ts';
 import type { Guess } from '../../protocols/hints.ts';
 import type { Line } from '../../protocols/line.ts';
 import type { Protocol } from '../../protocols/protocol.ts';
 
 /** A cluster, or a single server, that `init` has found. */
-export interface FoundCluster extends Guess {
+export interface FoundCluster extends Guess, Pick<FoundSettings, 'furtherLoads' | 'warnings'> {
   readonly name: string;
   readonly protocol: Protocol;
   /** Services, or single replicas. */
@@ -40,9 +40,9 @@ export interface Findings {
 /** The size that `init` proposes. It shows a quota that has lost some zeros, and costs only seconds. */
 export const PROPOSED_MIB = 16;
 
-/** Blackstart cannot fill a system through the user's own client. */
+/** Blackstart cannot fill a system through the user's own client, or through an API before its database. */
 export const canBeFilled = ({ protocol }: FoundCluster): boolean =>
-  protocol.storesData && 'servers' in protocol;
+  protocol.storesData && 'servers' in protocol && protocol.servers !== 'on-database';
 
 /** The values of a setting that is not just an example. */
 export const valuesOf = ({ lines }: Pick<FoundCluster, 'lines'>, key: string): readonly string[] =>

@@ -86,6 +86,7 @@ export function projectFileFor(
       ...clusters.flatMap(({ name, weakness }) =>
         weakness ? `warning: no run passes while ${name} lacks full redundancy: ${weakness}` : [],
       ),
+      ...clusters.flatMap(({ warnings = [] }) => warnings.map((one) => `warning: ${one}`)),
       ...describeLeftOut(others, findings, platform.init.servicesKey),
       ...(manual.length > 0 ? warning : []),
     ],

@@ -44,8 +44,20 @@ export const scenarioLines = (
   ...staysUpLines(clusters),
 ];
 
-const workloadLine = ({ name, protocol, load }: FoundCluster): string =>
-  `    - ${protocol.workload}: ${inline({ on: name, name, ratePerSecond: 50, clients: 3, ...protocol.load, ...load })}`;
+const workloadLines = ({
+  name,
+  protocol,
+  load,
+  furtherLoads = [],
+}: FoundCluster): readonly string[] => [
+  `    - ${protocol.workload}: ${inline({ on: name, name, ratePerSecond: 50, clients: 3, ...protocol.load, ...load })}`,
+  ...furtherLoads.map((one) => `    - ${one.workload}: ${inline({ on: name, ...one.load })}`),
+];
+
+const furtherLimits = ({ furtherLoads = [] }: FoundCluster): readonly string[] =>
+  furtherLoads.flatMap(({ neverMeasure }) =>
+    neverMeasure ? `    - { measure: ${neverMeasure}, atMost: 0 }` : [],
+  );
 
 const limitLine = (seconds: number): string =>
   `    - { measure: rto.all, atMost: ${seconds}s }   # a proposal: write the downtime that you can accept`;
@@ -182,7 +194,7 @@ function scenario(
     `  title: ${title}`,
     ...topology.map((line) => `  ${line}`),
     '  workloads:',
-    workloadLine(cluster),
+    ...workloadLines(cluster),
     '  schedule:',
     ...faults.map(
       (one, index) => `    - { at: ${index === 0 ? '1s' : 'after recovery'}, fault: ${one} }`,
@@ -191,6 +203,7 @@ function scenario(
     '  expect:',
     limitLine(limitSeconds),
     ...(cluster.protocol.storesData ? [NOTHING_LOST] : []),
+    ...furtherLimits(cluster),
     '',
   ];
 }
@@ -201,11 +214,12 @@ function blackoutLines(clusters: readonly FoundCluster[]): readonly string[] {
     '- name: blackout',
     '  title: All machines lose power at once',
     '  workloads:',
-    ...clusters.map(workloadLine),
+    ...clusters.flatMap(workloadLines),
     '  schedule:',
     '    - { at: 3s, fault: { power-cycle: { offFor: 3s } }, target: all }',
     '  expect:   # a service that stays down fails every scenario',
     hasStore ? NOTHING_LOST : limitLine(60),
+    ...clusters.flatMap(furtherLimits),
     '',
   ];
 }
@@ -216,10 +230,11 @@ const staysUpLines = (clusters: readonly FoundCluster[]): readonly string[] => [
   '  title: All services keep running under load',
   '  timing: { watchMs: 75s }   # long enough to see a service that crashes once a minute',
   '  workloads:',
-  ...clusters.map(workloadLine),
+  ...clusters.flatMap(workloadLines),
   '  schedule:',
   '    - { at: 1s, fault: { none: { lasts: 1s } }, target: all }',
   '  expect:',
   limitLine(20),
   ...(clusters.some(({ protocol }) => protocol.storesData) ? [NOTHING_LOST] : []),
+  ...clusters.flatMap(furtherLimits),
 ];

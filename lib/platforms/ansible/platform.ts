@@ -21,6 +21,7 @@ import { setUpMachines } from './provisioning/provision.ts';
 import { noteOn, restore, UnusableClones } from './provisioning/restore.ts';
 import { idleSocketNotes } from './provisioning/state.ts';
 import { playbookPart } from './provisioning/step.ts';
+import { writtenFiles } from './provisioning/written-files.ts';
 import { install } from './stages/install.ts';
 import { boot } from './stages/machines.ts';
 import { hostImages } from './surroundings/host-images.ts';
@@ -95,14 +96,16 @@ const clusterFrom =
     const blank = booted.guests.filter(({ machine }) => isNewHost(plan, machine.name));
     if (blank.length > 0) await setUpMachines({ ...booted, guests: blank });
     if (start.way !== known.way) writeStart(entry, start);
+    const playbook = playbookPart(booted, {
+      written,
+      marks,
+      revisionOf: (key) => ansiblePlan(revisions?.get(key)),
+    });
+    const files = writtenFiles(plan.provisioner, playbook.written);
     return {
-      ...(await clusterOf({ ...booted, running: new Map(running) }, cleanUp)),
+      ...(await clusterOf({ ...booted, writtenFiles: files, running: new Map(running) }, cleanUp)),
       notes: [...notes, ...noteOn(start), ...idleSocketNotes(saved.state.machines)],
-      playbook: playbookPart(booted, {
-        written,
-        marks,
-        revisionOf: (key) => ansiblePlan(revisions?.get(key)),
-      }),
+      playbook,
     };
   };
 

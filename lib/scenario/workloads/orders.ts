@@ -53,7 +53,13 @@ export const backups = workloadRecipe({
 function orders(name: string, on: string): (options: LoadOptions) => Workload {
   return (options) =>
     load(
-      { on, dataModel: 'orders', operation: (id) => ({ f: 'order', value: id }) },
+      {
+        on,
+        dataModel: 'orders',
+        // A built-in API has one kind of resource, and a user's cloud has several.
+        ...((options.on ?? on) !== on && { settings: { resource: name } }),
+        operation: (id) => ({ f: 'order', value: id }),
+      },
       { name, ratePerSecond: 0.25, clients: 1, deadlineMs: 12_000, ...options },
     );
 }

@@ -11,8 +11,8 @@ import {
   untilRedundant,
 } from '../../core/model/forming.ts';
 import type { FormOptions, Observation, Redundancy } from '../../core/model/system.ts';
+import { keystoneRedundancy } from '../../protocols/openstack/keystone/redundancy.ts';
 import { KEYSTONE } from './names.ts';
-import { keystoneRedundancy } from './redundancy.ts';
 import { warmUp } from './warm-up.ts';
 import { watchKeystone } from './watch.ts';
 

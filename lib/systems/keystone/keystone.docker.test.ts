@@ -16,10 +16,10 @@ import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
 import { type HttpRequest, keepAliveAgent, requestHttp } from '../../protocols/http/request.ts';
 import { MEMCACHED_PORT } from '../../protocols/memcached/commands.ts';
+import { classifyResponse } from '../../protocols/openstack/keystone/errors.ts';
 import { galera } from '../galera/topology.ts';
 import { memcached } from '../memcached/topology.ts';
 import { issueToken } from './clients/login.ts';
-import { classifyResponse } from './errors.ts';
 import { API_PORT, HARNESS_USER, KEYSTONE } from './names.ts';
 import { keystone } from './topology.ts';
 

@@ -6,14 +6,15 @@ import type { Topology } from '../../core/model/topology.ts';
 import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder, relativeToPackage } from '../../core/package-folder.ts';
 import { folder, folders } from '../../core/schema/folder.ts';
-import { keystoneHeldTokens } from './clients/held-tokens.ts';
+import { keystoneHeldTokens } from '../../protocols/openstack/keystone/held-tokens.ts';
+import { keystoneRedundancy } from '../../protocols/openstack/keystone/redundancy.ts';
+import { keystoneTokens } from '../../protocols/openstack/keystone/tokens.ts';
+import { identityAt, logIn } from './clients/login.ts';
 import { keystoneProjects } from './clients/projects.ts';
-import { keystoneTokens } from './clients/tokens.ts';
 import { formKeystone, stopKeystone } from './form.ts';
 import { keyRotationOptions } from './key-rotation.ts';
 import { KEYSTONE } from './names.ts';
 import { keystonePlan } from './plan.ts';
-import { keystoneRedundancy } from './redundancy.ts';
 import { watchKeystone } from './watch.ts';
 
 const optionsSchema = z.strictObject({
@@ -98,8 +99,8 @@ function keystones({
         roles: [],
         dataModels: {
           set: keystoneProjects({ endpoints, copy }),
-          'held-tokens': keystoneHeldTokens(endpoints),
-          requests: keystoneTokens({ endpoints }),
+          'held-tokens': keystoneHeldTokens(identityAt(endpoints)),
+          requests: keystoneTokens(identityAt(endpoints), logIn),
         },
       },
     ],

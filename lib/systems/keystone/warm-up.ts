@@ -20,7 +20,7 @@ export async function warmUp({ name, address }: Machine, withinMs: number): Prom
   const agent = new Agent();
   const endpoint = { name, address, port: API_PORT };
   try {
-    const token = await issueToken(endpoint, { scope: 'project', withinMs, agent });
+    const token = await issueToken(endpoint, { scope: 'project', withinMs });
     for (const question of warmUpRequests(name, token)) {
       const asked = Array.from({ length: AT_A_TIME }, (_, number) =>
         requestHttp({ ...endpoint, ...question(number) }, { agent, withinMs }),

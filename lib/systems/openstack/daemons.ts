@@ -1,3 +1,5 @@
+import { cinder, glance, neutron, nova } from '../../protocols/openstack/resources/services.ts';
+
 /** One OpenStack service. Each is a separate system, so that targets and findings can name it. */
 export interface Daemon {
   readonly name: string;
@@ -28,18 +30,12 @@ export const placementApi: Daemon = {
   port: 8_778,
   on: twice,
 };
-export const neutronApi: Daemon = { name: 'neutron-api', speaks: 'http', port: 9_696, on: twice };
-export const novaApi: Daemon = { name: 'nova-api', speaks: 'http', port: 8_774, on: twice };
-export const cinderApi: Daemon = { name: 'cinder-api', speaks: 'http', port: 8_776, on: twice };
+const neutronApi: Daemon = { ...neutron, speaks: 'http', on: twice };
+const novaApi: Daemon = { ...nova, speaks: 'http', on: twice };
+const cinderApi: Daemon = { ...cinder, speaks: 'http', on: twice };
 
 /** A single instance, because its images are local files. */
-export const glanceApi: Daemon = {
-  name: 'glance-api',
-  speaks: 'http',
-  port: 9_292,
-  on: [3],
-  data: ['/var/lib/glance'],
-};
+const glanceApi: Daemon = { ...glance, speaks: 'http', on: [3], data: ['/var/lib/glance'] };
 
 /** In start order. fixtures/control-plane-services expects the APIs on the same machines. */
 export const daemons: readonly Daemon[] = [

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { Observation, Redundancy, System, Watcher } from '../../core/model/system.ts';
+import { kinds } from '../../protocols/openstack/resources/index.ts';
 import { openGatewayConnection } from '../clients/gateway-connection.ts';
 import { openstackGuests } from './clients/guests.ts';
 import { openstackOrders } from './clients/orders.ts';
 import { type Daemon, DEPLOYER, DEPLOYER_PORT, HYPERVISOR, HYPERVISOR_PORT } from './daemons.ts';
 import { formDaemon, stopDaemon, untilServedAt } from './form.ts';
 import type { Infrastructure } from './infrastructure.ts';
-import { kinds } from './resources/index.ts';
 import { watchApi } from './watch/api.ts';
 import { watchRpc } from './watch/rpc.ts';
 
@@ -47,7 +47,7 @@ function watchLiveness(machine: Machine, port: number): Watcher {
 
 function apiOf(daemon: Daemon, ground: Infrastructure): System {
   const system = systemOf(daemon.name, [DEPLOYER, ...(daemon.after ?? [])]);
-  const kind = kinds.find(({ api }) => api === daemon);
+  const kind = Object.values(kinds).find(({ api }) => api.name === daemon.name);
   return {
     ...system,
     form: async (machines, options) => {

@@ -14,6 +14,7 @@ import { acceptedLogins, acceptsLogin, accessTo, logInAt, loginLines, systemAt }
 import { endpointAt, type Listener } from './project.ts';
 import { type RouteOptions, type Routes, reachedFrom, serversBehind } from './routes.ts';
 import { monitorLines, namesOf, portsOf } from './settings.ts';
+import { settingsSearch } from './settings-search.ts';
 import { trySystem } from './try-system.ts';
 
 export interface ConfigureOptions extends RouteOptions {
@@ -31,6 +32,7 @@ export async function configure(
   options: ConfigureOptions,
 ): Promise<FoundCluster> {
   const { protocol, nodes } = group;
+  const { findLoad, findSettings, primary } = protocol.discovery;
   const entry = await entryOf(group, options);
   const front = entry ?? nodes.find(({ virtualIp }) => virtualIp !== undefined);
   const named = {
@@ -52,9 +54,12 @@ export async function configure(
     ...(front === undefined
       ? []
       : [{ key: 'through', value: `${front.virtualIp ?? firstOf(named.proxies)}:${front.port}` }]),
-    ...(hasTls ? [await tlsLine(options.read, identity, areTrusted)] : []),
+    ...(hasTls && !findSettings ? [await tlsLine(options.read, identity, areTrusted)] : []),
   ];
-  const { findLoad, primary } = protocol.discovery;
+  if (findSettings !== undefined) {
+    const found = await findSettings(settingsSearch({ ...named, lines: placed }, nodes, options));
+    return { ...named, ...found, lines: [...placed, ...found.lines] };
+  }
   if (findLoad !== undefined) {
     const found = await findLoad(loadSearchFor(firstOf(nodes), entry, options));
     if (typeof found === 'string') return { ...named, lines: placed, problem: found };
@@ -88,7 +93,7 @@ function otherVirtualIps(
   front: Listener | undefined,
   peers: readonly Listener[],
 ): readonly string[] {
-  if (front?.virtualIp === undefined) return [];
+  if (front?.virtualIp === undefined || front.protocol.followsUrls) return [];
   const all = peers.flatMap(({ port, virtualIps }) => (port === front.port ? virtualIps : []));
   return [...new Set(all)]
     .filter((one) => one !== front.virtualIp)
@@ -164,7 +169,8 @@ async function whyUnusable(
 ): Promise<string | undefined> {
   const replica = serversBehind(entry, options.routes).find((one) => replicas.includes(one));
   if (replica !== undefined) return `sends writes to the replica ${replica.id}`;
-  if (entry.hasTls !== firstOf(nodes).hasTls) return 'differs from the nodes in its use of TLS';
+  if (entry.hasTls !== firstOf(nodes).hasTls && !entry.protocol.followsUrls)
+    return 'differs from the nodes in its use of TLS';
   if (nodes.some((one) => options.logins.get(one) === undefined)) return undefined;
   const { done } = await acceptedLogins([...nodes, entry], options).next();
   return done === true ? 'has no login in common with the nodes' : undefined;

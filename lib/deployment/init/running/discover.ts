@@ -37,7 +37,7 @@ export async function discover(
   const { read, progress } = project;
   const guesses = recognise(read);
   const expected = guesses
-    .filter((one) => serverIn(one)?.protocol.servers === 'replicating')
+    .filter((one) => ['replicating', 'on-database'].includes(serverIn(one)?.protocol.servers ?? ''))
     .map(({ name }) => name);
   if (script !== undefined) {
     await survey(project, { expected, starting: expected, until: 'listening' });
@@ -138,6 +138,7 @@ async function loggedIn(
   search: LoginSearch,
 ): Promise<readonly [Listener, Login | undefined]> {
   const { clock, signal } = search;
+  if (server.protocol.discovery.findSettings !== undefined) return [server, undefined];
   for (const waitMs of [0, REFUSED_FOR_MS]) {
     await clock.sleep(waitMs, signal);
     for await (const login of acceptedLogins([server], search)) {

@@ -73,7 +73,7 @@ export function groupsOf(
     const groups =
       protocol.servers === 'replicating'
         ? linkedGroups(servers, links)
-        : groupsBy(servers, protocol.servers === 'sharded' ? () => true : areOneSite);
+        : groupsBy(servers, protocol.servers === 'stateless' ? areOneSite : () => true);
     return groups.map((nodes) => groupOf(protocol, nodes));
   });
 }

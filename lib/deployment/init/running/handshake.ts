@@ -34,7 +34,8 @@ export async function handshake(
 }
 
 async function kindAt(endpoint: Endpoint): Promise<ServerKind | undefined> {
-  const hellos = new Set(protocols.map(({ discovery }) => discovery.hello));
+  // The complete HTTP requests come first, because any other blocks a worker of a server such as uWSGI.
+  const hellos = new Set(protocols.toReversed().map(({ discovery }) => discovery.hello));
   const answers = await Promise.all([...hellos].map((hello) => exchange(endpoint, hello)));
   return serverKinds.find(({ signature }) => answers.some(signature.answers));
 }

@@ -179,7 +179,8 @@ function notRetired(pair: ScenarioArms, retired: readonly string[]): PlannedRoll
 function loadOf(tests: readonly Scenario[]): readonly Workload[] {
   const kinds = Map.groupBy(
     tests.flatMap(({ workloads }) => workloads),
-    ({ system, vocabulary: dataModel }) => `${system} ${dataModel}`,
+    ({ system, vocabulary: dataModel, settings }) =>
+      `${system} ${dataModel} ${settings?.['resource']}`,
   );
   const taken = new Set<string>();
   return [...kinds.values()]

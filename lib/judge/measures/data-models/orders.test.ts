@@ -53,6 +53,16 @@ test('an order in progress is unknown without the last final read', () => {
   expect(lostWrites.of(history(accepted, ['BUILD']))).toMatchObject([{ status: 'unknown' }]);
 });
 
+test.each([
+  [['done'], 0, 'of 1 accepted'],
+  [['creating'], 1, 'of 1 accepted; 1 creating'],
+  [[], 1, 'of 1 accepted; 1 not listed'],
+])('without a final restart, an accepted order that ends as %j counts %i', (live, value, note) => {
+  const usual = history(accepted, live);
+  const header = { ...usual.header, finalRestart: false as const };
+  expect(lostWrites.of({ ...usual, header })).toMatchObject([{ status: 'known', value, note }]);
+});
+
 test('a rejected order that is done is a phantom, but the record of a failure is not', () => {
   const refused = { ...order, type: 'fail' } as const;
   expect(phantoms.of(history(refused, ['done'], ['done']))).toMatchObject([{ value: 1 }]);

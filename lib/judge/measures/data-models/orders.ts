@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { Json } from '../../../core/history/format/values.ts';
-import { type FinalRead, type FinalReads, finalReads } from '../history/final-reads.ts';
+import { type FinalRead, type FinalReads, finalReads, passesOf } from '../history/final-reads.ts';
 import { parseOperations } from '../history/parse-operations.ts';
 import type { Probe } from '../history/probes.ts';
 import { type Count, defineChecks } from './checks.ts';
@@ -30,6 +30,8 @@ type Order = Probe & { readonly number: number; readonly acceptedAt: number | un
 
 interface Records extends FinalReads<Listed> {
   readonly orders: readonly Order[];
+  /** A user's deployment is not restarted. */
+  readonly lastPass: FinalRead['pass'] | undefined;
 }
 
 /** The checks for orders. Every accepted order must be completed. */
@@ -44,6 +46,7 @@ function open(history: History, workload: WorkloadFacts): Records | string {
   if (typeof parsed === 'string') return parsed;
   return {
     ...finalReads(history, workload, isListed),
+    lastPass: passesOf(history.header).at(-1),
     orders: parsed.map(({ probe, operation: { value: number, answer } }) => ({
       ...probe,
       number,
@@ -53,13 +56,16 @@ function open(history: History, workload: WorkloadFacts): Records | string {
 }
 
 /**
- * An order is lost if it was accepted and is not done even after the restart, or if it was seen as
+ * An order is lost if it was accepted and is not done in the last pass of reads, or if it was seen as
  * done and later is not. An order that only the restart completed is mentioned in the note, but is
  * not lost.
  */
-function lostOf({ orders: all, reads, missing }: Records): Count {
+function lostOf({ orders: all, reads, lastPass, missing }: Records): Count {
   const accepted = all.filter(({ acceptedAt }) => acceptedAt !== undefined);
-  const fates = accepted.map((order) => ({ order, states: statesOfLost(order, reads) }));
+  const fates = accepted.map((order) => ({
+    order,
+    states: statesOfLost(order, { reads, lastPass }),
+  }));
   const lost = fates.filter(({ states }) => states.length > 0);
   const late = fates.filter(
     ({ order, states }) => states.length === 0 && reads.some((one) => stateIn(one, order) !== DONE),
@@ -74,7 +80,11 @@ function lostOf({ orders: all, reads, missing }: Records): Count {
     note: [
       `of ${accepted.length} accepted`,
       ...[...byStates].map(([states, { length }]) => `${length} ${states}`),
-      ...(late.length === 0 ? [] : [`${late.length} more not done before the restart`]),
+      ...(late.length === 0
+        ? []
+        : [
+            `${late.length} more not done before the ${lastPass === 'live' ? 'last read' : 'restart'}`,
+          ]),
     ].join('; '),
     missing,
     gone: lost.map(({ order }) => ({ ...order, settledAt: order.acceptedAt ?? order.settledAt })),
@@ -82,13 +92,16 @@ function lostOf({ orders: all, reads, missing }: Records): Count {
 }
 
 /** The states of a lost order in the final reads, in read order. Empty if the order is not lost. */
-function statesOfLost(order: Order, reads: readonly FinalRead<Listed>[]): readonly string[] {
+function statesOfLost(
+  order: Order,
+  { reads, lastPass }: Pick<Records, 'reads' | 'lastPass'>,
+): readonly string[] {
   const states = reads.map((read) => stateIn(read, order));
   const doneFrom = order.outcome === 'ok' ? -1 : states.indexOf(DONE);
   const wasDone = order.outcome === 'ok' || doneFrom !== -1;
   const isLost = wasDone
     ? states.slice(doneFrom + 1).some((state) => state !== DONE)
-    : reads.some(({ pass }) => pass === 'restarted');
+    : reads.some(({ pass }) => pass === lastPass);
   return isLost ? [...new Set(states.filter((state) => state !== DONE))] : [];
 }
 

@@ -24,7 +24,10 @@ export interface StepOptions {
 const LAST_LINES = 40;
 
 /** The part `playbook`. Each playbook finds the files that the earlier ones wrote on the controller. */
-export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook {
+export function playbookPart(
+  booted: Booted,
+  options: StepOptions,
+): RunPlaybook & { written(): Buffer } {
   let { written } = options;
   const run: RunPlaybook = async (request) => {
     const { revision, withinMs, signal } = request;
@@ -71,7 +74,10 @@ export function playbookPart(booted: Booted, options: StepOptions): RunPlaybook 
       usage: { version: versionOf(plan.provisioner), marks: outcome.marks },
     };
   };
-  return Object.assign(run, { hostsOf: (key: string) => presentHosts(options.revisionOf(key)) });
+  return Object.assign(run, {
+    written: () => written,
+    hostsOf: (key: string) => presentHosts(options.revisionOf(key)),
+  });
 }
 
 const presentHosts = ({ hosts, heldBack = [] }: AnsiblePlan): readonly string[] =>

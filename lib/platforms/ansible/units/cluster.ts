@@ -22,7 +22,7 @@ import { DOCKER } from './running.ts';
 import { unitService } from './service.ts';
 import { connectSystemd } from './systemd.ts';
 
-export interface ClusterOptions extends ClientsOptions {
+export interface ClusterOptions extends ClientsOptions, Pick<Machine, 'writtenFiles'> {
   readonly guests: readonly Guest[];
   /** By machine: the units that provisioning has left running. */
   readonly running: ReadonlyMap<string, readonly string[]>;
@@ -102,6 +102,7 @@ function machineOf(connected: InspectedMachine, options: ClusterOptions): Machin
   return {
     ...machine,
     services,
+    writtenFiles: options.writtenFiles,
     healthChecks: () => machineHealthChecks(connected, plan.mask),
     power: power && {
       ...power,

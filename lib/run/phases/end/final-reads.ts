@@ -44,7 +44,8 @@ export async function readEveryNode(
     for (const load of loads.filter((one) => isStoredOn(machine, one))) {
       signal?.throwIfAborted();
       const { readAll, shardOf } = load.dataModel;
-      const contents = shardOf?.(machine.name) === null ? {} : await contentsOf(machine, readAll);
+      const contents =
+        shardOf?.(machine.name) === null ? {} : await contentsOf(machine, load, readAll);
       // The read may have shown that the node has moved.
       const shard = shardOf?.(machine.name);
       const before = earlier.find((one) => one.load === load && one.machine === machine);
@@ -68,7 +69,7 @@ export async function readBeforeRebuild(
   { loads, rebuilt }: FinalOptions,
 ): Promise<void> {
   for (const load of loads.filter((one) => isStoredOn(machine, one))) {
-    const contents = await contentsOf(machine, load.dataModel.readAsItIs);
+    const contents = await contentsOf(machine, load, load.dataModel.readAsItIs);
     rebuilt.push({ load, machine, contents });
   }
 }
@@ -78,10 +79,14 @@ const isStoredOn = (machine: Machine, { dataModel, machines }: Load): boolean =>
   machines.includes(machine) &&
   (dataModel.keeps?.(machine.name) ?? true);
 
-async function contentsOf(machine: Machine, read: DataModel['readAll']): Promise<Contents> {
+async function contentsOf(
+  machine: Machine,
+  { workload }: Load,
+  read: DataModel['readAll'],
+): Promise<Contents> {
   const unreadable = (message: string): Contents => ({ error: { code: 'UNREADABLE', message } });
   if (read === undefined) return unreadable('its data model has no such read');
-  return read(machine).then(
+  return read(machine, workload.settings).then(
     (elements) => ({ elements: [...elements] }),
     (error: unknown) =>
       error instanceof ReadSkipped ? { skipped: error.message } : unreadable(messageOf(error)),

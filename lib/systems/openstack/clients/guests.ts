@@ -3,12 +3,13 @@ import type { Host } from '../../../core/cluster/machine.ts';
 import { codeOf } from '../../../core/errors/errors.ts';
 import type { DataModel, Outcome } from '../../../core/model/system.ts';
 import { requestOnce } from '../../../protocols/gateway/request.ts';
-import { cinderApi, HYPERVISOR, HYPERVISOR_PORT } from '../daemons.ts';
+import { firstOrder } from '../../../protocols/openstack/orders/first-order.ts';
+import type { User } from '../../../protocols/openstack/orders/user.ts';
+import { serversWith } from '../../../protocols/openstack/resources/servers.ts';
+import { volumes } from '../../../protocols/openstack/resources/volumes.ts';
+import { HYPERVISOR, HYPERVISOR_PORT } from '../daemons.ts';
 import type { Infrastructure } from '../infrastructure.ts';
-import { serversWith } from '../resources/servers.ts';
-import { volumes } from '../resources/volumes.ts';
-import { firstOrder, firstUser } from './first-order.ts';
-import type { User } from './user.ts';
+import { firstUser } from './orders.ts';
 
 const stateSchema = z.object({ guests: z.array(z.object({ name: z.string(), disk: z.string() })) });
 
@@ -44,7 +45,7 @@ const guestOf = ({ name }: Host, disk: string): string => name.replace('compute'
 
 async function rootVolume(user: User, name: string) {
   const { id } = await firstOrder(name, volumes, user);
-  await user.ask(cinderApi, {
+  await user.ask(volumes.api, {
     path: `/v3/volumes/${id}/action`,
     method: 'POST',
     headers: { 'content-type': 'application/json' },

@@ -1,28 +1,29 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { DataModel } from '../../../core/model/system.ts';
+import { finalLists } from '../../../protocols/openstack/orders/final-lists.ts';
+import {
+  FIRST_ORDER_WITHIN_MS,
+  firstOrder,
+} from '../../../protocols/openstack/orders/first-order.ts';
+import { placeOrder } from '../../../protocols/openstack/orders/place-order.ts';
+import { openUser, type User, type UserOptions } from '../../../protocols/openstack/orders/user.ts';
+import { ORDER, type ResourceKind } from '../../../protocols/openstack/resources/resource.ts';
 import type { Infrastructure } from '../infrastructure.ts';
-import type { ResourceKind } from '../resources/resource.ts';
-import { finalLists } from './final-lists.ts';
-import { firstOrder, firstUser } from './first-order.ts';
-import { placeOrder } from './place-order.ts';
-import { openUser, type User } from './user.ts';
 
-const PREFIX = 'order-';
+const STILL_FOR_MS = 10_000;
 const ANSWER_WITHIN_MS = 20_000;
 
-/**
- * The data model `orders`, for one kind of resource. Order 7 creates a resource named `order-7`.
- */
+/** The data model `orders`, for one kind of resource. */
 export function openstackOrders(kind: ResourceKind, ground: Infrastructure): DataModel {
   const { api, logIn } = ground;
   const userAt = (address: string, machine: Host, withinMs: number): User =>
-    openUser({ address, withinMs, logIn: () => logIn(api(machine), withinMs) });
+    openUser({ apisOf: at(address), withinMs, logIn: () => logIn(api(machine), withinMs) });
   const userOf = ([first]: readonly Host[], withinMs: number): User => {
     if (first === undefined) throw new RangeError(`${kind.api.name} runs on no machine`);
     return userAt(api(first), first, withinMs);
   };
-  const finalList = finalLists(kind, monotonicClock);
+  const finalList = finalLists(kind, monotonicClock, STILL_FOR_MS);
   return {
     prepare: async (machines) => {
       // Warm-up orders, one for each API process. They are not counted.
@@ -32,18 +33,23 @@ export function openstackOrders(kind: ResourceKind, ground: Infrastructure): Dat
     open: (machines, { clock, timeoutMs }) => {
       const user = userOf(machines, timeoutMs);
       return {
-        invoke: ({ value }) => placeOrder(`${PREFIX}${value}`, { kind, user, clock, timeoutMs }),
+        invoke: ({ value }) => placeOrder(`${ORDER}${value}`, { kind, user, clock, timeoutMs }),
         [Symbol.asyncDispose]: async () => undefined,
       };
     },
-    readAll: async (machine) => {
-      const things = await finalList(
-        machine.name,
-        userAt(machine.address, machine, ANSWER_WITHIN_MS),
-      );
-      return things
-        .filter(({ name }) => name.startsWith(PREFIX))
-        .map(({ name, state }) => [Number(name.slice(PREFIX.length)), state]);
-    },
+    readAll: (machine) =>
+      finalList(machine.name, userAt(machine.address, machine, ANSWER_WITHIN_MS)),
   };
 }
+
+/** A user with a long timeout, at the virtual IP of the APIs. */
+export const firstUser = (machine: Host, { api, logIn }: Infrastructure): User =>
+  openUser({
+    apisOf: at(api(machine)),
+    withinMs: FIRST_ORDER_WITHIN_MS,
+    logIn: () => logIn(api(machine), FIRST_ORDER_WITHIN_MS),
+  });
+
+const at =
+  (address: string): UserOptions['apisOf'] =>
+  ({ name, port }) => [{ name, address, port }];

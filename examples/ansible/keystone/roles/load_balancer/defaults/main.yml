@@ -1,0 +1,1 @@
+load_balancer_interface: eth0

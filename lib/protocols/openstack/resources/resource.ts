@@ -1,0 +1,36 @@
+import type { User } from '../orders/user.ts';
+import type { ApiService } from './services.ts';
+
+/** The state of a completed resource. All other states use the product's own names. */
+export const DONE = 'done';
+
+export interface Resource {
+  readonly id: string;
+  readonly name: string;
+  readonly state: string;
+}
+
+/** The name of an order's resource is this, and its number. */
+export const ORDER = 'blackstart-order-';
+
+/** A cloud has other resources too, which may be large, broken or stuck. */
+export const ordersAmong = (all: readonly Resource[]): readonly Resource[] =>
+  all.filter(({ name }) => name.startsWith(ORDER));
+
+/** A kind of resource that users create through one API. */
+export interface ResourceKind {
+  readonly api: ApiService;
+  /** The other services that `prepare` uses. */
+  readonly needs?: readonly ApiService[];
+  /** The states from which a resource may still complete. */
+  readonly underWay: readonly string[];
+  /** Creates the prerequisites of orders, unless they exist. */
+  readonly prepare?: (user: User) => Promise<void>;
+  /** Takes away the quotas that a load would exceed. The built-in cloud has none. */
+  readonly liftLimits?: (user: User, projectId: string) => Promise<unknown>;
+  /** Resolves when the order is accepted. */
+  order(user: User, name: string): Promise<Resource>;
+  stateOf(user: User, thing: Resource): Promise<string>;
+  /** Lists the resources of orders, from every page. */
+  list(user: User): Promise<readonly Resource[]>;
+}

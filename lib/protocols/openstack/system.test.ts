@@ -1,0 +1,134 @@
+import { execFileSync } from 'node:child_process';
+import { expect, test } from 'vitest';
+import { monotonicClock as clock } from '../../core/async/clock.ts';
+import { LoginRefused } from '../members.ts';
+import { firstOf } from '../servers.ts';
+import type { OpenstackOptions } from './options.ts';
+import { openstackSystem } from './system.ts';
+import { type LiteralCloud, literalCloud, machine } from './testing/literal-cloud.ts';
+
+const PASSWORD = { password: 'right' };
+const FILE = { loginFile: 'openrc' };
+
+async function formed(cloud: LiteralCloud, options: Partial<OpenstackOptions> = PASSWORD) {
+  const { members, requests } = await literalCloud(cloud);
+  const system = openstackSystem(members, { protocol: 'openstack', nodes: [], ...options });
+  const logIn = async () => system.logIn?.(firstOf(members.nodes), machine);
+  await logIn();
+  await system.inspect?.([machine]);
+  /** Resolves to the requests of a client that creates project 7. */
+  const add = async () => {
+    const before = requests.length;
+    const how = { clock, clientIndex: 0, timeoutMs: 5_000, settings: {} };
+    await using client = system.dataModels['set']?.open([machine], how);
+    expect(await client?.invoke({ f: 'add', value: 7 })).toMatchObject({ type: 'ok' });
+    return requests.slice(before);
+  };
+  return { system, add, logIn };
+}
+
+const catalogue = [
+  'identity public One https://cloud.example:5000',
+  'identity internal One http://ctl1:5000/v2.0',
+  'identity internal Two http://controller/identity/',
+];
+
+test('a client logs in at the URL of its file, and works at the endpoint of its interface and region', async () => {
+  const files = {
+    openrc:
+      'OS_PASSWORD=right\nOS_AUTH_URL=http://api.test:5000/v3/\nOS_INTERFACE=internalURL\nOS_REGION_NAME=Two',
+    '/etc/hosts': '10.0.0.100 vip controller',
+  };
+  const { add } = await formed({ catalogue, files }, FILE);
+  expect(await add()).toEqual([
+    'POST api.test:5000/v3/auth/tokens',
+    'POST controller/identity/v3/projects',
+  ]);
+});
+
+test('without a catalogue, clients use the node, which may serve below /identity', async () => {
+  const { add } = await formed({
+    answer: (request) => (request.includes('/identity/') ? undefined : [404]),
+  });
+  expect(await add()).toContain('POST ctl1:5000/identity/v3/projects');
+});
+
+test.for([
+  [
+    {},
+    'the public endpoint of identity in the catalogue is https://cloud.example:5000, which is outside the run',
+  ],
+  [
+    { region: 'Two' },
+    'expected the public endpoint of identity in Two in the catalogue, found public in One',
+  ],
+  [
+    { authUrl: 'http://login.example/v3' },
+    'the URL for logins is http://login.example/v3, which is outside the run',
+  ],
+  [{ password: 'wrong' }, 'Keystone refuses the user admin: the password'],
+  [{ loginFile: 'gone' }, 'gone is neither in the project nor on a node'],
+  [{ loginFile: 'clouds.yaml', cloud: 'b' }, "clouds.yaml has no cloud 'b', only a"],
+] as const)('%j gets a message with the cause', async ([options, message]) => {
+  const files = { 'clouds.yaml': 'clouds: { a: {} }' };
+  await expect(formed({ catalogue, files }, { ...PASSWORD, ...options })).rejects.toThrow(message);
+});
+
+test('a node that lists its versions and can no longer issue a token is unhealthy', async () => {
+  let hasKeys = true;
+  const { system } = await formed({
+    answer: (request) => (hasKeys || request.startsWith('GET') ? undefined : [500]),
+  });
+  const { check } = firstOf((await system.healthChecks?.([machine], [])) ?? []);
+  expect(await check(0)).toBeUndefined();
+  hasKeys = false;
+  expect(await check(0)).toEqual({ problem: expect.stringContaining('no token: status 500') });
+});
+
+test('the login file is read again after a refusal', async () => {
+  const files = { openrc: 'OS_PASSWORD=right\nOS_USERNAME=old' };
+  const { logIn } = await formed(
+    {
+      files,
+      answer: (_, body) =>
+        body.includes('"old"') && !files.openrc.includes('old') ? [401] : undefined,
+    },
+    FILE,
+  );
+  files.openrc = 'OS_PASSWORD=right';
+  await expect(logIn()).rejects.toThrow(LoginRefused);
+  await logIn();
+});
+
+test('a proxy may end TLS, and its certificate is checked against cacert and the name in the URL', async () => {
+  const command =
+    'req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=api.test -keyout -';
+  const pem = execFileSync('openssl', command.split(' '), { stdio: 'pipe', encoding: 'utf8' });
+  const form = (host: string, line: string) =>
+    formed(
+      {
+        certificate: { key: pem, cert: pem },
+        catalogue: [`identity public One https://${host}`],
+        files: { openrc: `OS_PASSWORD=right\n${line}`, '/ca.pem': pem },
+      },
+      FILE,
+    );
+  await (await form('api.test', 'OS_CACERT=/ca.pem')).add();
+  await (await form('10.0.0.100', 'OS_INSECURE=true')).add();
+  await expect(form('api.test', '')).rejects.toThrow(
+    'a login at https://api.test/ fails: self-signed',
+  );
+  await expect(form('10.0.0.100', 'OS_CACERT=/ca.pem')).rejects.toThrow('does not match');
+});
+
+test('the final read waits for a database that lags, and ignores other projects', async () => {
+  const lists = [['blackstart-project-old'], ['blackstart-project-old', 'blackstart-project-7']];
+  const { system, add } = await formed({
+    answer: (request) =>
+      request.includes('domain_id=corp')
+        ? [200, { projects: lists.shift()?.map((name) => ({ name })) }]
+        : undefined,
+  });
+  await add();
+  expect(await system.dataModels['set']?.readAll?.(machine)).toEqual([7]);
+});

@@ -1,0 +1,159 @@
+import { monotonicClock } from '../../core/async/clock.ts';
+import { eventually, type PollResult } from '../../core/async/eventually.ts';
+import type { HealthCheck } from '../../core/cluster/health-check.ts';
+import type { Host } from '../../core/cluster/machine.ts';
+import { pathOf } from '../../core/deployment/plan.ts';
+import { codeOf, HarnessError, messageOf, UsageError } from '../../core/errors/errors.ts';
+import type { DataModel } from '../../core/model/system.ts';
+import { TLS_ERROR } from '../endpoint.ts';
+import { onceCaughtUp } from '../final-read.ts';
+import type { Members, ProtocolSystem } from '../members.ts';
+import { firstOf, type Server, serverOn } from '../servers.ts';
+import { type Cloud, cloudOf } from './cloud.ts';
+import { cloudOrders } from './cloud-orders.ts';
+import { keystoneHeldTokens } from './keystone/held-tokens.ts';
+import { listProjects, type Projects, projectSet } from './keystone/projects.ts';
+import { keystoneRedundancy } from './keystone/redundancy.ts';
+import { keystoneTokens } from './keystone/tokens.ts';
+import { watchNode } from './keystone/watch.ts';
+import type { OpenstackOptions } from './options.ts';
+
+/** A project costs Keystone a tenth of a second, and may wait behind a login. */
+export const USUAL_LOAD = { ratePerSecond: 2, clients: 2, deadlineMs: 3_000 };
+
+/** A status check waits in the same queue. */
+const POLL_WITHIN_MS = 5_000;
+
+/** A cloud whose nodes are its Keystones. Its clients go where their login file and the catalogue send them. */
+export function openstackSystem(members: Members, options: OpenstackOptions): ProtocolSystem {
+  const { name, nodes, mask } = members;
+  if (options.loginFile === undefined && options.password === undefined) {
+    throw new UsageError(
+      `in the systems, ${name}: expected \`loginFile\` or \`password\`, found neither`,
+      {
+        hint: 'See docs/protocols/openstack.md#the-login.',
+      },
+    );
+  }
+  const cloud = cloudOf(members, options);
+  const { account, identity, keystoneAt } = cloud;
+  const logIn = async (server: Server, inRun: Host): Promise<void> => {
+    await account.logIn([await keystoneAt(server, inRun)]);
+  };
+  let notes: readonly string[] = [];
+  return {
+    logIn,
+    inspect: async (machines) => {
+      await untilEntered(members, () => cloud.enter(firstOf(machines)));
+      notes = bypassNotes(members, cloud, firstOf(machines));
+    },
+    notes: () => notes,
+    watch: (machine) => {
+      const node = serverOn(nodes, machine);
+      const api = () => keystoneAt(node, machine);
+      return watchNode(machine.name, {
+        api,
+        logIn: async (withinMs) =>
+          (await account.logIn([await api()], { scope: 'none', withinMs })).id,
+        answerWithinMs: POLL_WITHIN_MS,
+        giveUpAfterMs: POLL_WITHIN_MS,
+      });
+    },
+    minPollIntervalMs: 1_000,
+    redundancy: keystoneRedundancy,
+    // A status check keeps its token, so it does not show that a node can still issue one.
+    healthChecks: async (machines) =>
+      nodes.map(
+        (node): HealthCheck => ({
+          name: `${name}/nodes`,
+          needs: [pathOf(node)],
+          check: () =>
+            logIn(node, firstOf(machines)).then(
+              () => undefined,
+              (error: unknown) => ({
+                problem: `a login at ${node.id} fails: ${mask(messageOf(error))}`,
+              }),
+            ),
+        }),
+      ),
+    roles: [],
+    dataModels: {
+      set: cloudProjects(members, cloud),
+      requests: keystoneTokens(identity),
+      'held-tokens': keystoneHeldTokens(identity),
+      orders: cloudOrders(name, cloud),
+    },
+  };
+}
+
+/** A proxy needs a few health checks, and a virtual IP an election. */
+const ENTERS_WITHIN_MS = 60_000;
+
+async function untilEntered({ name, mask }: Members, enter: () => Promise<void>): Promise<void> {
+  const poll = async (): Promise<PollResult<Error | undefined>> => {
+    try {
+      await enter();
+      return { done: undefined };
+    } catch (error) {
+      if (error instanceof UsageError) return { done: error };
+      const state = mask(messageOf(error));
+      if (!TLS_ERROR.test(codeOf(error))) return { state };
+      const hint = 'Name the certificate authority in `tls.ca`, or in `cacert` of the login file.';
+      return { done: new HarnessError('LOGIN_REFUSED', `${name}: ${state}`, { hint }) };
+    }
+  };
+  const how = { clock: monotonicClock, withinMs: ENTERS_WITHIN_MS, everyMs: 1_000 };
+  const refusal = await eventually(`${name} serves at the URLs of its users`, poll, how);
+  if (refusal !== undefined) throw refusal;
+}
+
+/** Otherwise an outage behind a healthy proxy would be a riddle. */
+function bypassNotes({ name, entries, endpointOf }: Members, cloud: Cloud, inRun: Host): string[] {
+  const { apis, loginApis } = cloud.entrance();
+  const proxies = entries.map((one) => endpointOf(one, inRun).address);
+  return [
+    ...new Set(
+      [...loginApis, ...apis]
+        .filter(({ address }) => proxies.length > 0 && !proxies.includes(address))
+        .map(
+          ({ url }) =>
+            `the catalogue or the login sends the clients of ${name} to ${url?.origin}, which is not the address in \`through\``,
+        ),
+    ),
+  ];
+}
+
+/** A node's database may lag, so its read waits for the acknowledged projects while more of them arrive. */
+function cloudProjects({ nodes }: Members, { identity, entrance, keystoneAt }: Cloud): DataModel {
+  const domainId = (): string => (entrance().token.project ?? entrance().token.user).domain.id;
+  const projects: Projects = { identity, domainId, prefix: 'blackstart-project-' };
+  const model = projectSet(projects);
+  const acknowledged = new Set<unknown>();
+  return {
+    ...model,
+    usualLoad: USUAL_LOAD,
+    prepare: async () => acknowledged.clear(),
+    open: (machines, options) => {
+      const client = model.open(machines, options);
+      return {
+        ...client,
+        invoke: async (operation) => {
+          const outcome = await client.invoke(operation);
+          if (outcome.type === 'ok' && operation.f === 'add') acknowledged.add(operation.value);
+          return outcome;
+        },
+      };
+    },
+    readAll: async (machine) => {
+      const node = serverOn(nodes, machine);
+      let reached: number | undefined;
+      return onceCaughtUp(node, async ({ isLate }) => {
+        const listed = await listProjects(await keystoneAt(node, machine), projects);
+        if (acknowledged.isSubsetOf(new Set(listed)) || (isLate && listed.length === reached))
+          return { done: listed };
+        reached = listed.length;
+        return { state: 'it lacks projects', reached };
+      });
+    },
+  };
+}
