@@ -99,6 +99,7 @@ export { reset } from './scenario/faults/network/reset.ts';
 export { resetPeers } from './scenario/faults/network/reset-peers.ts';
 export { unplug } from './scenario/faults/network/unplug.ts';
 export { none } from './scenario/faults/none.ts';
+export { bmcUnreachable } from './scenario/faults/power/bmc-unreachable.ts';
 export { powerCycle } from './scenario/faults/power/power-cycle.ts';
 export { reboot } from './scenario/faults/power/reboot.ts';
 export { replace } from './scenario/faults/power/replace.ts';

@@ -253,7 +253,10 @@ describe('in a run of a user without root, behind a firewall', () => {
   });
 
   test('every kind of fault is injected and healed, and two delays overlap', () => {
-    expect(Object.keys(EVERY_FAULT).toSorted()).toEqual(faults.map(({ kind }) => kind).toSorted());
+    // Only a user's deployment has BMCs.
+    expect([...Object.keys(EVERY_FAULT), 'bmc-unreachable'].toSorted()).toEqual(
+      faults.map(({ kind }) => kind).toSorted(),
+    );
     expect(events, output).toHaveLength(2 * SCHEDULE.length);
   });
 

@@ -89,3 +89,10 @@ export function optionOf(name: string, service: DescribedService): string | unde
   }
   return service.inlineTexts.map(valueIn).find(Boolean);
 }
+
+const BY_REFERENCE =
+  'expected $VARIABLE, { secret: name }, { file: path } or { option: name }; a password itself would be stored with each run';
+
+/** Why a password is refused; undefined if it is a reference. The message does not quote it. */
+export const whyNoReference = (given: unknown): string | undefined =>
+  typeof given === 'string' && variableIn(given) === undefined ? BY_REFERENCE : undefined;

@@ -6,8 +6,8 @@ import { revealInvisible } from '../core/text/invisible-characters.ts';
 import { nearest } from '../core/text/suggest.ts';
 import { protocolSchemas, protocols } from '../protocols/index.ts';
 import { names } from '../protocols/options.ts';
+import { bmcsOption } from './bmcs/plan.ts';
 import { ownClient } from './client/protocol.ts';
-import { variableIn } from './credentials.ts';
 
 const systemSchema = z.discriminatedUnion('protocol', [...protocolSchemas, ownClient.options], {
   error: ({ code, input }) => (code === 'invalid_union' ? unknownProtocol(input) : undefined),
@@ -61,6 +61,11 @@ export const commonOptions = ({ page }: Wording) =>
       .describe(
         'Compose services or Ansible hosts that only the step `join` brings in (docs/members.md). Default: all start.',
       ),
+    bmcs: bmcsOption
+      .exactOptional()
+      .describe(
+        'The BMC of each machine, or of `all`, for fencing by IPMI (docs/fencing.md). Default: no BMCs.',
+      ),
     startWithin: duration
       .exactOptional()
       .describe(
@@ -69,10 +74,3 @@ export const commonOptions = ({ page }: Wording) =>
   });
 
 export type CommonOptions = z.output<ReturnType<typeof commonOptions>>;
-
-const BY_REFERENCE =
-  'expected $VARIABLE, { secret: name }, { file: path } or { option: name }; a password itself would be stored with each run';
-
-/** Why a password is refused; undefined if it is a reference. The message does not quote it. */
-export const whyNoReference = (given: unknown): string | undefined =>
-  typeof given === 'string' && variableIn(given) === undefined ? BY_REFERENCE : undefined;

@@ -15,11 +15,12 @@ import { maskerOf } from '../core/text/masker.ts';
 import type { Members } from '../protocols/members.ts';
 import type { Reference, SystemOptions } from '../protocols/options.ts';
 import type { Server } from '../protocols/servers.ts';
-import { credentialOf } from './credentials.ts';
+import { planBmcs, withBmcPart } from './bmcs/plan.ts';
+import { credentialOf, whyNoReference } from './credentials.ts';
 import { endpoints } from './directory.ts';
 import { assertSomeStart, heldBackIn, presentServers } from './held-back.ts';
 import { protocolOf, type SystemServers, serversOfSystem } from './members.ts';
-import { type CommonOptions, whyNoReference } from './options.ts';
+import type { CommonOptions } from './options.ts';
 import { runFiles } from './run-files.ts';
 import { serversAt, urlAddresses } from './url-hosts.ts';
 
@@ -86,7 +87,11 @@ export function planProject(
     }),
   );
   const firstAddresses = namespaces.flatMap(({ interfaces }) => interfaces[0]?.address ?? []);
-  const secrets = read.secrets(systems.flatMap((system) => system.secrets));
+  const bmcs = planBmcs(options.bmcs ?? {}, { containers: placed, namespaces }, read);
+  const secrets = read.secrets([
+    ...systems.flatMap((system) => system.secrets),
+    ...bmcs.map(({ password }) => password),
+  ]);
   maskInUnexpectedErrors(secrets);
   const plan = read.complete({
     folder,
@@ -95,6 +100,7 @@ export function planProject(
     namespaces,
     startWithinMs: startWithin,
     ...(heldBack.length > 0 && { heldBack }),
+    ...(bmcs.length > 0 && { bmcs }),
     containers: placed.map((one) => ({
       ...one,
       dataFolders: systems
@@ -121,7 +127,7 @@ export function planProject(
     mask: maskerOf(secrets),
   });
   return {
-    plan,
+    plan: withBmcPart(plan),
     systems: systems.map(({ name, own, servers: planned }) => {
       let running: readonly Machine[] = [];
       const followed = (server: Server): Server => ({

@@ -12,6 +12,8 @@ import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { type Builder, recipe } from '../core/schema/recipe.ts';
 import { shortList } from '../core/text/short-list.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
+import { fenceByBmcs } from '../scenario/faults/power/bmc-fencing.ts';
+import { systemOf } from './active-passive.ts';
 import { type Deployed, withRevisions } from './applied-revisions.ts';
 import { formOf, healthChecksOf } from './form.ts';
 import { protocolOf } from './members.ts';
@@ -101,7 +103,7 @@ function topologyOf(planned: Deployed): Topology {
   );
   const systems = planned.systems.map(({ members, options: own }, index): System => {
     const protocol = protocolOf(own);
-    const system = protocol.system(members, own);
+    const system = systemOf(protocol, members, own);
     const { logIn: _, inspect: __, ...rest } = system;
     return {
       traffic: trafficOf(members),
@@ -110,6 +112,7 @@ function topologyOf(planned: Deployed): Topology {
       healthChecks: healthChecksOf({ members, system }),
       name: members.name,
       after: [],
+      ...(plan.bmcs && { fencing: fenceByBmcs }),
       follow: members.changes?.follow,
       stop: async () => undefined,
       parts: { nodes: members.nodes.map(pathOf), proxies: members.entries.map(pathOf) },
@@ -125,17 +128,20 @@ function topologyOf(planned: Deployed): Topology {
     settings: {
       ...project.settings,
       ...(options.heldBack && { heldBack: options.heldBack.join(', ') }),
+      ...(plan.bmcs && { bmcs: plan.bmcs.map(({ machine }) => machine).join(', ') }),
       ...(plan.afterUp && { afterUp: basename(plan.afterUp.path) }),
       ...Object.fromEntries(
         planned.systems.map(({ members, options: own }) => [members.name, describe(own)]),
       ),
     },
     machines,
-    needs: ['disks', ...(plan.needs ?? [])],
+    needs: ['disks', ...(plan.needs ?? []), ...(plan.bmcs ? TO_CUT_POWER : [])],
     platform: plan,
     systems: [...systems, ...(hasOthers ? [others] : [])],
   };
 }
+
+const TO_CUT_POWER = ['network-rules', 'socket-destroy'] as const;
 
 const operatorNotes = (services: readonly string[] = []): readonly string[] =>
   services.length === 0
@@ -163,10 +169,10 @@ function serviceOf(
 ): ServicePlan {
   const { image = service, reservedBytes = 0 } =
     services.find(({ name }) => name === service) ?? {};
-  const owners = systems.flatMap(({ members: { name, nodes, monitors } }) =>
+  const owners = systems.flatMap(({ members: { name, nodes, monitors }, options }) =>
     [...nodes, ...monitors]
       .filter((server) => server.id === id)
-      .map(({ port }) => ({ name, port })),
+      .map(({ port }) => ({ name, port, isMoved: options.activePassive })),
   );
   const [owner, other] = owners;
   if (other !== undefined && other.name !== owner?.name) {
@@ -185,6 +191,7 @@ function serviceOf(
     system: owner?.name ?? OTHERS,
     image,
     port: owner?.port ?? entry?.port ?? 0,
+    ...(owner?.isMoved && { port: 0, activePort: owner.port }),
     environment: () => ({}),
     arguments: () => [],
     // Its image's volumes are not known yet, so any container may have data.

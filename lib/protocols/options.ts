@@ -73,6 +73,12 @@ export const wireOptions = {
     .describe(
       'The proxy or virtual IP to which clients connect, such as haproxy:3306. Default: the nodes.',
     ),
+  activePassive: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Set it if the server runs only on the node with the virtual IP in `through` (docs/fencing.md). Default: false.',
+    ),
   tls: tls.exactOptional().describe('Set it if clients use TLS. Default: no TLS.'),
 };
 

@@ -3,6 +3,7 @@ import type { PlannedScript } from '../core/deployment/plan.ts';
 import { HarnessError } from '../core/errors/errors.ts';
 import type { Cluster, Platform } from '../core/model/platform.ts';
 import type { Topology } from '../core/model/topology.ts';
+import { bmcLines, bmcsInVariables } from '../deployment/bmcs/propose.ts';
 import type { Findings, Proposed } from '../deployment/init/findings.ts';
 import { discover } from '../deployment/init/running/discover.ts';
 import { planProject } from '../deployment/plan.ts';
@@ -28,7 +29,13 @@ export async function inspectProject(
   { script, ...how }: InspectOptions,
 ): Promise<Findings> {
   const { progress, signal } = how;
-  const topology = deploymentTopology(own)({ ...options, systems: {}, startWithin: SLOW_START_MS });
+  const guessed = bmcsInVariables({ read, plan: planProject(read, { systems: {} }).plan });
+  const topology = deploymentTopology(own)({
+    bmcs: guessed,
+    ...options,
+    systems: {},
+    startWithin: SLOW_START_MS,
+  });
   const { cluster: started, clock, isHostBusy, startedAt } = await provisionAlone(topology, how);
   await using cluster = started;
   const { machines, inspector } = cluster;
@@ -42,8 +49,13 @@ export async function inspectProject(
     script,
     own.init,
   );
+  const managers = new Set(
+    machines.flatMap(({ services }) => services.flatMap((one) => one.manager ?? [])),
+  );
+  const devices = await Promise.all([...managers].map((one) => one.fenceDevices()));
+  const bmcs = 'bmcs' in options ? [] : bmcLines(devices.flat(), guessed, { read, plan });
   progress('removing the machines');
-  return findings;
+  return { ...findings, lines: [...findings.lines, ...bmcs] };
 }
 
 interface Provisioned extends Pick<Platform, 'clock'> {

@@ -67,3 +67,6 @@ export function harnessAddress(
 
 export const subnetsOf = (networks: readonly PlannedNetwork[]): readonly Subnet[] =>
   networks.flatMap(({ gateway, prefixLength }) => parseSubnet(`${gateway}/${prefixLength}`) ?? []);
+
+export const isUnicast = (address: string): boolean =>
+  isIPv4(address) && !/^(0|127)\./.test(address) && Number.parseInt(address, 10) < 224;

@@ -1,6 +1,7 @@
 import type { Proof } from '../history/format/fault-events.ts';
 import type { Instant, TickSource } from '../history/instant.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
+import type { MachineBmc } from './fencing/bmc.ts';
 import type { HealthCheck } from './health-check.ts';
 import type {
   ImposeOptions,
@@ -140,6 +141,10 @@ export interface Machine extends Optional<MachineParts> {
   readonly writtenFiles?: WrittenFiles | undefined;
   /** Ticks for each of its packets that matches a pcap-filter(7) expression. */
   readonly packets?: (filter: string) => TickSource;
+  /** Set if the user has given it one. */
+  readonly bmc?: MachineBmc | undefined;
+  /** The addresses that its kernel has now, including virtual IPs. */
+  readonly addresses?: () => Promise<readonly string[]>;
   /** Counts the bytes that its servers receive, except the harness's status checks. */
   readonly receivedBytes?: (filter: TrafficFilter) => Promise<ReceivedBytes>;
   /** Starts the user's own client, on the clients' side of the network. */
@@ -150,6 +155,13 @@ export interface Machine extends Optional<MachineParts> {
    */
   giveWay?(yes: boolean): Promise<void>;
 }
+
+/** A machine with other members. A spread would keep only the present values of their getters. */
+export const machineWith = (machine: Machine, own: Partial<Machine>): Machine =>
+  Object.defineProperties(
+    { ...machine },
+    { ...Object.getOwnPropertyDescriptors(machine), ...Object.getOwnPropertyDescriptors(own) },
+  );
 
 /** A machine whose power cannot be cut always has it. */
 export const hasPower = ({ power }: Machine): boolean => power?.isOn() ?? true;

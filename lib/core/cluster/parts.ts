@@ -19,7 +19,7 @@ const serviceParts = ['limits', 'freezer'] as const;
 export const allParts = [...machineParts, ...serviceParts, 'startWith', 'upgrade'] as const;
 
 /** An optional member of `Machine`, `Service` or `Cluster`, without which some faults cannot work. */
-export type Part = (typeof allParts)[number] | 'playbook' | 'apply' | 'members';
+export type Part = (typeof allParts)[number] | 'playbook' | 'apply' | 'members' | 'bmc';
 
 /** The parts that a platform's machines and services can have. */
 export interface PlatformParts {

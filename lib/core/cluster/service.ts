@@ -1,5 +1,6 @@
 import type { Fact } from '../history/format/values.ts';
 import type { Instant } from '../history/instant.ts';
+import type { ClusterManager } from './fencing/cluster-manager.ts';
 import type { CheckHealth } from './health-check.ts';
 import type { ServiceUpgrade } from './upgrade.ts';
 import type { Worker } from './workers.ts';
@@ -169,6 +170,8 @@ export interface Service extends Partial<ServiceParts> {
   readonly takesAddress?: true;
   /** Absent if it is a container. */
   readonly supervisor?: Supervisor;
+  /** Set if it is one. Its processes include those of the resources that it moves. */
+  readonly manager?: ClusterManager | undefined;
   /** Absent in a built-in cluster, where Blackstart is the supervisor. */
   readonly restartPolicy?: RestartPolicy;
   /** Starts it. On a machine without power, a container starts when the power is back. */

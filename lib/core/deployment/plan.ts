@@ -1,3 +1,4 @@
+import type { PlannedBmc } from '../cluster/fencing/bmc.ts';
 import type { NetworkPlan } from '../cluster/network-plan.ts';
 import type { PlatformPlan } from '../cluster/platform-plan.ts';
 import { UsageError } from '../errors/errors.ts';
@@ -86,6 +87,8 @@ export interface CommonPlan extends NetworkPlan, Pick<PlatformPlan, 'heldBack'> 
   readonly afterUp?: PlannedScript | undefined;
   /** The containers that are started after a boot, whatever their restart policy is. */
   readonly operatorStarts?: readonly string[];
+  /** Absent if no machine has one. */
+  readonly bmcs?: readonly PlannedBmc[];
   /** The values that no report may show. */
   readonly secrets: readonly string[];
   /** Replaces them in a text, and whatever else looks like a password. */

@@ -30,6 +30,11 @@ export interface Fencing extends AsyncDisposable {
   restore(): Promise<void>;
   /** Whether a machine is fenced now. */
   keepsOff(machine: string): boolean;
+  /**
+   * Delays new requests for a few seconds, or until the result is called. A cluster may fence a machine as soon as a
+   * process on it dies, which would erase the proof of that fault.
+   */
+  postpone?(): () => void;
   /** Collects proofs during a period in which no machine was fenced. */
   undisturbed(check: () => Promise<readonly Proof[]>): Promise<readonly Proof[]>;
 }

@@ -18,6 +18,8 @@ export interface ServicePlan {
   /** Set for a built-in product. */
   readonly release?: Release;
   readonly port: number;
+  /** A port on which it listens only while its machine is the active one. */
+  readonly activePort?: number;
   /**
    * Environment variables with values that only the harness knows, such as addresses. `all` is the
    * machines of the topology that defined the service, even if they are shared with others.

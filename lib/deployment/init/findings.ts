@@ -41,8 +41,14 @@ export interface Findings {
 export const PROPOSED_MIB = 16;
 
 /** Blackstart cannot fill a system through the user's own client, or through an API before its database. */
-export const canBeFilled = ({ protocol }: FoundCluster): boolean =>
-  protocol.storesData && 'servers' in protocol && protocol.servers !== 'on-database';
+export const canBeFilled = ({ protocol, lines }: FoundCluster): boolean =>
+  protocol.storesData &&
+  'servers' in protocol &&
+  protocol.servers !== 'on-database' &&
+  !isActivePassive({ lines });
+
+export const isActivePassive = (one: Pick<FoundCluster, 'lines'>): boolean =>
+  valuesOf(one, 'activePassive').length > 0;
 
 /** The values of a setting that is not just an example. */
 export const valuesOf = ({ lines }: Pick<FoundCluster, 'lines'>, key: string): readonly string[] =>

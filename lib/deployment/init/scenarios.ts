@@ -3,6 +3,7 @@ import { inline } from '../../core/deployment/line.ts';
 import {
   canBeFilled,
   type FoundCluster,
+  isActivePassive,
   monitorsOf,
   PROPOSED_MIB,
   throughHost,
@@ -36,7 +37,10 @@ export const scenarioLines = (
       ...(other === undefined ? restartLines(one, first) : failoverLines(one, cutVirtualIp)),
       ...virtualIpLines(one, cutVirtualIp, (changed) => topologyOf(clusters.with(index, changed))),
       ...catchUpLines(one, targetsOf(one.nodes)),
-      ...crashLines(one, targetsOf(services)),
+      ...crashLines(
+        one,
+        isActivePassive(one) ? [`{ role: serving, of: ${one.name} }`] : targetsOf(services),
+      ),
       ...proxyLines(one, targetsOf),
       ...monitorLines(one, targetsOf),
     ];
@@ -79,7 +83,7 @@ const restartLines = (cluster: FoundCluster, target: string): readonly string[] 
 /** Each fault outlasts the limit unless clients are served, so a cluster that only waits for its node fails. */
 function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly string[] {
   const { name, hasLeader, hasShards } = cluster;
-  const hasVirtualIp = isIPv4(throughHost(cluster) ?? '');
+  const hasVirtualIp = isIPv4(throughHost(cluster) ?? '') && !isActivePassive(cluster);
   const owners = ownersOf(cluster);
   // The clients of a cache avoid a server that has failed, so later faults must follow their load.
   const serving = hasShards ? owners : `{ role: serving, of: ${name} }`;
@@ -96,6 +100,8 @@ function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly st
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
       ...(hasVirtualIp ? [cutVirtualIp] : []),
     ],
+    // The next node starts the server only after the fencing.
+    ...(isActivePassive(cluster) && { limitSeconds: 45 }),
   });
 }
 

@@ -309,7 +309,8 @@ const everyFault: readonly (readonly [string, FaultSpec, Target])[] = [
 test('every kind of fault is tested here', () => {
   const tried = new Set(everyFault.map(([, { kind }]) => kind));
   const known = faults.map(({ kind }) => kind);
-  expect(known.filter((kind) => !tried.has(kind))).toEqual(['none']);
+  // The first is in bmc.test.ts.
+  expect(known.filter((kind) => !tried.has(kind))).toEqual(['bmc-unreachable', 'none']);
 });
 
 const reasonsAbout = async (injection: Injection, dials: Partial<ToySettings> = {}) => {

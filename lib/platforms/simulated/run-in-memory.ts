@@ -55,6 +55,8 @@ export interface MemoryRunOptions {
   readonly playbook?: ToyPlaybook;
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
+  /** Replaces that of the topology. */
+  readonly plan?: PlatformPlan;
   /** Changes the toy system. */
   readonly system?: (toy: System, clock: Clock) => System;
   readonly paths?: readonly RecoveryPath[];
@@ -98,6 +100,7 @@ export async function runInMemory({
   playbook,
   askSettings,
   fencing,
+  plan,
   system = (toy) => toy,
   paths,
   timers,
@@ -127,6 +130,7 @@ export async function runInMemory({
     topology: {
       ...topology,
       systems,
+      ...(plan && { platform: plan }),
       ...(playbook && { platform: { ...topology.platform, ...WITH_PLAYBOOKS } }),
     },
     workloads,

@@ -20,6 +20,7 @@ export const FAULT_REMEDIES: Readonly<Record<string, string>> = {
   'power-cycle': POWER,
   reboot: `${POWER} Its services must end cleanly on their stop signal.`,
   replace: POWER,
+  'bmc-unreachable': 'A machine or a client must reach the BMC before the fault, and after it.',
   partition: LINKS,
   unplug: LINKS,
   'link-down': LINKS,

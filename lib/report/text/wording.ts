@@ -33,6 +33,7 @@ const faults: Readonly<Record<string, FaultPhrases>> = {
     done: (names) => `${listed(names)} lost power`,
   },
   reboot: { noun: 'reboot', done: passive('rebooted') },
+  'bmc-unreachable': { noun: 'unreachable BMC', done: had('BMC disconnected') },
   partition: { noun: 'partition', done: passive('cut off') },
   unplug: { noun: 'unplugged network', done: had('network unplugged') },
   degrade: { noun: 'degraded network', done: had('network degraded') },

@@ -1,4 +1,4 @@
-import type { Machine } from '../../core/cluster/machine.ts';
+import { type Machine, machineWith } from '../../core/cluster/machine.ts';
 import type { Roster } from '../../core/cluster/roster.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 
@@ -18,11 +18,7 @@ export function followingRoster(machine: Machine, roster: Roster): Machine {
       return power && { ...power, restore };
     },
   };
-  // A spread would keep only the present values of its getters.
-  return Object.defineProperties(
-    { ...machine },
-    { ...Object.getOwnPropertyDescriptors(machine), ...Object.getOwnPropertyDescriptors(own) },
-  );
+  return machineWith(machine, own);
 }
 
 /** What an event of the history records about the members. */

@@ -13,6 +13,7 @@ import { resetFault } from './network/reset.ts';
 import { resetPeersFault } from './network/reset-peers.ts';
 import { unplugFault } from './network/unplug.ts';
 import { noneFault } from './none.ts';
+import { bmcUnreachableFault } from './power/bmc-unreachable.ts';
 import { powerCycleFault } from './power/power-cycle.ts';
 import { rebootFault } from './power/reboot.ts';
 import { replaceFault } from './power/replace.ts';
@@ -47,6 +48,7 @@ export const faults: readonly AnyFault[] = [
   powerCycleFault,
   rebootFault,
   replaceFault,
+  bmcUnreachableFault,
   partitionFault,
   unplugFault,
   linkDownFault,

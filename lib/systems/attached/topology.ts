@@ -46,6 +46,7 @@ function attachedParts({ project }: AttachedProject): PlatformParts {
       disk: `${since}: Blackstart does not manage their disks, so it cannot cut their power, fill them or make them fail`,
       interfaces: `${since}: Blackstart does not manage their network interfaces or their open connections`,
       names: `${since}: Docker resolves their names`,
+      bmc: `${since}: Blackstart cannot give them a BMC`,
       clock: `${since}: a clock can be skewed only for services that were started with a skewable clock`,
     },
     remedy: 'For the others, start a cluster with blackstart up.',

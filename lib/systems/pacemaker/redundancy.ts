@@ -1,3 +1,4 @@
+import { viewLacks } from '../../core/cluster/fencing/cluster-manager.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 
 /**
@@ -17,7 +18,7 @@ export function pacemakerRedundancy(observations: ReadonlyMap<string, Observatio
     ...(whole === size && lacksVotes ? ['a vote is missing'] : []),
     ...[...twice].map((thing) => `${thing} is held twice`),
     ...(coordinators.length === 1 ? [] : [`${coordinators.length} nodes coordinate`]),
-    ...coordinators.flatMap((state) => lacksBy(state, size)),
+    ...coordinators.flatMap((state) => viewLacks(state, size)),
     ...(seen.some(({ role }) => role === 'primary') ? [] : ['no node has address 1']),
     ...[...observations].flatMap(
       ([
@@ -37,14 +38,3 @@ export function pacemakerRedundancy(observations: ReadonlyMap<string, Observatio
     ? { full: true, detail: `${size} of ${size} online; ${coordinators[0]?.['runs']}` }
     : { full: false, detail: [...lacks, ...damages].join('; ') };
 }
-
-const lacksBy = (
-  { online, settled, ...state }: Observation['state'],
-  nodes: number,
-): readonly string[] => [
-  ...(online === nodes ? [] : [`${online} of ${nodes} online`]),
-  ...['unclean', 'stopped', 'failed', 'blocked', 'banned'].flatMap((word) =>
-    state[word] ? `${word}: ${state[word]}` : [],
-  ),
-  ...(settled ? [] : ['a change is under way']),
-];

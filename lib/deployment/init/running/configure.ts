@@ -38,7 +38,7 @@ export async function configure(
   const named = {
     name,
     protocol,
-    nodes: namesOf(nodes, options),
+    nodes: namesOf(group.managers?.map((id) => ({ id })) ?? nodes, options),
     proxies: proxiesOf(entry, group, options),
     otherEntries: otherVirtualIps(front, entry === undefined ? nodes : group.entries),
   };
@@ -54,6 +54,7 @@ export async function configure(
     ...(front === undefined
       ? []
       : [{ key: 'through', value: `${front.virtualIp ?? firstOf(named.proxies)}:${front.port}` }]),
+    ...(group.managers ? [{ key: 'activePassive', value: true }] : []),
     ...(hasTls && !findSettings ? [await tlsLine(options.read, identity, areTrusted)] : []),
   ];
   if (findSettings !== undefined) {

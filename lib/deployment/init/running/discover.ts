@@ -20,6 +20,7 @@ import { type ConfigureOptions, configure } from './configure.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { withoutHealthChecks } from './health-ports.ts';
 import { acceptedLogins, accessTo, type LoginSearch } from './logins.ts';
+import { withMovedServers } from './moved.ts';
 import type { Listener, RunningProject } from './project.ts';
 import { serversBehind, traceRoutes } from './routes.ts';
 import { namesOf } from './settings.ts';
@@ -61,9 +62,14 @@ export async function discover(
   const routes = await traceRoutes({ ...search, listeners, logins }, state.links);
   const options = { ...search, listeners, logins, routes, reasons: await exitsIn(project) };
 
-  const all = await withoutHealthChecks(groupsOf({ ...state, listeners }, options), options);
+  const all = await withoutHealthChecks(
+    withMovedServers(groupsOf({ ...state, listeners }, options), options),
+    options,
+  );
   // Many products have a status page, which says nothing about their data.
-  const main = all.filter((one) => !isStateless(one) || one.nodes.length + one.entries.length > 1);
+  const main = all.filter(
+    (one) => !isStateless(one) || one.managers || one.nodes.length + one.entries.length > 1,
+  );
   const groups = main.length > 0 || guesses.some(({ kind }) => kind === 'database') ? main : all;
   const clusters: FoundCluster[] = [];
   for (const group of groups) {

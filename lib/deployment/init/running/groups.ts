@@ -11,6 +11,8 @@ export interface Group {
   readonly monitors: readonly Listener[];
   /** The ports of proxies that lead only to these nodes. The one that clients most likely use is first. */
   readonly entries: readonly Listener[];
+  /** Set if its only node is a cluster manager that runs the server on one machine at a time: the ids of all of them. */
+  readonly managers?: readonly string[];
 }
 
 /** Sorts the listeners of a project into systems. A container is a node or a monitor of at most one. */

@@ -4,6 +4,7 @@ import type { DataModel } from '../../../core/model/system.ts';
 import type { Workload } from '../../../core/model/workload.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import { workloads } from '../../../scenario/workloads/index.ts';
+import { systemOf } from '../../active-passive.ts';
 import { formOf } from '../../form.ts';
 import { systemsSchema } from '../../options.ts';
 import { planProject } from '../../plan.ts';
@@ -46,7 +47,7 @@ export async function trySystem(
     const machines = project.machines.filter((one) =>
       servers.some(({ machine }) => machine === one.name),
     );
-    const system = protocol.system(members, options);
+    const system = systemOf(protocol, members, options);
     const redundancy: typeof system.redundancy = (observations) => {
       const found = system.redundancy(observations);
       Object.assign(reached, {

@@ -27,6 +27,7 @@ import {
   type PreparedGate,
 } from './prepared-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
+import { withBaselineBmcs } from './project-bmcs.ts';
 import { grownSystems } from './project-hosts.ts';
 import { planChangedParts } from './project-parts.ts';
 import { prepareVersion, provisionerOf } from './project-platform.ts';
@@ -45,9 +46,10 @@ export interface ProjectGateOptions extends GateOptions {
 
 /** Compares two versions of a deployment, after building their images. Runs are needed if they would differ. */
 export async function prepareProjectGate(
-  project: ProjectArms,
+  given: ProjectArms,
   options: ProjectGateOptions,
 ): Promise<PreparedGate | VerdictWithoutRuns> {
+  const project = withBaselineBmcs(given);
   const { accept } = project;
   const compared = await compare(project, options.run);
   if (compared instanceof VerdictWithoutRuns) return compared;

@@ -16,6 +16,7 @@ import type { PlannedRollout } from '../plan/plan.ts';
 import { expectsDurability } from '../run/rehearsal/aftermath.ts';
 import { howToRetire } from '../verdict/regressions.ts';
 import type { ProjectArms } from './project-arms.ts';
+import { exceptedInRehearsal } from './project-bmcs.ts';
 import { withNewHosts } from './project-hosts.ts';
 import { optionsOf, type ScenarioArms } from './project-scenarios.ts';
 import { blackoutIn, POWER_CUT, type Rehearsal } from './rehearsal-scenario.ts';
@@ -86,7 +87,7 @@ interface OneRehearsal extends RehearsalOptions {
 
 function rehearsalOf(pair: ScenarioArms, options: OneRehearsal): Rehearsal {
   const { name, tests, fileOf, retired } = options;
-  const blackout = blackoutOf(pair.baseline, options);
+  const blackout = blackoutOf(pair, options);
   // A plain `up` restarts all changed nodes at once, whatever the change is.
   const hasProcedure = isProvisioned(pair.baseline) || 'rollout' in optionsOf(pair.baseline);
   const limited = hasProcedure ? blackout.workloads : [];
@@ -107,13 +108,13 @@ function rehearsalOf(pair: ScenarioArms, options: OneRehearsal): Rehearsal {
 }
 
 /** The baseline under all its kinds of load, with its longest recovery runbook. */
-function blackoutOf(baseline: Scenario, { name, tests, retired }: OneRehearsal): Scenario {
-  const [model = baseline] = tests.toSorted(
+function blackoutOf(pair: ScenarioArms, { name, tests, retired }: OneRehearsal): Scenario {
+  const [model = pair.baseline] = tests.toSorted(
     (one, other) => blackoutIn(other).length - blackoutIn(one).length,
   );
   const { topology, title, setup, mayStayUnhealthy = [] } = model;
   const { watchMs: _, ...timing } = model.timing ?? {};
-  const excepted = [...mayStayUnhealthy, ...retired];
+  const excepted = [...mayStayUnhealthy, ...retired, ...exceptedInRehearsal(pair)];
   const loaded: Scenario = {
     name,
     title,

@@ -3,8 +3,8 @@ import type { Finding, Measure, Subject } from '../../../core/verdict/measure.ts
 import { injectedFaults, subjectOf } from '../history/injections.ts';
 
 /**
- * The system that powers machines off on request. If the run did not monitor one, fencing was not
- * possible.
+ * The system that powers machines off on request. If the run did not monitor one, and had no BMCs,
+ * fencing was not possible.
  */
 export const POWER_SWITCH = 'power-switch';
 
@@ -37,13 +37,15 @@ export const fencedPerFault: Measure = {
 };
 
 function fencings(
-  { events }: History,
+  { events, header }: History,
   subject: Subject,
   counts: (t: number) => boolean,
 ): readonly Finding[] {
   const all = events.recorded('fence').filter(({ event }) => event.power === 'off');
-  if (all.length === 0 && !events.of('observation').some(({ system }) => system === POWER_SWITCH))
-    return [];
+  const canFence =
+    'bmcs' in header.topology.settings ||
+    events.of('observation').some(({ system }) => system === POWER_SWITCH);
+  if (all.length === 0 && !canFence) return [];
   const cuts = all.filter(({ event }) => counts(event.t));
   const note = cuts
     .map(({ event: { machine, by, t } }) => `${machine} by ${by} at ${(t / 1_000).toFixed(1)} s`)

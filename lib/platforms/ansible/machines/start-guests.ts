@@ -2,6 +2,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { sum } from '../../../core/lists.ts';
 import { machineContainerName } from '../../docker/api/container-names.ts';
 import { labels as labelNames } from '../../docker/api/labels.ts';
+import { type Bmcs, startBmcs } from '../../docker/bmc/start.ts';
 import { dockerDisk, type PoweredDisk } from '../../docker/disks/disk.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import {
@@ -36,6 +37,7 @@ export interface GuestsOptions extends Building {
 export interface Guests {
   readonly networks: PrivateNetworks;
   readonly surroundings: Surroundings;
+  readonly bmcs: Bmcs;
   /** In the order of the plan's hosts. */
   readonly guests: readonly Guest[];
   /**
@@ -66,6 +68,7 @@ export async function startGuests(
     createDisks(options),
   ]);
   const surroundings = await startSurroundings({ ...options, networks }, cleanUp);
+  const bmcs = await startBmcs({ ...options, networks }, cleanUp);
   options.signal?.throwIfAborted();
   const guests = await allAfterSettled(
     disks.map(({ host, disk }) =>
@@ -85,7 +88,11 @@ export async function startGuests(
   return {
     networks,
     surroundings,
-    guests,
+    bmcs,
+    guests: guests.map((one) => ({
+      ...one,
+      machine: { ...one.machine, bmc: bmcs.of(one.machine.name) },
+    })),
     save: async (to, onTaken) => {
       await snapshotTogether(
         guests,

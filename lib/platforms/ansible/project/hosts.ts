@@ -1,5 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { totalmem } from 'node:os';
+import { isUnicast } from '../../../core/cluster/addresses.ts';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
@@ -9,7 +10,6 @@ import { MACHINE_IMAGES } from './images.ts';
 import type { InventoryHost } from './inventory.ts';
 import type { ProjectOptions } from './options.ts';
 import { FEWER_HOSTS } from './refusal.ts';
-import { isUnicast } from './subnets.ts';
 
 /** What a machine needs with a small database, or while it installs packages. */
 const MACHINE_MIB = 512;

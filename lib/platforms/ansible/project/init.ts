@@ -28,15 +28,19 @@ export const ansibleInit: PlatformInit = {
     paths.some((one) => isPlaybook(one) || isCollectionPlaybook(one)),
   servicesKey: 'units',
   propose: (paths, flags) => {
-    const given = writtenOptions(paths, flags);
+    // Every platform has this setting, so the topology checks it.
+    const { bmcs, ...given } = writtenOptions(paths, flags);
     const own = withOwnAnsible(given, parsed(given));
     const inventory = inventoryOf(findFiles(parsed(own)).provisioner);
     const written = { ...own, ...(!('disks' in own) && proposedDisks(inventory)) };
     const options = parsed(written);
+    const common = bmcs === undefined ? {} : { bmcs };
     return {
-      options,
+      options: { ...options, ...common },
       project: readProject(options),
-      sourceLines: Object.entries(written).map(([key, value]) => `${key}: ${inline(value)}`),
+      sourceLines: Object.entries({ ...written, ...common }).map(
+        ([key, value]) => `${key}: ${inline(value)}`,
+      ),
       machineLines: [],
       accept: proposedPatterns(findFiles(options).provisioner, options.image),
     };
@@ -49,7 +53,9 @@ const isPlaybook = (path: string): boolean =>
 
 const repeated = z.array(z.string()).default([]);
 
-const KEYS = Object.keys(ansibleOptions.shape).filter((key) => key !== ansibleInit.servicesKey);
+const KEYS = [...Object.keys(ansibleOptions.shape), 'bmcs'].filter(
+  (key) => key !== ansibleInit.servicesKey,
+);
 
 const HINT = `${WORDING.page} lists the settings. For example: --set limit=db --set 'arguments=[--skip-tags, sysctl]'`;
 

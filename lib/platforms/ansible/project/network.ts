@@ -136,7 +136,7 @@ function ownAddressIn(
   return addressVariables(host).find(
     ([path, address]) =>
       isHostIn(subnet, address) &&
-      !/peer|partner|vip|virtual|gateway/i.test(path) &&
+      !/peer|partner|vip|virtual|gateway|bmc|ipmi/i.test(path) &&
       pairs.filter((one) => one[0] === path && one[1] === address).length === 1,
   )?.[1];
 }

@@ -2,6 +2,7 @@ import { isIPv4 } from 'node:net';
 import {
   HARNESS_RANGE,
   isHostIn,
+  isUnicast,
   overlap,
   parseSubnet,
   type Subnet,
@@ -71,9 +72,6 @@ export const addressVariables = ({
   Object.entries(variables)
     .map(([path, value]) => [path, value.split(/[/ ]/, 1)[0] ?? ''] as const)
     .filter(([, address]) => isUnicast(address));
-
-export const isUnicast = (address: string): boolean =>
-  isIPv4(address) && !/^(0|127)\./.test(address) && Number.parseInt(address, 10) < 224;
 
 function subnetOf(text: string, device = 'eth0'): MachineSubnet {
   const subnet = parseSubnet(text);

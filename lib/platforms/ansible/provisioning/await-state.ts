@@ -4,6 +4,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { BUSYBOX, FAILED_ON_CLONE } from '../machines/guest.ts';
+import { awaitResources, withMoved } from '../pacemaker/settle.ts';
 import { type Booted, inGuest } from './booted.ts';
 import { linksBetween } from './links.ts';
 import {
@@ -36,6 +37,7 @@ export const awaitStarts = (booted: Booted): Promise<readonly Observed[]> =>
 /** The state that provisioning has left. The sysctls of `fresh` machines depend on the host, and are left out. */
 export async function recordState(booted: Booted, fresh: readonly MachineState[]): Promise<State> {
   const before = await awaitStarts(booted);
+  await awaitResources(booted, before);
   await monotonicClock.sleep(LASTING_MS, booted.signal);
   const machines = (await observe(booted, ['--all'])).map((one, index) => ({
     ...one,
@@ -58,7 +60,7 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
     (differences: (wanted: MachineState, now: Observed) => readonly string[]): Missing =>
     (all) =>
       machines.flatMap((wanted) =>
-        all
+        withMoved(all, machines)
           .filter(({ machine }) => machine === wanted.machine)
           .flatMap((now) => differences(wanted, now).map((text) => `${text} on ${now.machine}`)),
       );
@@ -97,6 +99,7 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
     if (awaited(latest).length > 0) latest = await poll(booted, withinMs, awaited);
     const [difference] = [...failed(latest), ...missing(latest)];
     if (difference !== undefined) return { difference, notes: [] };
+    if (missing === starting) await awaitResources(booted, latest);
   }
   return { notes: await markFailedJobs(booted, machines, latest) };
 }

@@ -6,6 +6,7 @@ import { HarnessError } from '../../../core/errors/errors.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import type { Environment } from '../../docker/api/endpoint.ts';
 import { startIn } from '../../docker/api/exec.ts';
+import type { Bmcs } from '../../docker/bmc/start.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import type { PrivateNetworks } from '../../docker/private-network/networks.ts';
 import { ENTER, type Guest } from '../machines/guest.ts';
@@ -18,6 +19,7 @@ export interface Booted extends Building {
   readonly plan: AnsiblePlan;
   readonly networks: PrivateNetworks;
   readonly surroundings: Surroundings;
+  readonly bmcs: Bmcs;
   readonly guests: readonly Guest[];
 }
 

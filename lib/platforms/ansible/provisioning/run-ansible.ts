@@ -56,6 +56,7 @@ export async function runAnsible(booted: Booted, options: AnsibleOptions): Promi
     openProxy(booted, provisioner, cleanUp),
     lendCertificates(booted, cleanUp),
   ]);
+  cleanUp.use(booted.bmcs.obey(booted.guests.map(({ machine }) => machine)));
   const startedAt = monotonicClock.now();
   const { exitCode, events } = await follow(booted, controller, options, masks).catch(
     async (error: unknown) => {

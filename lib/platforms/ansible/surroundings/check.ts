@@ -1,12 +1,12 @@
 import { isIPv4 } from 'node:net';
-import { isHostIn, subnetsOf } from '../../../core/cluster/addresses.ts';
+import { isHostIn, isUnicast, subnetsOf } from '../../../core/cluster/addresses.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { NetworkPlan } from '../../../core/cluster/network-plan.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { distinct } from '../../../core/lists.ts';
 import type { OwnHosts } from '../plan.ts';
 import type { InventoryHost } from '../project/inventory.ts';
-import { isUnicast, virtualIpsOf } from '../project/subnets.ts';
+import { virtualIpsOf } from '../project/subnets.ts';
 import { registriesOf, sourceOf } from './sources.ts';
 import type { SurroundingSettings } from './start.ts';
 

@@ -1,10 +1,9 @@
 import { isIPv4 } from 'node:net';
-import { isHostIn, subnetsOf } from '../../../core/cluster/addresses.ts';
 import type { NetworkPlan } from '../../../core/cluster/network-plan.ts';
 import { distinct } from '../../../core/lists.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import type { PrivateNetworks } from '../../docker/private-network/networks.ts';
-import { ip, networkBridge } from '../../docker/private-network/switch.ts';
+import { addToSwitch, bridgeTo } from '../../docker/private-network/switch.ts';
 import type { AnsiblePlan, Provisioner } from '../plan.ts';
 import { hostImages } from './host-images.ts';
 import { type PlacedRegistry, startRegistry } from './registry.ts';
@@ -52,12 +51,7 @@ export async function startSurroundings(
     const own = [...plan.own.addresses, ...Object.values(names)];
     const sources = packageSources.map(sourceOf).filter(({ host }) => !own.includes(host));
     const near = sources.map(({ host }) => host).filter((one) => bridgeTo(one, plan));
-    await ip(
-      agent,
-      [...near, ...registries.map(({ address }) => address)].map(
-        (address) => `address replace ${address}/32 dev ${bridgeTo(address, plan) ?? 'lo'}`,
-      ),
-    );
+    await addToSwitch(agent, [...near, ...registries.map(({ address }) => address)], plan);
     await networks.nameServers.add([
       ...Object.entries(names),
       ...registries
@@ -89,13 +83,6 @@ function placeRegistries(patterns: readonly string[]): readonly PlacedRegistry[]
       ? one.host
       : `${STAND_INS}.${253 - all.findIndex(({ host }) => host === one.host)}`,
   }));
-}
-
-/** Machines ask for such an address with ARP, so the switch must have it on that bridge. */
-function bridgeTo(address: string, plan: NetworkPlan): string | undefined {
-  const index = subnetsOf(plan.networks).findIndex((subnet) => isHostIn(subnet, address));
-  const network = plan.networks[index];
-  return network && networkBridge(plan, network.name);
 }
 
 /** Docker gives a container on its bridge a public name server, because that of the machine is on the loopback device. */

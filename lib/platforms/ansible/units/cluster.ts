@@ -8,6 +8,8 @@ import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-
 import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import type { Guest } from '../machines/guest.ts';
+import { pacemakerNodes } from '../pacemaker/nodes.ts';
+import { PACEMAKER } from '../pacemaker/status.ts';
 import { type ClientsOptions, startClients } from './clients.ts';
 import { confinedAmong } from './confinement.ts';
 import { asEngine, containerService } from './container-service.ts';
@@ -40,6 +42,7 @@ export async function clusterOf(
   const { plan, networks, guests, running } = options;
   // The caller moves the contents of its stack, and a host may join after that.
   const connections = cleanUp.use(new AsyncDisposableStack());
+  const findNode = pacemakerNodes();
   const connect = async (
     guest: Guest,
     started = running.get(guest.machine.name) ?? [],
@@ -48,9 +51,14 @@ export async function clusterOf(
     const planned = plan.containers
       .filter(({ machine }) => machine === name)
       .map(({ service }) => service);
-    const own = { ...options, guest, planned, running: started, mask: plan.mask };
+    const pacemaker = await findNode(guest, started);
+    const moved = pacemaker?.movedUnits.filter(
+      (id) => !planned.some((one) => `${one}.service` === id),
+    );
+    const staying = started.filter((one) => !moved?.includes(`${one}.service`));
+    const own = { ...options, guest, planned, running: staying, mask: plan.mask };
     const systemd = connections.use(await connectSystemd(own));
-    const units = { systemd, processesOf: processFinder(systemd) };
+    const units = { systemd, pacemaker, processesOf: processFinder(systemd, moved) };
     // `init` names no service, and must see all that can be one.
     const unnamed = plan.containers.length === 0 ? 'all' : 'none';
     const machine = { ...units, containers: await chooseContainers(units, { ...own, unnamed }) };
@@ -95,7 +103,7 @@ export async function clusterOf(
 
 function machineOf(connected: InspectedMachine, options: ClusterOptions): Machine {
   const { plan } = options;
-  const { systemd } = connected;
+  const { systemd, pacemaker } = connected;
   const { machine } = systemd.guest;
   const { power, clock } = machine;
   const services = servicesOf(connected, options).map((one) => retirable(one, systemd));
@@ -103,7 +111,10 @@ function machineOf(connected: InspectedMachine, options: ClusterOptions): Machin
     ...machine,
     services,
     writtenFiles: options.writtenFiles,
-    healthChecks: () => machineHealthChecks(connected, plan.mask),
+    healthChecks: async () => [
+      ...(await machineHealthChecks(connected, plan.mask)),
+      ...(pacemaker?.healthChecks ?? []),
+    ],
     power: power && {
       ...power,
       restore: async (how) => {
@@ -125,20 +136,25 @@ function machineOf(connected: InspectedMachine, options: ClusterOptions): Machin
 }
 
 function servicesOf(
-  { systemd, processesOf, containers }: InspectedMachine,
+  { systemd, processesOf, containers, pacemaker }: InspectedMachine,
   { plan, topology }: ClusterOptions,
 ): readonly Service[] {
   const { name: machine } = systemd.guest.machine;
   const planned = topology.machines.find(({ name }) => name === machine)?.services ?? [];
   const holdsAllowed = systemd.perBoot(() => allowHolds(systemd));
   const optionsFor = (service: string) => {
-    const { system = OTHERS, port = 0 } = planned.find(({ name }) => name === service) ?? {};
+    const {
+      system = OTHERS,
+      port = 0,
+      activePort,
+    } = planned.find(({ name }) => name === service) ?? {};
     const hasOperator = plan.operatorStarts?.includes(`${machine}/${service}`) === true;
-    return { systemd, system, port: port || undefined, mask: plan.mask, hasOperator };
+    return { systemd, system, port: port || undefined, activePort, mask: plan.mask, hasOperator };
   };
   return systemd.units.flatMap((unit) => {
     const processes = () => processesOf(unit);
     const service = unitService({ ...optionsFor(unit.name), unit, holdsAllowed, processes });
+    if (unit.id === PACEMAKER) return { ...service, manager: pacemaker?.manager };
     if (unit.id !== DOCKER) return service;
     const engine = asEngine(service);
     return [

@@ -6,6 +6,7 @@ import {
   SOCKETS,
   trace,
 } from '../../docker/private-network/inspector.ts';
+import type { PacemakerNode } from '../pacemaker/nodes.ts';
 import type { LoneContainer } from './containers.ts';
 import { type InnerContainer, type ProcessesOf, pidsOf } from './processes.ts';
 import type { Systemd } from './systemd.ts';
@@ -14,6 +15,7 @@ export interface InspectedMachine {
   readonly systemd: Systemd;
   readonly processesOf: ProcessesOf;
   readonly containers: readonly LoneContainer[];
+  readonly pacemaker?: PacemakerNode | undefined;
 }
 
 /** Asks the kernel about the sockets of each unit. Traffic is traced for the whole machine of a unit. */

@@ -1,6 +1,7 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { serverAmong, type Worker, workerOf } from '../../../core/cluster/workers.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
+import { PACEMAKER } from '../pacemaker/status.ts';
 import type { Ask, Process } from './relay.ts';
 import { DOCKER } from './running.ts';
 import type { Systemd, Unit } from './systemd.ts';
@@ -31,7 +32,11 @@ export type ProcessesOf = (unit: Unit, among?: readonly Process[]) => Promise<Un
 const CLIENT = '"$(command -v docker || echo podman)"';
 const ENGINE = /^(dockerd|docker|docker-compose|podman|conmon)$/;
 
-export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
+/** The processes of the units in `moved` count as Pacemaker's own, as those of its OCF resources do. */
+export function processFinder(
+  { ask, guest, perBoot }: Systemd,
+  moved: readonly string[] = [],
+): ProcessesOf {
   const known = perBoot(() => ({
     ids: new Set<string>(),
     list: Promise.resolve<readonly InnerContainer[]>([]),
@@ -62,9 +67,13 @@ export function processFinder({ ask, guest, perBoot }: Systemd): ProcessesOf {
   return async ({ id, tracker }, among) => {
     const processes = among ?? (await ask('processes'));
     const isMain = ({ pid }: Process): number => Number(pid === tracker.properties().MainPID);
+    const ids = id === PACEMAKER ? [id, ...moved] : [id];
     // lxc-start leaves the cgroup of its unit.
     const own = processes
-      .filter((one) => isInUnit(one, id) || (isMain(one) && one.name === 'lxc-start'))
+      .filter(
+        (one) =>
+          ids.some((unit) => isInUnit(one, unit)) || (isMain(one) && one.name === 'lxc-start'),
+      )
       .toSorted((one, other) => isMain(other) - isMain(one));
     const commands = await allAfterSettled(
       own

@@ -1,5 +1,6 @@
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import type { Guest } from '../machines/guest.ts';
+import { runsPacemaker } from '../pacemaker/status.ts';
 import type { Ask } from './relay.ts';
 import type { UnitProperties } from './unit-state.ts';
 
@@ -138,6 +139,6 @@ export const noSuchUnit = (
   new UsageError(
     `${machine.name}: expected a running unit ${name}, but ${why}; provisioning has left running: ${running.join(', ') || 'no unit'}`,
     {
-      hint: 'Correct the name in `nodes`, `through` or `units`, or name only hosts that have this unit.',
+      hint: `Correct the name in \`nodes\`, \`through\` or \`units\`, or name only hosts that have this unit.${runsPacemaker(running) ? ' For a unit that Pacemaker moves, see docs/fencing.md.' : ''}`,
     },
   );

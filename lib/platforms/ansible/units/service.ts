@@ -10,6 +10,8 @@ import { comesTrue } from './systemd.ts';
 export interface UnitServiceOptions
   extends Omit<ControlOptions, 'thaw'>,
     Pick<Service, 'system' | 'port'> {
+  /** See `ServicePlan`. */
+  readonly activePort?: number | undefined;
   readonly hasOperator: boolean;
   readonly mask: (text: string) => string;
 }
@@ -128,7 +130,7 @@ export function processParts(options: Omit<UnitServiceOptions, 'holdsAllowed'>):
     machine: guest.machine.name,
     restartPolicy: { hasOperator: options.hasOperator },
     supervisor: {
-      workers: async () => describeWorkers(await processes(), port, ask),
+      workers: async () => describeWorkers(await processes(), port ?? options.activePort, ask),
       toolPrefix: async () => intoContainer(await processes(), port, ask),
       kill: async (pids) => void (await ask('kill', pids)),
       pidsOf: async (program) =>

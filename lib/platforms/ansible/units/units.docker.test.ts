@@ -42,6 +42,7 @@ test('the scenarios have every fault, and every step that acts on units', () => 
   );
   expect(missing.map(({ kind }) => kind).toSorted()).toEqual([
     'apply',
+    'bmc-unreachable',
     'join',
     'load',
     'playbook',

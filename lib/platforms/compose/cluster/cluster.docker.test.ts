@@ -188,10 +188,11 @@ crash: { program: memcached, lasts: 1s }
 stop: { downFor: 1s }
 restart: {}
 pause: { lasts: 1s }
-power-cycle: { offFor: 1s }
+power-cycle: { bmc: off, offFor: 1s }
 reboot: { offFor: 1s }
 partition: { lasts: 1s, clients: with-others }
 unplug: { lasts: 1s }
+bmc-unreachable: { lasts: 1s }
 degrade: { lasts: 2s, delayMs: 50 }
 reset: { lasts: 1s }
 clock-skew: { lasts: 1s, jumpMs: 60s }
@@ -211,6 +212,7 @@ test('every fault is proven on an image without a shell', async () => {
   const base = 'args: { BASE: "$BLACKSTART_BASE_IMAGE" }';
   const folder = temporaryFolder({
     Dockerfile: NO_SHELL,
+    secret: 'of-the-bmc',
     'compose.yaml': `
 services:
   target: { image: no-shell, build: { context: ., ${base} }, restart: always, mem_limit: 200m }
@@ -221,6 +223,7 @@ title: Every fault
 topology:
   compose:
     files: [compose.yaml]
+    bmcs: { target: { address: 10.9.0.1, user: op, password: { file: secret } } }
     systems: { hit: { protocol: memcached, nodes: [target] }, loaded: { protocol: memcached, nodes: [peer] } }
 workloads: [cache: { on: loaded, ratePerSecond: 20 }]
 setup:

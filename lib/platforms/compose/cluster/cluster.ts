@@ -15,6 +15,7 @@ import { startClientProcess } from '../../docker/api/client-process.ts';
 import { findRestarts, watchContainers } from '../../docker/api/container-events.ts';
 import { labels } from '../../docker/api/labels.ts';
 import { BUSYBOX } from '../../docker/api/tools.ts';
+import { startBmcs } from '../../docker/bmc/start.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
@@ -37,6 +38,7 @@ export interface ProjectClusterOptions
   extends HardwareOptions,
     Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog' | 'onRestart'> {
   readonly topology: Topology;
+  readonly imageOf: (name: string) => string;
   readonly imagesOf: ApplyOptions['imagesOf'];
   readonly isHostBusy?: (() => boolean) | undefined;
   /** Called with the id of each container, and its name as `machine/service`. */
@@ -63,6 +65,7 @@ export async function startProject(
 ): Promise<Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'notes' | 'bringIn' | 'apply'>> {
   const { run, plan, topology, progress, signal, isHostBusy } = options;
   const hardware = await buildHardware(options, cleanUp);
+  const bmcs = await startBmcs({ ...options, networks: hardware.networks }, cleanUp);
   await keepOnlyNamesOf(revisionIn(plan).plan, hardware);
   signal?.throwIfAborted();
   const members = plan.containers.map((planned) => memberOf(planned, hardware, options));
@@ -115,6 +118,7 @@ export async function startProject(
       name,
       hardware,
       startClient,
+      bmc: bmcs.of(name),
       address: addressOf(own[0]?.planned, hardware, options),
       services: own.flatMap((member) => services.get(member) ?? []),
       hasSkewableClock: options.needs.has('skewable-clock'),

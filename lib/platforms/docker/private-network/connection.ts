@@ -11,6 +11,7 @@ import {
 } from '../network/machine-network.ts';
 import type { Replacements } from '../network/replacements.ts';
 import type { InContainers } from '../network/tcp-connections.ts';
+import { addressesAt } from './inspector.ts';
 import type { Namespace } from './namespace.ts';
 import { countReceived } from './received-bytes.ts';
 import type { Switch } from './switch.ts';
@@ -34,7 +35,7 @@ export interface ConnectionOptions {
 
 /** The members of a machine that its namespaces provide. `replace` renews only those namespaces. */
 export type Connection = Pick<MachineParts, 'network' | 'interfaces' | 'identity' | 'replace'> &
-  Pick<Machine, 'newAliases' | 'receivedBytes'> & {
+  Pick<Machine, 'newAliases' | 'receivedBytes' | 'addresses'> & {
     /** Gives it new namespaces with the same addresses and the same active faults, as a boot does. */
     renew(): Promise<void>;
     /** Puts into effect what the address book now says about a namespace that was like this. */
@@ -50,6 +51,8 @@ export function connection(options: ConnectionOptions): Connection {
     network,
     interfaces: network,
     newAliases,
+    addresses: async () =>
+      (await allAfterSettled(namespaces.map(({ agent }) => addressesAt(agent)))).flat(),
     receivedBytes: async ({ notFrom = [], ...filter }) => {
       const ignored = notFrom.flatMap((machine) => addresses.get(machine) ?? []);
       const all = await allAfterSettled(

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type Docker from 'dockerode';
-import { harnessAddress } from '../../../core/cluster/addresses.ts';
+import { harnessAddress, isHostIn, subnetsOf } from '../../../core/cluster/addresses.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import type { NetworkPlan, PlannedNamespace } from '../../../core/cluster/network-plan.ts';
 import { type Agent, runOrThrow, startAgent } from '../machines/agent.ts';
@@ -118,6 +118,24 @@ export const gatewayMac = (index: number): string =>
 /** The bridge of a network, which is also its gateway. */
 export const networkBridge = ({ networks }: NetworkPlan, network: string): string =>
   `net${networks.findIndex(({ name }) => name === network)}`;
+
+/** Lets the switch answer at these addresses, inside or outside the networks. */
+export const addToSwitch = (
+  agent: Agent,
+  addresses: readonly string[],
+  plan: NetworkPlan,
+): Promise<void> =>
+  ip(
+    agent,
+    addresses.map((one) => `address replace ${one}/32 dev ${bridgeTo(one, plan) ?? 'lo'}`),
+  );
+
+/** Machines ask for an address of their networks with ARP, so the switch must have it on that bridge. */
+export function bridgeTo(address: string, plan: NetworkPlan): string | undefined {
+  const index = subnetsOf(plan.networks).findIndex((subnet) => isHostIn(subnet, address));
+  const network = plan.networks[index];
+  return network && networkBridge(plan, network.name);
+}
 
 /** The switch's end of the cable of an interface. */
 export const portOf = (

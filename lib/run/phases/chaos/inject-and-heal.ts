@@ -145,6 +145,7 @@ export async function injectAndHeal(
   const missing = await proofsOrFailure(() => missingDataOf(context.machines, fault));
   for (const { supervisor } of context.services) supervisor?.beforeFault();
   const injectedAt = clock.wallTime();
+  const resumeFencing = options.fencing?.postpone?.();
   const active = await fault.inject(context).catch(async (error: unknown) => {
     // A scheduled run ends here and undoes everything. An interactive run continues, so the partial
     // fault must be healed now. If that fails, it is retried and reported at the end.
@@ -158,6 +159,7 @@ export async function injectAndHeal(
     throw error;
   });
   const ofFault = await proofsOrFailure(() => active.prove());
+  resumeFencing?.();
   const { proofs: ofTick = [], ...moment } = (await ticking?.placeOf(active)) ?? {};
   const onMissedTick = ofTick.every(({ holds }) => holds) ? undefined : options.onMissedTick;
   onMissedTick?.();

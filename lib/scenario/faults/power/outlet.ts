@@ -1,7 +1,12 @@
 import type { Clock } from '../../../core/async/clock.ts';
 import { serialQueue } from '../../../core/async/serial-queue.ts';
 import { nothingCached } from '../../../core/cluster/disk.ts';
-import type { Machine, PowerCut, PowerOnOptions } from '../../../core/cluster/machine.ts';
+import {
+  type Machine,
+  machineWith,
+  type PowerCut,
+  type PowerOnOptions,
+} from '../../../core/cluster/machine.ts';
 import { partOf } from '../../../core/cluster/parts.ts';
 import type { Instant } from '../../../core/history/instant.ts';
 
@@ -30,20 +35,13 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
   const close = (breaker: Breaker, how?: PowerOnOptions): Promise<boolean> =>
     inTurn(async () => {
       open.delete(breaker);
-      if (open.size === 0) await power?.restore(how);
+      if (open.size === 0) await machine.power?.restore(how);
       return open.size === 0;
     });
   return {
     switchOff: () => cut('switch', () => partOf(machine, 'power').cut()),
     switchOn: () => close('switch'),
-    machine: {
-      ...machine,
-      get address() {
-        return machine.address;
-      },
-      get hostname() {
-        return machine.hostname;
-      },
+    machine: machineWith(machine, {
       power: power && {
         isOn: power.isOn,
         cut: (how) => cut('mains', () => power.cut(how)),
@@ -52,6 +50,6 @@ export function outletOf(machine: Machine, clock: Clock): Outlet {
           await close('mains', how);
         },
       },
-    },
+    }),
   };
 }

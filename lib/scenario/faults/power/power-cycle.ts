@@ -10,11 +10,13 @@ import {
 import { duration } from '../../../core/schema/duration.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { simultaneously } from '../simultaneously.ts';
+import { disconnectBmcs } from './bmc-unreachable.ts';
 import { type AtBoot, servicesOption, servicesSetting, settingsOfBoot } from './boot.ts';
 import { type DriveCache, driveCache, fateOf, proofOfCache } from './drive-cache.ts';
 import { powerOffWithProofs } from './power-off.ts';
 
 const order = z.enum(['forward', 'reverse']);
+const bmcPower = z.enum(['on', 'off']);
 
 const options = z.strictObject({
   offFor: duration.describe('How long the power is off.'),
@@ -32,6 +34,11 @@ const options = z.strictObject({
       'What happens to unflushed writes in the drive cache: lost, torn (some sectors are kept, in any order), or saved by a battery. With any, the seed picks one of the three. Default: any.',
     ),
   services: servicesOption,
+  bmc: bmcPower
+    .exactOptional()
+    .describe(
+      'off: the BMC loses power together with its machine, which then cannot be fenced. Default: on.',
+    ),
 });
 
 /**
@@ -47,12 +54,14 @@ export const powerCycle = recipe({
     backIn = 'forward',
     driveCache = 'any',
     services,
+    bmc,
   }): FaultSpec => ({
     kind: 'power-cycle',
     settings: {
       ...(backEveryMs === 0 ? {} : { backEveryMs, backIn }),
       ...(driveCache === 'any' ? {} : { driveCache }),
       ...settingsOfBoot(services),
+      ...(bmc === 'off' && { bmc }),
     },
     lastsMs: offFor,
   }),
@@ -63,6 +72,7 @@ const settingsSchema = z.strictObject({
   backIn: order.default('forward'),
   driveCache: driveCache.default('any'),
   services: servicesSetting,
+  bmc: bmcPower.default('on'),
 });
 
 /**
@@ -74,14 +84,27 @@ export const powerCycleFault = fault({
   builder: powerCycle,
   affects: 'machines',
   needs: ['network-rules', 'socket-destroy', 'disks', 'power'],
-  alsoNeeds: (settings) => (settings.driveCache === 'battery' ? [] : ['faulty-disks']),
+  alsoNeeds: (settings) => [
+    ...(settings.driveCache === 'battery' ? [] : (['faulty-disks'] as const)),
+    ...(settings.bmc === 'off' ? (['bmc'] as const) : []),
+  ],
   settings: settingsSchema,
-  inject: (context, settings) => cutPower(context, settings.driveCache, settings.services),
-  heal: async ({ clock, machines }, { backEveryMs, backIn, services }) => {
+  inject: async (context, settings) => {
+    const ofBmcs = settings.bmc === 'off' ? await disconnectBmcs(context) : undefined;
+    const cut = await cutPower(context, settings.driveCache, settings.services);
+    if (ofBmcs === undefined) return cut;
+    return {
+      ...cut,
+      prove: async () => [...(await cut.prove()), ...(await ofBmcs.prove())],
+      proveHealed: async () => [...(await cut.proveHealed()), ...(await ofBmcs.proveHealed())],
+    };
+  },
+  heal: async ({ id, clock, machines }, { backEveryMs, backIn, services, bmc }) => {
     const inOrder = backIn === 'forward' ? machines : machines.toReversed();
     await allAfterSettled(
       inOrder.map(async (machine, place) => {
         await clock.sleep(place * backEveryMs);
+        if (bmc === 'off') await machine.bmc?.reconnect(id);
         await machine.power.restore({ services });
       }),
     );

@@ -38,6 +38,7 @@ open, but nothing responds.`,
     'Shuts the machines down cleanly, and starts them again later. The disks are unmounted first, so no data is lost.',
   partition: `Silently drops the packets between machines. By default, the targets are cut off from the other machines in both
 directions, and the clients still reach every machine.`,
+  'bmc-unreachable': `Drops all packets for the [BMCs](fencing.md) of the machines. The machines keep running, and cannot be fenced.`,
   unplug: `Pulls the network cable of the machines: all of their traffic is dropped, including ARP and the traffic of clients.
 Their processes keep running, and no RST is sent.`,
   degrade: `Delays, loses, duplicates, reorders, corrupts or throttles the outgoing packets of the machines, like tc-netem(8).

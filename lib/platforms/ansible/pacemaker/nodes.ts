@@ -1,0 +1,110 @@
+import { monotonicClock } from '../../../core/async/clock.ts';
+import {
+  type ClusterManager,
+  FENCE_DEVICES,
+} from '../../../core/cluster/fencing/cluster-manager.ts';
+import type { HealthCheck } from '../../../core/cluster/health-check.ts';
+import type { Guest } from '../machines/guest.ts';
+import { fenceDevicesAt } from './fence-devices.ts';
+import { type ClusterStatus, runsPacemaker, statusAt } from './status.ts';
+
+/** A machine that runs Pacemaker. */
+export interface PacemakerNode extends Pick<ClusterStatus, 'movedUnits'> {
+  readonly manager: ClusterManager;
+  /** They are for the whole cluster, so only its first node has them. */
+  readonly healthChecks: readonly HealthCheck[];
+}
+
+/** Resolves to undefined for a machine on which Pacemaker does not answer. */
+export type FindNode = (
+  guest: Guest,
+  running: readonly string[],
+) => Promise<PacemakerNode | undefined>;
+
+/** Each status costs a machine several processes. */
+const STATUS_EVERY_MS = 1_500;
+const NO_STATUS = 'Pacemaker gives no status';
+
+interface Cluster {
+  /** By node name. */
+  readonly guests: Map<string, Guest>;
+  readonly manager: ClusterManager;
+  ask(): Promise<ClusterStatus | undefined>;
+}
+
+/** The nodes of a cluster share its status. If any node lacks nothing, it sees all others. */
+export function pacemakerNodes(): FindNode {
+  const clusters = new Map<string, Cluster>();
+  return async (guest, running) => {
+    const status = runsPacemaker(running) && (await statusAt(guest));
+    if (!status) return undefined;
+    const name = (await guest.exec(['crm_node', '--name'])).output.trim();
+    const [first = name] = status.nodes;
+    const cluster = clusters.get(first) ?? newCluster();
+    clusters.set(first, cluster);
+    cluster.guests.set(name, guest);
+    const { manager } = cluster;
+    const movedUnits = await withTheirParts(status.movedUnits, guest);
+    return { movedUnits, manager, healthChecks: name === first ? checksOf(cluster) : [] };
+  };
+}
+
+/** A name may be an alias, or stand for instances, as `postgresql` does. */
+async function withTheirParts(units: readonly string[], guest: Guest): Promise<readonly string[]> {
+  if (units.length === 0) return [];
+  const show = ['systemctl', 'show', '--value', '--property=Id,ConsistsOf', '--'];
+  return (await guest.exec([...show, ...units])).output.match(/\S+/g) ?? [];
+}
+
+function newCluster(): Cluster {
+  const guests = new Map<string, Guest>();
+  let lacks: readonly string[] = [NO_STATUS];
+  let dueAt = 0;
+  const ask: Cluster['ask'] = async () => {
+    for (const guest of guests.values()) {
+      const status = guest.machine.power?.isOn() && (await statusAt(guest));
+      if (status) return status;
+    }
+    return undefined;
+  };
+  const refresh = async (): Promise<void> => {
+    dueAt = Number.POSITIVE_INFINITY;
+    lacks = (await ask().catch(() => undefined))?.lacks ?? [NO_STATUS];
+    dueAt = monotonicClock.now() + STATUS_EVERY_MS;
+  };
+  const manager: ClusterManager = {
+    lacks: () => {
+      if (monotonicClock.now() >= dueAt) void refresh();
+      return lacks;
+    },
+    fenceDevices: async () => {
+      const [guest] = guests.values();
+      const machines = new Map([...guests].map(([node, { machine }]) => [node, machine.name]));
+      return guest === undefined ? [] : fenceDevicesAt(guest, machines);
+    },
+  };
+  return { guests, manager, ask };
+}
+
+function checksOf({ guests, ask }: Cluster): readonly HealthCheck[] {
+  const checkOf = (
+    part: string,
+    of: (status: ClusterStatus) => readonly string[],
+  ): HealthCheck => ({
+    name: `pacemaker/${part}`,
+    get needs() {
+      return [...guests.values()].map(({ machine }) => `${machine.name}/pacemaker`);
+    },
+    check: async () => {
+      const status = await ask();
+      const problem = status === undefined ? NO_STATUS : of(status).join('; ');
+      return problem === '' ? undefined : { problem, isStarting: status?.isIdle === false };
+    },
+  });
+  return [
+    checkOf('resources', ({ lacks }) => lacks),
+    checkOf(FENCE_DEVICES, (one) =>
+      one.stoppedFenceDevices.map((id) => `${id} is stopped (docs/fencing.md)`),
+    ),
+  ];
+}

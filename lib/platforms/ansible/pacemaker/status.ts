@@ -1,0 +1,93 @@
+import { DOMParser, type Element } from '@xmldom/xmldom';
+import {
+  type ManagerView,
+  viewLacks,
+  viewState,
+} from '../../../core/cluster/fencing/cluster-manager.ts';
+import type { Guest } from '../machines/guest.ts';
+
+export const PACEMAKER = 'pacemaker.service';
+
+/** @param running units without `.service` */
+export const runsPacemaker = (running: readonly string[]): boolean =>
+  running.some((one) => `${one}.service` === PACEMAKER);
+
+/** A cluster, as one of its nodes reports it. */
+export interface ClusterStatus {
+  /** The names of its nodes. */
+  readonly nodes: readonly string[];
+  /** Whether it has a DC that has nothing to do. */
+  readonly isIdle: boolean;
+  /** Fence devices do not count: a fault must show what their failure means. */
+  readonly lacks: readonly string[];
+  readonly stoppedFenceDevices: readonly string[];
+  /** The systemd units that it runs on one node at a time, with `.service`. */
+  readonly movedUnits: readonly string[];
+}
+
+const PRINT_STATUS = `exec 2> /dev/null
+status=$(timeout 10 crm_mon --output-as=xml --inactive) || exit
+echo "$status"
+dc=$(echo "$status" | sed -n 's/.*<current_dc .* name="\\([^"]*\\)".*/\\1/p')
+[ -z "$dc" ] || timeout 3 crmadmin --status "$dc" || true`;
+
+/** Undefined if Pacemaker does not answer on that machine, which may lose power at any time. */
+export async function statusAt(guest: Pick<Guest, 'exec'>): Promise<ClusterStatus | undefined> {
+  const result = await guest.exec(['sh', '-c', PRINT_STATUS]).catch(() => undefined);
+  return result?.exitCode === 0 ? parseStatus(result.output) : undefined;
+}
+
+/** Parses the XML of crm_mon, which the state of the DC follows. */
+export function parseStatus(output: string): ClusterStatus {
+  const all = elementsIn(output.slice(0, output.lastIndexOf('>') + 1));
+  const nodes = all('node').filter((one) => one.parentNode?.nodeName === 'nodes');
+  const devices = all('resource').filter((one) =>
+    text(one, 'resource_agent').startsWith('stonith'),
+  );
+  const resources = all('resource').filter((one) => !devices.includes(one));
+  const view: ManagerView = {
+    online: namesOf(nodes.filter((one) => is(one, 'online') && !is(one, 'pending'))),
+    unclean: namesOf(nodes.filter((one) => is(one, 'unclean'))),
+    failedStarts: all('failure').flatMap((failure) =>
+      [...new Set(resources.map((one) => text(one, 'id')))]
+        .filter((id) => text(failure, 'op_key') === `${id}_start_0`)
+        .map((id) => `${id} on ${text(failure, 'node')}`),
+    ),
+    resources: resources.map(resourceOf),
+    isSettled: output.includes('S_IDLE'),
+  };
+  return {
+    nodes: namesOf(nodes),
+    isIdle: view.isSettled,
+    lacks: viewLacks(viewState(view), nodes.length),
+    stoppedFenceDevices: devices
+      .map(resourceOf)
+      .flatMap(({ id, isWanted, on }) => (isWanted && on.length === 0 ? id : [])),
+    movedUnits: resources
+      .filter((one) => !all('clone').some((clone) => clone.contains(one)))
+      .flatMap((one) => UNIT.exec(text(one, 'resource_agent'))?.[1] ?? [])
+      .map((name) => `${name}.service`),
+  };
+}
+
+/** An LSB script passes its work on to systemd. */
+const UNIT = /^(?:systemd|service|lsb):+(.+?)(?:\.service)?$/;
+
+const resourceOf = (one: Element): ManagerView['resources'][number] => ({
+  id: text(one, 'id'),
+  role: text(one, 'role'),
+  on: namesOf([...one.getElementsByTagName('node')]),
+  isWanted: !/^stopped$/i.test(text(one, 'target_role')) && !is(one, 'orphaned'),
+  isFailed: is(one, 'failed'),
+  isBlocked: is(one, 'blocked'),
+});
+
+/** Returns a function that finds the elements of a document by their tag. */
+export function elementsIn(xml: string): (tag: string) => readonly Element[] {
+  const document = new DOMParser().parseFromString(xml, 'text/xml');
+  return (tag) => [...document.getElementsByTagName(tag)];
+}
+
+export const text = (element: Element, name: string): string => element.getAttribute(name) ?? '';
+const is = (element: Element, name: string): boolean => text(element, name) === 'true';
+const namesOf = (nodes: readonly Element[]): string[] => nodes.map((one) => text(one, 'name'));
