@@ -33,7 +33,7 @@ async function run(name: string) {
   const down = Object.fromEntries(
     downNodesIn(history).map((one) => [`${one.machine}/${one.service}`, one]),
   );
-  return { status, output, events, down };
+  return { status, output, events, down, cwd };
 }
 
 test('the scenarios have every fault, and every step that acts on units', () => {
@@ -69,7 +69,9 @@ test('faults work on whole machines, and stores that flush lose nothing', async 
 });
 
 test('stores that do not flush lose acknowledged writes in a power cut', async () => {
-  const { status, output } = await run('unsynced');
+  const { status, output, cwd } = await run('unsynced');
+  const log = readFileSync(join(cwd, 'reports/latest/clients-client.log'), 'utf8');
+  expect(log).toContain('logging in with ***');
   expect(output).toContain('fail: lost-writes');
   // A boot logs nothing that looks like a cause.
   expect(output).not.toContain('/journal');
