@@ -27,7 +27,7 @@ scenarios:
   - name: controller-power
     title: The controller with the virtual IP loses power
     workloads:
-      - projects: { on: cloud, ratePerSecond: 2, clients: 2, deadlineMs: 3s }
+      - projects: { on: cloud, ratePerSecond: 1, clients: 4, deadlineMs: 5s }
       - held-tokens: { on: cloud, ratePerSecond: 0.5, heldFor: 3s }
     schedule:
       - { at: 1s, fault: { power-cycle: { offFor: 60s } }, until: served, target: { role: serving, of: project } }

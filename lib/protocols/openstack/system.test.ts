@@ -85,6 +85,19 @@ test('a node that lists its versions and can no longer issue a token is unhealth
   expect(await check(0)).toEqual({ problem: expect.stringContaining('no token: status 500') });
 });
 
+test.for([
+  ['GET ctl2', { problem: 'ctl2 refuses a valid token of ctl1; compare their Fernet keys' }],
+  ['GET', undefined],
+] as const)('if %s refuses an old token once, the check gives %j', async ([start, found]) => {
+  let isCached = true;
+  const { system } = await formed({
+    answer: (request) => (!isCached && request.startsWith(start) ? [401] : undefined),
+  });
+  const { check } = firstOf((await system.healthChecks?.([machine], [])) ?? []);
+  expect(await check(0)).toBeUndefined();
+  for (isCached of [false, true]) expect(await check(0)).toEqual(found);
+});
+
 test('the login file is read again after a refusal', async () => {
   const files = { openrc: 'OS_PASSWORD=right\nOS_USERNAME=old' };
   const { logIn } = await formed(

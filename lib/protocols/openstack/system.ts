@@ -1,16 +1,15 @@
 import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
-import type { HealthCheck } from '../../core/cluster/health-check.ts';
 import type { Host } from '../../core/cluster/machine.ts';
-import { pathOf } from '../../core/deployment/plan.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import { TLS_ERROR } from '../endpoint.ts';
 import { onceCaughtUp } from '../final-read.ts';
 import type { Members, ProtocolSystem } from '../members.ts';
-import { firstOf, type Server, serverOn } from '../servers.ts';
+import { firstOf, serverOn } from '../servers.ts';
 import { type Cloud, cloudOf } from './cloud.ts';
 import { cloudOrders } from './cloud-orders.ts';
+import { tokenChecks } from './health-checks.ts';
 import { keystoneHeldTokens } from './keystone/held-tokens.ts';
 import { listProjects, type Projects, projectSet } from './keystone/projects.ts';
 import { keystoneRedundancy } from './keystone/redundancy.ts';
@@ -18,15 +17,15 @@ import { keystoneTokens } from './keystone/tokens.ts';
 import { watchNode } from './keystone/watch.ts';
 import type { OpenstackOptions } from './options.ts';
 
-/** A project costs Keystone a tenth of a second, and may wait behind a login. */
-export const USUAL_LOAD = { ratePerSecond: 2, clients: 2, deadlineMs: 3_000 };
+/** A project costs Keystone up to a second on a busy host, and may wait behind a login. */
+export const USUAL_LOAD = { ratePerSecond: 1, clients: 4, deadlineMs: 5_000 };
 
 /** A status check waits in the same queue. */
 const POLL_WITHIN_MS = 5_000;
 
 /** A cloud whose nodes are its Keystones. Its clients go where their login file and the catalogue send them. */
 export function openstackSystem(members: Members, options: OpenstackOptions): ProtocolSystem {
-  const { name, nodes, mask } = members;
+  const { name, nodes } = members;
   if (options.loginFile === undefined && options.password === undefined) {
     throw new UsageError(
       `in the systems, ${name}: expected \`loginFile\` or \`password\`, found neither`,
@@ -37,12 +36,9 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
   }
   const cloud = cloudOf(members, options);
   const { account, identity, keystoneAt } = cloud;
-  const logIn = async (server: Server, inRun: Host): Promise<void> => {
-    await account.logIn([await keystoneAt(server, inRun)]);
-  };
   let notes: readonly string[] = [];
   return {
-    logIn,
+    logIn: async (server, inRun) => void (await account.logIn([await keystoneAt(server, inRun)])),
     inspect: async (machines) => {
       await untilEntered(members, () => cloud.enter(firstOf(machines)));
       notes = bypassNotes(members, cloud, firstOf(machines));
@@ -59,23 +55,9 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
         giveUpAfterMs: POLL_WITHIN_MS,
       });
     },
-    minPollIntervalMs: 1_000,
+    minPollIntervalMs: 2_000,
     redundancy: keystoneRedundancy,
-    // A status check keeps its token, so it does not show that a node can still issue one.
-    healthChecks: async (machines) =>
-      nodes.map(
-        (node): HealthCheck => ({
-          name: `${name}/nodes`,
-          needs: [pathOf(node)],
-          check: () =>
-            logIn(node, firstOf(machines)).then(
-              () => undefined,
-              (error: unknown) => ({
-                problem: `a login at ${node.id} fails: ${mask(messageOf(error))}`,
-              }),
-            ),
-        }),
-      ),
+    healthChecks: async (machines) => tokenChecks(members, cloud, firstOf(machines)),
     roles: [],
     dataModels: {
       set: cloudProjects(members, cloud),

@@ -26,7 +26,7 @@ export interface LiteralCloud {
   readonly answer?: (request: string, body: string) => Answer | undefined;
 }
 
-/** A server of this test for the node `ctl1`, and for the virtual IP 10.0.0.100 or `api.test`. */
+/** A server of this test for the nodes `ctl1` and `ctl2`, and for the virtual IP 10.0.0.100 or `api.test`. */
 export async function literalCloud(
   cloud: LiteralCloud,
 ): Promise<{ members: Members; requests: string[] }> {
@@ -54,7 +54,7 @@ export async function literalCloud(
   });
   const members: Members = {
     name: 'cloud',
-    nodes: [serverAt('ctl1', 5000)],
+    nodes: [serverAt('ctl1', 5000), serverAt('ctl2', 5000)],
     monitors: [],
     entries: [],
     endpointOf: ({ host: name, port }) => ({
