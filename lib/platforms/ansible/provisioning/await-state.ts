@@ -51,6 +51,8 @@ export async function recordState(booted: Booted, fresh: readonly MachineState[]
 interface Comparison {
   /** The first one, if the machines have not reached the state. */
   readonly difference?: string;
+  /** Set if a server may have started on the root disk. A later mount would only hide its files. */
+  readonly lacksMount?: true;
   readonly notes: readonly string[];
 }
 
@@ -81,6 +83,9 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
   const silent = each(({ ports }, now) =>
     without(ports, now.ports).map((port) => `port ${port} was closed`),
   );
+  const unmounted = each(({ mounts }, now) =>
+    without(mounts, now.mounts).map((path) => `${path} was not mounted`),
+  );
   const unlinked: Missing = (all) =>
     without(
       linked,
@@ -92,12 +97,15 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
     // A unit that runs a container is active long before its server listens.
     [booted.plan.startWithinMs, (all) => [...unset(all), ...silent(all)]],
     [CONNECTS_WITHIN_MS, (all) => [...unset(all), ...silent(all), ...unlinked(all)]],
+    [STARTS_WITHIN_MS, unmounted],
   ];
   let latest = await observe(booted);
   for (const [withinMs, missing] of stages) {
     const awaited: Missing = (all) => (failed(all).length > 0 ? [] : missing(all));
     if (awaited(latest).length > 0) latest = await poll(booted, withinMs, awaited);
     const [difference] = [...failed(latest), ...missing(latest)];
+    const [mount] = difference === undefined ? [] : unmounted(latest);
+    if (mount !== undefined) return { difference: mount, lacksMount: true, notes: [] };
     if (difference !== undefined) return { difference, notes: [] };
     if (missing === starting) await awaitResources(booted, latest);
   }

@@ -32,9 +32,11 @@ export async function restore(
   if (start.way === 'image') return { ...(await provision(booted)), start };
   if (start.way === 'boot') {
     booted.progress(AWAITING_SERVICES);
-    const { difference, notes } = await awaitState(booted, saved.state);
+    const { difference, lacksMount, notes } = await awaitState(booted, saved.state);
     if (difference === undefined) return { ...saved, start, notes: [...saved.notes, ...notes] };
-    return restore(booted, saved, { way: 'repeat', reasons: [`after a boot, ${difference}`] });
+    const reasons = [`after a boot, ${difference}`];
+    if (lacksMount) throw new UnusableClones(reasons);
+    return restore(booted, saved, { way: 'repeat', reasons });
   }
   const unusable = (reason: string) =>
     new UnusableClones([...start.reasons, `when provisioning was repeated, ${reason}`]);

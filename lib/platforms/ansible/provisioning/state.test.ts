@@ -15,6 +15,8 @@ test('a first boot wants what ran, and holds back what is enabled and never ran'
     units.join('\n\n').replaceAll(' ', '\n'),
     sockets.join('\n'),
     'net/ipv4/ip_forward:1',
+    '',
+    '/dev/loop7 / ext4\n/dev/vda /skew ext4\n/dev/sdb1 /srv xfs\n/dev/nvme0n1 /opt ext4',
   ].join('\n===\n');
   expect(parseState('db1', text)).toMatchObject({
     active: ['db.service', 'ldconfig.service', 'managed.service'],
@@ -22,6 +24,7 @@ test('a first boot wants what ran, and holds back what is enabled and never ran'
     wanted: ['db.service', 'ldconfig.service'],
     skipped: ['db.socket'],
     failed: ['loop.service'],
+    mounts: ['/srv', '/opt'],
     ports: [3306],
     sysctls: ['net.ipv4.ip_forward=1'],
   });

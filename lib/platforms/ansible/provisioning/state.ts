@@ -16,6 +16,8 @@ export const machineStateSchema = z.object({
   skipped: names,
   ports: z.array(z.int()),
   sysctls: names,
+  /** The mount points of its further disks. */
+  mounts: names.default([]),
 });
 
 /** What a machine has in memory, and a boot must bring back. */
@@ -42,14 +44,15 @@ echo "$units" | grep -vE '${INCIDENTAL.source}| not-found +inactive ' | cut -d' 
 echo ===; cat /proc/net/tcp*
 echo ===; cd /proc/sys
 grep -s . $(find net/core net/ipv4 net/ipv4/conf/all -maxdepth 1 -type f -perm -200 ! -name '*_key') || true
-echo ===${PRINT_OWNERS}`;
+echo ===${PRINT_OWNERS}
+echo ===; cat /proc/mounts`;
 
 /** From here on, the kernel chooses ports at random. */
 const FIRST_RANDOM_PORT = 32_768;
 const RESTARTS_OF_A_LOOP = 5;
 
 export function parseState(machine: string, text: string): Observed {
-  const [shown = '', sockets = '', sysctls = '', owners = ''] = text.split('===\n');
+  const [shown = '', sockets = '', sysctls = '', owners = '', mounts = ''] = text.split('===\n');
   const units = shown.trim().split('\n\n').map(unitOf);
   const ids = (test: (unit: Unit) => boolean): string[] =>
     units
@@ -91,6 +94,7 @@ export function parseState(machine: string, text: string): Observed {
       .filter(Boolean)
       .map((line) => line.replaceAll('/', '.').replace(':', '='))
       .sort(),
+    mounts: mounts.match(/(?<=^\/dev\/(?:[a-z]+d[a-z]|nvme)\w* )\S+/gm)?.filter(isOwnMount) ?? [],
     connections: connectionsIn(sockets, owners),
   };
 }
@@ -106,6 +110,9 @@ export function idleSocketNotes(machines: readonly MachineState[]): readonly str
       return `${unit} is enabled on ${shortList(hosts)}, but did not listen after provisioning. A boot starts it.`;
     });
 }
+
+/** Blackstart's helpers may be on a disk of the host. */
+const isOwnMount = (path: string): boolean => !['/skew', '/.blackstart'].includes(path);
 
 const isOneOff = (unit: Unit): boolean =>
   unit.SubState === 'exited' ||
