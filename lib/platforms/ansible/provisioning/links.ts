@@ -20,6 +20,28 @@ const IPV4_IN_IPV6 = /\b0{16}FFFF0000/g;
 
 /** @param sockets the text of /proc/net/tcp and tcp6 */
 export function connectionsIn(sockets: string, owners: string): readonly ConnectionEnd[] {
+  const all = ownedSockets(sockets, owners);
+  const servers = new Set(all.filter(({ state }) => state === LISTENING).map(({ group }) => group));
+  return all.flatMap(({ state, ...end }) =>
+    state === ESTABLISHED ? { ...end, isOfServer: servers.has(end.group) } : [],
+  );
+}
+
+/** These take the next free ports of a range, and a manager listens only while it is the active one. */
+const CHANGES_PORTS = /^ceph-(osd|mgr|mds)$/;
+
+/** The listening ports that may be others after a boot. */
+export const changingPorts = (sockets: string, owners: string): readonly number[] =>
+  ownedSockets(sockets, owners)
+    .filter(({ state, program }) => state === LISTENING && CHANGES_PORTS.test(program))
+    .map(portOf);
+
+const portOf = ({ local }: Pick<ConnectionEnd, 'local'>): number =>
+  Number.parseInt(local.slice(-4), 16);
+
+type OwnedSocket = Omit<ConnectionEnd, 'isOfServer'> & { readonly state: string | undefined };
+
+function ownedSockets(sockets: string, owners: string): readonly OwnedSocket[] {
   const pairs = (pattern: RegExp) =>
     [...owners.matchAll(pattern)].map(([, pid = '', value = '']) => [pid, value] as const);
   // Process 1 also holds the sockets that it has passed to a service.
@@ -29,7 +51,7 @@ export function connectionsIn(sockets: string, owners: string): readonly Connect
   const groups = new Map(
     pairs(/^\/proc\/(\d+)\/cgroup:\d+:(?:name=systemd)?:(\/.+)/gm).toReversed(),
   );
-  const all = sockets
+  return sockets
     .replace(IPV4_IN_IPV6, '')
     .split('\n')
     .flatMap((line) => {
@@ -38,10 +60,6 @@ export function connectionsIn(sockets: string, owners: string): readonly Connect
       const [program, group = ''] = [programs.get(pid), groups.get(pid)];
       return program === undefined ? [] : { local, remote, state, program, group };
     });
-  const servers = new Set(all.filter(({ state }) => state === LISTENING).map(({ group }) => group));
-  return all.flatMap(({ state, ...end }) =>
-    state === ESTABLISHED ? { ...end, isOfServer: servers.has(end.group) } : [],
-  );
 }
 
 interface Sockets {
@@ -61,7 +79,7 @@ export function linksBetween(
     const clients = new Map(others.map((end) => [end.remote + end.local, end]));
     return machine.connections.flatMap((server) => {
       const id = server.local + server.remote;
-      const port = Number.parseInt(server.local.slice(-4), 16);
+      const port = portOf(server);
       const client = clients.get(id);
       return client && machine.ports.includes(port) && arePeers(client, server) ? { port, id } : [];
     });

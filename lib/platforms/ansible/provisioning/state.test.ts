@@ -29,3 +29,12 @@ test('a first boot wants what ran, and holds back what is enabled and never ran'
     sysctls: ['net.ipv4.ip_forward=1'],
   });
 });
+
+test.for([
+  ['ceph-osd', []],
+  ['redis-server', [7000]],
+] as const)('of %s at port 7000, a boot must bring back %j', ([program, ports]) => {
+  const sockets = '   0: 00000000:1B58 00000000:0000 0A 0:0 0:0 0 0 0 70\n';
+  const owners = `/proc/7/fd:socket:[70]\n/proc/7/comm:${program}\n`;
+  expect(parseState('a', ['', sockets, '', owners].join('===\n')).ports).toEqual(ports);
+});

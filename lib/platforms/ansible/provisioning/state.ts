@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { listenersIn } from '../../../core/cluster/listening-sockets.ts';
 import { shortList } from '../../../core/text/short-list.ts';
-import { type ConnectionEnd, connectionsIn, PRINT_OWNERS } from './links.ts';
+import { type ConnectionEnd, changingPorts, connectionsIn, PRINT_OWNERS } from './links.ts';
 
 const names = z.array(z.string());
 
@@ -65,8 +65,9 @@ export function parseState(machine: string, text: string): Observed {
     unit.ActiveState === 'inactive' &&
     unit.Type === 'oneshot' &&
     unit.ExecMainStartTimestampMonotonic !== '0';
+  const changing = changingPorts(sockets, owners);
   const ports = [...new Set(listenersIn(sockets).map(({ port }) => port))]
-    .filter((port) => port < FIRST_RANDOM_PORT)
+    .filter((port) => port < FIRST_RANDOM_PORT && !changing.includes(port))
     .sort((one, other) => one - other);
   return {
     machine,
