@@ -5,18 +5,23 @@ Each connection is one client. Its requests run one at a time, and each gets a r
 librados returns. librados blocks while a placement group is inactive. A client that times out
 closes the connection, and its operation may still take effect.
 
-{"do": "write", "pool": "objects", "name": "a", "version": 3}   ->  {"ok": true}
+Without arguments, it waits for the files of a user's cluster. Beside each "pool" may be a "namespace" and "erasure".
+
+{"do": "connect", "config": "...", "keyring": "...", ...}   ->  null; see login.py
+{"do": "write", "pool": "objects", "name": "7", "version": 3}   ->  {"ok": true}
 {"do": "read", ...}      ->  {"version": 3}, null if it is missing, -1 if it is corrupt
 {"do": "delete", ...}    ->  {"ok": true}, also if it is missing
-{"do": "list", "pool": "objects"}   ->  {"objects": [["a", 3]]}; with "from_osd": 2, from that OSD
+{"do": "list", "pools": [{"pool": "objects"}]}   ->  [[7, 3, <receipts>]]; with "from_osds": [2], from those OSDs
 {"do": "create_image", "pool": "objects", "image": "disk", "bytes": 83886080}   ->  {"ok": true}
-{"do": "write_block", "image": "disk", "place": 4096, "block": 1, "version": 3, "flush": true, ...}
+{"do": "write_block", "image": "disk", "place": 4096, "block": 1, "version": 3, "slot": 0, "flush": true, ...}
 {"do": "read_block", ...}   ->  {"version": 3}, null if never written, -1 if corrupt
-{"do": "list_blocks", "places": [0, 4096], ...}   ->  {"blocks": [[1, 3]]}; also "from_osd"
-{"do": "write_records", "pool": "objects", "records": [{"id": 0, "value": "..."}]}   ->  null
-{"do": "read_record", "pool": "objects", "id": 0}   ->  its value, null if it is missing
+{"do": "list_blocks", "blocks": [{"block": 1, "slots": 1, ...}]}   ->  [[1, 3, <receipts>]]; also "from_osds"
+{"do": "write_records", "records": [{"pool": "objects", "name": "0", "value": "..."}]}   ->  null
+{"do": "read_record", "pool": "objects", "name": "0"}   ->  its value, null if it is missing
 {"do": "set_affinities", "weights": {"2": 1}}       ->  the former weights; other OSDs get 0
 {"do": "health"}         ->  OSD status (from the monitors) and PG status (from the manager)
+{"do": "status"}         ->  the monitors, OSDs and pools, and that health if a manager answers
+{"do": "locate", "pools": [...]}   ->  the OSD of each copy of the first objects
 {"do": "command", "command": {"prefix": "osd lost", ...}}       ->  {"output": ...}
 Errors: {"error": "<code>", "message": "..."}; NOT_CONNECTED, NO_POOL, NO_IMAGE: nothing was sent.
 """
@@ -25,24 +30,34 @@ import argparse
 import errno
 import json
 import os
+import re
 import signal
 import socketserver
 import sys
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 
 import rados
 import rbd
 
 import images
+import receipts
+from login import Refused, settings_of
 from patterns import BYTES, content, version_in
 
-PORT = 7100
-STATUS_WITHIN_SECONDS = '1'
-MANAGER_SILENT_AFTER_SECONDS = 1
+PORT = int(os.environ.get('PORT', 7100))
+# A status check must leave a silent monitor sooner than the user's clients may.
+RESTLESS = {
+    'rados_mon_op_timeout': '3',
+    'mon_client_ping_interval': '1',
+    'mon_client_ping_timeout': '4',
+    'mon_client_hunt_interval': '1',
+    'mon_client_hunt_interval_max_multiple': '2',
+}
 ENDS_WITHIN_SECONDS = 5
-RECORDS_NAMESPACE = 'preloaded'
+LOCATED_OBJECTS = 20
 RECORD_BYTES = 2**20
 PG_STAT = '{"prefix": "pg stat", "format": "json"}'
 
@@ -50,17 +65,16 @@ PG_STAT = '{"prefix": "pg stat", "format": "json"}'
 class Cluster:
     """Two connections: one with a timeout for status checks, one without for all other requests."""
 
-    def __init__(self, settings: argparse.Namespace) -> None:
-        conf = {'mon_host': settings.mon_host, 'fsid': settings.fsid, 'keyring': settings.keyring}
-        impatient = {**conf, 'rados_mon_op_timeout': STATUS_WITHIN_SECONDS}
-        # The pool is known to support snapshots. Validating that would cost two OSD map updates.
-        self.patient = Connection(settings.user, {**conf, 'rbd_validate_pool': 'false'})
-        self.impatient = Connection(settings.user, impatient)
+    def __init__(self, settings: dict, impatient: dict, manager_seconds: tuple[float, float]) -> None:
+        # Validating that a pool supports snapshots would cost two OSD map updates.
+        self.patient = Connection(settings, {'rbd_validate_pool': 'false'})
+        self.impatient = Connection(settings, impatient)
+        self.manager = Manager(self.patient, *manager_seconds)
 
 
 class Connection:
-    def __init__(self, user: str, conf: dict) -> None:
-        self.handle = rados.Rados(conffile='/etc/ceph/ceph.conf', name=user, conf=conf)
+    def __init__(self, settings: dict, more: dict) -> None:
+        self.handle = rados.Rados(**{**settings, 'conf': {**settings['conf'], **more}})
         self.connected = threading.Event()
         threading.Thread(target=self.connect, daemon=True).start()
 
@@ -86,7 +100,9 @@ class Manager:
     arrives after the timeout, librados 16 writes it into freed memory.
     """
 
-    def __init__(self, connection: Connection) -> None:
+    def __init__(self, connection: Connection, every_seconds: float, silent_after_seconds: float) -> None:
+        self.every_seconds = every_seconds
+        self.silent_after_seconds = silent_after_seconds
         self.connection = connection
         self.answer = ({}, float('-inf'))
         threading.Thread(target=self.ask_forever, daemon=True).start()
@@ -100,21 +116,13 @@ class Manager:
                     self.answer = (json.loads(output)['pg_summary'], time.monotonic())
             except (rados.Error, ValueError) as error:
                 print(f'gateway: pg stat: {error}', file=sys.stderr, flush=True)
-            time.sleep(0.1)
+            time.sleep(self.every_seconds)
 
     def latest(self) -> dict:
         summary, at = self.answer
-        if time.monotonic() - at > MANAGER_SILENT_AFTER_SECONDS:
+        if time.monotonic() - at > self.silent_after_seconds:
             raise Refused('NO_MANAGER', 'no manager answers')
         return summary
-
-
-class Refused(Exception):
-    """The request was rejected before anything was sent to the cluster."""
-
-    def __init__(self, code: str, message: str) -> None:
-        super().__init__(message)
-        self.code = code
 
 
 class Client(socketserver.StreamRequestHandler):
@@ -140,13 +148,21 @@ class Client(socketserver.StreamRequestHandler):
     def pool(self, request: dict) -> rados.Ioctx:
         handle = CLUSTER.patient.use()
         try:
-            return handle.open_ioctx(request['pool'])
+            pool = handle.open_ioctx(request['pool'])
         except rados.ObjectNotFound as error:
             raise Refused('NO_POOL', str(error)) from error
+        pool.set_namespace(request.get('namespace', ''))
+        return pool
+
+    def do_connect(self, request: dict) -> None:
+        global CLUSTER
+        CLUSTER = Cluster(settings_of(request), RESTLESS, manager_seconds=(1, 4))
 
     def do_write(self, request: dict) -> dict:
-        with self.pool(request) as pool:
-            pool.write_full(request['name'], content(request['name'], request['version']))
+        with self.pool(request) as pool, rados.WriteOpCtx() as write:
+            write.write_full(content(request['name'], request['version']))
+            receipts.add(pool, write, request['version'], request.get('erasure'))
+            pool.operate_write_op(write, request['name'])
         return {'ok': True}
 
     def do_read(self, request: dict) -> dict:
@@ -161,27 +177,27 @@ class Client(socketserver.StreamRequestHandler):
                 pass
         return {'ok': True}
 
-    def do_list(self, request: dict) -> dict:
-        if 'from_osd' in request:
-            make_primary(request['from_osd'])
-        with self.pool(request) as pool:
-            found = sorted(entry.key for entry in pool.list_objects())
-            # The same pool also holds the objects in which librbd stores images.
-            names = [name for name in found if not name.startswith('rbd_')]
-            return {'objects': [[name, read(pool, name)] for name in names]}
+    def do_list(self, request: dict) -> list:
+        make_primaries(request.get('from_osds'))
+        found = []
+        for place in request['pools']:
+            with self.pool(place) as pool:
+                # The same pool may also hold the objects in which librbd stores images.
+                for name in [entry.key for entry in pool.list_objects() if entry.key.isdigit()]:
+                    version = read(pool, name)
+                    if version is not None:
+                        found.append([int(name), version, receipts.of_object(pool, name, place.get('erasure'))])
+        return sorted(found)
 
     def do_write_records(self, request: dict) -> None:
-        with self.pool(request) as pool, ThreadPoolExecutor() as threads:
-            pool.set_namespace(RECORDS_NAMESPACE)
-            names = [str(record['id']) for record in request['records']]
-            values = [record['value'].encode() for record in request['records']]
-            list(threads.map(pool.write_full, names, values))
+        for record in request['records']:
+            with self.pool(record) as pool:
+                pool.write_full(record['name'], record['value'].encode())
 
     def do_read_record(self, request: dict) -> str | None:
         with self.pool(request) as pool:
-            pool.set_namespace(RECORDS_NAMESPACE)
             try:
-                return pool.read(str(request['id']), length=RECORD_BYTES + 1).decode('latin1')
+                return pool.read(request['name'], length=RECORD_BYTES + 1).decode('latin1')
             except rados.ObjectNotFound:
                 return None
 
@@ -201,7 +217,7 @@ class Client(socketserver.StreamRequestHandler):
         return {'ok': True}
 
     def do_write_block(self, request: dict) -> dict:
-        what = (request['place'], request['block'], request['version'], request['flush'])
+        what = (request['place'], request['block'], request['version'], request['slot'], request['flush'])
         images.write_block(self.image(request), *what)
         return {'ok': True}
 
@@ -209,16 +225,20 @@ class Client(socketserver.StreamRequestHandler):
         image = self.image(request)
         return {'version': images.read_block(image, request['place'], request['block'])}
 
-    def do_list_blocks(self, request: dict) -> dict:
+    def do_list_blocks(self, request: dict) -> list:
         """Reads the blocks as a second client, which does not see this client's unflushed writes."""
-        if 'from_osd' in request:
-            make_primary(request['from_osd'])
-        with self.pool(request) as pool, rbd.Image(pool, request['image'], read_only=True) as image:
-            read = [
-                [block, images.read_block(image, place, block)]
-                for block, place in enumerate(request['places'])
-            ]
-        return {'blocks': [[block, version] for block, version in read if version is not None]}
+        make_primaries(request.get('from_osds'))
+        found, opened = [], {}
+        with ExitStack() as closing:
+            for one in request['blocks']:
+                if one['pool'] not in opened:
+                    pool = closing.enter_context(self.pool(one))
+                    opened[one['pool']] = closing.enter_context(rbd.Image(pool, one['image'], read_only=True))
+                image = opened[one['pool']]
+                version = images.read_block(image, one['place'], one['block'])
+                if version is not None:
+                    found.append([one['block'], version, receipts.of_block(image, one['place'], one['slots'])])
+        return found
 
     def do_command(self, request: dict) -> dict:
         return {'output': command(CLUSTER.patient, **request['command'])}
@@ -229,8 +249,25 @@ class Client(socketserver.StreamRequestHandler):
             'quorum': status['quorum_names'],
             'osds': status['osdmap'],
             'manager': status['mgrmap']['available'],
-            'pgs': MANAGER.latest(),
+            'pgs': CLUSTER.manager.latest(),
         }
+
+    def do_status(self, request: dict) -> dict:
+        quorum = command(CLUSTER.impatient, prefix='quorum_status')
+        osds = command(CLUSTER.impatient, prefix='osd dump')
+        try:
+            health = self.do_health(request)
+        except Refused:
+            health = None
+        return {**quorum, 'mons': quorum['monmap']['mons'], 'osds': osds['osds'], 'pools': osds['pools'], 'health': health}
+
+    def do_locate(self, request: dict) -> list:
+        copies = []
+        for name in range(LOCATED_OBJECTS):
+            place = request['pools'][name % len(request['pools'])]
+            where = {'pool': place['pool'], 'nspace': place['namespace'], 'object': str(name)}
+            copies += command(CLUSTER.impatient, prefix='osd map', **where)['acting']
+        return copies
 
 
 def command(connection: Connection, **words) -> dict | list | str:
@@ -239,12 +276,14 @@ def command(connection: Connection, **words) -> dict | list | str:
     code, output, said = connection.use().mon_command(asked, b'')
     if code != 0:
         raise rados.OSError(said, errno=-code)
-    return json.loads(output) if output.strip() else said
+    # Ceph 18 writes a pool's read balance as inf or nan if a primary affinity is 0.
+    return json.loads(re.sub(rb'(?<=":)\s*-?(inf|nan)\b', b'null', output)) if output.strip() else said
 
 
-def make_primary(osd: int) -> None:
-    """Makes this OSD the primary of all its placement groups, so that reads return its copy."""
-    set_affinities({osd: 1})
+def make_primaries(osds: list[int] | None) -> None:
+    """Makes these OSDs the primaries of all their placement groups, so that reads return their copies."""
+    if osds is not None:
+        set_affinities(dict.fromkeys(osds, 1))
 
 
 def set_affinities(weights: dict) -> dict:
@@ -286,17 +325,15 @@ class Server(socketserver.ThreadingTCPServer):
     request_queue_size = 128
 
 
-def parse() -> argparse.Namespace:
+def built_in_cluster() -> Cluster:
     parser = argparse.ArgumentParser(description='JSON lines to librados')
     for option in ('--fsid', '--mon-host', '--keyring'):
         parser.add_argument(option, required=True)
-    parser.add_argument('--user', default='client.admin')
-    return parser.parse_args()
+    settings = {'conffile': '/etc/ceph/ceph.conf', 'name': 'client.admin', 'conf': vars(parser.parse_args())}
+    return Cluster(settings, {'rados_mon_op_timeout': '1'}, manager_seconds=(0.1, 1))
 
 
-SETTINGS = parse()
-CLUSTER = Cluster(SETTINGS)
-MANAGER = Manager(CLUSTER.patient)
+CLUSTER = built_in_cluster() if sys.argv[1:] else None
 IMAGES = images.OpenImages()
 signal.signal(signal.SIGTERM, end)
 Server(('', PORT), Client).serve_forever()

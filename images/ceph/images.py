@@ -5,6 +5,7 @@ import threading
 import rados
 import rbd
 
+import receipts
 from patterns import BYTES, content, version_in
 
 
@@ -36,9 +37,11 @@ def create(pool: rados.Ioctx, name: str, size: int) -> None:
     rbd.RBD().create(pool, name, size)
 
 
-def write_block(image: rbd.Image, place: int, block: int, version: int, flush: bool) -> None:
+def write_block(image: rbd.Image, place: int, block: int, version: int, slot: int | None, flush: bool) -> None:
     """Writes a block. Without a flush the data may exist only in this process's librbd cache."""
     image.write(content(block, version), place)
+    if slot is not None:
+        receipts.add_to_block(image, place, slot, version)
     if flush:
         image.flush()
 

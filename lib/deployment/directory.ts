@@ -12,6 +12,7 @@ import {
 import type { UserProject } from '../core/deployment/project.ts';
 import { messageOf, UsageError } from '../core/errors/errors.ts';
 import type { TlsOptions } from '../protocols/options.ts';
+import type { Protocol } from '../protocols/protocol.ts';
 import type { EndpointOf, Server } from '../protocols/servers.ts';
 
 export type Addressed = Pick<CommonPlan, 'containers' | 'namespaces' | 'wording'> &
@@ -26,6 +27,7 @@ export function serversOf(
   plan: Addressed,
   services: readonly string[],
   portOf: (container: PlannedContainer) => number,
+  { sharesMachines }: Pick<Protocol, 'sharesMachines'> = {},
 ): readonly Server[] {
   const { hints } = plan.wording;
   const servers = services
@@ -34,7 +36,7 @@ export function serversOf(
   const twice = servers.find(
     ({ machine }, index) => servers.findIndex((other) => other.machine === machine) !== index,
   );
-  if (twice === undefined) return servers;
+  if (twice === undefined || sharesMachines) return servers;
   throw new UsageError(
     `expected each of ${services.join(', ')} on a machine of its own, found several on ${twice.machine}`,
     { hint: hints.sharedMachine },

@@ -44,6 +44,7 @@ export const formOf =
     await logInAt([...nodes, ...monitors], waiting).catch(async (error: unknown) => {
       throw await withRemedy(error, protocol, services);
     });
+    await system.connect?.(machines, waiting);
     await system.inspect?.(machines);
     const { watch, redundancy, redundancyWithoutLoad = redundancy } = system;
     await untilRedundant(

@@ -16,10 +16,11 @@ export function serversOfSystem(plan: Addressed, options: SystemOptions): System
       hint: 'List the services of the cluster.',
     });
   const { nodes, tls, through, port } = options;
-  const { usualPorts, monitors } = protocolOf(options);
+  const protocol = protocolOf(options);
+  const { usualPorts, monitors } = protocol;
   const given = monitors?.given(options);
   return {
-    nodes: serversOf(plan, nodes, portOf(port, tls ? usualPorts.tls : usualPorts.plain)),
+    nodes: serversOf(plan, nodes, portOf(port, tls ? usualPorts.tls : usualPorts.plain), protocol),
     monitors: monitors
       ? serversOf(plan, given?.services ?? [], portOf(given?.port, monitors.usualPort))
       : [],

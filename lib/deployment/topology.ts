@@ -104,13 +104,14 @@ function topologyOf(planned: Deployed): Topology {
   const systems = planned.systems.map(({ members, options: own }, index): System => {
     const protocol = protocolOf(own);
     const system = systemOf(protocol, members, own);
-    const { logIn: _, inspect: __, ...rest } = system;
+    const { logIn: _, inspect: __, connect: ___, ...rest } = system;
     return {
       traffic: trafficOf(members),
       ...rest,
       ...('preloadMiB' in own && { preloadMiB: own.preloadMiB }),
       healthChecks: healthChecksOf({ members, system }),
       name: members.name,
+      ...(protocol.images && { images: protocol.images }),
       after: [],
       ...(plan.bmcs && { fencing: fenceByBmcs }),
       follow: members.changes?.follow,

@@ -18,7 +18,9 @@ const answers: Readonly<Record<string, string>> = {
 };
 
 /** A node of Redis Cluster shows only after the login what it is. */
-const byAnswer = serverKinds.filter(({ spoken }) => spoken !== 'redis-cluster');
+const byAnswer = serverKinds.filter(
+  ({ spoken, signature }) => spoken !== 'redis-cluster' && !signature.program,
+);
 
 const spokenBy = (bytes = ''): string | undefined =>
   serverKinds.find(({ signature }) => signature.answers(bytes))?.spoken;

@@ -1,4 +1,5 @@
 import { amqp } from './amqp/protocol.ts';
+import { ceph } from './ceph/protocol.ts';
 import { etcd } from './etcd/protocol.ts';
 import { http } from './http/protocol.ts';
 import { memcached } from './memcached/protocol.ts';
@@ -20,6 +21,7 @@ const [first, ...others] = [
   redisCluster,
   redis,
   memcached,
+  ceph,
   s3,
   etcd,
   openstack,

@@ -1,5 +1,6 @@
 import type { Host, Machine } from '../core/cluster/machine.ts';
 import type { Roster } from '../core/cluster/roster.ts';
+import type { StartupWaitOptions } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
 import type { Reference, SystemOptions } from './options.ts';
 import { type EndpointOf, rotated, type Server } from './servers.ts';
@@ -61,6 +62,8 @@ export interface ProtocolSystem extends Omit<System, 'name' | 'after' | 'form' |
    * harness does not connect itself.
    */
   readonly logIn?: (server: Server, inRun: Host) => Promise<void>;
+  /** Replaces `logIn`, for a client library that connects to the cluster as a whole. */
+  readonly connect?: (machines: readonly Machine[], waiting: StartupWaitOptions) => Promise<void>;
   /** Finds out what the credentials allow, once every node has accepted them. */
   readonly inspect?: (machines: readonly Machine[]) => Promise<void>;
 }

@@ -13,6 +13,10 @@ export interface Protocol<Options extends SystemOptions = SystemOptions> {
   readonly usualPorts: { readonly plain: number; readonly tls: number };
   /** Whether acknowledged writes must survive a fault. */
   readonly storesData: boolean;
+  /** Set if a machine may have several of its nodes. */
+  readonly sharesMachines?: true;
+  /** The built-in images of its gateways. */
+  readonly images?: readonly string[];
   /** The remedy, if these last lines of a node's log show why its cluster does not form. */
   remedyIn?(lines: readonly string[]): string | undefined;
   /** Set if clients go to the URLs that its servers announce. These may be at any address of the project. */
@@ -27,6 +31,8 @@ export interface Protocol<Options extends SystemOptions = SystemOptions> {
   readonly load?: FoundLoad['load'];
   /** The MiB that a node must miss to outrun the product's default log, if `init`'s usual size does not. */
   readonly missedMiB?: number;
+  /** The limit that `init` proposes for a failover, if the product's default timers exceed the usual one. */
+  readonly failoverSeconds?: number;
   readonly monitors?: Monitors<Options>;
   /** The references besides `password` whose values no report may show. Throws a `UsageError` for a literal secret. */
   secretsIn?(options: Options): readonly Reference[];
@@ -52,6 +58,8 @@ export interface WireProtocol<Options extends SystemOptions = SystemOptions>
 export interface Signature {
   /** Matches the name of its program, its image or its service. */
   readonly product: RegExp;
+  /** The name of its process, if no answer shows what it is. It then counts as one server, with the port 0. */
+  readonly program?: string;
   /** The declared ports that suggest it. */
   readonly ports: readonly number[];
   /** Whether these first bytes are its answer to the `hello` of any protocol. */

@@ -149,6 +149,8 @@ export interface Machine extends Optional<MachineParts> {
   readonly receivedBytes?: (filter: TrafficFilter) => Promise<ReceivedBytes>;
   /** Starts the user's own client, on the clients' side of the network. */
   readonly startClient?: StartClient;
+  /** Starts a gateway there too. It ends with the cluster. */
+  readonly startGateway?: StartGateway;
   /**
    * Lowers or restores the CPU priority of its services. They yield to other clusters while they
    * are not being measured.
@@ -188,6 +190,24 @@ export function machineNamed(machines: readonly Machine[], name: string): Machin
   if (machine === undefined) throw new RangeError(`the topology has no machine ${name}`);
   return machine;
 }
+
+/** A program in a built-in image, through which the harness uses a product's client library. */
+export interface GatewayPlan {
+  /** The name of its log. */
+  readonly name: string;
+  readonly image: string;
+  /** It must listen at the port in the variable PORT. */
+  readonly command: readonly string[];
+}
+
+/** It may not listen yet. */
+export interface Gateway extends Host {
+  readonly port: number;
+  /** @throws HarnessError if it has exited, which is no failure of the product */
+  readonly assertRunning: () => Promise<undefined>;
+}
+
+export type StartGateway = (plan: GatewayPlan) => Promise<Gateway>;
 
 /** A running process of the user's own client. */
 export interface ClientProcess {

@@ -15,6 +15,8 @@ export interface ContainerView {
   readonly connections: readonly (SocketAddress & { readonly fromPort: number })[];
   /** The ports that its service or its image declares. */
   readonly declaredPorts: readonly number[];
+  /** The names of its processes. */
+  readonly programs: readonly string[];
   /** Whether one of its scripts is in a `sleep` that will end soon. */
   readonly isSleeping: boolean;
 }

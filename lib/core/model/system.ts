@@ -207,6 +207,8 @@ export interface System {
    * default, all systems before it in the topology.
    */
   readonly after?: readonly string[];
+  /** The built-in images that its clients need. */
+  readonly images?: readonly string[];
   /** The roles that its machines can report. By default, they may report either. */
   readonly roles?: readonly ('primary' | 'replica')[];
   /** Called before it is formed, in a run whose members can change. */

@@ -157,10 +157,16 @@ const BUILT_IN: PlatformPlan = {
 export const platformPlanOf = ({ platform = BUILT_IN }: Topology): PlatformPlan => platform;
 
 /** The images that Blackstart builds for a topology. */
-export const imagesOf = ({ machines, platform, upgrades = [] }: Topology): readonly string[] => [
+export const imagesOf = ({
+  machines,
+  systems,
+  platform,
+  upgrades = [],
+}: Topology): readonly string[] => [
   ...new Set([
     'machine',
     ...(platform?.images ?? machines.flatMap(({ services }) => services.map(({ image }) => image))),
+    ...systems.flatMap(({ images = [] }) => images),
     ...upgrades.map(({ versions, version }) => imageOfVersion(versions, version)),
   ]),
 ];

@@ -192,7 +192,14 @@ interface Faults {
 /** Empty without faults. */
 function scenario(
   cluster: FoundCluster,
-  { name, title, faults, lastEntry, limitSeconds = 20, topology = [] }: Faults,
+  {
+    name,
+    title,
+    faults,
+    lastEntry,
+    limitSeconds = cluster.protocol.failoverSeconds ?? 20,
+    topology = [],
+  }: Faults,
 ): readonly string[] {
   if (faults.length === 0) return [];
   return [

@@ -11,10 +11,10 @@ import type { Client, Outcome } from '../../core/model/system.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { builtInPlatform } from '../../platforms/built-in/platform.ts';
 import { setUp } from '../../platforms/docker/setup/set-up.ts';
-import { clientMachine, requestOnce } from './clients/gateway.ts';
-import { cephObjects } from './clients/objects.ts';
+import { classify } from '../../protocols/ceph/errors.ts';
+import { cephObjects } from '../../protocols/ceph/objects.ts';
+import { builtInAccess, clientMachine, requestOnce } from './clients/gateway.ts';
 import { CEPH } from './constants.ts';
-import { classify } from './errors.ts';
 import { type Copies, formCeph } from './form.ts';
 import { ceph } from './topology.ts';
 import { watchCeph } from './watch.ts';
@@ -24,6 +24,7 @@ const WITHIN_MS = 60_000;
 /** Longer than a placement group takes to change its primary. */
 const ANSWER_MS = 3_000;
 
+const objects = cephObjects(builtInAccess());
 const kept = new AsyncDisposableStack();
 let machines: readonly Machine[] = [];
 
@@ -44,6 +45,7 @@ beforeAll(async () => {
   );
   machines = cluster.machines;
   await form({ size: 3, minSize: 2 });
+  await objects.prepare(machines, {});
 });
 afterAll(() => kept.disposeAsync());
 
@@ -71,7 +73,7 @@ const command = (words: Readonly<Record<string, unknown>>): Promise<unknown> =>
 /** Uses a new client for each operation, so a stuck operation blocks no other. */
 async function invoke(f: string, ...value: readonly number[]): Promise<Outcome> {
   const options = { clock: monotonicClock, clientIndex: 0, timeoutMs: ANSWER_MS, settings: {} };
-  const client: Client = cephObjects().open(machines, options);
+  const client: Client = objects.open(machines, options);
   try {
     return await client.invoke({ f, value: [...value] });
   } finally {

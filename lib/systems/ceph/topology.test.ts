@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { classify } from '../../protocols/ceph/errors.ts';
 import { GatewayError } from '../../protocols/gateway/request.ts';
-import { classify } from './errors.ts';
 import { ceph } from './topology.ts';
 
 test('has three machines with a monitor, a manager and an OSD, and one client machine', () => {

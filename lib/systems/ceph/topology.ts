@@ -6,9 +6,10 @@ import { versionedRecipe } from '../../core/model/versioned.ts';
 import { fixtureFolder } from '../../core/package-folder.ts';
 import { folder } from '../../core/schema/folder.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
-import { cephBlocks } from './clients/block.ts';
-import { cephBulk } from './clients/bulk.ts';
-import { cephObjects } from './clients/objects.ts';
+import { cephBlocks } from '../../protocols/ceph/block.ts';
+import { cephBulk } from '../../protocols/ceph/bulk.ts';
+import { cephObjects } from '../../protocols/ceph/objects.ts';
+import { builtInAccess } from './clients/gateway.ts';
 import { CEPH, CLIENT_MACHINE } from './constants.ts';
 import { formCeph, stopCeph } from './form.ts';
 import { withOpenstack } from './openstack/topology.ts';
@@ -76,6 +77,7 @@ function cephCluster(options: CephOptions): Topology {
   const files = config ?? fixtureFolder(CEPH);
   assertConfiguration(files);
   const names = Array.from({ length: hosts }, (_, index) => `${CEPH}-${index + 1}`);
+  const access = builtInAccess(osdsPerHost);
   const cluster: Topology = {
     name: CEPH,
     settings: {
@@ -97,11 +99,11 @@ function cephCluster(options: CephOptions): Topology {
         name: CEPH,
         form: (machines, how) => formCeph(machines, { size, minSize }, how),
         preloadMiB,
-        bulk: cephBulk(names, osdsPerHost),
+        bulk: cephBulk(access, (machine) => names.includes(machine)),
         stop: stopCeph,
         watch: watchCeph,
         redundancy: cephRedundancy,
-        dataModels: { objects: cephObjects(), block: cephBlocks() },
+        dataModels: { objects: cephObjects(access), block: cephBlocks(access) },
       },
     ],
   };

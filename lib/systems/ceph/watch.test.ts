@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
-import { cephRedundancy, healthOf, roleOf } from './watch.ts';
+import { healthOf } from '../../protocols/ceph/health.ts';
+import { cephRedundancy, roleOf } from './watch.ts';
 
 const mons = ['ceph-1', 'ceph-2', 'ceph-3'].map((name, rank) => ({ rank, name }));
 

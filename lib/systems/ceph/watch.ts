@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { hasPower, type Machine } from '../../core/cluster/machine.ts';
-import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
+import { healthOf, healthSchema, redundancyOf } from '../../protocols/ceph/health.ts';
 import { connectJsonLines, type JsonConnection } from '../../protocols/gateway/json-lines.ts';
 import { requestGateway } from '../../protocols/gateway/request.ts';
 import { pollOver, unreachable } from '../../protocols/polling.ts';
@@ -12,16 +12,6 @@ const monSchema = z.object({
   election_epoch: z.int(),
   quorum: z.array(z.int()),
   monmap: z.object({ mons: z.array(z.object({ rank: z.int(), name: z.string() })) }),
-});
-
-const healthSchema = z.object({
-  quorum: z.array(z.string()),
-  manager: z.boolean(),
-  osds: z.object({ num_osds: z.int(), num_up_osds: z.int(), num_in_osds: z.int() }),
-  pgs: z.object({
-    num_pgs: z.int(),
-    num_pg_by_state: z.array(z.object({ name: z.string(), num: z.int() })),
-  }),
 });
 
 /**
@@ -62,71 +52,19 @@ export function roleOf({ state, election_epoch, quorum, monmap }: z.infer<typeof
   } as const satisfies Observation;
 }
 
-/** Converts the cluster health to an observation of the client machine. */
-export function healthOf({ quorum, manager, osds, pgs }: z.infer<typeof healthSchema>) {
-  const states = pgs.num_pg_by_state.map(({ name, num }) => `${num} ${name}`);
-  const clean = pgs.num_pg_by_state.filter(({ name }) => isClean(name));
-  return {
-    reachable: true,
-    role: 'none',
-    members: [],
-    catchingUp: sum(clean, ({ num }) => num),
-    state: {
-      quorum: quorum.length,
-      manager,
-      osds: osds.num_osds,
-      up: osds.num_up_osds,
-      in: osds.num_in_osds,
-      placementGroups: pgs.num_pgs,
-      clean: sum(clean, ({ num }) => num),
-      states: states.join(', '),
-    },
-  } as const satisfies Observation;
-}
-
-/** Background activities that do not reduce the health of an active+clean placement group. */
-const HOUSEKEEPING = new Set(['scrubbing', 'deep', 'snaptrim', 'snaptrim_wait']);
-
-/**
- * Whether a placement group is healthy. `active+clean+laggy`, for example, is not: it waits for a
- * lease and serves no I/O.
- */
-function isClean(state: string): boolean {
-  const words = state.split('+');
-  const others = words.filter((word) => word !== 'active' && word !== 'clean');
-  return (
-    words.includes('active') &&
-    words.includes('clean') &&
-    others.every((word) => HOUSEKEEPING.has(word))
-  );
-}
-
-/**
- * Redundancy is full if all monitors are in one quorum, all OSDs are up and in, and all placement
- * groups are active and clean. A manager that has just started reports no placement groups, which
- * does not count as clean.
- */
+/** Each monitor reports its own quorum, and the client machine the rest. */
 export function cephRedundancy(observations: ReadonlyMap<string, Observation>): Redundancy {
   const monitors = [...observations].filter(([name]) => hasMonitor(name));
   const leaders = monitors.filter(([, { role }]) => role === 'primary');
   const together = monitors.filter(
     ([, { role, members }]) => role !== 'none' && members.length === monitors.length,
   );
-  const quorum = `${together.length} of ${monitors.length} monitors in a full quorum`;
   const health = observations.get(CLIENT_MACHINE);
-  if (health === undefined || !health.reachable) {
-    return { full: false, detail: `${quorum}; status of OSDs and placement groups unknown` };
-  }
-  const { osds, up, in: taking, placementGroups, clean, states } = health.state;
-  const others = clean === placementGroups ? '' : ` (${states})`;
-  return {
-    full:
-      together.length === monitors.length &&
-      leaders.length === 1 &&
-      up === osds &&
-      taking === osds &&
-      placementGroups !== 0 &&
-      clean === placementGroups,
-    detail: `${quorum}; ${up} of ${osds} OSDs up, ${taking} in; ${clean} of ${placementGroups} placement groups clean${others}`,
-  };
+  return redundancyOf(
+    {
+      full: together.length === monitors.length && leaders.length === 1,
+      detail: `${together.length} of ${monitors.length} monitors in a full quorum`,
+    },
+    health?.reachable ? health.state : undefined,
+  );
 }

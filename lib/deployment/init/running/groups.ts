@@ -40,8 +40,9 @@ export function groupsOf(
   };
   const groupOf = (protocol: WireProtocol, nodes: readonly Listener[]): Group => {
     const isNode = (id: string) => nodes.some((one) => one.id === id);
-    const monitors = (protocol.monitors ? serversOf(protocol.monitors.name) : []).filter(({ id }) =>
-      links.some(({ from, to }) => from === id && isNode(to)),
+    const monitors = (protocol.monitors ? serversOf(protocol.monitors.name) : []).filter(
+      ({ id, signature }) =>
+        signature.program !== undefined || links.some(({ from, to }) => from === id && isNode(to)),
     );
     for (const { id } of [...nodes, ...monitors]) taken.add(id);
     const entries = proxies.filter(

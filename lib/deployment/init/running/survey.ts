@@ -1,7 +1,7 @@
 import { isHostIn, subnetsOf } from '../../../core/cluster/addresses.ts';
 import type { ContainerView } from '../../../core/deployment/inspector.ts';
 import { shortList } from '../../../core/text/short-list.ts';
-import { isStateless, protocols } from '../../../protocols/index.ts';
+import { isStateless, protocols, serverKinds } from '../../../protocols/index.ts';
 import { serversOf } from '../../directory.ts';
 import { type Identity, identitiesIn } from './certificates.ts';
 import { type Handshake, handshake } from './handshake.ts';
@@ -87,7 +87,10 @@ async function poll(
   identities: readonly Identity[],
 ): Promise<Survey> {
   const containers = await project.inspector.containers();
-  const ports = containers.flatMap((one) => portsOf(one, project));
+  const byProgram = containers.flatMap((one) => programsOf(one, project));
+  const ports = containers
+    .filter(({ id }) => byProgram.every((one) => one.id !== id))
+    .flatMap((one) => portsOf(one, project));
   const reachable = [
     ...new Set([...last.reachable, ...ports.flatMap(({ virtualIp }) => virtualIp ?? [])]),
   ];
@@ -110,9 +113,31 @@ async function poll(
   return {
     containers,
     reachable,
-    listeners: listeners.flat(),
+    listeners: [...listeners.flat(), ...byProgram],
     links: linksIn(containers, last.containers),
   };
+}
+
+/** The servers that are known by their process. They may listen in any network. */
+function programsOf(
+  { id, listeners, programs }: ContainerView,
+  { plan }: RunningProject,
+): readonly Listener[] {
+  const service = plan.containers.find((one) => one.id === id)?.service ?? id;
+  const plain = { service, virtualIp: undefined, virtualIps: [], hasTls: false, identity: {} };
+  return serverKinds
+    .filter(
+      ({ signature: { program } }) =>
+        listeners.length > 0 && programs.some((one) => one === program),
+    )
+    .flatMap((kind) =>
+      serversOf(plan, [id], () => 0).map((server) => ({
+        ...server,
+        ...kind,
+        ...plain,
+        addresses: [server.address],
+      })),
+    );
 }
 
 /** The ports that a run could connect to: those at a container's first address, or at a virtual IP. */

@@ -43,9 +43,9 @@ export const blockSchema = z.discriminatedUnion('f', [
 
 type Operation = z.infer<typeof objectsSchema> | z.infer<typeof blockSchema>;
 
-const elementSchema = z.tuple([name, found]);
+const elementSchema = z.union([z.tuple([name, found]), z.tuple([name, found, z.array(version)])]);
 
-/** An object's name and the version that was read. */
+/** An object's name, the version that was read, and any versions that were lost before they were overwritten. */
 export type Element = z.infer<typeof elementSchema>;
 
 export interface ObjectsRecords extends FinalReads<Element> {

@@ -108,6 +108,15 @@ describe('lost objects', () => {
     });
   });
 
+  test('an overwritten write is lost if a final read names it, and it was acknowledged', () => {
+    const history = [write(5, 0), write(5, 1, 'info'), write(5, 9)];
+    expect(measure(lostWrites, history, held([[5, 9, [0, 1]]]))).toMatchObject({
+      status: 'known',
+      value: 1,
+      note: expect.stringMatching(/^of 2 acknowledged; .*lost and then overwritten: 1$/),
+    });
+  });
+
   test('a write that one read missed and a later read returned is not lost', () => {
     const history = [write(5, 1), read(5, null), read(5, 1), write(5, 9)];
     expect(measure(lostWrites, history, held([[5, 9]]))).toMatchObject({

@@ -26,7 +26,7 @@ export const objects = defineChecks<ObjectsRecords>({
 
 /**
  * An object's last acknowledged write counts as lost if no write explains a final read of that
- * object.
+ * object. An earlier one counts if a final read names it.
  */
 function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
   const acknowledged = writes.filter(({ outcome }) => outcome === 'ok');
@@ -36,7 +36,14 @@ function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
   );
   const names = new Map(last.map(({ probe, name }) => [probe, name]));
   const outdated = judged.filter((one) => one.read.isFinal && byName.has(one.name)).filter(isLost);
+  const byVersion = new Map(acknowledged.map((one) => [`${one.name} ${one.version}`, one.probe]));
+  const replacedIn = ({ elements }: (typeof reads)[number]): readonly Probe[] =>
+    elements.flatMap(([name, , lost = []]) =>
+      lost.flatMap((version) => byVersion.get(`${name} ${version}`) ?? []),
+    );
+  const replaced = new Set(reads.flatMap(replacedIn));
   const places = reads.map((read) => {
+    const own = new Set(replacedIn(read));
     const lacking = new Set(
       outdated
         .filter(({ read: { seen } }) => !('read' in seen) && seen.evidence === read.evidence)
@@ -46,10 +53,13 @@ function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
       name: placeOf(read),
       isLastCopy: isInLastPass(read, reads),
       evidence: [read.evidence],
-      lacks: (write: Probe) => lacking.has(names.get(write) ?? ''),
+      lacks: (write: Probe) => own.has(write) || lacking.has(names.get(write) ?? ''),
     };
   });
-  const loss = lossAmong([...names.keys()], places);
+  const loss = lossAmong(
+    replaced.size > 0 ? acknowledged.map(({ probe }) => probe) : [...names.keys()],
+    places,
+  );
   const gone = outdated.flatMap(({ name, held }) => {
     const all = byName.get(name) ?? [];
     return held === undefined
@@ -58,8 +68,12 @@ function lostOf({ writes, judged, reads, missing }: ObjectsRecords): Count {
   });
   return {
     ...loss,
-    gone: [...new Set(gone.map(({ probe }) => probe))],
-    note: [loss.note, ...kindsOf(outdated)].join('; '),
+    gone: [...new Set([...gone.map(({ probe }) => probe), ...replaced])],
+    note: [
+      loss.note,
+      ...kindsOf(outdated),
+      ...(replaced.size > 0 ? [`lost and then overwritten: ${replaced.size}`] : []),
+    ].join('; '),
     notApplicable: whyNeverLost(writes),
     missing: missing ?? (loss.value === 0 ? overwrittenLoss(judged) : undefined),
   };
@@ -147,7 +161,7 @@ function positionsOf(found: readonly Judged[], { positions }: ObjectsRecords): r
 }
 
 function divergenceOf({ reads, missing }: ObjectsRecords): Count {
-  const differences = differing(reads, (element) => element.join(' version '));
+  const differences = differing(reads, ([name, version]) => `${name} version ${version}`);
   const names = new Set(differences.map((words) => words.split(' ')[0]));
   return {
     value: names.size,

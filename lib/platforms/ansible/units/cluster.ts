@@ -7,6 +7,7 @@ import type { Service } from '../../../core/cluster/service.ts';
 import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-startup.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
+import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import type { Guest } from '../machines/guest.ts';
 import { pacemakerNodes } from '../pacemaker/nodes.ts';
 import { PACEMAKER } from '../pacemaker/status.ts';
@@ -56,12 +57,12 @@ export async function clusterOf(
       (id) => !planned.some((one) => `${one}.service` === id),
     );
     const staying = started.filter((one) => !moved?.includes(`${one}.service`));
-    const own = { ...options, guest, planned, running: staying, mask: plan.mask };
-    const systemd = connections.use(await connectSystemd(own));
-    const units = { systemd, pacemaker, processesOf: processFinder(systemd, moved) };
     // `init` names no service, and must see all that can be one.
     const unnamed = plan.containers.length === 0 ? 'all' : 'none';
-    const machine = { ...units, containers: await chooseContainers(units, { ...own, unnamed }) };
+    const own = { ...options, guest, planned, running: staying, mask: plan.mask, unnamed } as const;
+    const systemd = connections.use(await connectSystemd(own));
+    const units = { systemd, pacemaker, processesOf: processFinder(systemd, moved) };
+    const machine = { ...units, containers: await chooseContainers(units, own) };
     connections.use(await followLogFiles({ ...own, machine }));
     return machine;
   };
@@ -70,7 +71,10 @@ export async function clusterOf(
     allAfterSettled(guests.filter((one) => !later.includes(one)).map((one) => connect(one))),
     startClients(options),
   ]);
-  const machines = connected.map((one): Machine => ({ ...machineOf(one, options), startClient }));
+  const startGateway = gatewayStarter(networks.networkSwitch, options);
+  const machines = connected.map(
+    (one): Machine => ({ ...machineOf(one, options), startClient, startGateway }),
+  );
   await untilRunning(
     machines.flatMap(({ services }) => services),
     options,

@@ -59,9 +59,11 @@ async function viewsOf({
       ...containers.flatMap(publishedPorts),
     ].filter((row) => !taken.has(row));
     for (const row of rows) taken.add(row);
+    const programs = all.map(({ name }) => name);
     views.push({
       id: `${guest.machine.name}/${service}`,
       declaredPorts: [],
+      programs: programs.includes('dockerd') ? [] : programs,
       isSleeping: false,
       ...parseSockets(rows.join('\n'), addresses),
     });

@@ -1,6 +1,7 @@
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import type { Guest } from '../machines/guest.ts';
 import { runsPacemaker } from '../pacemaker/status.ts';
+import { instancesByPosition } from './instances.ts';
 import type { Ask } from './relay.ts';
 import type { UnitProperties } from './unit-state.ts';
 
@@ -79,6 +80,8 @@ export interface WantedUnits {
   readonly planned: readonly string[];
   /** Those that provisioning has left running. */
   readonly running: readonly string[];
+  /** With `all`, the others get the names that a user should write. */
+  readonly unnamed?: 'all' | 'none';
 }
 
 export interface ChosenUnit {
@@ -99,14 +102,16 @@ export interface ChosenUnit {
 export async function chooseUnits(
   guest: Guest,
   ask: Ask,
-  { planned, running }: WantedUnits,
+  { planned, running, unnamed }: WantedUnits,
 ): Promise<readonly ChosenUnit[]> {
   const chosen = new Map<string, ChosenUnit>();
   const refusal = (name: string, why: string): UsageError => noSuchUnit(guest, name, why, running);
-  for (const name of new Set([...planned, ...running])) {
+  const instances = instancesByPosition(running);
+  const proposed = unnamed === 'all' ? instances.keys() : [];
+  for (const name of new Set([...planned, ...proposed, ...running])) {
     if (!/^[\w:.\\-]+(@[\w:.\\@-]+)?$/.test(name))
       throw refusal(name, 'that is no name of a unit or an instance');
-    const path = await ask('manager', 'LoadUnit', 's', `${name}.service`);
+    const path = await ask('manager', 'LoadUnit', 's', `${instances.get(name) ?? name}.service`);
     const properties = await ask('properties', path);
     const { Id: id, LoadState: load, SubState: state, TriggeredBy: triggers } = properties;
     const same = chosen.get(id);

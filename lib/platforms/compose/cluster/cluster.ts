@@ -18,6 +18,7 @@ import { BUSYBOX } from '../../docker/api/tools.ts';
 import { startBmcs } from '../../docker/bmc/start.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
+import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
 import { revisionIn } from '../project/plan.ts';
 import { declaredPorts, serviceIn, unescaped } from '../project/project.ts';
@@ -112,12 +113,14 @@ export async function startProject(
     await inspector.runScript(plan.afterUp);
   }
   const startClient = clientStarter(members, options);
+  const startGateway = gatewayStarter(hardware.networks.networkSwitch, options);
   const machines = topology.machines.map(({ name }) => {
     const own = members.filter(({ machine }) => machine === name);
     return projectMachine({
       name,
       hardware,
       startClient,
+      startGateway,
       bmc: bmcs.of(name),
       address: addressOf(own[0]?.planned, hardware, options),
       services: own.flatMap((member) => services.get(member) ?? []),

@@ -11,7 +11,10 @@ import type { Hardware } from './hardware.ts';
 import type { ProjectService } from './service.ts';
 
 export interface ProjectMachineOptions
-  extends Pick<Machine, 'name' | 'address' | 'missingData' | 'startClient' | 'bmc'> {
+  extends Pick<
+    Machine,
+    'name' | 'address' | 'missingData' | 'startClient' | 'startGateway' | 'bmc'
+  > {
   readonly services: readonly ProjectService[];
   readonly hardware: Hardware;
   readonly hasSkewableClock: boolean;

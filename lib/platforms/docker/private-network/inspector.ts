@@ -1,4 +1,5 @@
 import { isIPv4 } from 'node:net';
+import { basename } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type Docker from 'dockerode';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
@@ -52,8 +53,10 @@ async function viewOf(one: Inspected, options: HelperOptions): Promise<readonly 
       : (await agent.exec(SOCKETS)).output;
     const addresses = await addressesAt(agent);
     const top: { Processes: string[][] | null } = await container.top();
-    const isSleeping = (top.Processes ?? []).some((row) => SHORT_SLEEP.test(row.at(-1) ?? ''));
-    return [{ id, declaredPorts, isSleeping, ...parseSockets(sockets, addresses) }];
+    const commands = (top.Processes ?? []).map((row) => row.at(-1) ?? '');
+    const isSleeping = commands.some((command) => SHORT_SLEEP.test(command));
+    const programs = commands.map((command) => basename(command.split(' ')[0] ?? ''));
+    return [{ id, declaredPorts, programs, isSleeping, ...parseSockets(sockets, addresses) }];
   } catch (error) {
     const { State: after } = await container.inspect();
     if (after.Status === 'running' && after.Pid === before.Pid) throw error;

@@ -11,13 +11,13 @@ import type { Outcome } from '../../../core/model/system.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { builtInPlatform } from '../../../platforms/built-in/platform.ts';
 import { setUp } from '../../../platforms/docker/setup/set-up.ts';
+import { cephBlocks } from '../../../protocols/ceph/block.ts';
+import { classify } from '../../../protocols/ceph/errors.ts';
 import { DAMAGED, filled } from '../../../protocols/testing/bulk.ts';
 import { CEPH, CLIENT_MACHINE, POOL } from '../constants.ts';
-import { classify } from '../errors.ts';
 import { formCeph } from '../form.ts';
 import { ceph } from '../topology.ts';
-import { cephBlocks } from './block.ts';
-import { clientMachine, requestOnce } from './gateway.ts';
+import { builtInAccess, clientMachine, requestOnce } from './gateway.ts';
 
 /** Each block is stored in its own RBD object. */
 const settings = { blocks: 4, imageMiB: 16 };
@@ -26,7 +26,7 @@ const WITHIN_MS = 60_000;
 /** Longer than a placement group takes to change its primary. */
 const ANSWER_MS = 3_000;
 
-const blocks = cephBlocks();
+const blocks = cephBlocks(builtInAccess());
 const kept = new AsyncDisposableStack();
 let machines: readonly Machine[] = [];
 

@@ -1,38 +1,37 @@
 import type { z } from 'zod';
-import type { Machine } from '../../../core/cluster/machine.ts';
-import type { Client, WorkloadClientOptions } from '../../../core/model/system.ts';
-import { type GatewayOperation, openGatewayClient } from '../../../protocols/gateway/client.ts';
-import * as gateway from '../../../protocols/gateway/request.ts';
-import { CLIENT_MACHINE, GATEWAY_PORT } from '../constants.ts';
-import { classify } from '../errors.ts';
+import { type Machine, machineNamed } from '../../../core/cluster/machine.ts';
+import { ask, type CephAccess } from '../../../protocols/ceph/access.ts';
+import type { Endpoint } from '../../../protocols/endpoint.ts';
+import type { GatewayRequest } from '../../../protocols/gateway/request.ts';
+import { CLIENT_MACHINE, GATEWAY_PORT, IMAGE, osdOf, POOL } from '../constants.ts';
 
-/** Sends one request to the gateway on a new connection. The timeout includes connecting. */
+/** The built-in cluster, for the workloads. */
+export const builtInAccess = (osdsPerHost = 1): CephAccess => ({
+  gatewayOf: (machines) => gatewayOn(clientMachine(machines)),
+  poolsFor: async () => [{ pool: POOL }],
+  image: IMAGE,
+  osdsOn: async (machine) =>
+    machine === CLIENT_MACHINE
+      ? undefined
+      : Array.from({ length: osdsPerHost }, (_, index) => osdOf(machine) + 10 * index),
+});
+
+/** Sends one request to the gateway on a new connection. */
 export const requestOnce = <T>(
   machine: Machine,
-  question: gateway.GatewayRequest,
+  question: GatewayRequest,
   answer: z.ZodType<T>,
   withinMs: number,
-): Promise<T> => gateway.requestOnce(machine, question, answer, { port: GATEWAY_PORT, withinMs });
+): Promise<T> => ask(gatewayOn(machine), question, answer, withinMs);
 
-/** Opens a client of the cluster. It uses the gateway's librados, which locates the OSDs itself. */
-export const openCephClient = (
-  machines: readonly Machine[],
-  { clock, timeoutMs }: WorkloadClientOptions,
-  carryOut: GatewayOperation,
-): Client =>
-  openGatewayClient({
-    clock,
-    timeoutMs,
-    carryOut,
-    classify,
-    gateway: clientMachine(machines),
-    port: GATEWAY_PORT,
-  });
+export const clientMachine = (machines: readonly Machine[]): Machine =>
+  machineNamed(machines, CLIENT_MACHINE);
 
-/** Finds the client machine among the system's machines. */
-export function clientMachine(machines: readonly Machine[]): Machine {
-  const found = machines.find(({ name }) => name === CLIENT_MACHINE);
-  if (found === undefined)
-    throw new RangeError(`the ceph topology has no machine ${CLIENT_MACHINE}`);
-  return found;
-}
+/** A machine that is replaced gets another address. */
+const gatewayOn = (machine: Machine): Endpoint => ({
+  name: machine.name,
+  get address() {
+    return machine.address;
+  },
+  port: GATEWAY_PORT,
+});

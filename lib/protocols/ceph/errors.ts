@@ -1,6 +1,6 @@
 import { messageOf } from '../../core/errors/errors.ts';
 import type { OperationError } from '../../core/history/format/values.ts';
-import { GatewayError } from '../../protocols/gateway/request.ts';
+import { GatewayError } from '../gateway/request.ts';
 
 /**
  * Errors after which an operation definitely did not take effect. All of them come from the

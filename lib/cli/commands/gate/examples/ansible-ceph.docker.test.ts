@@ -1,0 +1,59 @@
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { parse, stringify } from 'yaml';
+import type { History } from '../../../../core/history/events.ts';
+import { temporaryFolder } from '../../../../core/testing/temporary-folder.ts';
+import { ANSIBLE_EXAMPLES } from '../../../testing/ansible-examples.ts';
+import { GATE_WITHIN } from '../../../testing/compose-examples.ts';
+import { changedExample } from '../../../testing/example-repository.ts';
+import { initIn } from '../../../testing/init-project.ts';
+import { runIn } from '../../../testing/protocol-project.ts';
+
+const EXAMPLE = join(ANSIBLE_EXAMPLES, 'ceph');
+const example = () => parse(readFileSync(join(EXAMPLE, 'blackstart.yaml'), 'utf8'));
+
+const notesIn = ({ events }: History): string =>
+  events
+    .of('phase')
+    .flatMap(({ notes = [] }) => notes)
+    .join();
+
+/** All copies share one provisioning. */
+function copy(): string {
+  const cwd = temporaryFolder();
+  cpSync(EXAMPLE, cwd, { recursive: true });
+  return cwd;
+}
+
+test('three copies survive a power cut', GATE_WITHIN, async () => {
+  const { status, output, history } = await runIn(copy());
+  expect(status, output).toBe(0);
+  expect(notesIn(history)).toContain('images (size 3, min_size 2)');
+  expect(history.events.of('observation').map(({ role }) => role)).toContain('primary');
+  const redundancy = history.events.of('redundancy').map(({ detail }) => detail);
+  expect(redundancy).toContainEqual(expect.stringContaining('2 of 3 monitors'));
+});
+
+test('a pool with one copy does not', GATE_WITHIN, async () => {
+  const changed = await changedExample(ANSIBLE_EXAMPLES, 'ceph', 'harmful-one-copy');
+  const [cwd, file] = [copy(), example()];
+  // Applying the revision is faster than provisioning it.
+  const revision = join(changed, 'blackstart.yaml');
+  file.scenarios[0].setup = [{ step: { playbook: { revision } }, target: { named: ['ceph1'] } }];
+  writeFileSync(join(cwd, 'blackstart.yaml'), stringify(file));
+  const { status, output, history, measurements } = await runIn(cwd);
+  expect(status, output).toBe(1);
+  const rto = measurements.find(({ measure }) => measure.name === 'rto.all');
+  // Objects and blocks were served again only after the power was back.
+  expect(rto?.findings).toMatchObject([{ isHealedFirst: true }, { isHealedFirst: true }]);
+  expect(notesIn(history)).toContain('volumes (size 1, min_size 1)');
+});
+
+test('init finds the OSDs and the monitors', GATE_WITHIN, async () => {
+  const { text, output } = await initIn(copy(), '--force', 'site.yml', '-i', 'inventory');
+  expect(output).toContain('a test operation succeeded');
+  expect(parse(text).topology.ansible.systems).toEqual({
+    storage: { ...example().topology.ansible.systems.storage, preloadMiB: 16 },
+  });
+});

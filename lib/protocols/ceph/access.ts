@@ -1,0 +1,51 @@
+import type { z } from 'zod';
+import type { Machine } from '../../core/cluster/machine.ts';
+import type { Client, WorkloadClientOptions } from '../../core/model/system.ts';
+import type { Endpoint } from '../endpoint.ts';
+import { type GatewayOperation, openGatewayClient } from '../gateway/client.ts';
+import { type GatewayRequest, requestOnce } from '../gateway/request.ts';
+import { classify } from './errors.ts';
+
+/** A pool, as a request to images/ceph/gateway.py names it. */
+export interface Pool {
+  readonly pool: string;
+  /** Of the workload's objects. */
+  readonly namespace?: string;
+  readonly erasure?: boolean;
+}
+
+export type PoolUse = 'objects' | 'block' | 'records';
+
+/** What the workloads need to know about a cluster, whether it is built in or the user's. */
+export interface CephAccess {
+  gatewayOf(machines: readonly Machine[]): Endpoint;
+  /** At least one. Those of one use stay the same during a run. */
+  poolsFor(use: PoolUse): Promise<readonly Pool[]>;
+  /** The name of the RBD image in each pool. */
+  readonly image: string;
+  /** The OSDs that answer the final read of a machine. Undefined reads as any client would. */
+  osdsOn(machine: string): Promise<readonly number[] | undefined>;
+}
+
+/** A final read waits until the placement groups have changed their primary. */
+export const LIST_WITHIN_MS = 30_000;
+
+/** The pool of an object, a block or a record. */
+export const poolOf = (pools: readonly Pool[], number: number): Pool | undefined =>
+  pools[number % pools.length];
+
+/** Sends one request on a new connection. */
+export const ask = <T>(
+  gateway: Endpoint,
+  request: GatewayRequest,
+  answer: z.ZodType<T>,
+  withinMs: number,
+): Promise<T> => requestOnce(gateway, request, answer, { port: gateway.port, withinMs });
+
+/** Opens a client of the cluster. It uses the gateway's librados, which locates the OSDs itself. */
+export const openCephClient = (
+  gateway: Endpoint,
+  { clock, timeoutMs }: WorkloadClientOptions,
+  carryOut: GatewayOperation,
+): Client =>
+  openGatewayClient({ clock, timeoutMs, carryOut, classify, gateway, port: gateway.port });

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { Receipts } from './receipts.ts';
+
+const acknowledged = async (): Promise<void> => undefined;
+const unanswered = (): Promise<void> => new Promise(() => undefined);
+
+test('only an acknowledged write is lost if its receipt is missing', async () => {
+  const receipts = new Receipts();
+  await receipts.write(5, 0, acknowledged);
+  void receipts.write(5, 1, unanswered);
+  await receipts.write(5, 2, acknowledged);
+  expect(receipts.elementsOf([[5, 2, [0, 2]]])).toEqual([[5, 2]]);
+  expect(receipts.elementsOf([[5, 2, [2]]])).toEqual([[5, 2, [0]]]);
+});
+
+test.for([
+  ['was acknowledged', acknowledged, [5, 2, [1]]],
+  ['may come later', unanswered, [5, 2]],
+] as const)('a deletion that %s explains the receipts that it removes', async ([, send, found]) => {
+  const receipts = new Receipts();
+  await receipts.write(5, 0, acknowledged);
+  const deletion = receipts.delete(5, send);
+  if (send === acknowledged) await deletion;
+  await receipts.write(5, 1, acknowledged);
+  await receipts.write(5, 2, acknowledged);
+  expect(receipts.elementsOf([[5, 2, [2]]])).toEqual([found]);
+});
