@@ -1,5 +1,6 @@
 import { isIPv4 } from 'node:net';
 import { inline } from '../../core/deployment/line.ts';
+import { serviceNameOf } from '../../core/deployment/plan.ts';
 import {
   canBeFilled,
   type FoundCluster,
@@ -37,10 +38,7 @@ export const scenarioLines = (
       ...(other === undefined ? restartLines(one, first) : failoverLines(one, cutVirtualIp)),
       ...virtualIpLines(one, cutVirtualIp, (changed) => topologyOf(clusters.with(index, changed))),
       ...catchUpLines(one, targetsOf(one.nodes)),
-      ...crashLines(
-        one,
-        isActivePassive(one) ? [`{ role: serving, of: ${one.name} }`] : targetsOf(services),
-      ),
+      ...crashLines(one, isActivePassive(one) ? [activeServer(one)] : targetsOf(services)),
       ...proxyLines(one, targetsOf),
       ...monitorLines(one, targetsOf),
     ];
@@ -143,6 +141,10 @@ function catchUpLines(cluster: FoundCluster, nodes: readonly string[]): readonly
     lastEntry: `{ at: after previous, step: { write: { on: ${name}, mib: ${mib} } } }   # a proposal: what you write during a long repair`,
   });
 }
+
+/** A target without a service would also hit the others on that machine. */
+const activeServer = ({ name, nodes: [id = ''] }: FoundCluster): string =>
+  inline({ role: 'serving', of: name, service: serviceNameOf({ id }) });
 
 /** Each service has a restart policy of its own. */
 const crashLines = (cluster: FoundCluster, targets: readonly string[]): readonly string[] =>

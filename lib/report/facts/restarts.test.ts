@@ -35,3 +35,14 @@ test.for<[string, LiteralFault, Restart[], number[]]>([
   ]);
   expect(unplannedRestartsIn(history).map(({ exitedMs }) => exitedMs)).toEqual(times);
 });
+
+test('the exit of a fenced machine is no unplanned restart', () => {
+  const fence = { type: 'fence', machine: 'a', by: 'b', orderedAt: 990, uncertaintyMs: 0 } as const;
+  const history = historyOf(literalHistory([]).header, [
+    { t: 500, type: 'phase', phase: 'steady' },
+    { t: 1_000, ...fence, power: 'off', proofs: [] },
+    { t: 3_000, ...fence, power: 'on', proofs: [] },
+    { t: 10_000, type: 'end', outcome: 'complete', restarts: [exit(1_050), exit(4_000)] },
+  ]);
+  expect(unplannedRestartsIn(history)).toEqual([exit(4_000)]);
+});

@@ -4,6 +4,7 @@ import type { EventOf } from '../../core/history/history.ts';
 import { entryName, isStep, isUntargeted } from '../../core/model/step.ts';
 import { formatMs } from '../../core/text/duration.ts';
 import { shortList } from '../../core/text/short-list.ts';
+import { fencesOf } from './fences.ts';
 
 /** The faults that end each of their targets once. The last two reboot the machine when they are healed. */
 const ENDING: readonly string[] = [
@@ -23,7 +24,7 @@ const ENDING: readonly string[] = [
 type Entry = EventOf<'injection'> & { readonly until: number };
 
 /**
- * The restarts from the steady phase on that no fault or step has ordered. An exit during a fault such as a partition
+ * The restarts from the steady phase on that no fault, step or fencing has ordered. An exit during a fault such as a partition
  * is among them, because only the logs can show whether that fault has led to it.
  */
 export function unplannedRestartsIn(history: History): readonly Restart[] {
@@ -35,7 +36,15 @@ export function unplannedRestartsIn(history: History): readonly Restart[] {
   const planned = new Set(entriesIn(history).flatMap((entry) => orderedBy(entry, all)));
   // What is still down at the final phase is reported as down, and is started only to be read.
   const isRepair = ({ exitedMs, startedMs }: Restart) => exitedMs < final && startedMs >= final;
-  return all.filter((one) => one.startedMs >= steady && !planned.has(one) && !isRepair(one));
+  const fences = fencesOf(history);
+  const isFenced = ({ machine, exitedMs }: Restart) =>
+    fences.some(
+      ({ from, to = final, ...one }) =>
+        one.machine === machine && from <= exitedMs && exitedMs <= to,
+    );
+  return all.filter(
+    (one) => one.startedMs >= steady && !isFenced(one) && !planned.has(one) && !isRepair(one),
+  );
 }
 
 const entriesIn = ({ events }: History): readonly Entry[] =>

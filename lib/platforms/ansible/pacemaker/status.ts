@@ -31,6 +31,9 @@ echo "$status"
 dc=$(echo "$status" | sed -n 's/.*<current_dc .* name="\\([^"]*\\)".*/\\1/p')
 [ -z "$dc" ] || timeout 3 crmadmin --status "$dc" || true`;
 
+/** The line that the DC logs for each of our polls. */
+export const POLL_LINE = /\bnotice: Current ping state: /;
+
 /** Undefined if Pacemaker does not answer on that machine, which may lose power at any time. */
 export async function statusAt(guest: Pick<Guest, 'exec'>): Promise<ClusterStatus | undefined> {
   const result = await guest.exec(['sh', '-c', PRINT_STATUS]).catch(() => undefined);

@@ -5,6 +5,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { demultiplex } from '../../docker/api/demultiplex.ts';
 import { startIn } from '../../docker/api/exec.ts';
 import { ENTER, type Guest } from '../machines/guest.ts';
+import { POLL_LINE } from '../pacemaker/status.ts';
 import { objectIn } from './relay.ts';
 import { exitCodeOf } from './unit-state.ts';
 
@@ -64,6 +65,7 @@ const NOTICE = 5;
 /** Blackstart or its container causes these lines. A server would not log them, so they explain nothing. */
 const OF_HARNESS = [
   new RegExp(HOLD),
+  POLL_LINE,
   /^systemd: .*\bCondition\w+=(!container|!\/run\/blackstart\/skipping|\/dev\/tty0)\b/,
   // See drop-ins.ts.
   /^systemd: Reload(ing)?(\.+$| requested from client | finished in )/,

@@ -2,6 +2,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
 import type { Building } from '../../docker/docker-platform.ts';
+import { POLL_LINE } from '../pacemaker/status.ts';
 import type { InspectedMachine } from './inspector.ts';
 import { JOURNAL, type UnitLog } from './journal.ts';
 import { isLog, LOG_NAME, type LogName, linesOf, outputOf } from './log-lines.ts';
@@ -225,7 +226,9 @@ async function readNew(
       file.spentUntil = Math.min(now, from + text.length / BYTES_PER_MS);
       const skipped =
         skippedBytes > 0 ? [mask(`blackstart: skipped ${skippedBytes} bytes of ${name}`)] : [];
-      const lines = [...skipped, ...linesOf(name, text, mask)];
+      const lines = [...skipped, ...linesOf(name, text, mask)].filter(
+        (one) => !POLL_LINE.test(one),
+      );
       owner.log.add({ kind: 'output', lines, invocation: '', exitCode: undefined });
       for (const line of lines)
         onLog({ machine: machine.systemd.guest.machine.name, service: owner.name, line });
