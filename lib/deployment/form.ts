@@ -45,7 +45,7 @@ export const formOf =
       throw await withRemedy(error, protocol, services);
     });
     await system.connect?.(machines, waiting);
-    await system.inspect?.(machines);
+    await system.inspect?.(machines, waiting);
     const { watch, redundancy, redundancyWithoutLoad = redundancy } = system;
     await untilRedundant(
       `${name} has full redundancy`,

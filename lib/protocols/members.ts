@@ -65,7 +65,7 @@ export interface ProtocolSystem extends Omit<System, 'name' | 'after' | 'form' |
   /** Replaces `logIn`, for a client library that connects to the cluster as a whole. */
   readonly connect?: (machines: readonly Machine[], waiting: StartupWaitOptions) => Promise<void>;
   /** Finds out what the credentials allow, once every node has accepted them. */
-  readonly inspect?: (machines: readonly Machine[]) => Promise<void>;
+  readonly inspect?: (machines: readonly Machine[], waiting?: StartupWaitOptions) => Promise<void>;
 }
 
 /** A server is up, and rejects the credentials. */

@@ -2,7 +2,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../core/errors/errors.ts';
-import type { DataModel } from '../../core/model/system.ts';
+import type { DataModel, FormOptions } from '../../core/model/system.ts';
 import { TLS_ERROR } from '../endpoint.ts';
 import { onceCaughtUp } from '../final-read.ts';
 import type { Members, ProtocolSystem } from '../members.ts';
@@ -39,8 +39,8 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
   let notes: readonly string[] = [];
   return {
     logIn: async (server, inRun) => void (await account.logIn([await keystoneAt(server, inRun)])),
-    inspect: async (machines) => {
-      await untilEntered(members, () => cloud.enter(firstOf(machines)));
+    inspect: async (machines, waiting) => {
+      await untilEntered(members, () => cloud.enter(firstOf(machines)), waiting);
       notes = bypassNotes(members, cloud, firstOf(machines));
     },
     notes: () => notes,
@@ -71,7 +71,11 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
 /** A proxy needs a few health checks, and a virtual IP an election. */
 const ENTERS_WITHIN_MS = 60_000;
 
-async function untilEntered({ name, mask }: Members, enter: () => Promise<void>): Promise<void> {
+async function untilEntered(
+  { name, mask }: Members,
+  enter: () => Promise<void>,
+  { signal, isHostBusy }: Partial<FormOptions> = {},
+): Promise<void> {
   const poll = async (): Promise<PollResult<Error | undefined>> => {
     try {
       await enter();
@@ -85,7 +89,11 @@ async function untilEntered({ name, mask }: Members, enter: () => Promise<void>)
     }
   };
   const how = { clock: monotonicClock, withinMs: ENTERS_WITHIN_MS, everyMs: 1_000 };
-  const refusal = await eventually(`${name} serves at the URLs of its users`, poll, how);
+  const refusal = await eventually(`${name} serves at the URLs of its users`, poll, {
+    ...how,
+    signal,
+    isHostBusy,
+  });
   if (refusal !== undefined) throw refusal;
 }
 
