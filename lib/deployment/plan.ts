@@ -15,11 +15,14 @@ import { maskerOf } from '../core/text/masker.ts';
 import type { Members } from '../protocols/members.ts';
 import type { Reference, SystemOptions } from '../protocols/options.ts';
 import type { Server } from '../protocols/servers.ts';
-import { credentialOf } from './credentials.ts';
+import { planBmcs, withBmcPart } from './bmcs/plan.ts';
+import { credentialOf, whyNoReference } from './credentials.ts';
 import { endpoints } from './directory.ts';
 import { assertSomeStart, heldBackIn, presentServers } from './held-back.ts';
 import { protocolOf, type SystemServers, serversOfSystem } from './members.ts';
-import { type CommonOptions, whyNoReference } from './options.ts';
+import type { CommonOptions } from './options.ts';
+import { runFiles } from './run-files.ts';
+import { serversAt, urlAddresses } from './url-hosts.ts';
 
 export const START_WITHIN_MS = 120_000;
 
@@ -88,7 +91,11 @@ export function planProject(
     }),
   );
   const firstAddresses = namespaces.flatMap(({ interfaces }) => interfaces[0]?.address ?? []);
-  const secrets = read.secrets(systems.flatMap((system) => system.secrets));
+  const bmcs = planBmcs(options.bmcs ?? {}, { containers: placed, namespaces }, read);
+  const secrets = read.secrets([
+    ...systems.flatMap((system) => system.secrets),
+    ...bmcs.map(({ password }) => password),
+  ]);
   maskInUnexpectedErrors(secrets);
   const plan = read.complete({
     folder,
@@ -97,6 +104,7 @@ export function planProject(
     namespaces,
     startWithinMs: startWithin,
     ...(heldBack.length > 0 && { heldBack }),
+    ...(bmcs.length > 0 && { bmcs }),
     containers: placed.map((one) => ({
       ...one,
       dataFolders: systems
@@ -107,6 +115,9 @@ export function planProject(
       ...new Set([
         ...firstAddresses,
         ...systems.flatMap(({ servers }) => servers.entries.map(({ address }) => address)),
+        ...(systems.some(({ own }) => protocolOf(own).followsUrls)
+          ? urlAddresses({ networks, namespaces }, names)
+          : []),
       ]),
     ],
     storesData: systems
@@ -120,7 +131,7 @@ export function planProject(
     mask: maskerOf(secrets),
   });
   return {
-    plan,
+    plan: withBmcPart(plan),
     systems: systems.map(({ name, own, servers: planned, secrets }) => {
       let running: readonly Machine[] = [];
       const followed = (server: Server): Server => ({
@@ -144,6 +155,8 @@ export function planProject(
         name,
         ...presentServers(servers),
         endpointOf,
+        ...(protocolOf(own).followsUrls && { serversAt: serversAt(plan, names) }),
+        files: runFiles(read, [...planned.monitors, ...planned.nodes], () => running),
         mask: plan.mask,
         follow: (machines) => {
           running = machines;
@@ -171,6 +184,7 @@ function passwordsOf(
   const all = [
     [options.password, nodes],
     [protocolOf(options).monitors?.given(options).password, monitors],
+    ...(protocolOf(options).secretsIn?.(options) ?? []).map((one) => [one, nodes] as const),
   ] as const;
   return all.flatMap(([reference, of]) => {
     const why = whyNoReference(reference);

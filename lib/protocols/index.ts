@@ -1,9 +1,11 @@
 import { amqp } from './amqp/protocol.ts';
+import { ceph } from './ceph/protocol.ts';
 import { etcd } from './etcd/protocol.ts';
 import { http } from './http/protocol.ts';
 import { memcached } from './memcached/protocol.ts';
 import { mongodb } from './mongodb/protocol.ts';
 import { mysql } from './mysql/protocol.ts';
+import { openstack } from './openstack/protocol.ts';
 import { postgresql } from './postgresql/protocol.ts';
 import type { Signature, WireProtocol } from './protocol.ts';
 import { redis } from './redis/protocol.ts';
@@ -19,8 +21,10 @@ const [first, ...others] = [
   redisCluster,
   redis,
   memcached,
+  ceph,
   s3,
   etcd,
+  openstack,
   http,
 ] as const;
 

@@ -1,6 +1,7 @@
 import type { Proof } from '../history/format/fault-events.ts';
 import type { Instant, TickSource } from '../history/instant.ts';
 import type { CacheLoss, CacheLossPolicy, MachineDisk } from './disk.ts';
+import type { MachineBmc } from './fencing/bmc.ts';
 import type { HealthCheck } from './health-check.ts';
 import type {
   ImposeOptions,
@@ -61,10 +62,17 @@ export interface TrafficFilter {
   readonly notFrom?: readonly string[];
 }
 
-/** Bytes that arrived at a machine's own addresses, and at those that its services have added. */
+/** Bytes that arrived at a machine's own addresses, at those that its services have added, and at loopback. */
 export interface ReceivedBytes {
   readonly own: number;
   readonly virtual: number;
+  readonly loopback: number;
+}
+
+/** Files by the paths that the user's playbooks have for them. A relative path starts at the project's folder. */
+export interface WrittenFiles {
+  paths(): Promise<readonly string[]>;
+  read(path: string): Promise<string | undefined>;
 }
 
 /** The power supply of a machine. */
@@ -129,18 +137,33 @@ export interface Machine extends Optional<MachineParts> {
   readonly missingData?: (fault?: 'wipe') => Promise<readonly Proof[]>;
   /** Checks for what is active on it now besides its services, such as timers and containers. */
   readonly healthChecks?: () => Promise<readonly HealthCheck[]>;
+  /** What provisioning has written outside the machines. All machines of a run have the same. */
+  readonly writtenFiles?: WrittenFiles | undefined;
   /** Ticks for each of its packets that matches a pcap-filter(7) expression. */
   readonly packets?: (filter: string) => TickSource;
+  /** Set if the user has given it one. */
+  readonly bmc?: MachineBmc | undefined;
+  /** The addresses that its kernel has now, including virtual IPs. */
+  readonly addresses?: () => Promise<readonly string[]>;
   /** Counts the bytes that its servers receive, except the harness's status checks. */
   readonly receivedBytes?: (filter: TrafficFilter) => Promise<ReceivedBytes>;
   /** Starts the user's own client, on the clients' side of the network. */
   readonly startClient?: StartClient;
+  /** Starts a gateway there too. It ends with the cluster. */
+  readonly startGateway?: StartGateway;
   /**
    * Lowers or restores the CPU priority of its services. They yield to other clusters while they
    * are not being measured.
    */
   giveWay?(yes: boolean): Promise<void>;
 }
+
+/** A machine with other members. A spread would keep only the present values of their getters. */
+export const machineWith = (machine: Machine, own: Partial<Machine>): Machine =>
+  Object.defineProperties(
+    { ...machine },
+    { ...Object.getOwnPropertyDescriptors(machine), ...Object.getOwnPropertyDescriptors(own) },
+  );
 
 /** A machine whose power cannot be cut always has it. */
 export const hasPower = ({ power }: Machine): boolean => power?.isOn() ?? true;
@@ -168,6 +191,24 @@ export function machineNamed(machines: readonly Machine[], name: string): Machin
   return machine;
 }
 
+/** A program in a built-in image, through which the harness uses a product's client library. */
+export interface GatewayPlan {
+  /** The name of its log. */
+  readonly name: string;
+  readonly image: string;
+  /** It must listen at the port in the variable PORT. */
+  readonly command: readonly string[];
+}
+
+/** It may not listen yet. */
+export interface Gateway extends Host {
+  readonly port: number;
+  /** @throws HarnessError if it has exited, which is no failure of the product */
+  readonly assertRunning: () => Promise<undefined>;
+}
+
+export type StartGateway = (plan: GatewayPlan) => Promise<Gateway>;
+
 /** A running process of the user's own client. */
 export interface ClientProcess {
   /** Writes a line to its standard input. */
@@ -178,8 +219,9 @@ export interface ClientProcess {
   close(): void;
 }
 
-/** Starts a process in a client container. `onLine` returns false for a line that is no answer. */
+/** Starts a process in a client container, with further variables. `onLine` returns false for a line that is no answer. */
 export type StartClient = (
   service: string,
   onLine: (line: string) => boolean,
+  environment: Readonly<Record<string, string>>,
 ) => Promise<ClientProcess>;

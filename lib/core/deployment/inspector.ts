@@ -15,6 +15,8 @@ export interface ContainerView {
   readonly connections: readonly (SocketAddress & { readonly fromPort: number })[];
   /** The ports that its service or its image declares. */
   readonly declaredPorts: readonly number[];
+  /** The names of its processes. */
+  readonly programs: readonly string[];
   /** Whether one of its scripts is in a `sleep` that will end soon. */
   readonly isSleeping: boolean;
 }
@@ -22,6 +24,7 @@ export interface ContainerView {
 export interface TraceOptions {
   /** The id of the container whose traffic is watched. */
   readonly from: string;
+  /** Here, an address may also be a subnet, or `::1`. */
   readonly to: readonly SocketAddress[];
   /** Connections to these are refused meanwhile. */
   readonly blocked: readonly SocketAddress[];

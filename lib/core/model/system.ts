@@ -170,7 +170,7 @@ export interface DataModel {
    * Reads all data from this machine itself, after it has caught up with its peers. Absent if the
    * data model stores nothing for a final read.
    */
-  readonly readAll?: (machine: Machine) => Promise<readonly Json[]>;
+  readonly readAll?: (machine: Machine, settings?: WorkloadSettings) => Promise<readonly Json[]>;
   /**
    * Like `readAll`, but does not wait for the peers. It reads a node that is about to be rebuilt.
    * Without it, the assertions on such a node's data are unknown.
@@ -207,6 +207,8 @@ export interface System {
    * default, all systems before it in the topology.
    */
   readonly after?: readonly string[];
+  /** The built-in images that its clients need. */
+  readonly images?: readonly string[];
   /** The roles that its machines can report. By default, they may report either. */
   readonly roles?: readonly ('primary' | 'replica')[];
   /** Called before it is formed, in a run whose members can change. */

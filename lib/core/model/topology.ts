@@ -18,6 +18,8 @@ export interface ServicePlan {
   /** Set for a built-in product. */
   readonly release?: Release;
   readonly port: number;
+  /** A port on which it listens only while its machine is the active one. */
+  readonly activePort?: number;
   /**
    * Environment variables with values that only the harness knows, such as addresses. `all` is the
    * machines of the topology that defined the service, even if they are shared with others.
@@ -155,10 +157,16 @@ const BUILT_IN: PlatformPlan = {
 export const platformPlanOf = ({ platform = BUILT_IN }: Topology): PlatformPlan => platform;
 
 /** The images that Blackstart builds for a topology. */
-export const imagesOf = ({ machines, platform, upgrades = [] }: Topology): readonly string[] => [
+export const imagesOf = ({
+  machines,
+  systems,
+  platform,
+  upgrades = [],
+}: Topology): readonly string[] => [
   ...new Set([
     'machine',
     ...(platform?.images ?? machines.flatMap(({ services }) => services.map(({ image }) => image))),
+    ...systems.flatMap(({ images = [] }) => images),
     ...upgrades.map(({ versions, version }) => imageOfVersion(versions, version)),
   ]),
 ];

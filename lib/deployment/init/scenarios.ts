@@ -1,8 +1,10 @@
 import { isIPv4 } from 'node:net';
 import { inline } from '../../core/deployment/line.ts';
+import { serviceNameOf } from '../../core/deployment/plan.ts';
 import {
   canBeFilled,
   type FoundCluster,
+  isActivePassive,
   monitorsOf,
   PROPOSED_MIB,
   throughHost,
@@ -36,7 +38,7 @@ export const scenarioLines = (
       ...(other === undefined ? restartLines(one, first) : failoverLines(one, cutVirtualIp)),
       ...virtualIpLines(one, cutVirtualIp, (changed) => topologyOf(clusters.with(index, changed))),
       ...catchUpLines(one, targetsOf(one.nodes)),
-      ...crashLines(one, targetsOf(services)),
+      ...crashLines(one, isActivePassive(one) ? [activeServer(one)] : targetsOf(services)),
       ...proxyLines(one, targetsOf),
       ...monitorLines(one, targetsOf),
     ];
@@ -44,8 +46,20 @@ export const scenarioLines = (
   ...staysUpLines(clusters),
 ];
 
-const workloadLine = ({ name, protocol, load }: FoundCluster): string =>
-  `    - ${protocol.workload}: ${inline({ on: name, name, ratePerSecond: 50, clients: 3, ...protocol.load, ...load })}`;
+const workloadLines = ({
+  name,
+  protocol,
+  load,
+  furtherLoads = [],
+}: FoundCluster): readonly string[] => [
+  `    - ${protocol.workload}: ${inline({ on: name, name, ratePerSecond: 50, clients: 3, ...protocol.load, ...load })}`,
+  ...furtherLoads.map((one) => `    - ${one.workload}: ${inline({ on: name, ...one.load })}`),
+];
+
+const furtherLimits = ({ furtherLoads = [] }: FoundCluster): readonly string[] =>
+  furtherLoads.flatMap(({ neverMeasure }) =>
+    neverMeasure ? `    - { measure: ${neverMeasure}, atMost: 0 }` : [],
+  );
 
 const limitLine = (seconds: number): string =>
   `    - { measure: rto.all, atMost: ${seconds}s }   # a proposal: write the downtime that you can accept`;
@@ -67,7 +81,7 @@ const restartLines = (cluster: FoundCluster, target: string): readonly string[] 
 /** Each fault outlasts the limit unless clients are served, so a cluster that only waits for its node fails. */
 function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly string[] {
   const { name, hasLeader, hasShards } = cluster;
-  const hasVirtualIp = isIPv4(throughHost(cluster) ?? '');
+  const hasVirtualIp = isIPv4(throughHost(cluster) ?? '') && !isActivePassive(cluster);
   const owners = ownersOf(cluster);
   // The clients of a cache avoid a server that has failed, so later faults must follow their load.
   const serving = hasShards ? owners : `{ role: serving, of: ${name} }`;
@@ -84,6 +98,8 @@ function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly st
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
       ...(hasVirtualIp ? [cutVirtualIp] : []),
     ],
+    // The next node starts the server only after the fencing.
+    ...(isActivePassive(cluster) && { limitSeconds: 45 }),
   });
 }
 
@@ -125,6 +141,10 @@ function catchUpLines(cluster: FoundCluster, nodes: readonly string[]): readonly
     lastEntry: `{ at: after previous, step: { write: { on: ${name}, mib: ${mib} } } }   # a proposal: what you write during a long repair`,
   });
 }
+
+/** A target without a service would also hit the others on that machine. */
+const activeServer = ({ name, nodes: [id = ''] }: FoundCluster): string =>
+  inline({ role: 'serving', of: name, service: serviceNameOf({ id }) });
 
 /** Each service has a restart policy of its own. */
 const crashLines = (cluster: FoundCluster, targets: readonly string[]): readonly string[] =>
@@ -174,7 +194,14 @@ interface Faults {
 /** Empty without faults. */
 function scenario(
   cluster: FoundCluster,
-  { name, title, faults, lastEntry, limitSeconds = 20, topology = [] }: Faults,
+  {
+    name,
+    title,
+    faults,
+    lastEntry,
+    limitSeconds = cluster.protocol.failoverSeconds ?? 20,
+    topology = [],
+  }: Faults,
 ): readonly string[] {
   if (faults.length === 0) return [];
   return [
@@ -182,7 +209,7 @@ function scenario(
     `  title: ${title}`,
     ...topology.map((line) => `  ${line}`),
     '  workloads:',
-    workloadLine(cluster),
+    ...workloadLines(cluster),
     '  schedule:',
     ...faults.map(
       (one, index) => `    - { at: ${index === 0 ? '1s' : 'after recovery'}, fault: ${one} }`,
@@ -191,6 +218,7 @@ function scenario(
     '  expect:',
     limitLine(limitSeconds),
     ...(cluster.protocol.storesData ? [NOTHING_LOST] : []),
+    ...furtherLimits(cluster),
     '',
   ];
 }
@@ -201,11 +229,12 @@ function blackoutLines(clusters: readonly FoundCluster[]): readonly string[] {
     '- name: blackout',
     '  title: All machines lose power at once',
     '  workloads:',
-    ...clusters.map(workloadLine),
+    ...clusters.flatMap(workloadLines),
     '  schedule:',
     '    - { at: 3s, fault: { power-cycle: { offFor: 3s } }, target: all }',
     '  expect:   # a service that stays down fails every scenario',
     hasStore ? NOTHING_LOST : limitLine(60),
+    ...clusters.flatMap(furtherLimits),
     '',
   ];
 }
@@ -216,10 +245,11 @@ const staysUpLines = (clusters: readonly FoundCluster[]): readonly string[] => [
   '  title: All services keep running under load',
   '  timing: { watchMs: 75s }   # long enough to see a service that crashes once a minute',
   '  workloads:',
-  ...clusters.map(workloadLine),
+  ...clusters.flatMap(workloadLines),
   '  schedule:',
   '    - { at: 1s, fault: { none: { lasts: 1s } }, target: all }',
   '  expect:',
   limitLine(20),
   ...(clusters.some(({ protocol }) => protocol.storesData) ? [NOTHING_LOST] : []),
+  ...clusters.flatMap(furtherLimits),
 ];

@@ -20,6 +20,7 @@ import { type ConfigureOptions, configure } from './configure.ts';
 import { type Group, groupsOf } from './groups.ts';
 import { withoutHealthChecks } from './health-ports.ts';
 import { acceptedLogins, accessTo, type LoginSearch } from './logins.ts';
+import { withMovedServers } from './moved.ts';
 import type { Listener, RunningProject } from './project.ts';
 import { serversBehind, traceRoutes } from './routes.ts';
 import { namesOf } from './settings.ts';
@@ -37,7 +38,7 @@ export async function discover(
   const { read, progress } = project;
   const guesses = recognise(read);
   const expected = guesses
-    .filter((one) => serverIn(one)?.protocol.servers === 'replicating')
+    .filter((one) => ['replicating', 'on-database'].includes(serverIn(one)?.protocol.servers ?? ''))
     .map(({ name }) => name);
   if (script !== undefined) {
     await survey(project, { expected, starting: expected, until: 'listening' });
@@ -61,9 +62,14 @@ export async function discover(
   const routes = await traceRoutes({ ...search, listeners, logins }, state.links);
   const options = { ...search, listeners, logins, routes, reasons: await exitsIn(project) };
 
-  const all = await withoutHealthChecks(groupsOf({ ...state, listeners }, options), options);
+  const all = await withoutHealthChecks(
+    withMovedServers(groupsOf({ ...state, listeners }, options), options),
+    options,
+  );
   // Many products have a status page, which says nothing about their data.
-  const main = all.filter((one) => !isStateless(one) || one.nodes.length + one.entries.length > 1);
+  const main = all.filter(
+    (one) => !isStateless(one) || one.managers || one.nodes.length + one.entries.length > 1,
+  );
   const groups = main.length > 0 || guesses.some(({ kind }) => kind === 'database') ? main : all;
   const clusters: FoundCluster[] = [];
   for (const group of groups) {
@@ -138,6 +144,7 @@ async function loggedIn(
   search: LoginSearch,
 ): Promise<readonly [Listener, Login | undefined]> {
   const { clock, signal } = search;
+  if (server.protocol.discovery.findSettings !== undefined) return [server, undefined];
   for (const waitMs of [0, REFUSED_FOR_MS]) {
     await clock.sleep(waitMs, signal);
     for await (const login of acceptedLogins([server], search)) {

@@ -11,6 +11,8 @@ export interface Group {
   readonly monitors: readonly Listener[];
   /** The ports of proxies that lead only to these nodes. The one that clients most likely use is first. */
   readonly entries: readonly Listener[];
+  /** Set if its only node is a cluster manager that runs the server on one machine at a time: the ids of all of them. */
+  readonly managers?: readonly string[];
 }
 
 /** Sorts the listeners of a project into systems. A container is a node or a monitor of at most one. */
@@ -38,8 +40,9 @@ export function groupsOf(
   };
   const groupOf = (protocol: WireProtocol, nodes: readonly Listener[]): Group => {
     const isNode = (id: string) => nodes.some((one) => one.id === id);
-    const monitors = (protocol.monitors ? serversOf(protocol.monitors.name) : []).filter(({ id }) =>
-      links.some(({ from, to }) => from === id && isNode(to)),
+    const monitors = (protocol.monitors ? serversOf(protocol.monitors.name) : []).filter(
+      ({ id, signature }) =>
+        signature.program !== undefined || links.some(({ from, to }) => from === id && isNode(to)),
     );
     for (const { id } of [...nodes, ...monitors]) taken.add(id);
     const entries = proxies.filter(
@@ -73,7 +76,7 @@ export function groupsOf(
     const groups =
       protocol.servers === 'replicating'
         ? linkedGroups(servers, links)
-        : groupsBy(servers, protocol.servers === 'sharded' ? () => true : areOneSite);
+        : groupsBy(servers, protocol.servers === 'stateless' ? areOneSite : () => true);
     return groups.map((nodes) => groupOf(protocol, nodes));
   });
 }

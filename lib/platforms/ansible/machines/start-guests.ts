@@ -2,12 +2,14 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { sum } from '../../../core/lists.ts';
 import { machineContainerName } from '../../docker/api/container-names.ts';
 import { labels as labelNames } from '../../docker/api/labels.ts';
+import { type Bmcs, startBmcs } from '../../docker/bmc/start.ts';
 import { dockerDisk, type PoweredDisk } from '../../docker/disks/disk.ts';
 import type { Building } from '../../docker/docker-platform.ts';
 import {
   type PrivateNetworks,
   startPrivateNetworks,
 } from '../../docker/private-network/networks.ts';
+import { type GuestDisks, withFurtherDisks } from '../disks/attach.ts';
 import { isNewHost } from '../new-hosts/provisioned.ts';
 import type { AnsiblePlan, PlannedHost } from '../plan.ts';
 import { type Surroundings, startSurroundings } from '../surroundings/start.ts';
@@ -35,6 +37,7 @@ export interface GuestsOptions extends Building {
 export interface Guests {
   readonly networks: PrivateNetworks;
   readonly surroundings: Surroundings;
+  readonly bmcs: Bmcs;
   /** In the order of the plan's hosts. */
   readonly guests: readonly Guest[];
   /**
@@ -65,6 +68,7 @@ export async function startGuests(
     createDisks(options),
   ]);
   const surroundings = await startSurroundings({ ...options, networks }, cleanUp);
+  const bmcs = await startBmcs({ ...options, networks }, cleanUp);
   options.signal?.throwIfAborted();
   const guests = await allAfterSettled(
     disks.map(({ host, disk }) =>
@@ -84,7 +88,11 @@ export async function startGuests(
   return {
     networks,
     surroundings,
-    guests,
+    bmcs,
+    guests: guests.map((one) => ({
+      ...one,
+      machine: { ...one.machine, bmc: bmcs.of(one.machine.name) },
+    })),
     save: async (to, onTaken) => {
       await snapshotTogether(
         guests,
@@ -103,12 +111,12 @@ async function withStore(options: GuestsOptions): Promise<DisksOptions> {
 
 async function createDisks(
   options: GuestsOptions,
-): Promise<readonly { host: PlannedHost; disk: PoweredDisk }[]> {
+): Promise<readonly { host: PlannedHost; disk: GuestDisks }[]> {
   const { docker, run, labels, from, cachedRoot } = options;
   const stored = await withStore(options);
   const { store, hosts } = stored;
   // A full store would give a machine I/O errors before its own disk is full.
-  await store.grow(sum(hosts, ({ diskMiB }) => diskMiB));
+  await store.grow(sum(hosts, ({ diskMiB, disks = [] }) => diskMiB + sum(disks, ({ mib }) => mib)));
   const blank = hosts.filter(({ name }) => from === undefined || isNewHost(options.plan, name));
   await loadImages({ ...stored, hosts: blank }, cachedRoot);
   if (from !== undefined)
@@ -125,7 +133,7 @@ async function createDisks(
         labels: { ...labels, [labelNames.machine]: host.name },
         folders: 0,
         barriers: 'on',
-      }),
+      }).then((root) => withFurtherDisks(root, host, stored)),
     })),
   );
 }

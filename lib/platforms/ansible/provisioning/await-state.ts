@@ -4,6 +4,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { BUSYBOX, FAILED_ON_CLONE } from '../machines/guest.ts';
+import { awaitResources, withMoved } from '../pacemaker/settle.ts';
 import { type Booted, inGuest } from './booted.ts';
 import { linksBetween } from './links.ts';
 import {
@@ -36,6 +37,7 @@ export const awaitStarts = (booted: Booted): Promise<readonly Observed[]> =>
 /** The state that provisioning has left. The sysctls of `fresh` machines depend on the host, and are left out. */
 export async function recordState(booted: Booted, fresh: readonly MachineState[]): Promise<State> {
   const before = await awaitStarts(booted);
+  await awaitResources(booted, before);
   await monotonicClock.sleep(LASTING_MS, booted.signal);
   const machines = (await observe(booted, ['--all'])).map((one, index) => ({
     ...one,
@@ -49,6 +51,8 @@ export async function recordState(booted: Booted, fresh: readonly MachineState[]
 interface Comparison {
   /** The first one, if the machines have not reached the state. */
   readonly difference?: string;
+  /** Set if a server may have started on the root disk. A later mount would only hide its files. */
+  readonly lacksMount?: true;
   readonly notes: readonly string[];
 }
 
@@ -58,7 +62,7 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
     (differences: (wanted: MachineState, now: Observed) => readonly string[]): Missing =>
     (all) =>
       machines.flatMap((wanted) =>
-        all
+        withMoved(all, machines)
           .filter(({ machine }) => machine === wanted.machine)
           .flatMap((now) => differences(wanted, now).map((text) => `${text} on ${now.machine}`)),
       );
@@ -79,6 +83,9 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
   const silent = each(({ ports }, now) =>
     without(ports, now.ports).map((port) => `port ${port} was closed`),
   );
+  const unmounted = each(({ mounts }, now) =>
+    without(mounts, now.mounts).map((path) => `${path} was not mounted`),
+  );
   const unlinked: Missing = (all) =>
     without(
       linked,
@@ -90,13 +97,17 @@ export async function awaitState(booted: Booted, { machines, linked }: State): P
     // A unit that runs a container is active long before its server listens.
     [booted.plan.startWithinMs, (all) => [...unset(all), ...silent(all)]],
     [CONNECTS_WITHIN_MS, (all) => [...unset(all), ...silent(all), ...unlinked(all)]],
+    [STARTS_WITHIN_MS, unmounted],
   ];
   let latest = await observe(booted);
   for (const [withinMs, missing] of stages) {
     const awaited: Missing = (all) => (failed(all).length > 0 ? [] : missing(all));
     if (awaited(latest).length > 0) latest = await poll(booted, withinMs, awaited);
     const [difference] = [...failed(latest), ...missing(latest)];
+    const [mount] = difference === undefined ? [] : unmounted(latest);
+    if (mount !== undefined) return { difference: mount, lacksMount: true, notes: [] };
     if (difference !== undefined) return { difference, notes: [] };
+    if (missing === starting) await awaitResources(booted, latest);
   }
   return { notes: await markFailedJobs(booted, machines, latest) };
 }

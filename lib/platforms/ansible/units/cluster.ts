@@ -7,7 +7,10 @@ import type { Service } from '../../../core/cluster/service.ts';
 import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-startup.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
+import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import type { Guest } from '../machines/guest.ts';
+import { pacemakerNodes } from '../pacemaker/nodes.ts';
+import { PACEMAKER } from '../pacemaker/status.ts';
 import { type ClientsOptions, startClients } from './clients.ts';
 import { confinedAmong } from './confinement.ts';
 import { asEngine, containerService } from './container-service.ts';
@@ -22,7 +25,7 @@ import { DOCKER } from './running.ts';
 import { unitService } from './service.ts';
 import { connectSystemd } from './systemd.ts';
 
-export interface ClusterOptions extends ClientsOptions {
+export interface ClusterOptions extends ClientsOptions, Pick<Machine, 'writtenFiles'> {
   readonly guests: readonly Guest[];
   /** By machine: the units that provisioning has left running. */
   readonly running: ReadonlyMap<string, readonly string[]>;
@@ -40,6 +43,7 @@ export async function clusterOf(
   const { plan, networks, guests, running } = options;
   // The caller moves the contents of its stack, and a host may join after that.
   const connections = cleanUp.use(new AsyncDisposableStack());
+  const findNode = pacemakerNodes();
   const connect = async (
     guest: Guest,
     started = running.get(guest.machine.name) ?? [],
@@ -48,12 +52,17 @@ export async function clusterOf(
     const planned = plan.containers
       .filter(({ machine }) => machine === name)
       .map(({ service }) => service);
-    const own = { ...options, guest, planned, running: started, mask: plan.mask };
-    const systemd = connections.use(await connectSystemd(own));
-    const units = { systemd, processesOf: processFinder(systemd) };
+    const pacemaker = await findNode(guest, started);
+    const moved = pacemaker?.movedUnits.filter(
+      (id) => !planned.some((one) => `${one}.service` === id),
+    );
+    const staying = started.filter((one) => !moved?.includes(`${one}.service`));
     // `init` names no service, and must see all that can be one.
     const unnamed = plan.containers.length === 0 ? 'all' : 'none';
-    const machine = { ...units, containers: await chooseContainers(units, { ...own, unnamed }) };
+    const own = { ...options, guest, planned, running: staying, mask: plan.mask, unnamed } as const;
+    const systemd = connections.use(await connectSystemd(own));
+    const units = { systemd, pacemaker, processesOf: processFinder(systemd, moved) };
+    const machine = { ...units, containers: await chooseContainers(units, own) };
     connections.use(await followLogFiles({ ...own, machine }));
     return machine;
   };
@@ -62,7 +71,10 @@ export async function clusterOf(
     allAfterSettled(guests.filter((one) => !later.includes(one)).map((one) => connect(one))),
     startClients(options),
   ]);
-  const machines = connected.map((one): Machine => ({ ...machineOf(one, options), startClient }));
+  const startGateway = gatewayStarter(networks.networkSwitch, options);
+  const machines = connected.map(
+    (one): Machine => ({ ...machineOf(one, options), startClient, startGateway }),
+  );
   await untilRunning(
     machines.flatMap(({ services }) => services),
     options,
@@ -95,14 +107,18 @@ export async function clusterOf(
 
 function machineOf(connected: InspectedMachine, options: ClusterOptions): Machine {
   const { plan } = options;
-  const { systemd } = connected;
+  const { systemd, pacemaker } = connected;
   const { machine } = systemd.guest;
   const { power, clock } = machine;
   const services = servicesOf(connected, options).map((one) => retirable(one, systemd));
   return {
     ...machine,
     services,
-    healthChecks: () => machineHealthChecks(connected, plan.mask),
+    writtenFiles: options.writtenFiles,
+    healthChecks: async () => [
+      ...(await machineHealthChecks(connected, plan.mask)),
+      ...(pacemaker?.healthChecks ?? []),
+    ],
     power: power && {
       ...power,
       restore: async (how) => {
@@ -124,20 +140,25 @@ function machineOf(connected: InspectedMachine, options: ClusterOptions): Machin
 }
 
 function servicesOf(
-  { systemd, processesOf, containers }: InspectedMachine,
+  { systemd, processesOf, containers, pacemaker }: InspectedMachine,
   { plan, topology }: ClusterOptions,
 ): readonly Service[] {
   const { name: machine } = systemd.guest.machine;
   const planned = topology.machines.find(({ name }) => name === machine)?.services ?? [];
   const holdsAllowed = systemd.perBoot(() => allowHolds(systemd));
   const optionsFor = (service: string) => {
-    const { system = OTHERS, port = 0 } = planned.find(({ name }) => name === service) ?? {};
+    const {
+      system = OTHERS,
+      port = 0,
+      activePort,
+    } = planned.find(({ name }) => name === service) ?? {};
     const hasOperator = plan.operatorStarts?.includes(`${machine}/${service}`) === true;
-    return { systemd, system, port: port || undefined, mask: plan.mask, hasOperator };
+    return { systemd, system, port: port || undefined, activePort, mask: plan.mask, hasOperator };
   };
   return systemd.units.flatMap((unit) => {
     const processes = () => processesOf(unit);
     const service = unitService({ ...optionsFor(unit.name), unit, holdsAllowed, processes });
+    if (unit.id === PACEMAKER) return { ...service, manager: pacemaker?.manager };
     if (unit.id !== DOCKER) return service;
     const engine = asEngine(service);
     return [

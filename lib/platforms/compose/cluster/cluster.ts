@@ -15,8 +15,10 @@ import { startClientProcess } from '../../docker/api/client-process.ts';
 import { findRestarts, watchContainers } from '../../docker/api/container-events.ts';
 import { labels } from '../../docker/api/labels.ts';
 import { BUSYBOX } from '../../docker/api/tools.ts';
+import { startBmcs } from '../../docker/bmc/start.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
 import { reach } from '../../docker/network/tcp.ts';
+import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
 import { revisionIn } from '../project/plan.ts';
 import { declaredPorts, serviceIn, unescaped } from '../project/project.ts';
@@ -37,6 +39,7 @@ export interface ProjectClusterOptions
   extends HardwareOptions,
     Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog' | 'onRestart'> {
   readonly topology: Topology;
+  readonly imageOf: (name: string) => string;
   readonly imagesOf: ApplyOptions['imagesOf'];
   readonly isHostBusy?: (() => boolean) | undefined;
   /** Called with the id of each container, and its name as `machine/service`. */
@@ -63,6 +66,7 @@ export async function startProject(
 ): Promise<Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'notes' | 'bringIn' | 'apply'>> {
   const { run, plan, topology, progress, signal, isHostBusy } = options;
   const hardware = await buildHardware(options, cleanUp);
+  const bmcs = await startBmcs({ ...options, networks: hardware.networks }, cleanUp);
   await keepOnlyNamesOf(revisionIn(plan).plan, hardware);
   signal?.throwIfAborted();
   const members = plan.containers.map((planned) => memberOf(planned, hardware, options));
@@ -109,12 +113,15 @@ export async function startProject(
     await inspector.runScript(plan.afterUp);
   }
   const startClient = clientStarter(members, options);
+  const startGateway = gatewayStarter(hardware.networks.networkSwitch, options);
   const machines = topology.machines.map(({ name }) => {
     const own = members.filter(({ machine }) => machine === name);
     return projectMachine({
       name,
       hardware,
       startClient,
+      startGateway,
+      bmc: bmcs.of(name),
       address: addressOf(own[0]?.planned, hardware, options),
       services: own.flatMap((member) => services.get(member) ?? []),
       hasSkewableClock: options.needs.has('skewable-clock'),
@@ -299,7 +306,7 @@ const clientStarter =
     members: readonly Member[],
     { docker, plan, images, onLog }: ProjectClusterOptions,
   ): StartClient =>
-  (service, onLine) => {
+  (service, onLine, environment) => {
     const member = members.find(({ planned }) => planned.service === service);
     const image = images.get(service);
     if (member === undefined || image === undefined)
@@ -309,6 +316,7 @@ const clientStarter =
       docker,
       container: member.container,
       onLine,
+      environment,
       command: [
         ...(entrypoint?.map(unescaped) ?? [image.programs.Entrypoint ?? []].flat()),
         // As in Docker, another entry point also drops the image's command.
