@@ -23,14 +23,24 @@ const judged = ({ verdict }: Awaited<ReturnType<typeof runIn>>): readonly string
 ];
 
 test.for([
-  ['pgbouncer', 'host', { through: 'pgbouncer:6432', database: '$POSTGRES_DB' }],
-  ['pgpool', 'hostssl', { through: 'pgpool:9999', tls: { ca: 'certs/ca.pem' } }],
+  [
+    'pgbouncer',
+    'host',
+    { through: 'pgbouncer:6432', database: '$POSTGRES_DB' },
+    ['proxies/sidecars.yaml'],
+  ],
+  ['pgpool', 'hostssl', { through: 'pgpool:9999', tls: { ca: 'certs/ca.pem' } }, []],
 ] as const)(
   'init finds the cluster behind %s, and a power cut of all machines loses nothing',
-  async ([proxy, CLIENTS, settings]) => {
+  async ([proxy, CLIENTS, settings, more]) => {
     const cwd = await protocolProject('postgresql', { certificateFor, env: { CLIENTS } });
     copyFileSync(join(cwd, 'proxies', `${proxy}.yaml`), join(cwd, 'compose.override.yaml'));
-    const { topology, text, output } = await initIn(cwd);
+    const { topology, text, output } = await initIn(
+      cwd,
+      'compose.yaml',
+      'compose.override.yaml',
+      ...more,
+    );
     expect(topology.systems, output).toEqual({ pg: { ...found, ...settings } });
     expect(text).not.toContain('TODO');
 

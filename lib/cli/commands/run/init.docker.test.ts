@@ -103,7 +103,8 @@ services:
 test('clients go through the port of a proxy that leads to the primary, and to the database that is replicated', async () => {
   const { topology, output } = await initIn(
     temporaryFolder({
-      'lb.cfg': `${TIMEOUTS}listen a\n bind :3306\n server two two:3306\nlisten b\n bind :3307\n server one one:3306\n`,
+      'lb.cfg': `${TIMEOUTS}listen a\n bind :3306\n server two two:3306\nlisten b\n bind :3307\n server one one:3306 check port 9200\n`,
+      'agent.cfg': `${TIMEOUTS}frontend state\n mode http\n bind :9200\n http-request return status 200\n`,
       'compose.yaml': `
 x-variables: &variables
   MARIADB_ROOT_PASSWORD: example-only
@@ -114,6 +115,7 @@ x-variables: &variables
 services:
   one: { ${built('mariadb')}, restart: always, environment: *variables, command: --user=mysql --server-id=1 --log-bin --binlog-do-db=shop }
   two: { ${built('mariadb')}, environment: { <<: *variables, MARIADB_MASTER_HOST: one }, command: --user=mysql --server-id=2 }
+  state: { ${haproxy('agent.cfg')}, restart: always, network_mode: "service:one" }
   lb: { ${haproxy('lb.cfg')} }`,
     }),
   );
@@ -127,6 +129,7 @@ services:
       database: 'shop',
     },
   });
+  expect(output).toContain('left out state: a health check at port 9200: lb polls it');
   expect(topology['operatorStarts']).toEqual(['lb', 'two']);
   expect(output.match(/no restart policy.*/g)).toEqual([expect.stringMatching(/: lb, two$/)]);
   expect(output).not.toContain('TODO');
