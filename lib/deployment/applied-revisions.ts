@@ -89,7 +89,7 @@ const counterpartOf = (
   );
 
 const loginOf = ({ members, options, secrets }: PlannedSystem): readonly unknown[] => [
-  options.user && members.credential(options.user),
+  'user' in options && options.user && members.credential(options.user),
   ...secrets,
 ];
 

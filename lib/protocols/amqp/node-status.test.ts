@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { mayDropMessages } from './node-status.ts';
 
 test.for([
@@ -13,6 +13,8 @@ test.for([
     const get = async (path: string) =>
       ({ 'policies/%2f': own, 'operator-policies/%2f': ofOperator })[path] ??
       Promise.reject(new Error('401'));
-    expect(await mayDropMessages({ queuePath: '%2f/jobs', machineOf: String, get })).toBe(may);
+    expect(
+      await mayDropMessages({ queuePath: '%2f/jobs', machineOf: String, get, exec: vi.fn() }),
+    ).toBe(may);
   },
 );
