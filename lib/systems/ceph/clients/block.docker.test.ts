@@ -13,6 +13,7 @@ import { builtInPlatform } from '../../../platforms/built-in/platform.ts';
 import { setUp } from '../../../platforms/docker/setup/set-up.ts';
 import { cephBlocks } from '../../../protocols/ceph/block.ts';
 import { classify } from '../../../protocols/ceph/errors.ts';
+import { cephObjects } from '../../../protocols/ceph/objects.ts';
 import { DAMAGED, filled } from '../../../protocols/testing/bulk.ts';
 import { CEPH, CLIENT_MACHINE, POOL } from '../constants.ts';
 import { formCeph } from '../form.ts';
@@ -122,6 +123,27 @@ test('a half-overwritten block and a misplaced block are reported as corrupt', a
     [3, 8],
   ];
   expect(await readEverywhere()).toEqual(everywhere(held));
+});
+
+test('no overwrite hides a lost object or a lost block', async () => {
+  const settings = { blocks: 1, imageMiB: 4 };
+  const options = { clock: monotonicClock, clientIndex: 0, timeoutMs: ANSWER_MS, settings };
+  const prefix = '$(rbd info objects/lossy | grep -o "rbd_data.*")';
+  for (const [model, object] of [
+    [cephObjects(builtInAccess()), '0'],
+    [cephBlocks({ ...builtInAccess(), image: 'lossy' }), `${prefix}.0000000000000000`],
+  ] as const) {
+    await model.prepare(machines, settings);
+    await using client = model.open(machines, options);
+    const write = (version: number) => client.invoke({ f: 'write', value: [0, version] });
+    await write(0);
+    await write(1);
+    expect(await model.readAll?.(clientMachine(machines))).toEqual([[0, 1]]);
+    await rados(`rados rm ${object}`);
+    await write(2);
+    await write(3);
+    expect(await model.readAll?.(clientMachine(machines))).toEqual([[0, 3, [0, 1]]]);
+  }
 });
 
 test('bulk data shows a deleted and a changed object, and its read restores the primaries', async () => {
