@@ -63,8 +63,8 @@ async function tryLogin(options: LoginOptions): Promise<Refusal | undefined> {
   const servers = [...members.monitors, ...members.nodes];
   const machines = shortList([...new Set(servers.map(({ machine }) => machine))]);
   const missing = (key: FileKey): Refusal => ({
-    message: `expected Ceph's ${key} at ${options[key] ?? FILES[key].usual}, found none on ${machines} or in the project`,
-    hint: `Let the deployment put it on a monitor or an OSD, or set \`${key}\` of the system ${members.name} to its path.`,
+    message: `expected Ceph's ${key} at ${options[key] ?? FILES[key].usual}, found none on ${machines} or in the project; if it has another path, set \`${key}\``,
+    hint: 'Otherwise, let the deployment put it on a monitor or an OSD. See docs/protocols/ceph.md.',
   });
   const config = await fileOf('config', options);
   if (config === undefined) return missing('config');
