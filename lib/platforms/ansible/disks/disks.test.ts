@@ -67,6 +67,15 @@ test('init proposes each disk that a variable names', () => {
 test.for([
   ['striped: Required device-mapper target(s) not detected in your kernel.', 'LVM needs'],
   ["Creating logical volume 'data' failed", 'LVM needs'],
+  ['Cannot initialize device-mapper. Is dm_mod kernel module loaded?', 'LUKS needs'],
+  ['Can not communicate with kernel DM', 'multipath needs'],
+  ['mdadm: unexpected failure opening /dev/md0', 'software RAID needs'],
+  ['mdadm: Fail to create md0 when using /sys/module/md_mod/parameters/new_array', 'RAID needs'],
+  ['Failed to modprobe drbd (No such file or directory)', 'DRBD needs'],
+  ['The ZFS modules cannot be auto-loaded.', 'ZFS needs'],
+  ['/dev/zfs and /proc/self/mounts are required.', 'ZFS needs'],
+  ['rbd: sysfs write failed', 'RBD image needs'],
+  ['mount: /srv: failed to setup loop device for /image.', 'loop device needs'],
   ["mount: /srv: unknown filesystem type 'btrfs'.", 'cannot mount the file system btrfs'],
   ['/dev/mapper/control: open failed\nDevice /dev/vdb1 not found.', '/dev/vdb only if `disks`'],
 ] as const)('a task that fails with "%s" gets its cause', ([error, remedy]) => {
