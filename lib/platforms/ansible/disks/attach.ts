@@ -49,9 +49,7 @@ export async function withFurtherDisks(
       await allAfterSettled(disks.map(({ stored }) => stored.flush()));
     },
     snapshot: async (cache) => {
-      // Otherwise one disk could have a write without the earlier one on another disk, such as its log entry.
-      await freeze('1');
-      const loss = await snapshotAll(root, disks, cache).finally(() => freeze('0'));
+      const loss = await snapshotAll({ root, disks, freeze }, cache);
       await readMounts();
       return loss;
     },
@@ -78,17 +76,23 @@ export async function withFurtherDisks(
   };
 }
 
-async function snapshotAll(
-  root: PoweredDisk,
-  disks: readonly AttachedDisk[],
+interface Together extends Pick<InLauncher, 'freeze'> {
+  readonly root: Pick<PoweredDisk, 'snapshot'>;
+  readonly disks: readonly { device: string; stored: Pick<AttachedDisk['stored'], 'snapshot'> }[];
+}
+
+/** Freezes the machine meanwhile. Otherwise one disk could have a write without the earlier one on another, such as its log entry. */
+export async function snapshotAll(
+  { root, disks, freeze }: Together,
   cache: CacheLossPolicy | undefined,
 ): Promise<CacheLoss | undefined> {
+  await freeze('1');
   const [loss, further] = await allAfterSettled([
     root.snapshot(cache),
     allAfterSettled(
       disks.map(async ({ device, stored }) => [device, await stored.snapshot(cache)] as const),
     ),
-  ]);
+  ]).finally(() => freeze('0'));
   return loss && { ...loss, further: new Map(further) };
 }
 
