@@ -18,6 +18,7 @@ import { sh } from '../machines/testing/shell.ts';
 import { recordState } from '../provisioning/await-state.ts';
 import type { Provisioned } from '../provisioning/provision.ts';
 import { restore } from '../provisioning/restore.ts';
+import { refuseUdevUse } from './udev.ts';
 
 const [XFS, PARTED, RAW] = ['/dev/vdb', '/dev/nvme0n1', '/dev/disk/by-id/wwn-0x5'];
 const cleanUp = new AsyncDisposableStack();
@@ -129,17 +130,27 @@ test('a power cut loses what was not flushed on each disk, and a boot mounts the
   expect(await sh(m1, `${LAYOUT}; ${CONTENTS}`)).toBe(`${layout}\nsynced\nsynced\nraw`);
 });
 
-test('all disks lose power at the same moment', async () => {
-  const count = `use IO::Handle; @files = map { open my $file, ">", $_; $file } @ARGV;
-    while (++$n) { for (@files) { sysseek $_, 0, 0; syswrite $_, "$n\\n"; $_->sync } }`;
-  const files = '/root/n /srv/n /opt/n';
+test('what needs udev is refused by name, unlike tuning and the rules of packages', async () => {
+  const [rules, unit] = ['/etc/udev/rules.d/own.rules', '/usr/lib/systemd/system/own.service'];
   await sh(
     m1,
-    `echo '${count}' > /run/count; systemd-run perl /run/count ${files}; until grep -qs .. /opt/n; do sleep 0.1; done`,
+    `grep -q SYMLINK /lib/udev/rules.d/60-persistent-storage-dm.rules; mkdir -p /etc/udev/rules.d
+    echo 'KERNEL=="sdb", ATTR{queue/scheduler}="none"' > ${rules}
+    printf '[Service]\\nExecStart=true\\n[Unit]\\nWants=dev-sdb.device\\nAfter=dev-sdb.device\\n' > ${unit}
+    timeout 20 systemctl start own`,
   );
-  await powerCycle();
-  const [first = 0, ...later] = (await sh(m1, `cat ${files}`)).split('\n').map(Number);
-  expect(later.map((one) => first - one).join()).toMatch(/^(0,0|0,1|1,1)$/);
+  await refuseUdevUse(all);
+  await sh(
+    m1,
+    `echo 'KERNEL=="sdb", OWNER="daemon"' >> ${rules}; echo Requires=dev-sdb.device >> ${unit}
+    echo '/dev/sdb /mnt ext4 x-systemd.makefs' >> /etc/fstab`,
+  );
+  const refusal = await refuseUdevUse(all).catch((error: unknown) => error);
+  await sh(m1, `rm ${rules} ${unit}; sed -i /makefs/d /etc/fstab; sync`);
+  expect(refusal).toMatchObject({
+    code: 'PROVISION',
+    message: `a machine has no udev, but the project needs it on m1: x-systemd.makefs in /etc/fstab, OWNER="daemon" in ${rules}, Requires=dev-sdb.device in ${unit}`,
+  });
 });
 
 /** Prints the places that take a write. */

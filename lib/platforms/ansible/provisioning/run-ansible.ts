@@ -8,6 +8,7 @@ import { exec, startIn } from '../../docker/api/exec.ts';
 import { helperRun } from '../../docker/api/labels.ts';
 import { marksOf } from '../changes/usage.ts';
 import { playbookArguments } from '../controller/contents.ts';
+import { refuseUdevUse } from '../disks/udev.ts';
 import type { Provisioner } from '../plan.ts';
 import { type Booted, inContainer } from './booted.ts';
 import { keepLog } from './cache.ts';
@@ -79,6 +80,8 @@ export async function runAnsible(booted: Booted, options: AnsibleOptions): Promi
     `package proxy: ${outcome} ${host} ${error}`.trim(),
   );
   const logFile = keepLog(helperRun(run).run, [output, ...lines, ''].join('\n'), env);
+  // Also after a failed task, which the lack of udev may have caused.
+  await refuseUdevUse(booted);
   return {
     exitCode,
     output,

@@ -1,0 +1,73 @@
+import { HarnessError } from '../../../core/errors/errors.ts';
+import { distinct } from '../../../core/lists.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { type Booted, inGuest } from '../provisioning/booted.ts';
+import { PAGE } from './device-names.ts';
+
+/** Prints the path and the text of fstab, and of the rules and units of no package. dpkg may list /usr/lib as /lib. */
+const OWN_FILES = `printf '/etc/fstab\\n'; grep -s '' /etc/fstab || true
+for top in /etc /usr/local/lib /usr/lib; do
+  grep -ls '' $top/udev/rules.d/*.rules || true
+  grep -Rls --exclude='*~' '\\.device' $top/systemd/system || true
+done | xargs -rd '\\n' realpath | sort -u | while read -r file; do
+  grep -qsxF -e "$file" -e "\${file#/usr}" /var/lib/dpkg/info/*.list || rpm -qf "$file" > /dev/null 2>&1 ||
+    { printf '\\0%s\\n' "$file"; cat "$file"; }
+done`;
+
+/**
+ * Refuses a project whose disks need udev. A machine has none, so a boot would keep a service down that a server starts.
+ *
+ * @throws HarnessError `PROVISION`. With a UsageError, the gate would fail a candidate that may be correct.
+ */
+export async function refuseUdevUse({
+  docker,
+  guests,
+  plan,
+}: Pick<Booted, 'docker' | 'guests' | 'plan'>): Promise<void> {
+  const names = plan.hosts.flatMap(({ name, disks }) => (disks === undefined ? [] : name));
+  // A fault may have taken the power or the disk of a machine.
+  const answers = await Promise.allSettled(
+    guests
+      .filter(({ machine }) => names.includes(machine.name))
+      .map(async (guest) =>
+        (await inGuest(docker, guest, { purpose: 'read the udev rules', script: OWN_FILES }))
+          .split('\0')
+          .flatMap(udevUsesIn)
+          .map((use) => ({ use, machine: guest.machine.name })),
+      ),
+  );
+  const found = answers.flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
+  if (found.length === 0) return;
+  const listOf = (key: 'use' | 'machine') => shortList(distinct(found.map((one) => one[key])));
+  throw new HarnessError(
+    'PROVISION',
+    `a machine has no udev, but the project needs it on ${listOf('machine')}: ${plan.mask(listOf('use'))}`,
+    { hint: `Leave that out in the test. ${PAGE}#udev lists what to use instead.` },
+  );
+}
+
+const IN_FSTAB = /x-systemd\.(makefs|requires=(\/dev\/[^\s,]+|[^\s,]+\.device\b))/;
+/** A unit still starts with `Wants=` or `After=`. */
+const IN_UNIT = /^(Requires|Requisite|BindsTo|WantedBy|RequiredBy)\s*=.*\.device(?!\S)/;
+/** A disk already has root:disk and 0660. */
+const IN_RULE =
+  /\b(OWNER|GROUP|MODE|SYMLINK|ENV\{SYSTEMD_WANTS\})\s*[+:]?=\s*"(?!(root|disk|0?660)")[^"]+"|\bRUN\b[^"]*"[^"]*\b(chown|chgrp|chmod|setfacl|ln|mount)\b/;
+const OF_DISKS =
+  /"(block|scsi|disk|partition)["|]|["|/](([shv]|xv|\])d|nvme)|\{ID_(FS|PART|WWN|SERIAL|PATH)/;
+const OF_OTHER_DEVICES =
+  /SUBSYSTEM\s*==\s*"(?![^"]*block)|KERNEL\s*==\s*"(?!([^"]*\|)?([shv]d|xvd|nvme|[*?[]))/;
+
+/** The settings that work only with udev. `file` is a path, and from its second line on the text. */
+export function udevUsesIn(file: string): readonly string[] {
+  const [path = '', ...lines] = file
+    .replaceAll(/^\s*[#;].*/gm, '')
+    .replaceAll('\\\n', ' ')
+    .split(/\s*\n\s*/);
+  const uses = (pattern: RegExp, among: readonly string[]) =>
+    among.flatMap((line) => pattern.exec(line)?.[0] ?? []).map((use) => `${use} in ${path}`);
+  if (path === '/etc/fstab') return uses(IN_FSTAB, lines);
+  if (!path.endsWith('.rules')) return uses(IN_UNIT, lines);
+  // An earlier line may select the disks, with a GOTO.
+  const rules = lines.filter((line) => !OF_OTHER_DEVICES.test(line));
+  return rules.some((line) => OF_DISKS.test(line)) ? uses(IN_RULE, rules) : [];
+}
