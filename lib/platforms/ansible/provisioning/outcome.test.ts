@@ -98,3 +98,12 @@ test('a sudo that cannot read /etc/shadow points to the AppArmor of the host', (
   const events = [{ type: 'failed', task: 'Gathering Facts', host: 'db1', error }] as const;
   expect(failureOf({ ...failed, events }).hint).toContain('unix-chkpwd');
 });
+
+test.for([
+  ['PROVISION', 'Required device-mapper target(s) not detected in your kernel'],
+  ['PROVISION', 'modprobe: FATAL: Module ip_vs not found'],
+  ['USAGE', 'Job for mariadb.service failed'],
+] as const)('a task that only a server can do fails no change: %s for %s', ([code, error]) => {
+  expect(failureOf(failedWith(error), true).code).toBe(code);
+  expect(failureOf(failedWith(error)).code).toBe('USAGE');
+});

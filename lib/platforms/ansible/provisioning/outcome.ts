@@ -89,9 +89,13 @@ export function notesOn({ events }: Outcome): readonly string[] {
   });
 }
 
-/** The one message for a failure. It is a UsageError, unless a listed package source did not answer. */
-export function failureOf(outcome: Outcome): HarnessError {
-  const { code, message, hint } = withRemedy(outcome);
+/**
+ * The one message for a failure. It is a UsageError, unless a listed package source did not answer.
+ *
+ * @param isJudged whether a UsageError would fail a change. A task that may work on a server then gives none.
+ */
+export function failureOf(outcome: Outcome, isJudged = false): HarnessError {
+  const { code, message, hint } = withRemedy(outcome, isJudged ? 'PROVISION' : 'USAGE');
   const journals = (outcome.failedUnits ?? []).flatMap(({ machine, unit, lines }) => [
     `  ${unit} has failed on ${machine}. Its journal:`,
     ...lines.map((line) => `    ${line}`),
@@ -99,21 +103,18 @@ export function failureOf(outcome: Outcome): HarnessError {
   return receivedError({ code, hint, message: [message, ...journals].join('\n') });
 }
 
-function withRemedy(outcome: Outcome): HarnessError {
+function withRemedy(outcome: Outcome, codeOfLimit: string): HarnessError {
   const { requests, logFile, failedUnits = [] } = outcome;
   const { message, cause } = describe(outcome);
   const log = `The whole log: ${logFile}`;
   const hostsWith = (wanted: ProxyRequest['outcome']) =>
     requests.filter((one) => one.outcome === wanted).map(({ host }) => host);
   const isNamed = (host: string): boolean => cause.includes(host.replace(/:.*/, ''));
-  const remedy =
-    installation(cause) ??
-    controllerRemedy(cause) ??
-    definition(cause) ??
-    confinement(cause) ??
-    diskRemedy(cause) ??
-    remedyForPull(cause);
+  const remedy = installation(cause) ?? controllerRemedy(cause) ?? definition(cause);
   if (remedy !== undefined) return new UsageError(message, { hint: `${remedy} ${log}` });
+  const limit = confinement(cause) ?? diskRemedy(cause) ?? remedyForPull(cause);
+  if (limit !== undefined)
+    return new HarnessError(codeOfLimit, message, { hint: `${limit} ${log}` });
   const down = requests.find(
     ({ outcome: how, host }) =>
       how === 'unreachable' && (isNamed(host) || !hostsWith('reached').includes(host)),
@@ -136,17 +137,17 @@ function withRemedy(outcome: Outcome): HarnessError {
     [cause, ...ofUnits].some((text) => OF_KERNEL.test(text));
   const likely = refused.some(isNamed) || needsKernel ? refused.filter(isNamed) : refused;
   if (likely.length > 0) {
-    return new UsageError(
+    return new HarnessError(
+      codeOfLimit,
       `${message}; the machines were not allowed to reach ${shortList(likely)}`,
       {
         hint: `${remedyForRefused(requests.filter(({ host }) => likely.includes(host)))} ${log}`,
       },
     );
   }
-  return new UsageError(message, {
-    hint: needsKernel
-      ? `If a container cannot do this task, name it in \`mayFail\` (${PAGE}). ${log}`
-      : log,
+  if (!needsKernel) return new UsageError(message, { hint: log });
+  return new HarnessError(codeOfLimit, message, {
+    hint: `If a container cannot do this task, name it in \`mayFail\` (${PAGE}). ${log}`,
   });
 }
 

@@ -51,7 +51,7 @@ export function playbookPart(
     );
     ({ written } = outcome);
     const { exitCode, events } = outcome;
-    const failure = exitCode === 0 ? undefined : failureOf(outcome);
+    const failure = exitCode === 0 ? undefined : failureOf(outcome, request.revision !== undefined);
     if (failure !== undefined && !(failure instanceof UsageError)) throw failure;
     const recaps = events.filter((one) => one.type === 'recap');
     const inRecaps = (list: 'hosts' | 'changed') =>

@@ -170,7 +170,7 @@ async function failure(
   { reached, outcome }: { readonly reached: Reached; readonly outcome: Outcome },
   { plan, inputs, origin, isJudged }: StagesOptions,
 ): Promise<HarnessError> {
-  const { code, message, hint } = failureOf(outcome);
+  const { code, message, hint } = failureOf(outcome, isJudged);
   const lines = [hint];
   if (!isJudged && (hasLoggedIn(outcome) || reached.stages.length > 0)) {
     const failed = outcome.events.flatMap((one) => (one.type === 'failed' ? one.host : []));
