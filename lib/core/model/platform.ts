@@ -47,6 +47,8 @@ export interface Cluster extends AsyncDisposable {
   readonly notes?: readonly string[] | undefined;
   /** The services that run under an AppArmor profile of the host. */
   readonly confined?: readonly Confinement[] | undefined;
+  /** Names a fence device that is configured now and cannot work in a run, and the remedy. */
+  readonly fencingGap?: (() => Promise<string | undefined>) | undefined;
   /** The clock times so far at which a `sync` outside the machines has flushed their disks. */
   readonly hostSyncs?: readonly number[] | undefined;
   /** The part `playbook`. */

@@ -4,10 +4,10 @@ import type { Assertion } from '../history/format/assertion.ts';
 import { withLiveChanges } from '../history/live-changes.ts';
 import { formatMs } from '../text/duration.ts';
 import { bypassedNodes } from './bypassed-nodes.ts';
-import { confinementIn } from './confinement.ts';
 import { formatValue } from './format-value.ts';
 import { inconclusiveReasonsWithCause } from './inconclusive.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
+import { confinementIn, fencingGapIn } from './other-causes.ts';
 import { hostDelayOf, type StallEffect, stallEffectOf } from './stall-effects.ts';
 import type { Judgement } from './verdict.ts';
 
@@ -30,7 +30,8 @@ export function judgeAssertion(
       ? found
       : [nothingFound(measure, assertion, history.events.of('injected').length > 0)];
   const bypassed = bypassedNodes(history);
-  const confinement = confinementIn(history);
+  const otherCause =
+    confinementIn(history) ?? (measure.kind === 'timing' ? fencingGapIn(history) : undefined);
   return findings.map((found) => {
     const withoutNodes = bypassed.get(found.subject.workload ?? '');
     if (withoutNodes !== undefined)
@@ -44,13 +45,13 @@ export function judgeAssertion(
     const stall = stallEffectOf(measure, found, history);
     const finding = withStallEffect(stall, found);
     const { verdict, because } = compareWithLimit(finding, assertion.atMost, measure, stall);
-    if (verdict === 'fail' && confinement !== undefined)
+    if (verdict === 'fail' && otherCause !== undefined)
       return {
         assertion,
         measure,
         finding,
         verdict: 'unknown',
-        because: `${because}, but ${confinement}`,
+        because: `${because}, but ${otherCause}`,
       };
     const isInconclusive =
       verdict === 'fail' ? isExcused(measure, found, reasons, history) : reasons.length > 0;

@@ -9,6 +9,7 @@ import { busyHostIn } from './host-overload.ts';
 import { type InconclusiveReason, inconclusiveReasonsWithCause } from './inconclusive.ts';
 import { compareWithLimit, judgeAssertion } from './judge-assertion.ts';
 import { amountOf, byLikelierCause, type Measure } from './measure.ts';
+import { fencingGapIn, isExcusedBy } from './other-causes.ts';
 import { untriedOwnersIn } from './untried-owners.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 
@@ -143,6 +144,9 @@ function overallVerdict(
       because: `${withSubject(failed.because, failed.finding.subject, history)}${nodes}`,
     };
   }
+  // A later fault that found the cluster down is only a consequence.
+  const unfenced = judgements.find((one) => isExcusedBy(fencingGapIn(history), one));
+  if (unfenced !== undefined) return { kind: 'unknown', ...whyUnknown(unfenced, history) };
   const [reason] = inconclusiveReasons;
   if (reason !== undefined)
     return { kind: 'unknown', because: reason, ...slowHost(inconclusiveReasons, history) };

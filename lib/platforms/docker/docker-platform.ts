@@ -45,6 +45,7 @@ export type BuiltCluster = Pick<
   | 'bringIn'
   | 'notes'
   | 'confined'
+  | 'fencingGap'
   | 'hostSyncs'
 >;
 export type BuildCluster = (
@@ -70,13 +71,23 @@ export function dockerPlatform(
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(useRealTimePriority());
-      const { machines, clients, inspector, playbook, apply, bringIn, notes, confined, hostSyncs } =
-        await build(
-          topology,
-          { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
-          provisioning,
-          unfinished,
-        );
+      const {
+        machines,
+        clients,
+        inspector,
+        playbook,
+        apply,
+        bringIn,
+        notes,
+        confined,
+        fencingGap,
+        hostSyncs,
+      } = await build(
+        topology,
+        { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
+        provisioning,
+        unfinished,
+      );
       const inMemory = wantsDisks(provisioning.needs) && options.diskStore !== 'disk';
       const watch = keepsData(topology) && !inMemory ? await watchHostDisk() : undefined;
       disk = watch;
@@ -90,6 +101,7 @@ export function dockerPlatform(
         bringIn,
         notes,
         confined,
+        fencingGap,
         hostSyncs,
         journal: options.journal ?? noJournal,
         ...(keep !== 'no' && { isKept: true as const }),

@@ -4,7 +4,7 @@ import { machineWith } from '../../core/cluster/machine.ts';
 import { allParts } from '../../core/cluster/parts.ts';
 import type { FaultSpec } from '../../core/model/fault.ts';
 import type { FencingContext } from '../../core/model/fencing.ts';
-import { at } from '../../core/model/schedule.ts';
+import { afterRecovery, at } from '../../core/model/schedule.ts';
 import { machine } from '../../core/model/target.ts';
 import { nothingLost } from '../../judge/measures/assertions.ts';
 import { fenceSentences } from '../../report/facts/fences.ts';
@@ -86,3 +86,27 @@ test.each([bmcUnreachable({ lasts }), powerCycle({ offFor: lasts, bmc: 'off' })]
       expect((await run(fault, { answers: async () => always })).kind).toBe('unknown');
   },
 );
+
+test.for<readonly [NonNullable<MemoryRunOptions['dials']>, RegExp]>([
+  [{}, /^pass/],
+  [{ electionMs: 4_000 }, /^unknown: .*but there is no PDU/],
+  [{ recovery: 'never' }, /^unknown: .*but there is no PDU/],
+  [{ electionMs: 4_000, replication: 'late' }, /^fail: .*lost-writes/],
+  [{ primaries: 'two' }, /^fail: .*two-primaries/],
+])(
+  'a fence device that cannot work in a run explains only downtime: %j',
+  async ([dials, words]) => {
+    const { verdict } = await runInMemory({ dials, fencingGap: async () => 'there is no PDU' });
+    expect(`${verdict.kind}: ${verdict.because}`).toMatch(words);
+  },
+);
+
+test('that device is named if the cluster was still down for the next fault', async () => {
+  const fault = powerCycle({ offFor: lasts });
+  const { verdict } = await runInMemory({
+    dials: { recovery: 'never' },
+    schedule: [at(0, fault, machine(1)), afterRecovery(fault, machine(2))],
+    fencingGap: async () => 'there is no PDU',
+  });
+  expect(`${verdict.kind}: ${verdict.because}`).toMatch(/^unknown: .*but there is no PDU/);
+});

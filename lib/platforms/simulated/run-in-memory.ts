@@ -55,6 +55,7 @@ export interface MemoryRunOptions {
   readonly playbook?: ToyPlaybook;
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
+  readonly fencingGap?: () => Promise<string | undefined>;
   /** Replaces that of the topology. */
   readonly plan?: PlatformPlan;
   /** Changes the toy system. */
@@ -100,6 +101,7 @@ export async function runInMemory({
   playbook,
   askSettings,
   fencing,
+  fencingGap,
   plan,
   system = (toy) => toy,
   paths,
@@ -115,6 +117,7 @@ export async function runInMemory({
     cluster,
     clock,
     playbook,
+    fencingGap,
     ...(journal === undefined ? {} : { journal }),
   });
   const topology = deployment

@@ -3,7 +3,7 @@ import type { Machine } from '../../core/cluster/machine.ts';
 import { CLIENTS } from '../../core/cluster/network.ts';
 import type { PlaybookRequest, PlaybookResult } from '../../core/cluster/playbook.ts';
 import { type Journal, noJournal } from '../../core/model/journal.ts';
-import type { Platform } from '../../core/model/platform.ts';
+import type { Cluster, Platform } from '../../core/model/platform.ts';
 import type { ToyCluster } from './toy-cluster.ts';
 import { toyMachine } from './toy-machine.ts';
 import { ToyNetwork } from './toy-network.ts';
@@ -14,7 +14,7 @@ export type ToyPlaybook = (
   on: { readonly machines: readonly Machine[]; readonly clock: Clock },
 ) => Promise<PlaybookResult>;
 
-export interface ToyPlatformOptions {
+export interface ToyPlatformOptions extends Pick<Cluster, 'fencingGap'> {
   readonly cluster: ToyCluster;
   readonly clock: Clock;
   readonly journal?: Journal;
@@ -27,6 +27,7 @@ export function toyPlatform({
   clock,
   journal = noJournal,
   playbook,
+  fencingGap,
 }: ToyPlatformOptions): Platform {
   const air = new ToyNetwork(clock);
   const { faults } = cluster.dials;
@@ -49,6 +50,7 @@ export function toyPlatform({
         machines,
         clients: air.observerOf(CLIENTS),
         journal,
+        fencingGap,
         playbook: playbook && ((request) => playbook(request, { machines, clock })),
         [Symbol.asyncDispose]: async () => undefined,
       };

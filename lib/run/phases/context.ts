@@ -66,6 +66,7 @@ export type PhaseDetails = Pick<
   | 'setup'
   | 'notes'
   | 'confined'
+  | 'fencingGap'
   | 'hostSyncs'
   | 'absent'
   | 'down'

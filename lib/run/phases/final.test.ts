@@ -70,6 +70,7 @@ async function ended({
     if (event.type === 'final-read') actions.push(`read ${event.machine} ${event.pass}`);
   };
   const scenario = {
+    schedule: [],
     topology: {
       systems: [system],
       machines: machines.map(({ name }) => ({

@@ -24,12 +24,16 @@ export async function final(
   load: RunningLoad,
   recovery: Recovery,
 ): Promise<FinalResults> {
+  // Another revision may have other fence devices.
+  const isRevised = context.scenario.schedule.some(({ fault }) => fault.kind === 'apply');
+  const fencingGap = isRevised && (await formed.cluster.fencingGap?.());
   const hostSyncs = formed.cluster.hostSyncs?.map((time) => context.timeline.at(time)) ?? [];
   enterPhase(context, 'final', 'stopping the load', {
     down: [...recovery.down],
     unhealthy: [...recovery.unhealthy],
     ...recordedAbsent(formed.roster),
     ...(hostSyncs.length > 0 && { hostSyncs }),
+    ...(fencingGap && { fencingGap }),
   });
   for (const generator of load.generators) await generator.stop();
   await load.loadController.closeConnections();

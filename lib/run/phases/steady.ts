@@ -24,6 +24,7 @@ export interface RunningLoad extends HealthSources, AsyncDisposable {
 export async function steady(context: RunContext, formed: FormedCluster): Promise<RunningLoad> {
   const { scenario, idle = [], timing, driver, platform } = context;
   const { clock, timeline, recorder, signal } = context;
+  const fencingGap = await formed.cluster.fencingGap?.();
   await using onFailure = new AsyncDisposableStack();
   const observers = formed.systems.map((placed) =>
     onFailure.use(
@@ -39,7 +40,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
       }),
     ),
   );
-  const details = detailsOf(context, formed);
+  const details = { ...detailsOf(context, formed), ...(fencingGap && { fencingGap }) };
   enterPhase(context, 'steady', 'waiting for the cluster to be steady under load', details);
   const loadController = onFailure.use(startLoadController({ clock, timeline, recorder }));
   const later = formed.loads.filter(({ workload }) => isIdleAtFirst(workload, scenario));

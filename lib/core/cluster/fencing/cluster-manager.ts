@@ -16,8 +16,12 @@ export const FENCE_DEVICES = 'fence-devices';
 export interface FenceDevice {
   readonly id: string;
   readonly bmc?: Omit<PlannedBmc, 'address' | 'port'> & { readonly port: number | undefined };
-  /** Why it cannot work in a run. It follows the id. */
+  /** Why `init` cannot give it a working BMC. It follows the id. */
   readonly problem?: string | undefined;
+  /** Set if only a run has that problem: what a test must use instead. */
+  readonly substitute?: string;
+  /** Whether fencing depends on hardware behind it. False if the device or all fencing is disabled. */
+  readonly needsHardware: boolean;
 }
 
 const names = z.array(z.string());

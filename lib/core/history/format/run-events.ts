@@ -112,6 +112,12 @@ export const phase = z.object({
     .array(confinementSchema)
     .optional()
     .describe('In the steady phase: the services that run under an AppArmor profile of the host.'),
+  fencingGap: z
+    .string()
+    .optional()
+    .describe(
+      'In the steady phase, and in the final one after `apply`: a fence device that cannot work in a run, and the remedy.',
+    ),
   absent,
   hostSyncs: z
     .array(time)

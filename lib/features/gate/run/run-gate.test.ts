@@ -65,6 +65,18 @@ function noisy(spreadMs: number): SimulatedFault {
   return failover({}, { costs: () => ({ rtoMs: 5_000 + spreadMs * next() }) });
 }
 
+test.for<readonly [Partial<Cost>, RegExp]>([
+  [{}, /^pass/],
+  [{ rtoMs: 15_000 }, /^unknown: .*rises.*but there is no PDU$/],
+  [{ rtoMs: 60_000, notRecovered: 'unclean' }, /^unknown: .*but there is no PDU$/],
+  [{ rtoMs: 60_000, notRecovered: 'unclean', lost: 9 }, /^fail: .*writes are lost/],
+])('a fence device that cannot work in a run explains only downtime: %j', async ([cost, words]) => {
+  const a = [failover({ ...cost, fencingGap: 'there is no PDU' })];
+  const { judgement, samplesOf } = await gate({ scenarios: { a } });
+  expect(`${judgement.kind}: ${judgement.because}`).toMatch(words);
+  expect(samplesOf('candidate')[0]).toBeLessThan(7);
+});
+
 describe('a harmless change', () => {
   test('passes on one pair of clusters: four samples of a time with a limit, three of any other', async () => {
     const { judgement, trials, samplesOf, endedBy } = await gate({

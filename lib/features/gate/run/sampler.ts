@@ -6,6 +6,7 @@ import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import type { Injection } from '../../../core/model/schedule.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
 import { idleTargetsIn } from '../../../core/verdict/fault-reach.ts';
+import { fencingGapIn } from '../../../core/verdict/other-causes.ts';
 import { type CheckedFault, checkSchedule } from '../../../run/phases/chaos/check-schedule.ts';
 import { injectInOrder, resolveTargetNow } from '../../../run/phases/chaos/inject-in-order.ts';
 import type { ChaosDriver, Stage } from '../../../run/phases/driver.ts';
@@ -59,7 +60,8 @@ export function samplerOf(scenario: Scenario, { key, control, timersOf }: Sample
 
   const sampleOf = (request: SampleRequest, { steady, detail }: Health): Sample => {
     if (header === undefined) throw new RangeError('the run is not watched');
-    const report = sampleReport(header, recent.splice(0));
+    const report = sampleReport(header, recent.splice(0), taken[0]?.sample.fencingGap);
+    const fencingGap = fencingGapIn(report.history);
     const limits = limitsOf(scenario, request.fault);
     const limited = limits.map(({ measure }) => measure);
     return {
@@ -70,6 +72,7 @@ export function samplerOf(scenario: Scenario, { key, control, timersOf }: Sample
       isFirst: !taken.some(({ sample }) => sample.fault === request.fault),
       isProven: report.verdict.inconclusiveReasons.length === 0,
       ...(idleTargetsIn(report.history).length > 0 && { isTargetIdle: true }),
+      ...(fencingGap && { fencingGap }),
       notRecovered: steady ? undefined : detail,
       heldUp: slowHostEffectIn(report, limited),
       setUp: setUpOf(header, [request.fault, scenario.schedule[request.fault], limits]),

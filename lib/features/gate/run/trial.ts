@@ -1,5 +1,4 @@
 import { bypassedNodes } from '../../../core/verdict/bypassed-nodes.ts';
-import { confinementIn } from '../../../core/verdict/confinement.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../../core/verdict/fault-reach.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
@@ -9,6 +8,7 @@ import {
   ratesNotKept,
   recoveriesWithoutLoad,
 } from '../../../core/verdict/load-gaps.ts';
+import { confinementIn, fencingGapIn } from '../../../core/verdict/other-causes.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { describeUnhealthy, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
 import { untriedOwnersIn } from '../../../core/verdict/untried-owners.ts';
@@ -42,6 +42,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     (gapsIn) => gapsIn(history),
   );
   const [bypassed] = bypassedNodes(history).values();
+  const fencingGap = fencingGapIn(history);
   const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.injection.index));
   return {
     ...key,
@@ -49,6 +50,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     heldUp,
     onSlowHost,
     bypassed,
+    ...(fencingGap && { fencingGap }),
     ...(gap && { loadGap: `${gap.because}. ${gap.hint}` }),
     ...(injected.size > 0 && { conditions: conditionsOf(history) }),
     untried: untriedOwnersIn(history)[0],
@@ -72,6 +74,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
       pair,
       fault,
       heldUp,
+      ...(fencingGap && { fencingGap }),
       run: pair,
       isFirst: true,
       isProven: verdict.inconclusiveReasons.length === 0,

@@ -11,6 +11,7 @@ import { conclude, type Found } from './conclude.ts';
 import { splitIfDependent } from './dependence.ts';
 import { earlyVerdict } from './early-verdict.ts';
 import { type UsingRuns, withUnusedParts } from './exercised/unused.ts';
+import { allowingFencingGaps } from './fencing-gap.ts';
 import { type Group, groupsOf, nameOf, paired } from './groups.ts';
 import type { GateJudgement } from './judgement.ts';
 import { missingEvidenceIn } from './missing-evidence.ts';
@@ -37,8 +38,11 @@ export function judgeGate({ plan, trials, live = [], provisioned }: GateRuns): G
     trials.filter((trial) => !isRollout(trial, plan)),
     plan.sampling,
   );
+  const ofSamples = allowingFencingGaps({ trials: sampled, live }, (runs) =>
+    judgeSamples({ plan, ...runs }),
+  );
   const judgement = withRollouts(
-    withTotalLosses(judgeSamples({ plan, trials: sampled, live }), plan, sampled),
+    withTotalLosses(ofSamples, plan, sampled),
     rolloutResults(plan, trials),
   );
   return withUnusedParts(judgement, { plan, trials, provisioned });

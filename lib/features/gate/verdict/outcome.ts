@@ -17,6 +17,8 @@ export interface Outcome {
   readonly pair: number;
   readonly assertions: readonly AssertionResult[];
   readonly findings: readonly TrialFinding[];
+  /** A fence device of its cluster that cannot work in a run, and the remedy. */
+  readonly fencingGap?: string;
 }
 
 /** One injection of one fault, from a steady cluster to full recovery. */

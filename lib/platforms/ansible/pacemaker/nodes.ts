@@ -78,7 +78,7 @@ function newCluster(): Cluster {
       return lacks;
     },
     fenceDevices: async () => {
-      const [guest] = guests.values();
+      const guest = [...guests.values()].find(({ machine }) => machine.power?.isOn());
       const machines = new Map([...guests].map(([node, { machine }]) => [node, machine.name]));
       return guest === undefined ? [] : fenceDevicesAt(guest, machines);
     },

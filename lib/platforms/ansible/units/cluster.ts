@@ -9,6 +9,7 @@ import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/error
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import type { Guest } from '../machines/guest.ts';
+import { fencingGapOf } from '../pacemaker/fence-devices.ts';
 import { pacemakerNodes } from '../pacemaker/nodes.ts';
 import { PACEMAKER } from '../pacemaker/status.ts';
 import { type ClientsOptions, startClients } from './clients.ts';
@@ -92,6 +93,7 @@ export async function clusterOf(
     machines: guests.map(({ machine }) => machineNamed(all, machine.name)),
     bringIn: bringInOf(held),
     confined: (await allAfterSettled(connected.map((one) => confinedAmong(named, one)))).flat(),
+    fencingGap: () => fencingGapAmong(connected, options),
     clients: networks.clients,
     inspector: {
       ...inspectUnits(connected),
@@ -103,6 +105,16 @@ export async function clusterOf(
       },
     },
   };
+}
+
+async function fencingGapAmong(
+  machines: readonly InspectedMachine[],
+  { plan }: ClusterOptions,
+): Promise<string | undefined> {
+  const managers = new Set(machines.flatMap(({ pacemaker }) => pacemaker?.manager ?? []));
+  // The node that is asked may be fenced at any time.
+  const devices = await Promise.all([...managers].map((one) => one.fenceDevices().catch(() => [])));
+  return fencingGapOf(devices.flat(), plan);
 }
 
 function machineOf(connected: InspectedMachine, options: ClusterOptions): Machine {

@@ -1,10 +1,10 @@
 import { isExcepted } from '../../../../core/cluster/health-check.ts';
 import { anyFailed } from '../../../../core/history/step-result.ts';
-import { confinementIn } from '../../../../core/verdict/confinement.ts';
 import { downNodesIn, nameOf } from '../../../../core/verdict/down-nodes.ts';
 import { inconclusiveReasonsWithCause } from '../../../../core/verdict/inconclusive.ts';
 import { judge } from '../../../../core/verdict/judge.ts';
 import { amountOf } from '../../../../core/verdict/measure.ts';
+import { confinementIn, fencingGapIn } from '../../../../core/verdict/other-causes.ts';
 import type { Report } from '../../../../core/verdict/report.ts';
 import { unhealthyPartsIn } from '../../../../core/verdict/unhealthy.ts';
 import type { Problem, RehearsalFacts } from '../../verdict/rehearsal/facts.ts';
@@ -17,7 +17,11 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
   const { header, events } = history;
   const reached = reachedIn(history);
   const isJudged = !['error', 'skipped'].includes(report.verdict.kind) && reached >= 0;
-  const problems = isJudged && confinementIn(history) === undefined ? problemsIn(report) : [];
+  const seen = isJudged && confinementIn(history) === undefined ? problemsIn(report) : [];
+  const fencingGap = fencingGapIn(history);
+  const excused = seen.filter(({ kind }) => fencingGap && (kind === 'health' || kind === 'step'));
+  const problems = seen.filter((one) => !excused.includes(one));
+  const excuse = excused[0] && `${excused[0].words}, but ${fencingGap}`;
   const oldData = findingsOf(report, 'lost-old-data');
   const changed = (how: 'recreated' | 'removed'): readonly string[] =>
     resultsOf(history, 0).flatMap((one) => (one[how] ?? []).map((its) => `${one.machine}/${its}`));
@@ -33,7 +37,7 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
     problems,
     reached: isJudged ? reached : -1,
     ...(isStuck && { isStuck }),
-    doubt: isJudged ? doubtOf(report, problems) : report.verdict.because,
+    doubt: isJudged ? (excuse ?? doubtOf(report, problems)) : report.verdict.because,
     unread: Object.fromEntries(
       [...findingsOf(report, 'lost-writes'), ...oldData].flatMap((one) =>
         one.status === 'known'

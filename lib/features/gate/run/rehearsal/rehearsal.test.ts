@@ -157,6 +157,12 @@ const tornIn = (isTorn: (key: TrialKey) => boolean): Case => ({
   toy: (key) => (isTorn(key) ? { dials: { restarts: 'exits' } } : {}),
 });
 
+/** Only the second query, which follows the release, finds the device. */
+function withNewPdu({ arm }: TrialKey): MemoryRunOptions {
+  const answers = [undefined, 'there is no PDU'];
+  return arm === 'candidate' ? { fencingGap: async () => answers.shift() } : {};
+}
+
 test.for<readonly [string, Case, RegExp]>([
   ['a harmless change needs no control', {}, /^Rss pass: .*all old data was found in toy$/],
   [
@@ -168,6 +174,16 @@ test.for<readonly [string, Case, RegExp]>([
     'old data that the baseline loses too rules out a pass',
     { apply: (on) => on.orphanData() },
     /^RCss unknown: .*could not have failed/,
+  ],
+  [
+    'a new fence device that cannot work in a run may explain what stays down',
+    { apply: (on) => on.isChange && stop(on.machines), toy: withNewPdu },
+    /^R+ssR* unknown: .*stayed down.*but there is no PDU/,
+  ],
+  [
+    'such a device explains no lost data',
+    { apply: (on) => on.isChange && on.orphanData(), toy: withNewPdu },
+    /^RC fail: .*toy has lost 4 of 4 old records/,
   ],
   [
     'a cache may start empty',

@@ -1,0 +1,60 @@
+import { isExcusedBy } from '../../../core/verdict/other-causes.ts';
+import { ofArm } from './groups.ts';
+import type { GateJudgement } from './judgement.ts';
+import { filterResults, type Outcome, type Sample } from './outcome.ts';
+import type { GateTrial } from './trial.ts';
+
+interface Runs {
+  readonly trials: readonly GateTrial[];
+  readonly live: readonly Sample[];
+}
+
+/**
+ * A candidate whose fence device cannot work in a run fails only if it does so without its times and its recovery.
+ * Otherwise such a failure is unknown, and more samples would not change that.
+ */
+export function allowingFencingGaps(
+  { trials, live }: Runs,
+  judge: (runs: Runs) => GateJudgement,
+): GateJudgement {
+  const whole = judge({ trials, live });
+  const all = [...trials, ...trials.flatMap(({ samples }) => samples), ...live];
+  const affected = ofArm(all, 'candidate').filter(
+    (one) => one.fencingGap !== undefined && (whole.kind === 'fail' || wasDown(one)),
+  );
+  const [first] = affected;
+  if (first === undefined) return whole;
+  const ofSample = (one: Sample): Sample => onlySafety(one, { notRecovered: undefined });
+  const rest = judge({
+    live: live.map(ofSample),
+    trials: trials.map((one) => ({
+      ...onlySafety(one, { unrecovered: undefined, health: undefined }),
+      samples: one.samples.map(ofSample),
+    })),
+  });
+  if (rest.kind === 'fail' || rest.kind === 'error') return rest;
+  const seen =
+    whole.kind === 'fail'
+      ? whole.because
+      : `${first.scenario}: the candidate did not recover within its limits`;
+  return {
+    ...rest,
+    kind: 'unknown',
+    because: `${seen}, but ${first.fencingGap}`,
+    next: 'Give both versions fence devices that work in a run.',
+    isSure: false,
+    // A suspected loss is still followed up.
+    needs: rest.needs.filter(
+      ({ isUrgent, scenario }) => isUrgent || !affected.some((one) => one.scenario === scenario),
+    ),
+  };
+}
+
+const wasDown = (one: GateTrial | Sample): boolean =>
+  ('samples' in one ? one.unrecovered : one.notRecovered) !== undefined ||
+  one.assertions.some((assertion) => isExcusedBy(one.fencingGap, assertion));
+
+const onlySafety = <One extends Outcome>(one: One, changes: Partial<One>): One =>
+  one.arm === 'candidate' && one.fencingGap !== undefined
+    ? { ...one, ...filterResults(one, ({ measure }) => measure.kind === 'safety'), ...changes }
+    : one;
