@@ -50,6 +50,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     heldUp,
     onSlowHost,
     bypassed,
+    confinement: confinementIn(history),
     ...(fencingGap && { fencingGap }),
     ...(gap && { loadGap: `${gap.because}. ${gap.hint}` }),
     ...(injected.size > 0 && { conditions: conditionsOf(history) }),

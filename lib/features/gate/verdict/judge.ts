@@ -42,10 +42,18 @@ export function judgeGate({ plan, trials, live = [], provisioned }: GateRuns): G
     judgeSamples({ plan, ...runs }),
   );
   const judgement = withRollouts(
-    withTotalLosses(ofSamples, plan, sampled),
+    withTotalLosses(unlessConfined(ofSamples, sampled), plan, sampled),
     rolloutResults(plan, trials),
   );
   return withUnusedParts(judgement, { plan, trials, provisioned });
+}
+
+/** As in a single run, a profile of the host may have caused any failure. */
+function unlessConfined(judgement: GateJudgement, trials: readonly GateTrial[]): GateJudgement {
+  const { confinement } = trials.find((one) => one.arm === 'candidate' && one.confinement) ?? {};
+  if (judgement.kind !== 'fail' || confinement === undefined) return judgement;
+  const because = `${judgement.because}, but ${confinement}`;
+  return { ...judgement, kind: 'unknown', because, next: 'Run `blackstart doctor`.' };
 }
 
 function judgeSamples({ plan, trials, live = [] }: GateRuns): GateJudgement {

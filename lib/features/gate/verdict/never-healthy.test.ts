@@ -27,3 +27,12 @@ test('a service that is retired, new, or only slow to start passes', () => {
   expect(gateOf(times(4, absent), times(4, good)).kind).toBe('pass');
   expect(gateOf(times(4, good), [failing, good, good, good]).kind).toBe('pass');
 });
+
+test('it is unknown if a profile of the host may be the cause', () => {
+  expect(
+    gateOf(times(4, good), times(4, { ...failing, confinement: 'it was confined' })),
+  ).toMatchObject({
+    kind: 'unknown',
+    because: expect.stringMatching(/but it was confined$/),
+  });
+});

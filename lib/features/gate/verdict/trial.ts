@@ -56,6 +56,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly rehearsal?: RehearsalFacts;
   /** For a deployment: its services and checks before the first fault, each with its problem or with null. */
   readonly health?: Readonly<Record<string, string | null>> | undefined;
+  /** The AppArmor profile of this host that confined a service. */
+  readonly confinement?: string | undefined;
   /** The workloads that have lost every write from before the first fault, and were expected to keep them. */
   readonly totalLosses?: readonly { readonly workload: string; readonly system: string }[];
   /** If it went wrong: what stayed down, the output of a failed step, and the likeliest log lines. */
