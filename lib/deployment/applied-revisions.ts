@@ -88,10 +88,10 @@ const counterpartOf = (
     (one) => one.members.name === members.name && one.options.protocol === options.protocol,
   );
 
-const loginOf = ({ members, options, secrets }: PlannedSystem): readonly unknown[] => [
-  'user' in options && options.user && members.credential(options.user),
-  ...secrets,
-];
+function loginOf({ members, options, secrets }: PlannedSystem): readonly (string | undefined)[] {
+  const { data: user } = reference.safeParse('user' in options ? options.user : undefined);
+  return [user && members.credential(user), ...secrets];
+}
 
 function extended(run: Deployed, revision: Deployed, room: Room | undefined): Deployed {
   const project: UserProject = {
