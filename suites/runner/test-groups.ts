@@ -28,6 +28,8 @@ export const DOCKER_TESTS_ALONE: readonly string[] = [
   'lib/scenario/faults/steps/steps.docker.test.ts',
   // This flushes the disks of all runs.
   'lib/platforms/docker/disks/host-syncs.docker.test.ts',
+  // Three Keystones need the whole host, as in the suites below.
+  'lib/protocols/openstack/example.docker.test.ts',
   // A gate already runs as many clusters side by side as the host can carry.
   'lib/cli/commands/gate/examples/*-harm*.docker.test.ts',
   'lib/cli/commands/gate/gate-mutations.docker.test.ts',
