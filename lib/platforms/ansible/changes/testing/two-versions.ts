@@ -76,6 +76,8 @@ reformatted: «"{{a}}"|'{{ a }}'»
 - { name: Install, debug: msg=«g|h», when: "lookup('env', 'NEW') != ''" }
 - { name: "Skipped {{ in_title }}", template: src=unused.j2 dest=/«a|b», when: in_skipped and direct == 0 }
 - { debug: , when: switch }
+- block: [{ name: Own, debug: "msg={{ of_task }}{{ of_block }}", vars: { of_task: «1|2», of_tsak: «1|2» } }]
+  vars: { of_block: «1|2», of_blok: «1|2» }
 - { name: Turned off, debug: msg=off, when: «true|false» }
 - { name: Notifies, debug: msg=notifies«, notify: Restart|» }
 - { name: New item, debug: , loop: [1«|, 2»], when: item == 1 }

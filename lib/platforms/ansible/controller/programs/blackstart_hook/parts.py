@@ -70,7 +70,7 @@ def included_by(task):
 
 
 def definitions(path, data):
-    """The place, the scope, the name and the value of each variable. Those of a plain task are a part of that task."""
+    """The place, the scope, the name and the value of each variable."""
     if path in inventories:
         scopes = [("", entity, {name: value}) for (entity, name), value in inventories[path].items()]
     elif is_meta(path):
@@ -78,7 +78,9 @@ def definitions(path, data):
     elif isinstance(data, Mapping):
         scopes = [("", "", data)]
     else:
-        scopes = (scope for entry, section, _ in entries(data) for scope in scopes_in(entry, section))
+        blocks = {id(block): block for _, _, around_it in entries(data) for block, _ in around_it}
+        scopes = [scope for entry, section, _ in entries(data) for scope in scopes_in(entry, section)]
+        scopes += [(place_of(block), "task", block.get("vars")) for block in blocks.values()]
     for place, scope, variables in scopes:
         for name, value in (pair for own in as_list(variables) for pair in own.items()):
             yield f"{place} {scope}${name}", str(scope), name, value
@@ -88,8 +90,8 @@ def scopes_in(entry, section):
     if section == "play":
         yield place_of(entry), entry["hosts"], entry.get("vars")
         yield from scopes_of_roles(place_of(entry), entry.get("roles"))
-    elif included_by(entry):
-        yield place_of(entry), "include", entry.get("vars")
+    else:
+        yield place_of(entry), "include" if included_by(entry) else "task", entry.get("vars")
 
 
 def scopes_of_roles(place, roles):
