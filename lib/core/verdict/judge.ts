@@ -9,7 +9,7 @@ import { busyHostIn } from './host-overload.ts';
 import { type InconclusiveReason, inconclusiveReasonsWithCause } from './inconclusive.ts';
 import { compareWithLimit, judgeAssertion } from './judge-assertion.ts';
 import { amountOf, byLikelierCause, type Measure } from './measure.ts';
-import { fencingGapIn, isExcusedBy } from './other-causes.ts';
+import { assumedBmcsIn, fencingGapIn, isExcusedBy } from './other-causes.ts';
 import { untriedOwnersIn } from './untried-owners.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 
@@ -158,7 +158,12 @@ function overallVerdict(
     const refused = connectionsIn(history)
       .filter(({ refusal }) => refusal !== undefined)
       .map((one) => `only ${describeConnections(one)}`);
-    const [open] = [...refused, ...idleTargetsIn(history), ...untriedOwnersIn(history)];
+    const [open] = [
+      ...refused,
+      ...idleTargetsIn(history),
+      ...untriedOwnersIn(history),
+      ...assumedBmcsIn(history),
+    ];
     const gap = open === undefined ? '' : `, but ${open}`;
     const held =
       judgements.length === 1

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
-import { parseFenceDevices } from '../../platforms/ansible/pacemaker/fence-devices.ts';
 import { readProject } from '../../platforms/ansible/project/read.ts';
 import {
   hostAt,
   inventoryWith,
 } from '../../platforms/ansible/project/testing/literal-inventory.ts';
+import { parseFenceDevices } from '../../platforms/docker/bmc/fence-devices.ts';
 import { planProject } from '../plan.ts';
 import type { BmcsOption } from './plan.ts';
 import { bmcLines, bmcsInVariables } from './propose.ts';
@@ -64,7 +64,7 @@ test('variables suggest BMCs, by host or in a list', () => {
   expect(bmcsInVariables(projectWith(() => usual(1)))).toEqual({});
 });
 
-function linesFor(type: string, passwd: string, files = {}) {
+function linesFor(type: string, passwd: string, files = {}, started = {}) {
   const devices = [1, 2].map((n) => {
     const pairs = Object.entries({
       pcmk_host_list: `n${n}.lan`,
@@ -77,7 +77,7 @@ function linesFor(type: string, passwd: string, files = {}) {
   });
   const machines = new Map([1, 2].map((n) => [`n${n}.lan`, `n${n}`]));
   const found = parseFenceDevices(`<resources>${devices.join('')}</resources>`, machines);
-  return bmcLines(found, {}, projectWith(usual, files));
+  return bmcLines(found, started, projectWith(usual, files));
 }
 
 test('the fence devices of a cluster become BMCs, and their password a reference', () => {
@@ -87,6 +87,13 @@ test('the fence devices of a cluster become BMCs, and their password a reference
   expect(linesFor('fence_ipmilan', 'in-task', { 'site.yml': 'pcs passwd=in-task' })).toMatchObject([
     { value: { all: { password: { file: 'site.yml', after: 'passwd' } } } },
   ]);
+});
+
+test("a device's password that differs from the variable of its BMC gets a TODO", () => {
+  const todoFor = (password: string) =>
+    linesFor('fence_ilo4', password, { 'site.yml': 'passwd=old' }, { all })[0]?.todo;
+  expect(todoFor('old')).toContain('the password of f1 differs from $ipmi_pass');
+  expect(todoFor('sesame-7f3a')).toBeUndefined();
 });
 
 test('another agent, or a password that the project lacks, gets a TODO', () => {

@@ -8,7 +8,7 @@ import { shortList } from '../../core/text/short-list.ts';
 import { textOf } from '../../core/user-files/mounted-files.ts';
 import type { Line } from '../../protocols/line.ts';
 import type { Reference } from '../../protocols/options.ts';
-import { valueAfter, variableIn } from '../credentials.ts';
+import { credentialOf, valueAfter, variableIn } from '../credentials.ts';
 import { type BmcsOption, IPMI_PORT, machinesOf, planBmcs, scopeOf } from './plan.ts';
 
 interface Project {
@@ -72,6 +72,9 @@ export function bmcLines(
     const { machine, host, port = IPMI_PORT, user } = bmc;
     const password = referenceTo(bmc.password, machine, project);
     if (password === undefined) todos.push(`refer to the password of ${id}`);
+    const named = (started[machine] ?? started['all'])?.password;
+    if (named && credentialOf(named, scopeOf(machine, project.plan), project.read) !== bmc.password)
+      todos.push(`the password of ${id} differs from ${named}: refer to that of the real BMC`);
     const own = {
       address: variableWith(host, machine, project) ?? host,
       ...(port !== IPMI_PORT && { port }),

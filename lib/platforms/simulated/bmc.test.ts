@@ -110,3 +110,13 @@ test('that device is named if the cluster was still down for the next fault', as
   });
   expect(`${verdict.kind}: ${verdict.because}`).toMatch(/^unknown: .*but there is no PDU/);
 });
+
+test('a missing watchdog explains split brain too', async () => {
+  const { verdict } = await runInMemory({
+    dials: { primaries: 'two' },
+    fencingGap: async () => 'diskless SBD lacks it',
+  });
+  expect(`${verdict.kind}: ${verdict.because}`).toMatch(
+    /^unknown: .*two-primaries.*but diskless SBD/,
+  );
+});

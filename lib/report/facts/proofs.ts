@@ -2,6 +2,7 @@ import type { History } from '../../core/history/events.ts';
 import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { nounFor } from '../../core/text/plural.ts';
 import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
+import { assumedBmcsIn } from '../../core/verdict/other-causes.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { recoveryWaitOf } from '../../core/verdict/unhealthy.ts';
 import { untriedOwnersIn } from '../../core/verdict/untried-owners.ts';
@@ -23,6 +24,7 @@ export function proofLines(report: Report): readonly string[] {
     ...own.map((workload) => dependence(history, workload)),
     ...targets(history),
     ...own.flatMap((workload) => durability(report, workload)),
+    ...assumedBmcsIn(history).map((gap) => ({ gap })),
     ...laterOutages(history),
   ];
   return [

@@ -12,16 +12,21 @@ export interface ClusterManager {
 /** The name of the health check of these. */
 export const FENCE_DEVICES = 'fence-devices';
 
+/** The id of the watchdog as a fence device. The `fencingGap` of a history begins with it. */
+export const DISKLESS_SBD = 'diskless SBD';
+
 /** A device in the configuration of a cluster. */
 export interface FenceDevice {
   readonly id: string;
   readonly bmc?: Omit<PlannedBmc, 'address' | 'port'> & { readonly port: number | undefined };
   /** Why `init` cannot give it a working BMC. It follows the id. */
   readonly problem?: string | undefined;
-  /** Set if only a run has that problem: what a test must use instead. */
-  readonly substitute?: string;
-  /** Whether fencing depends on hardware behind it. False if the device or all fencing is disabled. */
-  readonly needsHardware: boolean;
+  /** Set if only a run has that problem: what the user can do. */
+  readonly remedy?: string;
+  /** For IPMI: the machines that it may fence. */
+  readonly targets?: readonly string[];
+  /** Whether it uses no hardware: it or all fencing is disabled, or its agent switches nothing. */
+  readonly isIdle?: boolean;
 }
 
 const names = z.array(z.string());

@@ -1,4 +1,4 @@
-import { isExcusedBy } from '../../../core/verdict/other-causes.ts';
+import { isExcusedBy, mayExplain } from '../../../core/verdict/other-causes.ts';
 import { ofArm } from './groups.ts';
 import type { GateJudgement } from './judgement.ts';
 import { filterResults, type Outcome, type Sample } from './outcome.ts';
@@ -10,7 +10,7 @@ interface Runs {
 }
 
 /**
- * A candidate whose fence device cannot work in a run fails only if it does so without its times and its recovery.
+ * A candidate whose fence device cannot work in a run fails only by results which that cannot explain.
  * Otherwise such a failure is unknown, and more samples would not change that.
  */
 export function allowingFencingGaps(
@@ -24,11 +24,11 @@ export function allowingFencingGaps(
   );
   const [first] = affected;
   if (first === undefined) return whole;
-  const ofSample = (one: Sample): Sample => onlySafety(one, { notRecovered: undefined });
+  const ofSample = (one: Sample): Sample => unexplained(one, { notRecovered: undefined });
   const rest = judge({
     live: live.map(ofSample),
     trials: trials.map((one) => ({
-      ...onlySafety(one, { unrecovered: undefined, health: undefined }),
+      ...unexplained(one, { unrecovered: undefined, health: undefined }),
       samples: one.samples.map(ofSample),
     })),
   });
@@ -36,7 +36,7 @@ export function allowingFencingGaps(
   const seen =
     whole.kind === 'fail'
       ? whole.because
-      : `${first.scenario}: the candidate did not recover within its limits`;
+      : `${first.scenario}: the candidate did not stay within its limits`;
   return {
     ...rest,
     kind: 'unknown',
@@ -54,7 +54,11 @@ const wasDown = (one: GateTrial | Sample): boolean =>
   ('samples' in one ? one.unrecovered : one.notRecovered) !== undefined ||
   one.assertions.some((assertion) => isExcusedBy(one.fencingGap, assertion));
 
-const onlySafety = <One extends Outcome>(one: One, changes: Partial<One>): One =>
+const unexplained = <One extends Outcome>(one: One, changes: Partial<One>): One =>
   one.arm === 'candidate' && one.fencingGap !== undefined
-    ? { ...one, ...filterResults(one, ({ measure }) => measure.kind === 'safety'), ...changes }
+    ? {
+        ...one,
+        ...filterResults(one, ({ measure }) => !mayExplain(one.fencingGap, measure)),
+        ...changes,
+      }
     : one;

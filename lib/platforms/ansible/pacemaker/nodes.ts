@@ -4,8 +4,8 @@ import {
   FENCE_DEVICES,
 } from '../../../core/cluster/fencing/cluster-manager.ts';
 import type { HealthCheck } from '../../../core/cluster/health-check.ts';
+import { fenceDevicesAmong } from '../../docker/bmc/ask-pacemaker.ts';
 import type { Guest } from '../machines/guest.ts';
-import { fenceDevicesAt } from './fence-devices.ts';
 import { type ClusterStatus, runsPacemaker, statusAt } from './status.ts';
 
 /** A machine that runs Pacemaker. */
@@ -77,11 +77,14 @@ function newCluster(): Cluster {
       if (monotonicClock.now() >= dueAt) void refresh();
       return lacks;
     },
-    fenceDevices: async () => {
-      const guest = [...guests.values()].find(({ machine }) => machine.power?.isOn());
-      const machines = new Map([...guests].map(([node, { machine }]) => [node, machine.name]));
-      return guest === undefined ? [] : fenceDevicesAt(guest, machines);
-    },
+    fenceDevices: () =>
+      fenceDevicesAmong(
+        [...guests.values()].map(({ machine, exec }) => ({
+          machine: machine.name,
+          exec,
+          isNode: true,
+        })),
+      ),
   };
   return { guests, manager, ask };
 }

@@ -1,9 +1,10 @@
-import { DOMParser, type Element } from '@xmldom/xmldom';
+import type { Element } from '@xmldom/xmldom';
 import {
   type ManagerView,
   viewLacks,
   viewState,
 } from '../../../core/cluster/fencing/cluster-manager.ts';
+import { elementsIn, text } from '../../../core/text/xml.ts';
 import type { Guest } from '../machines/guest.ts';
 
 export const PACEMAKER = 'pacemaker.service';
@@ -42,7 +43,7 @@ export async function statusAt(guest: Pick<Guest, 'exec'>): Promise<ClusterStatu
 
 /** Parses the XML of crm_mon, which the state of the DC follows. */
 export function parseStatus(output: string): ClusterStatus {
-  const all = elementsIn(output.slice(0, output.lastIndexOf('>') + 1));
+  const all = elementsIn(output);
   const nodes = all('node').filter((one) => one.parentNode?.nodeName === 'nodes');
   const devices = all('resource').filter((one) =>
     text(one, 'resource_agent').startsWith('stonith'),
@@ -85,12 +86,5 @@ const resourceOf = (one: Element): ManagerView['resources'][number] => ({
   isBlocked: is(one, 'blocked'),
 });
 
-/** Returns a function that finds the elements of a document by their tag. */
-export function elementsIn(xml: string): (tag: string) => readonly Element[] {
-  const document = new DOMParser().parseFromString(xml, 'text/xml');
-  return (tag) => [...document.getElementsByTagName(tag)];
-}
-
-export const text = (element: Element, name: string): string => element.getAttribute(name) ?? '';
 const is = (element: Element, name: string): boolean => text(element, name) === 'true';
 const namesOf = (nodes: readonly Element[]): string[] => nodes.map((one) => text(one, 'name'));

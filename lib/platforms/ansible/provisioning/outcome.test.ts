@@ -107,3 +107,13 @@ test.for([
   expect(failureOf(failedWith(error), true).code).toBe(code);
   expect(failureOf(failedWith(error)).code).toBe('USAGE');
 });
+
+test('SBD without its watchdog fails no change', () => {
+  const lines = ["error: Seems as if '/dev/watchdog' isn't a valid watchdog-device"];
+  const failedUnits = [{ machine: 'db1', unit: 'sbd.service', lines }];
+  const outcome = { ...failedWith('A dependency job for corosync.service failed'), failedUnits };
+  expect(failureOf(outcome, true)).toMatchObject({
+    code: 'PROVISION',
+    hint: expect.stringContaining('SBD needs'),
+  });
+});

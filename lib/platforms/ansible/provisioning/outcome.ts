@@ -112,7 +112,8 @@ function withRemedy(outcome: Outcome, codeOfLimit: string): HarnessError {
   const isNamed = (host: string): boolean => cause.includes(host.replace(/:.*/, ''));
   const remedy = installation(cause) ?? controllerRemedy(cause) ?? definition(cause);
   if (remedy !== undefined) return new UsageError(message, { hint: `${remedy} ${log}` });
-  const limit = confinement(cause) ?? diskRemedy(cause) ?? remedyForPull(cause);
+  const limit =
+    confinement(cause) ?? diskRemedy(cause) ?? remedyForPull(cause) ?? watchdog(failedUnits);
   if (limit !== undefined)
     return new HarnessError(codeOfLimit, message, { hint: `${limit} ${log}` });
   const down = requests.find(
@@ -180,6 +181,12 @@ function describe({ events, output, exitCode }: Outcome): { message: string; cau
     cause,
   };
 }
+
+/** Corosync requires SBD, so the failed task names another unit. */
+const watchdog = (failed: readonly FailedUnit[]): string | undefined =>
+  failed.some(({ unit, lines }) => /^sbd\b/.test(unit) && /watchdog/i.test(lines.join()))
+    ? 'SBD needs a watchdog, which the machines lack. Test with fence_ipmilan and `bmcs` (docs/fencing.md).'
+    : undefined;
 
 /** How to install the role or the collection that an error misses. */
 function installation(error: string): string | undefined {

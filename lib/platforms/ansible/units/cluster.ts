@@ -6,12 +6,13 @@ import { type Machine, machineNamed } from '../../../core/cluster/machine.ts';
 import type { Service } from '../../../core/cluster/service.ts';
 import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-startup.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
+import type { PossibleNode } from '../../docker/bmc/ask-pacemaker.ts';
+import { fencingGapAmong } from '../../docker/bmc/fencing-gap.ts';
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import type { Guest } from '../machines/guest.ts';
-import { fencingGapOf } from '../pacemaker/fence-devices.ts';
 import { pacemakerNodes } from '../pacemaker/nodes.ts';
-import { PACEMAKER } from '../pacemaker/status.ts';
+import { PACEMAKER, runsPacemaker } from '../pacemaker/status.ts';
 import { type ClientsOptions, startClients } from './clients.ts';
 import { confinedAmong } from './confinement.ts';
 import { asEngine, containerService } from './container-service.ts';
@@ -93,7 +94,7 @@ export async function clusterOf(
     machines: guests.map(({ machine }) => machineNamed(all, machine.name)),
     bringIn: bringInOf(held),
     confined: (await allAfterSettled(connected.map((one) => confinedAmong(named, one)))).flat(),
-    fencingGap: () => fencingGapAmong(connected, options),
+    fencingGap: () => fencingGapAmong(possibleNodes(options), plan),
     clients: networks.clients,
     inspector: {
       ...inspectUnits(connected),
@@ -107,15 +108,12 @@ export async function clusterOf(
   };
 }
 
-async function fencingGapAmong(
-  machines: readonly InspectedMachine[],
-  { plan }: ClusterOptions,
-): Promise<string | undefined> {
-  const managers = new Set(machines.flatMap(({ pacemaker }) => pacemaker?.manager ?? []));
-  // The node that is asked may be fenced at any time.
-  const devices = await Promise.all([...managers].map((one) => one.fenceDevices().catch(() => [])));
-  return fencingGapOf(devices.flat(), plan);
-}
+const possibleNodes = ({ guests, running }: ClusterOptions): readonly PossibleNode[] =>
+  guests.map(({ machine: { name, power }, exec }) => ({
+    machine: name,
+    exec,
+    isNode: power?.isOn() === true && runsPacemaker(running.get(name) ?? []),
+  }));
 
 function machineOf(connected: InspectedMachine, options: ClusterOptions): Machine {
   const { plan } = options;

@@ -6,6 +6,7 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
 import { silent } from '../../../core/async/progress.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { fencingGapIn } from '../../../core/verdict/other-causes.ts';
 import { compose } from '../../../run/public-api.ts';
 import { runScenario } from '../../../run/run-scenario.ts';
 import { faults } from '../../../scenario/faults/index.ts';
@@ -213,10 +214,12 @@ test('every fault is proven on an image without a shell', async () => {
   const folder = temporaryFolder({
     Dockerfile: NO_SHELL,
     secret: 'of-the-bmc',
+    'cib.xml':
+      '<configuration><primitive id="fence-peer" class="stonith" type="fence_ipmilan"/></configuration>',
     'compose.yaml': `
 services:
   target: { image: no-shell, build: { context: ., ${base} }, restart: always, mem_limit: 200m }
-  peer: { image: no-shell }`,
+  peer: { image: no-shell, volumes: ['./cib.xml:/var/lib/pacemaker/cib/cib.xml:ro'], hostname: peer }`,
     'faults.yaml': `
 name: every-fault
 title: Every fault
@@ -249,4 +252,5 @@ timing: { steadyMs: 500ms, stabilityMs: 200ms }`,
   expect(steps.filter(({ proofs }) => proofs.length > 0)).toHaveLength(2 * faults.length);
   expect(steps.flatMap(({ proofs }) => proofs).filter(({ holds }) => !holds)).toEqual([]);
   expect(events.of('phase').at(-1)?.down).toEqual([]);
+  expect(fencingGapIn(report.history)).toContain('fence-peer has no BMC for peer');
 });

@@ -8,15 +8,19 @@ import type { BringIn } from '../../../core/cluster/roster.ts';
 import { awaitStartup } from '../../../core/cluster/service-startup.ts';
 import type { Inspector } from '../../../core/deployment/inspector.ts';
 import { isHeldBack, type PlannedContainer, pathOf } from '../../../core/deployment/plan.ts';
-import type { Cluster, ProvisionOptions } from '../../../core/model/platform.ts';
+import type { ProvisionOptions } from '../../../core/model/platform.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { startClientProcess } from '../../docker/api/client-process.ts';
 import { findRestarts, watchContainers } from '../../docker/api/container-events.ts';
+import { exec } from '../../docker/api/exec.ts';
 import { labels } from '../../docker/api/labels.ts';
 import { BUSYBOX } from '../../docker/api/tools.ts';
+import type { PossibleNode } from '../../docker/bmc/ask-pacemaker.ts';
+import { fencingGapAmong } from '../../docker/bmc/fencing-gap.ts';
 import { startBmcs } from '../../docker/bmc/start.ts';
 import { writesOffDisk } from '../../docker/disks/missing-data.ts';
+import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import { reach } from '../../docker/network/tcp.ts';
 import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import { type Inspected, inspectContainers } from '../../docker/private-network/inspector.ts';
@@ -63,7 +67,7 @@ interface Member {
 export async function startProject(
   options: ProjectClusterOptions,
   cleanUp: AsyncDisposableStack,
-): Promise<Pick<Cluster, 'machines' | 'clients' | 'inspector' | 'notes' | 'bringIn' | 'apply'>> {
+): Promise<BuiltCluster> {
   const { run, plan, topology, progress, signal, isHostBusy } = options;
   const hardware = await buildHardware(options, cleanUp);
   const bmcs = await startBmcs({ ...options, networks: hardware.networks }, cleanUp);
@@ -147,8 +151,16 @@ export async function startProject(
   const bringIn = bringInWith(call, services);
   const places = [...services].map(([member, service]) => ({ ...member, service }));
   const apply = applyPart(places, { ...options, hardware, name: call.name });
-  return { machines, inspector, notes, bringIn, apply, clients: hardware.networks.clients };
+  const fencingGap = () => fencingGapAmong(possibleNodes(targets, options.docker), plan);
+  const { clients } = hardware.networks;
+  return { machines, inspector, notes, bringIn, apply, fencingGap, clients };
 }
+
+const possibleNodes = (members: readonly Member[], docker: Docker): readonly PossibleNode[] =>
+  members.map(({ machine, container }) => ({
+    machine,
+    exec: (command) => exec(docker, container, command, { user: '0' }),
+  }));
 
 /** If the user has named the data folders, any other shared one may have a backup, which is meant to survive a wipe. */
 const mayHaveData = (folder: string, { dataFolders }: PlannedContainer): boolean =>

@@ -1,0 +1,18 @@
+import type { CommonPlan } from '../../../core/deployment/plan.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import { fenceDevicesAmong, type PossibleNode } from './ask-pacemaker.ts';
+
+/** Names a device that a run cannot serve, and the remedy. A wrong address, login or host list would fail in production too. */
+export async function fencingGapAmong(
+  nodes: readonly PossibleNode[],
+  { bmcs = [] }: Pick<CommonPlan, 'bmcs'>,
+): Promise<string | undefined> {
+  for (const { id, problem, remedy, targets = [], isIdle } of await fenceDevicesAmong(nodes)) {
+    if (isIdle) continue;
+    if (remedy !== undefined) return `${id} ${problem} (${remedy}: docs/fencing.md)`;
+    const lacking = targets.filter((one) => !bmcs.some(({ machine }) => machine === one));
+    if (lacking.length > 0 || bmcs.length === 0)
+      return `${id} has no BMC for ${shortList(lacking) || 'any machine'} in this run (add \`bmcs\`: docs/fencing.md)`;
+  }
+  return undefined;
+}
