@@ -49,6 +49,8 @@ export interface Cluster extends AsyncDisposable {
   readonly confined?: readonly Confinement[] | undefined;
   /** Names a fence device that is configured now and cannot work in a run, and the remedy. */
   readonly fencingGap?: (() => Promise<string | undefined>) | undefined;
+  /** Rejects if the deployment now needs something that these machines lack, and that a server has. */
+  readonly assertSupported?: (() => Promise<void>) | undefined;
   /** The clock times so far at which a `sync` outside the machines has flushed their disks. */
   readonly hostSyncs?: readonly number[] | undefined;
   /** The part `playbook`. */

@@ -46,6 +46,7 @@ export type BuiltCluster = Pick<
   | 'notes'
   | 'confined'
   | 'fencingGap'
+  | 'assertSupported'
   | 'hostSyncs'
 >;
 export type BuildCluster = (
@@ -71,18 +72,7 @@ export function dockerPlatform(
       await using unfinished = new AsyncDisposableStack();
       unfinished.defer(() => removeRun(docker, provisioning.run));
       unfinished.use(useRealTimePriority());
-      const {
-        machines,
-        clients,
-        inspector,
-        playbook,
-        apply,
-        bringIn,
-        notes,
-        confined,
-        fencingGap,
-        hostSyncs,
-      } = await build(
+      const cluster = await build(
         topology,
         { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
         provisioning,
@@ -93,16 +83,7 @@ export function dockerPlatform(
       disk = watch;
       const built = unfinished.move();
       return {
-        machines,
-        clients,
-        inspector,
-        playbook,
-        apply,
-        bringIn,
-        notes,
-        confined,
-        fencingGap,
-        hostSyncs,
+        ...cluster,
         journal: options.journal ?? noJournal,
         ...(keep !== 'no' && { isKept: true as const }),
         hasNeighbours: () => hasOtherRuns(docker, provisioning.run),

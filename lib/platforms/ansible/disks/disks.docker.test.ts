@@ -130,13 +130,16 @@ test('a power cut loses what was not flushed on each disk, and a boot mounts the
   expect(await sh(m1, `${LAYOUT}; ${CONTENTS}`)).toBe(`${layout}\nsynced\nsynced\nraw`);
 });
 
-test('what needs udev is refused by name, unlike tuning and the rules of packages', async () => {
+test('what needs udev is refused by name, unlike tuning and the rules for other devices', async () => {
+  const packaged = '/usr/lib/udev/rules.d/db.rules';
   const [rules, unit] = ['/etc/udev/rules.d/own.rules', '/usr/lib/systemd/system/own.service'];
   await sh(
     m1,
     `grep -q SYMLINK /lib/udev/rules.d/60-persistent-storage-dm.rules; mkdir -p /etc/udev/rules.d
     echo 'KERNEL=="sdb", ATTR{queue/scheduler}="none"' > ${rules}
     printf '[Service]\\nExecStart=true\\n[Unit]\\nWants=dev-sdb.device\\nAfter=dev-sdb.device\\n' > ${unit}
+    echo 'ENV{ID_PART_ENTRY_NAME}=="log", KERNEL=="nvme*", GROUP="db"' > ${packaged}
+    echo ${packaged} > /var/lib/dpkg/info/db.list; ln -s /dev/null /etc/udev/rules.d/db.rules
     timeout 20 systemctl start own`,
   );
   await refuseUdevUse(all);
@@ -151,6 +154,8 @@ test('what needs udev is refused by name, unlike tuning and the rules of package
     code: 'PROVISION',
     message: `a machine has no udev, but the project needs it on m1: x-systemd.makefs in /etc/fstab, OWNER="daemon" in ${rules}, Requires=dev-sdb.device in ${unit}`,
   });
+  await sh(m1, 'rm /etc/udev/rules.d/db.rules');
+  await expect(refuseUdevUse(all)).rejects.toThrow(`on m1: GROUP="db" in ${packaged}`);
 });
 
 /** Prints the places that take a write. */

@@ -3,15 +3,25 @@ import { distinct } from '../../../core/lists.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { type Booted, inGuest } from '../provisioning/booted.ts';
 import { PAGE } from './device-names.ts';
+import { type Device, rulesFor } from './package-rules.ts';
 
-/** Prints the path and the text of fstab, and of the rules and units of no package. dpkg may list /usr/lib as /lib. */
-const OWN_FILES = `printf '/etc/fstab\\n'; grep -s '' /etc/fstab || true
+/**
+ * Prints records, each with its kind in the first line: the devices, fstab, the rules in effect, and the units of no
+ * package. dpkg may list /usr/lib as /lib.
+ */
+const RECORDS = `printf 'own\\n/etc/fstab\\n'; grep -s '' /etc/fstab || true
+for device in /sys/class/block/*; do
+  printf '\\0device\\n'; cat $device/uevent /run/udev/data/b$(cat $device/dev) || true
+done
 for top in /etc /usr/local/lib /usr/lib; do
-  grep -ls '' $top/udev/rules.d/*.rules || true
+  for file in $top/udev/rules.d/*.rules; do
+    [ $top != /etc -a -e "/etc\${file#$top}" ] || grep -ls '' "$file" || true
+  done
   grep -Rls --exclude='*~' '\\.device' $top/systemd/system || true
 done | xargs -rd '\\n' realpath | sort -u | while read -r file; do
-  grep -qsxF -e "$file" -e "\${file#/usr}" /var/lib/dpkg/info/*.list || rpm -qf "$file" > /dev/null 2>&1 ||
-    { printf '\\0%s\\n' "$file"; cat "$file"; }
+  kind=package
+  grep -qsxF -e "$file" -e "\${file#/usr}" /var/lib/dpkg/info/*.list || rpm -qf "$file" > /dev/null 2>&1 || kind=own
+  case $kind$file in own* | *.rules) printf '\\0%s\\n%s\\n' $kind "$file"; cat "$file"; esac
 done`;
 
 /**
@@ -25,15 +35,14 @@ export async function refuseUdevUse({
   plan,
 }: Pick<Booted, 'docker' | 'guests' | 'plan'>): Promise<void> {
   const names = plan.hosts.flatMap(({ name, disks }) => (disks === undefined ? [] : name));
-  // A fault may have taken the power or the disk of a machine.
+  // A fault may have taken the power or the disk of a machine. A run that does not recover therefore asks again at its end.
   const answers = await Promise.allSettled(
     guests
       .filter(({ machine }) => names.includes(machine.name))
       .map(async (guest) =>
-        (await inGuest(docker, guest, { purpose: 'read the udev rules', script: OWN_FILES }))
-          .split('\0')
-          .flatMap(udevUsesIn)
-          .map((use) => ({ use, machine: guest.machine.name })),
+        udevUsesOn(
+          await inGuest(docker, guest, { purpose: 'read the udev rules', script: RECORDS }),
+        ).map((use) => ({ use, machine: guest.machine.name })),
       ),
   );
   const found = answers.flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
@@ -44,6 +53,20 @@ export async function refuseUdevUse({
     `a machine has no udev, but the project needs it on ${listOf('machine')}: ${plan.mask(listOf('use'))}`,
     { hint: `Leave that out in the test. ${PAGE}#udev lists what to use instead.` },
   );
+}
+
+/** The settings that work only with udev, among the records of one machine. */
+export function udevUsesOn(records: string): readonly string[] {
+  const all = (kind: string): readonly string[] =>
+    records.split('\0').flatMap((one) => (one.startsWith(kind) ? one.slice(kind.length + 1) : []));
+  const devices = all('device').map(
+    (text): Device =>
+      Object.fromEntries(text.matchAll(/^(?:E:)?(\w+)=(.*)/gm).map((pair) => pair.slice(1))),
+  );
+  return [
+    ...all('own').flatMap((file) => usesIn(file, rulesOfDisks)),
+    ...all('package').flatMap((file) => usesIn(file, (lines) => rulesFor(devices, lines))),
+  ];
 }
 
 const IN_FSTAB = /x-systemd\.(makefs|requires=(\/dev\/[^\s,]+|[^\s,]+\.device\b))/;
@@ -57,8 +80,14 @@ const OF_DISKS =
 const OF_OTHER_DEVICES =
   /SUBSYSTEM\s*==\s*"(?![^"]*block)|KERNEL\s*==\s*"(?!([^"]*\|)?([shv]d|xvd|nvme|[*?[]))/;
 
-/** The settings that work only with udev. `file` is a path, and from its second line on the text. */
-export function udevUsesIn(file: string): readonly string[] {
+/** A project's own rule may name a server's hardware. An earlier line may select the disks, with a GOTO. */
+function rulesOfDisks(lines: readonly string[]): readonly string[] {
+  const rules = lines.filter((line) => !OF_OTHER_DEVICES.test(line));
+  return rules.some((line) => OF_DISKS.test(line)) ? rules : [];
+}
+
+/** `file` is a path, and from its second line on the text. */
+function usesIn(file: string, chooseRules: typeof rulesOfDisks): readonly string[] {
   const [path = '', ...lines] = file
     .replaceAll(/^\s*[#;].*/gm, '')
     .replaceAll('\\\n', ' ')
@@ -66,8 +95,5 @@ export function udevUsesIn(file: string): readonly string[] {
   const uses = (pattern: RegExp, among: readonly string[]) =>
     among.flatMap((line) => pattern.exec(line)?.[0] ?? []).map((use) => `${use} in ${path}`);
   if (path === '/etc/fstab') return uses(IN_FSTAB, lines);
-  if (!path.endsWith('.rules')) return uses(IN_UNIT, lines);
-  // An earlier line may select the disks, with a GOTO.
-  const rules = lines.filter((line) => !OF_OTHER_DEVICES.test(line));
-  return rules.some((line) => OF_DISKS.test(line)) ? uses(IN_RULE, rules) : [];
+  return path.endsWith('.rules') ? uses(IN_RULE, chooseRules(lines)) : uses(IN_UNIT, lines);
 }

@@ -10,6 +10,7 @@ import type { PossibleNode } from '../../docker/bmc/ask-pacemaker.ts';
 import { fencingGapAmong } from '../../docker/bmc/fencing-gap.ts';
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
 import { gatewayStarter } from '../../docker/private-network/gateways.ts';
+import { refuseUdevUse } from '../disks/udev.ts';
 import type { Guest } from '../machines/guest.ts';
 import { pacemakerNodes } from '../pacemaker/nodes.ts';
 import { PACEMAKER, runsPacemaker } from '../pacemaker/status.ts';
@@ -95,6 +96,7 @@ export async function clusterOf(
     bringIn: bringInOf(held),
     confined: (await allAfterSettled(connected.map((one) => confinedAmong(named, one)))).flat(),
     fencingGap: () => fencingGapAmong(possibleNodes(options), plan),
+    assertSupported: () => refuseUdevUse(options),
     clients: networks.clients,
     inspector: {
       ...inspectUnits(connected),
