@@ -23,7 +23,7 @@ RUN printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d && chmod +x /usr/sbin
 COPY seed.conf /usr/share/ceph-seed/
 COPY make-seed /usr/local/bin/
 RUN make-seed && for tool in ceph rados rbd; do ln -s in-cluster /usr/local/bin/$tool; done
-COPY in-cluster ceph-node mon-status.py gateway.py images.py login.py patterns.py receipts.py /usr/local/bin/
+COPY in-cluster ceph-node mon-status.py gateway.py images.py login.py patterns.py quorums.py receipts.py visits.py /usr/local/bin/
 # For a user's cluster, the gateway does not run as root.
 RUN chmod a+rx /usr/local/bin/*.py
 

@@ -8,10 +8,12 @@ closes the connection, and its operation may still take effect.
 Without arguments, it waits for the files of a user's cluster. Beside each "pool" may be a "namespace" and "erasure".
 
 {"do": "connect", "config": "...", "keyring": "...", ...}   ->  null; see login.py
+{"do": "log_in", ...}    ->  null, if a new client can connect with these files
 {"do": "write", "pool": "objects", "name": "7", "version": 3}   ->  {"ok": true}
 {"do": "read", ...}      ->  {"version": 3}, null if it is missing, -1 if it is corrupt
 {"do": "delete", ...}    ->  {"ok": true}, also if it is missing
-{"do": "list", "pools": [{"pool": "objects"}]}   ->  [[7, 3, <receipts>]]; with "from_osds": [2], from those OSDs
+{"do": "list", "pools": [{"pool": "objects"}]}   ->  [[7, 3, <receipts>]]; with "from_osds": [2], from those OSDs;
+                                                     a deleted object has the version null
 {"do": "create_image", "pool": "objects", "image": "disk", "bytes": 83886080}   ->  {"ok": true}
 {"do": "write_block", "image": "disk", "place": 4096, "block": 1, "version": 3, "slot": 0, "flush": true, ...}
 {"do": "read_block", ...}   ->  {"version": 3}, null if never written, -1 if corrupt
@@ -20,7 +22,7 @@ Without arguments, it waits for the files of a user's cluster. Beside each "pool
 {"do": "read_record", "pool": "objects", "name": "0"}   ->  its value, null if it is missing
 {"do": "set_affinities", "weights": {"2": 1}}       ->  the former weights; other OSDs get 0
 {"do": "health"}         ->  OSD status (from the monitors) and PG status (from the manager)
-{"do": "status"}         ->  the monitors, OSDs and pools, and that health if a manager answers
+{"do": "status"}         ->  the quorums, OSDs and pools, and that health if a manager answers
 {"do": "locate", "pools": [...]}   ->  the OSD of each copy of the first objects
 {"do": "command", "command": {"prefix": "osd lost", ...}}       ->  {"output": ...}
 Errors: {"error": "<code>", "message": "..."}; NOT_CONNECTED, NO_POOL, NO_IMAGE: nothing was sent.
@@ -44,8 +46,10 @@ import rbd
 
 import images
 import receipts
-from login import Refused, settings_of
+import visits
+from login import Refused, new_client, settings_of
 from patterns import BYTES, content, version_in
+from quorums import OtherQuorums
 
 PORT = int(os.environ.get('PORT', 7100))
 # A status check must leave a silent monitor sooner than the user's clients may.
@@ -155,8 +159,16 @@ class Client(socketserver.StreamRequestHandler):
         return pool
 
     def do_connect(self, request: dict) -> None:
-        global CLUSTER
-        CLUSTER = Cluster(settings_of(request), RESTLESS, manager_seconds=(1, 4))
+        global CLUSTER, OTHER_QUORUMS
+        settings = settings_of(request, '/tmp')
+        with new_client(request, {}) as client:
+            settings['conf']['mon_host'] = client.conf_get('mon_host')
+        OTHER_QUORUMS = OtherQuorums(request)
+        CLUSTER = Cluster(settings, RESTLESS, manager_seconds=(1, 4))
+
+    def do_log_in(self, request: dict) -> None:
+        visits.visit(request, {})
+        OTHER_QUORUMS.login = request
 
     def do_write(self, request: dict) -> dict:
         with self.pool(request) as pool, rados.WriteOpCtx() as write:
@@ -171,10 +183,7 @@ class Client(socketserver.StreamRequestHandler):
 
     def do_delete(self, request: dict) -> dict:
         with self.pool(request) as pool:
-            try:
-                pool.remove_object(request['name'])
-            except rados.ObjectNotFound:
-                pass
+            receipts.delete_object(pool, request['name'], request.get('erasure'))
         return {'ok': True}
 
     def do_list(self, request: dict) -> list:
@@ -183,11 +192,10 @@ class Client(socketserver.StreamRequestHandler):
         for place in request['pools']:
             with self.pool(place) as pool:
                 # The same pool may also hold the objects in which librbd stores images.
-                for name in [entry.key for entry in pool.list_objects() if entry.key.isdigit()]:
-                    version = read(pool, name)
-                    if version is not None:
-                        found.append([int(name), version, receipts.of_object(pool, name, place.get('erasure'))])
-        return sorted(found)
+                names = {entry.key.removesuffix(receipts.ARCHIVE) for entry in pool.list_objects()}
+                for name in filter(str.isdigit, names):
+                    found.append([int(name), read(pool, name), receipts.of_object(pool, name, place.get('erasure'))])
+        return sorted(found, key=lambda one: one[0])
 
     def do_write_records(self, request: dict) -> None:
         for record in request['records']:
@@ -259,7 +267,8 @@ class Client(socketserver.StreamRequestHandler):
             health = self.do_health(request)
         except Refused:
             health = None
-        return {**quorum, 'mons': quorum['monmap']['mons'], 'osds': osds['osds'], 'pools': osds['pools'], 'health': health}
+        ours, *others = [{**one, 'mons': one['monmap']['mons']} for one in [quorum, *OTHER_QUORUMS.beside(quorum)]]
+        return {**ours, 'others': others, 'osds': osds['osds'], 'pools': osds['pools'], 'health': health}
 
     def do_locate(self, request: dict) -> list:
         copies = []
@@ -333,7 +342,11 @@ def built_in_cluster() -> Cluster:
     return Cluster(settings, {'rados_mon_op_timeout': '1'}, manager_seconds=(0.1, 1))
 
 
-CLUSTER = built_in_cluster() if sys.argv[1:] else None
+CLUSTER = OTHER_QUORUMS = None
+if sys.argv[1:]:
+    CLUSTER = built_in_cluster()
+else:
+    visits.start_server()
 IMAGES = images.OpenImages()
 signal.signal(signal.SIGTERM, end)
 Server(('', PORT), Client).serve_forever()

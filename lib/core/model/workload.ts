@@ -77,3 +77,6 @@ export const isReceive = ({ f }: Pick<Operation, 'f'>): boolean => f === 'receiv
 /** The time between two probes. In a closed loop, a client without a response probes again only after its timeout. */
 export const probeIntervalMs = ({ ratePerSecond, closedLoop, timeoutMs }: Workload): number =>
   Math.max(1_000 / ratePerSecond, closedLoop ? timeoutMs : 0);
+
+/** How many objects the data model `objects` gets in turn, unless its setting `names` gives that number. */
+export const USUAL_OBJECTS = 20;

@@ -1,10 +1,7 @@
 import type { z } from 'zod';
 import type { Machine } from '../../core/cluster/machine.ts';
-import type { Client, WorkloadClientOptions } from '../../core/model/system.ts';
 import type { Endpoint } from '../endpoint.ts';
-import { type GatewayOperation, openGatewayClient } from '../gateway/client.ts';
 import { type GatewayRequest, requestOnce } from '../gateway/request.ts';
-import { classify } from './errors.ts';
 
 /** A pool, as a request to images/ceph/gateway.py names it. */
 export interface Pool {
@@ -27,9 +24,6 @@ export interface CephAccess {
   osdsOn(machine: string): Promise<readonly number[] | undefined>;
 }
 
-/** A final read waits until the placement groups have changed their primary. */
-export const LIST_WITHIN_MS = 30_000;
-
 /** The pool of an object, a block or a record. */
 export const poolOf = (pools: readonly Pool[], number: number): Pool | undefined =>
   pools[number % pools.length];
@@ -41,11 +35,3 @@ export const ask = <T>(
   answer: z.ZodType<T>,
   withinMs: number,
 ): Promise<T> => requestOnce(gateway, request, answer, { port: gateway.port, withinMs });
-
-/** Opens a client of the cluster. It uses the gateway's librados, which locates the OSDs itself. */
-export const openCephClient = (
-  gateway: Endpoint,
-  { clock, timeoutMs }: WorkloadClientOptions,
-  carryOut: GatewayOperation,
-): Client =>
-  openGatewayClient({ clock, timeoutMs, carryOut, classify, gateway, port: gateway.port });

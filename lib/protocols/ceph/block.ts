@@ -4,24 +4,21 @@ import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import type { GatewayOperation } from '../gateway/client.ts';
 import { requestGateway } from '../gateway/request.ts';
-import { timeToReadMs } from '../long-read.ts';
+import { ask, type CephAccess, type Pool, poolOf } from './access.ts';
 import {
-  ask,
-  type CephAccess,
-  LIST_WITHIN_MS,
+  assertAllLoaded,
+  doneSchema,
+  list,
   openCephClient,
-  type Pool,
-  poolOf,
-} from './access.ts';
-import { listingSchema, Receipts } from './receipts.ts';
+  operandsOf,
+  readVersion,
+} from './operations.ts';
+import { Receipts } from './receipts.ts';
 
 const CREATE_WITHIN_MS = 10_000;
 const BLOCK_BYTES = 4_096;
 const RECEIPT_BYTES = 8;
 
-const doneSchema = z.object({ ok: z.literal(true) });
-const versionSchema = z.object({ version: z.int().nullable() });
-const valueSchema = z.tuple([z.int()]).rest(z.int());
 const layoutSchema = z.object({ blocks: z.int().positive(), imageMiB: z.int().positive() });
 
 /** The writes of one block. */
@@ -54,11 +51,8 @@ export function cephBlocks({ gatewayOf, poolsFor, osdsOn, image }: CephAccess): 
     place: block * apartBytes,
   });
   const execute: GatewayOperation = async (connection, { f, value }) => {
-    const [block, version = 0] = valueSchema.parse(value);
-    if (f === 'read') {
-      const read = { do: 'read_block', ...placeOf(block) };
-      return (await requestGateway(connection, read, versionSchema)).version;
-    }
+    const [block, version] = operandsOf(value);
+    if (f === 'read') return readVersion(connection, { do: 'read_block', ...placeOf(block) });
     const own = written[block];
     if (own === undefined || (f !== 'write' && f !== 'write-unflushed'))
       throw new RangeError(`block: expected a write or a read of a block, found ${f} of ${block}`);
@@ -75,9 +69,8 @@ export function cephBlocks({ gatewayOf, poolsFor, osdsOn, image }: CephAccess): 
       ...placeOf(block),
       slots: Math.min(sent, slots()),
     }));
-    const list = { do: 'list_blocks', blocks, from_osds: await osdsOn(name) };
-    const withinMs = timeToReadMs(blocks.length, LIST_WITHIN_MS);
-    const listing = await ask(gatewayOf(cluster), list, listingSchema, withinMs);
+    const request = { do: 'list_blocks', blocks, from_osds: await osdsOn(name) };
+    const listing = await list(gatewayOf(cluster), request, blocks.length);
     const elements = receipts.elementsOf(listing);
     const found = new Map(listing.map(([block, version]) => [block, version]));
     const showsLoss =
@@ -91,6 +84,7 @@ export function cephBlocks({ gatewayOf, poolsFor, osdsOn, image }: CephAccess): 
       const { blocks, imageMiB } = layoutSchema.parse(settings);
       const bytes = imageMiB * MIB;
       pools = await poolsFor('block');
+      assertAllLoaded(pools, 'blocks', blocks);
       for (const pool of pools) {
         const create = { do: 'create_image', ...pool, image, bytes };
         await ask(gatewayOf(machines), create, doneSchema, CREATE_WITHIN_MS);

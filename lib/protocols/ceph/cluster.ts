@@ -5,13 +5,13 @@ import { type StartupWaitOptions, whileRunning } from '../../core/model/forming.
 import { shortList } from '../../core/text/short-list.ts';
 import { CONNECT_WITHIN_MS, type Members } from '../members.ts';
 import { ask, type PoolUse } from './access.ts';
-import { GATEWAY, logIn } from './login.ts';
+import { GATEWAY, type LaterLogins, logIn } from './login.ts';
 import type { CephOptions } from './options.ts';
 import { choosePools, type DumpedPool, OURS } from './pools.ts';
 import { osdsUpOn, type Status, statusSchema } from './status.ts';
 
 /** A user's cluster, to which a gateway is connected. */
-export interface ConnectedCluster {
+export interface ConnectedCluster extends LaterLogins {
   readonly gateway: Gateway;
   /** Chosen at the first call for each use, so that the workloads get those of the setup steps too. */
   poolsFor(use: PoolUse): Promise<readonly DumpedPool[]>;
@@ -30,7 +30,7 @@ export async function connectCluster(
   const { startGateway } = machines.find((one) => one.startGateway) ?? {};
   if (startGateway === undefined) throw new RangeError('this platform starts no gateways');
   const gateway = await startGateway({ ...GATEWAY, name: members.name });
-  await logIn({ ...options, members, gateway }, waiting);
+  const logins = await logIn({ ...options, members, gateway }, waiting);
   let pending: Promise<Status> | undefined;
   const status = (): Promise<Status> => {
     pending ??= ask(gateway, { do: 'status' }, statusSchema, CONNECT_WITHIN_MS).finally(() => {
@@ -58,6 +58,7 @@ export async function connectCluster(
   await whileRunning(what, poll, { ...waiting, everyMs: 500 });
   const chosen = new Map<PoolUse, readonly DumpedPool[]>();
   return {
+    ...logins,
     gateway,
     status,
     poolsFor: async (use) => {

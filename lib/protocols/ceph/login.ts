@@ -1,11 +1,13 @@
 import { isIPv4 } from 'node:net';
 import { z } from 'zod';
+import type { Clock } from '../../core/async/clock.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
 import type { GatewayPlan } from '../../core/cluster/machine.ts';
 import { codeOf, HarnessError, messageOf } from '../../core/errors/errors.ts';
 import { type StartupWaitOptions, whileRunning } from '../../core/model/forming.ts';
 import { shortList } from '../../core/text/short-list.ts';
 import type { Endpoint } from '../endpoint.ts';
+import type { GatewayRequest } from '../gateway/request.ts';
 import type { Members } from '../members.ts';
 import { ask } from './access.ts';
 import type { CephOptions } from './options.ts';
@@ -25,12 +27,26 @@ type FileKey = keyof typeof FILES;
 
 const ADMIN = 'client.admin';
 const ANSWER_WITHIN_MS = 60_000;
+const READ_EVERY_MS = 15_000;
 /** A container may write its files some time after its start. */
 const REFUSED_FOR_MS = 15_000;
 
 export interface LoginOptions extends Pick<CephOptions, FileKey> {
-  readonly members: Pick<Members, 'name' | 'nodes' | 'monitors' | 'files'>;
+  readonly members: Pick<Members, 'name' | 'nodes' | 'monitors' | 'files' | 'revised'>;
   readonly gateway: Endpoint;
+}
+
+export interface LaterLogins {
+  /** Connects a new client, and closes it. */
+  logInAgain(): Promise<void>;
+  /** Later logins use the files as they are now. */
+  readFiles(): Promise<void>;
+}
+
+interface Login {
+  readonly request: GatewayRequest;
+  /** Undefined if none was found. */
+  readonly keyringPath: string | undefined;
 }
 
 interface Refusal {
@@ -43,22 +59,53 @@ interface Refusal {
  *
  * @throws HarnessError `LOGIN_REFUSED` if a file is missing, or the monitors refuse the key
  */
-export async function logIn(options: LoginOptions, waiting: StartupWaitOptions): Promise<void> {
+export async function logIn(
+  options: LoginOptions,
+  waiting: StartupWaitOptions,
+): Promise<LaterLogins> {
   const { name } = options.members;
   let refusedAt: number | undefined;
-  const poll = async (): Promise<PollResult<true>> => {
-    const refusal = await tryLogin(options);
-    if (refusal === undefined) return { done: true };
-    const { message, hint } = refusal;
+  const poll = async (): Promise<PollResult<Login>> => {
+    const outcome = await tryLogin(options);
+    if ('request' in outcome) return { done: outcome };
+    const { message, hint } = outcome;
     refusedAt ??= waiting.clock.now();
     if (waiting.clock.now() - refusedAt < REFUSED_FOR_MS) return { state: message };
     throw new HarnessError('LOGIN_REFUSED', `${name}: ${message}`, { hint });
   };
-  await whileRunning(`the monitors of ${name} accept a login`, poll, { ...waiting, everyMs: 500 });
+  const what = `the monitors of ${name} accept a login`;
+  const first = await whileRunning(what, poll, { ...waiting, everyMs: 500 });
+  return laterLogins(first, options, waiting.clock);
+}
+
+/** A step may change the files. Reading them is slow, and a fault may block it, so no login waits for that. */
+function laterLogins(first: Login, options: LoginOptions, clock: Clock): LaterLogins {
+  const { gateway, members } = options;
+  let login = first;
+  let readAt = Number.NEGATIVE_INFINITY;
+  let revision: unknown;
+  const readFiles = async (): Promise<void> => {
+    [readAt, revision] = [clock.now(), members.revised?.()?.options];
+    const now = await readLogin(options).catch(() => undefined);
+    // The machines that have a file may be down.
+    if (now && (now.keyringPath || !login.keyringPath)) login = now;
+  };
+  return {
+    readFiles,
+    logInAgain: async () => {
+      if (revision !== members.revised?.()?.options) void readFiles();
+      try {
+        await ask(gateway, { ...login.request, do: 'log_in' }, z.null(), ANSWER_WITHIN_MS);
+      } catch (error) {
+        if (clock.now() - readAt >= READ_EVERY_MS) void readFiles();
+        throw error;
+      }
+    },
+  };
 }
 
 /** It also tries without a keyring, because only the monitors know whether they need one. */
-async function tryLogin(options: LoginOptions): Promise<Refusal | undefined> {
+async function tryLogin(options: LoginOptions): Promise<Login | Refusal> {
   const { members, gateway } = options;
   const servers = [...members.monitors, ...members.nodes];
   const machines = shortList([...new Set(servers.map(({ machine }) => machine))]);
@@ -66,13 +113,32 @@ async function tryLogin(options: LoginOptions): Promise<Refusal | undefined> {
     message: `expected Ceph's ${key} at ${options[key] ?? FILES[key].usual}, found none on ${machines} or in the project; if it has another path, set \`${key}\``,
     hint: 'Otherwise, let the deployment put it on a monitor or an OSD. See docs/protocols/ceph.md.',
   });
+  const login = await readLogin(options);
+  if (login === undefined) return missing('config');
+  const { request, keyringPath } = login;
+  try {
+    await ask(gateway, { ...request, do: 'connect' }, z.null(), ANSWER_WITHIN_MS);
+    return login;
+  } catch (error) {
+    if (codeOf(error) !== 'REFUSED') throw error;
+    if (keyringPath === undefined) return missing('keyring');
+    return {
+      message: `expected the monitors to accept ${request['user']} with ${keyringPath}, but: ${messageOf(error)}`,
+      hint: `Set \`keyring\` of the system ${members.name} to that of an administrator.`,
+    };
+  }
+}
+
+/** Reads the files as they are now. Undefined without a configuration. */
+async function readLogin(options: LoginOptions): Promise<Login | undefined> {
+  const { members } = options;
+  const servers = [...members.monitors, ...members.nodes];
   const config = await fileOf('config', options);
-  if (config === undefined) return missing('config');
+  if (config === undefined) return undefined;
   const keyring = await fileOf('keyring', options);
   const users = keyring?.text.match(/(?<=^\s*\[)client\.[^\]]+/gm);
   const user = !users || users.includes(ADMIN) ? ADMIN : users[0];
   const request = {
-    do: 'connect',
     config: config.text,
     keyring: keyring?.text ?? '',
     user,
@@ -83,17 +149,7 @@ async function tryLogin(options: LoginOptions): Promise<Refusal | undefined> {
       ),
     ),
   };
-  try {
-    await ask(gateway, request, z.null(), ANSWER_WITHIN_MS);
-    return undefined;
-  } catch (error) {
-    if (codeOf(error) !== 'REFUSED') throw error;
-    if (keyring === undefined) return missing('keyring');
-    return {
-      message: `expected the monitors to accept ${user} with ${keyring.path}, but: ${messageOf(error)}`,
-      hint: `Set \`keyring\` of the system ${members.name} to that of an administrator.`,
-    };
-  }
+  return { request, keyringPath: keyring?.path };
 }
 
 async function fileOf(

@@ -1,22 +1,18 @@
-import { z } from 'zod';
 import type { Machine } from '../../core/cluster/machine.ts';
 import type { DataModel } from '../../core/model/system.ts';
+import { USUAL_OBJECTS } from '../../core/model/workload.ts';
 import type { GatewayOperation } from '../gateway/client.ts';
 import { requestGateway } from '../gateway/request.ts';
-import { timeToReadMs } from '../long-read.ts';
+import { type CephAccess, type Pool, poolOf } from './access.ts';
 import {
-  ask,
-  type CephAccess,
-  LIST_WITHIN_MS,
+  assertAllLoaded,
+  doneSchema,
+  list,
   openCephClient,
-  type Pool,
-  poolOf,
-} from './access.ts';
-import { type Listing, listingSchema, Receipts } from './receipts.ts';
-
-const doneSchema = z.object({ ok: z.literal(true) });
-const versionSchema = z.object({ version: z.int().nullable() });
-const valueSchema = z.tuple([z.int()]).rest(z.int());
+  operandsOf,
+  readVersion,
+} from './operations.ts';
+import { Receipts } from './receipts.ts';
 
 /**
  * The `objects` data model: named objects in pools, accessed through librados. An object's content
@@ -27,15 +23,10 @@ export function cephObjects({ gatewayOf, poolsFor, osdsOn }: CephAccess): DataMo
   let pools: readonly Pool[] = [];
   let receipts = new Receipts();
   let writes = 0;
-  const list = (osds?: readonly number[]): Promise<Listing> =>
-    ask(
-      gatewayOf(cluster),
-      { do: 'list', pools, from_osds: osds },
-      listingSchema,
-      timeToReadMs(writes, LIST_WITHIN_MS),
-    );
+  const listFrom = (osds?: readonly number[]) =>
+    list(gatewayOf(cluster), { do: 'list', pools, from_osds: osds }, writes);
   const execute: GatewayOperation = async (connection, { f, value }) => {
-    const [name, version = 0] = valueSchema.parse(value);
+    const [name, version] = operandsOf(value);
     const request = { do: f, ...poolOf(pools, name), name: `${name}`, version };
     const send = () => requestGateway(connection, request, doneSchema);
     switch (f) {
@@ -44,7 +35,7 @@ export function cephObjects({ gatewayOf, poolsFor, osdsOn }: CephAccess): DataMo
         await receipts.write(name, version, send);
         return undefined;
       case 'read':
-        return (await requestGateway(connection, request, versionSchema)).version;
+        return readVersion(connection, request);
       case 'delete':
         await receipts.delete(name, send);
         return undefined;
@@ -53,12 +44,13 @@ export function cephObjects({ gatewayOf, poolsFor, osdsOn }: CephAccess): DataMo
     }
   };
   return {
-    prepare: async (machines) => {
+    prepare: async (machines, { names = USUAL_OBJECTS }) => {
       [cluster, receipts, writes] = [machines, new Receipts(), 0];
       pools = await poolsFor('objects');
-      await list();
+      assertAllLoaded(pools, 'names', Number(names));
+      await listFrom();
     },
     open: (machines, options) => openCephClient(gatewayOf(machines), options, execute),
-    readAll: async ({ name }) => receipts.elementsOf(await list(await osdsOn(name))),
+    readAll: async ({ name }) => receipts.elementsOf(await listFrom(await osdsOn(name))),
   };
 }

@@ -14,14 +14,15 @@ test('only an acknowledged write is lost if its receipt is missing', async () =>
 });
 
 test.for([
-  ['was acknowledged', acknowledged, [5, 2, [1]]],
-  ['may come later', unanswered, [5, 2]],
-] as const)('a deletion that %s explains the receipts that it removes', async ([, send, found]) => {
+  ['was acknowledged', acknowledged],
+  ['may come later', unanswered],
+] as const)('a deletion that %s hides no loss', async ([, send]) => {
   const receipts = new Receipts();
   await receipts.write(5, 0, acknowledged);
-  const deletion = receipts.delete(5, send);
-  if (send === acknowledged) await deletion;
+  void receipts.delete(5, send);
+  expect(receipts.elementsOf([[5, null, [0]]])).toEqual([]);
+  expect(receipts.elementsOf([])).toEqual([[5, null, [0]]]);
   await receipts.write(5, 1, acknowledged);
   await receipts.write(5, 2, acknowledged);
-  expect(receipts.elementsOf([[5, 2, [2]]])).toEqual([found]);
+  expect(receipts.elementsOf([[5, 2, [2]]])).toEqual([[5, 2, [0, 1]]]);
 });

@@ -1,41 +1,42 @@
 import { z } from 'zod';
 import type { Json } from '../../core/history/format/values.ts';
 
-/** Each object or block, with its version and the versions of its receipts. */
-export const listingSchema = z.array(z.tuple([z.int(), z.int(), z.array(z.int())]));
+/** Each object or block, with its version and the versions of its receipts. A deleted one has no version. */
+export const listingSchema = z.array(z.tuple([z.int(), z.int().nullable(), z.array(z.int())]));
 
 export type Listing = z.infer<typeof listingSchema>;
 
 /**
  * The acknowledged writes. Each has left a receipt beside its data, which no later write replaces. A missing receipt
- * therefore shows a loss that an overwrite would hide.
+ * therefore shows a loss that an overwrite or a deletion would hide.
  */
 export class Receipts {
   readonly #acknowledged = new Map<number, number[]>();
-  /** By name: the deletions that may still take effect, and remove receipts. */
-  readonly #deleting = new Map<number, number>();
+  readonly #deleted = new Set<number>();
 
   async write(name: number, version: number, send: () => Promise<unknown>): Promise<void> {
     const versions = this.#acknowledged.get(name) ?? [];
-    if (!this.#deleting.get(name)) this.#acknowledged.set(name, versions);
+    this.#acknowledged.set(name, versions);
     await send();
     versions.push(version);
   }
 
   async delete(name: number, send: () => Promise<unknown>): Promise<void> {
-    const count = (by: number) => this.#deleting.set(name, (this.#deleting.get(name) ?? 0) + by);
-    this.#acknowledged.delete(name);
-    count(1);
+    this.#deleted.add(name);
     await send();
-    count(-1);
   }
 
   /** The elements of a final read. One gets a third part if earlier versions of it were lost. */
   elementsOf(listing: Listing): readonly Json[][] {
-    return listing.map(([name, version, receipts]) => {
+    const unlisted = this.#deleted.difference(new Set(listing.map(([name]) => name)));
+    const all = listing.concat([...unlisted].map((name): Listing[number] => [name, null, []]));
+    return all.flatMap(([name, version, receipts]): Json[][] => {
       const kept = new Set(receipts);
-      const lost = this.#acknowledged.get(name)?.filter((one) => one < version && !kept.has(one));
-      return lost?.length ? [name, version, lost] : [name, version];
+      const lost = this.#acknowledged
+        .get(name)
+        ?.filter((one) => (version === null || one < version) && !kept.has(one));
+      if (lost?.length) return [[name, version, lost]];
+      return version === null ? [] : [[name, version]];
     });
   }
 }

@@ -19,6 +19,7 @@ const whole: Status = {
   quorum_leader_name: 'b',
   mons: ['a', 'b', 'c'].map((name, index) => ({ name, public_addr: `10.1.0.${index + 1}:6789/0` })),
   osds: [3, 4, 4].map((number, osd) => ({ osd, up: 1, public_addr: `10.1.0.${number}:6801/77` })),
+  others: [],
   pools: [],
   health: {
     quorum: ['a', 'b', 'c'],
@@ -35,6 +36,17 @@ test('a machine has the role of its monitor, also without a manager', () => {
   const roles = [...observe({ ...whole, health: null }).values()].map(({ role }) => role);
   expect(roles).toEqual(['replica', 'primary', 'replica', 'none']);
   expect(clusterRedundancy(observe(whole)).full).toBe(true);
+});
+
+test.for([
+  [['a'], { role: 'primary', members: ['m1'] }],
+  [['a', 'b'], { role: 'none' }],
+] as const)('a monitor outside the quorum that leads %j is %j', ([names, expected]) => {
+  const others = [{ ...whole, quorum_names: [...names], quorum_leader_name: 'a' }];
+  const seen = observe({ ...whole, quorum_names: ['b', 'c'], others });
+  expect(seen.get('m1')).toMatchObject(expected);
+  expect(seen.get('m2')).toMatchObject({ role: 'primary', members: ['m2', 'm3'] });
+  expect(clusterRedundancy(seen).full).toBe(false);
 });
 
 test.for<[string, Partial<Status>]>([

@@ -5,11 +5,18 @@ import { unreachable } from '../polling.ts';
 import { healthOf, healthSchema, redundancyOf } from './health.ts';
 import { poolSchema } from './pools.ts';
 
-/** What the monitors in the quorum report. `health` is null while no manager answers. */
-export const statusSchema = z.object({
+const quorumSchema = z.object({
   quorum_names: z.array(z.string()),
   quorum_leader_name: z.string(),
   mons: z.array(z.object({ name: z.string(), public_addr: z.string() })),
+});
+
+type Quorum = z.infer<typeof quorumSchema>;
+
+/** What the monitors in the quorum report. `health` is null while no manager answers. */
+export const statusSchema = quorumSchema.extend({
+  /** What the monitors outside that quorum report, if they are in one. */
+  others: z.array(quorumSchema),
   osds: z.array(z.object({ osd: z.int(), up: z.int(), public_addr: z.string() })),
   pools: z.array(poolSchema),
   health: healthSchema.nullable(),
@@ -31,25 +38,48 @@ const machineOf = (
 export const osdsUpOn = (machine: string, { osds }: Status, servers: Servers): readonly number[] =>
   osds.filter((one) => one.up === 1 && machineOf(one, servers) === machine).map(({ osd }) => osd);
 
+const monitorsIn = ({ mons, quorum_names: names }: Quorum): Quorum['mons'] =>
+  mons.filter(({ name }) => names.includes(name));
+
 /** A machine has the role of its monitor: primary for the leader, and replica for a peon. */
+function roleIn(
+  quorum: Quorum,
+  machine: string,
+  servers: Servers,
+): Pick<Observation, 'role' | 'members'> {
+  const all = monitorsIn(quorum);
+  const own = all.filter((one) => machineOf(one, servers) === machine);
+  if (own.length === 0) return { role: 'none', members: [] };
+  return {
+    role: own.some(({ name }) => name === quorum.quorum_leader_name) ? 'primary' : 'replica',
+    members: all.map((one) => machineOf(one, servers) ?? one.name),
+  };
+}
+
+/** The state of a machine's monitor and OSDs. */
 export function observationOf(machine: string, status: Status, servers: Servers): Observation {
-  const quorum = status.mons.filter(({ name }) => status.quorum_names.includes(name));
+  const quorum = monitorsIn(status);
   const own = quorum.filter((one) => machineOf(one, servers) === machine);
   const up = osdsUpOn(machine, status, servers).length;
-  if (own.length + up === 0) return unreachable;
+  // A quorum that shares a monitor with this one is only an earlier or a later state of it.
+  const separate = status.others.filter((other) =>
+    monitorsIn(other).every((one) => quorum.every((our) => our.public_addr !== one.public_addr)),
+  );
+  const place = [status, ...separate]
+    .map((one) => roleIn(one, machine, servers))
+    .find(({ role }) => role !== 'none');
+  if (place === undefined && up === 0) return unreachable;
   const planned = (kind: keyof Servers): number =>
     servers[kind].filter((one) => one.machine === machine).length;
   const outside = [
     ...(own.length < planned('monitors') ? ['its monitor is not in the quorum'] : []),
     ...(up < planned('nodes') ? [`${up} of its ${planned('nodes')} OSDs are up`] : []),
   ].join(', and ');
-  const isLeader = own.some(({ name }) => name === status.quorum_leader_name);
   const health = status.health && healthOf(status.health);
   return {
     ...health,
     reachable: true,
-    role: own.length === 0 ? 'none' : isLeader ? 'primary' : 'replica',
-    members: own.length === 0 ? [] : quorum.map((one) => machineOf(one, servers) ?? one.name),
+    ...(place ?? { role: 'none', members: [] }),
     ...(outside !== '' && { outside }),
     state: { ...health?.state, monitors: status.mons.length, quorum: quorum.length },
   };

@@ -8,6 +8,7 @@ import { ask, type CephAccess } from './access.ts';
 import { cephBlocks } from './block.ts';
 import { cephBulk } from './bulk.ts';
 import { type ConnectedCluster, connectCluster } from './cluster.ts';
+import { withNewClients } from './new-clients.ts';
 import { cephObjects } from './objects.ts';
 import type { CephOptions } from './options.ts';
 import { describePools, OURS, poolsFor } from './pools.ts';
@@ -27,6 +28,7 @@ export function cephSystem(members: Members, options: CephOptions): ProtocolSyst
   const access = accessTo(cluster, members);
   const withOsds = members.nodes.map(({ machine }) => machine);
   const keeps = (machine: string): boolean => withOsds.includes(machine);
+  const needingLogins = withNewClients(cluster);
   return {
     connect: async (machines, waiting) => {
       connected = await connectCluster({ members, options }, machines, waiting);
@@ -55,8 +57,8 @@ export function cephSystem(members: Members, options: CephOptions): ProtocolSyst
     },
     bulk: cephBulk(access, keeps),
     dataModels: {
-      objects: { ...cephObjects(access), keeps },
-      block: { ...cephBlocks(access), keeps },
+      objects: { ...needingLogins(cephObjects(access)), keeps },
+      block: { ...needingLogins(cephBlocks(access)), keeps },
     },
   };
 }

@@ -1,10 +1,9 @@
 import { z } from 'zod';
 import { seededRandom } from '../../core/async/random.ts';
 import type { Operation } from '../../core/model/system.ts';
-import type { Workload } from '../../core/model/workload.ts';
+import { USUAL_OBJECTS, type Workload } from '../../core/model/workload.ts';
 import { load, loadOptions, workloadRecipe } from './load.ts';
 
-const USUAL_NAMES = 20;
 /** It shares no factor with the number of names, so that each name still has its turns. */
 const NEW_OBJECT_EVERY = 11;
 
@@ -48,7 +47,7 @@ function wholeObjects({
   deleteEvery = 0,
   ...options
 }: z.output<typeof optionsSchema>): Workload {
-  const inTurn = names ?? USUAL_NAMES;
+  const inTurn = names ?? USUAL_OBJECTS;
   const operation = (id: number): Operation => {
     if (id % writeEvery !== 0) {
       // A read of an object that was never written cannot be stale.
@@ -58,10 +57,13 @@ function wholeObjects({
     }
     const write = id / writeEvery;
     const name = write % inTurn;
-    const deletes = deleteEvery > 0 && write % deleteEvery === deleteEvery - 1;
+    // The deletions move on in each round. Otherwise some names could get only deletions, and the others none.
+    const turn = name + Math.floor(write / inTurn);
+    const deletes = deleteEvery > 0 && turn % deleteEvery === deleteEvery - 1;
     if (deletes) return { f: 'delete', value: [name] };
     const isNew = names === undefined && (write + 1) % NEW_OBJECT_EVERY === 0;
     return { f: 'write', value: [isNew ? inTurn + write : name, id] };
   };
-  return load({ on: 'ceph', dataModel: 'objects', operation }, options);
+  const given = names !== undefined && { settings: { names } };
+  return load({ on: 'ceph', dataModel: 'objects', ...given, operation }, options);
 }

@@ -139,6 +139,11 @@ test('objects are written in turn with increasing versions, and deleted only on 
   expect(verbsOf(objects({ deleteEvery: 10 }))).toEqual({ write: 900, delete: 100, read: 1_000 });
 });
 
+test.for([2, 10])('with deleteEvery %i, each object is both written and deleted', (deleteEvery) => {
+  const changes = operationsOf(objects({ names: 20, deleteEvery })).filter(({ f }) => f !== 'read');
+  expect(new Set(changes.map(({ f, value }) => `${f} ${(value as number[])[0]}`)).size).toBe(40);
+});
+
 test('by default, later writes cannot hide the loss of eleven writes in a row', () => {
   const names = operationsOf(objects()).flatMap(({ f, value }) =>
     f === 'write' ? (value as number[])[0] : [],

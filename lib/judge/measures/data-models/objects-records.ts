@@ -43,9 +43,12 @@ export const blockSchema = z.discriminatedUnion('f', [
 
 type Operation = z.infer<typeof objectsSchema> | z.infer<typeof blockSchema>;
 
-const elementSchema = z.union([z.tuple([name, found]), z.tuple([name, found, z.array(version)])]);
+const elementSchema = z.union([
+  z.tuple([name, found]),
+  z.tuple([name, found.nullable(), z.array(version)]),
+]);
 
-/** An object's name, the version that was read, and any versions that were lost before they were overwritten. */
+/** An object's name, the version that was read (null if it is deleted), and any versions that were lost before they were overwritten. */
 export type Element = z.infer<typeof elementSchema>;
 
 export interface ObjectsRecords extends FinalReads<Element> {

@@ -117,6 +117,12 @@ describe('lost objects', () => {
     });
   });
 
+  test('so is a deleted one, although all nodes agree that the object is gone', () => {
+    const [history, reads] = [[write(5, 0), erase(5)], held([[5, null, [0]]], [])];
+    expect(measure(lostWrites, history, reads)).toMatchObject({ status: 'known', value: 1 });
+    expect(measure(divergence, history, reads)).toMatchObject({ status: 'known', value: 0 });
+  });
+
   test('a write that one read missed and a later read returned is not lost', () => {
     const history = [write(5, 1), read(5, null), read(5, 1), write(5, 9)];
     expect(measure(lostWrites, history, held([[5, 9]]))).toMatchObject({

@@ -161,7 +161,11 @@ function positionsOf(found: readonly Judged[], { positions }: ObjectsRecords): r
 }
 
 function divergenceOf({ reads, missing }: ObjectsRecords): Count {
-  const differences = differing(reads, ([name, version]) => `${name} version ${version}`);
+  const present = reads.map((read) => ({
+    ...read,
+    elements: read.elements.filter(([, version]) => version !== null),
+  }));
+  const differences = differing(present, ([name, version]) => `${name} version ${version}`);
   const names = new Set(differences.map((words) => words.split(' ')[0]));
   return {
     value: names.size,

@@ -146,6 +146,18 @@ test('no overwrite hides a lost object or a lost block', async () => {
   }
 });
 
+test('no deletion hides a lost object', async () => {
+  const poolsFor = async () => [{ pool: 'objects', namespace: 'deleting' }];
+  const model = cephObjects({ ...builtInAccess(), poolsFor });
+  await model.prepare(machines, {});
+  const options = { clock: monotonicClock, clientIndex: 0, timeoutMs: ANSWER_MS, settings: {} };
+  await using client = model.open(machines, options);
+  for (const name of [0, 1]) await client.invoke({ f: 'write', value: [name, 7] });
+  await rados('rados -N deleting rm 1');
+  for (const name of [0, 1]) await client.invoke({ f: 'delete', value: [name] });
+  expect(await model.readAll?.(clientMachine(machines))).toEqual([[1, null, [7]]]);
+});
+
 test('bulk data shows a deleted and a changed object, and its read restores the primaries', async () => {
   const dump = { do: 'command', command: { prefix: 'osd dump' } };
   const schema = z.object({
