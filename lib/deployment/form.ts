@@ -8,7 +8,12 @@ import { codeOf, HarnessError, messageOf } from '../core/errors/errors.ts';
 import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
 import { TLS_ERROR } from '../protocols/endpoint.ts';
-import { LoginRefused, type Members, type ProtocolSystem } from '../protocols/members.ts';
+import {
+  LoginRefused,
+  type Members,
+  type ProtocolSystem,
+  ServerFails,
+} from '../protocols/members.ts';
 import type { Protocol } from '../protocols/protocol.ts';
 import { firstOf, type Server } from '../protocols/servers.ts';
 
@@ -107,6 +112,7 @@ async function untilLoggedIn(
     ? `\`${protocol.monitors?.keys.password}\``
     : (protocol.loginKeys ?? '`user`, `password`');
   let refusal: { readonly since: number; readonly state: string } | undefined;
+  let failure: typeof refusal;
   const refused = (state: string) =>
     new HarnessError(
       'LOGIN_REFUSED',
@@ -122,6 +128,8 @@ async function untilLoggedIn(
     } catch (error) {
       const state = members.mask(messageOf(error));
       const isOfTls = TLS_ERROR.test(codeOf(error));
+      failure =
+        error instanceof ServerFails ? { since: failure?.since ?? clock.now(), state } : undefined;
       const since = refusal?.since ?? clock.now();
       refusal = isOfTls || error instanceof LoginRefused ? { since, state } : undefined;
       if (refusal === undefined || clock.now() - since < REFUSED_FOR_MS) return { state };
@@ -132,7 +140,15 @@ async function untilLoggedIn(
   };
   const what = `${members.name} accepts a login at ${place}`;
   await whileRunning(what, poll, { ...options, everyMs: 250 }).catch((error: unknown) => {
-    throw refusal !== undefined && codeOf(error) === 'TIMEOUT' ? refused(refusal.state) : error;
+    if (!(error instanceof HarnessError) || error.code !== 'TIMEOUT') throw error;
+    if (refusal !== undefined) throw refused(refusal.state);
+    // It may have just started, and wait for its database.
+    if (failure === undefined || clock.now() - failure.since < options.withinMs / 2) throw error;
+    throw new HarnessError(
+      'STAYS_DOWN',
+      `${members.name} runs, but no login at ${place} succeeds, even without a fault: ${failure.state}`,
+      { hint: `${error.hint} If the project completes its setup later, raise \`startWithin\`.` },
+    );
   });
 }
 

@@ -58,7 +58,7 @@ export const serversFor = (
 /** How to poll and load a cluster through one protocol, knowing only addresses and credentials. */
 export interface ProtocolSystem extends Omit<System, 'name' | 'after' | 'form' | 'stop'> {
   /**
-   * Connects and logs in once. Rejects with the driver's error, or with `LoginRefused`. Absent if the
+   * Connects and logs in once. Rejects with the driver's error, `LoginRefused` or `ServerFails`. Absent if the
    * harness does not connect itself.
    */
   readonly logIn?: (server: Server, inRun: Host) => Promise<void>;
@@ -70,6 +70,9 @@ export interface ProtocolSystem extends Omit<System, 'name' | 'after' | 'form' |
 
 /** A server is up, and rejects the credentials. */
 export class LoginRefused extends Error {}
+
+/** A server is up, and answers a login with an internal error. */
+export class ServerFails extends Error {}
 
 /** The timeout of a connection outside the workload. */
 export const CONNECT_WITHIN_MS = 5_000;

@@ -186,6 +186,8 @@ function wholeProblem({
 }: Verdict): Problem | undefined {
   if (kind === 'error' || kind === 'skipped')
     return { element: kind, type: kind, message: because };
+  if (kind === 'fail' && judgements.length === 0)
+    return { element: 'failure', type: kind, message: because };
   if (inconclusiveReasons.length > 0)
     return { element: 'error', type: 'unknown', message: inconclusiveReasons.join('\n') };
   // Without a case that could have failed, the suite must not be green.

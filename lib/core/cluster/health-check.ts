@@ -24,3 +24,6 @@ export interface HealthCheck {
 /** Whether a scenario's `mayStayUnhealthy` has this name, or one of its two parts. */
 export const isExcepted = (name: string, exceptions: readonly string[] = []): boolean =>
   [name, ...name.split('/')].some((one) => exceptions.includes(one));
+
+/** A problem with these words counts in `refused-tokens`, also before the first fault. */
+export const REFUSES_TOKEN = 'refuses a valid token';

@@ -91,7 +91,7 @@ function unsteadiness(history: History): InconclusiveReason[] {
 
 /**
  * The reason for a wait for the steady state that timed out. Host overload during the wait is named
- * first.
+ * first, unless the servers have refused the load.
  */
 function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveReason {
   const { index, step, detail, stoppedBy } = check;
@@ -107,7 +107,7 @@ function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveR
       ? `the cluster was not steady before the fault: ${detail}`
       : `${entryName('', index, step)} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
   const wait = { from: waitedFrom(history, check), until: check.t };
-  const busy = busyHostIn(history, wait);
+  const busy = refusedLoadIn(history) ? undefined : busyHostIn(history, wait);
   const withheld =
     index === undefined
       ? {}
@@ -116,6 +116,21 @@ function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveR
   if (allWorkedIn(history, wait)) return hostReason(busy, because);
   return { ...hostReason(busy, because), about: 'run', ...withheld };
 }
+
+/** The codes of operations that got no answer, or only that of a timer. */
+const UNANSWERED =
+  /^(NOT_SENT|NO_ANSWER|NOT_DONE|UNKNOWN|ECONN\w+|EPIPE|HTTP_(408|50[234]))$|TIME/i;
+
+/** Whether a workload never succeeded, and mostly got an error from its server. A slow host does not explain that. */
+export const refusedLoadIn = ({ header, events }: History): boolean =>
+  header.workloads.some(({ name }) => {
+    let lead = 0;
+    for (const { outcome, error } of events.operations(name)) {
+      if (outcome === 'ok') return false;
+      lead += error === undefined || UNANSWERED.test(error.code) ? -1 : 1;
+    }
+    return lead > 0;
+  });
 
 /** When the wait began: at the start of the load, or at the latest injection or heal. */
 function waitedFrom({ events }: History, { t, index }: EventOf<'steadiness'>): number {

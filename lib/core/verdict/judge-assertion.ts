@@ -7,7 +7,7 @@ import { bypassedNodes } from './bypassed-nodes.ts';
 import { formatValue } from './format-value.ts';
 import { inconclusiveReasonsWithCause } from './inconclusive.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
-import { confinementIn, fencingGapIn, mayExplain } from './other-causes.ts';
+import { confinementIn, mayExplain, runGapIn } from './other-causes.ts';
 import { hostDelayOf, type StallEffect, stallEffectOf } from './stall-effects.ts';
 import type { Judgement } from './verdict.ts';
 
@@ -30,7 +30,7 @@ export function judgeAssertion(
       ? found
       : [nothingFound(measure, assertion, history.events.of('injected').length > 0)];
   const bypassed = bypassedNodes(history);
-  const gap = fencingGapIn(history);
+  const gap = runGapIn(history);
   const otherCause = confinementIn(history) ?? (mayExplain(gap, measure) ? gap : undefined);
   return findings.map((found) => {
     const withoutNodes = bypassed.get(found.subject.workload ?? '');

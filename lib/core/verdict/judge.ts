@@ -9,7 +9,7 @@ import { busyHostIn } from './host-overload.ts';
 import { type InconclusiveReason, inconclusiveReasonsWithCause } from './inconclusive.ts';
 import { compareWithLimit, judgeAssertion } from './judge-assertion.ts';
 import { amountOf, byLikelierCause, type Measure } from './measure.ts';
-import { assumedBmcsIn, fencingGapIn, isExcusedBy } from './other-causes.ts';
+import { assumedBmcsIn, isExcusedBy, runGapIn } from './other-causes.ts';
 import { untriedOwnersIn } from './untried-owners.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 
@@ -59,6 +59,14 @@ export function judge({ history, measures, inconclusiveReasons, expect }: JudgeO
     ...(notApplicable.length > 0 && { notApplicable }),
   };
   const end = history.events.of('end').at(-1);
+  // The product has answered for itself, so the load and the assertions are not needed.
+  if (end?.error?.code === 'STAYS_DOWN')
+    return {
+      kind: 'fail',
+      ...whyNotComplete(end, history),
+      judgements: [],
+      inconclusiveReasons: [],
+    };
   if (end !== undefined && end.outcome !== 'complete') {
     const kind = end.outcome === 'skipped' ? 'skipped' : 'error';
     return { kind, ...whyNotComplete(end, history), ...lists };
@@ -145,8 +153,8 @@ function overallVerdict(
     };
   }
   // A later fault that found the cluster down is only a consequence.
-  const unfenced = judgements.find((one) => isExcusedBy(fencingGapIn(history), one));
-  if (unfenced !== undefined) return { kind: 'unknown', ...whyUnknown(unfenced, history) };
+  const excused = judgements.find((one) => isExcusedBy(runGapIn(history), one));
+  if (excused !== undefined) return { kind: 'unknown', ...whyUnknown(excused, history) };
   const [reason] = inconclusiveReasons;
   if (reason !== undefined)
     return { kind: 'unknown', because: reason, ...slowHost(inconclusiveReasons, history) };

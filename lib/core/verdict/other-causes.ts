@@ -1,5 +1,6 @@
 import { DISKLESS_SBD } from '../cluster/fencing/cluster-manager.ts';
 import type { History } from '../history/events.ts';
+import { runLimitIn } from '../history/run-limit.ts';
 import type { Measure } from './measure.ts';
 
 /**
@@ -17,6 +18,10 @@ export function confinementIn({ events }: History): string | undefined {
 /** Names a fence device that cannot work in a run, and the remedy. A pass stands. */
 export const fencingGapIn = ({ events }: History): string | undefined =>
   events.of('phase').find(({ fencingGap }) => fencingGap !== undefined)?.fencingGap;
+
+/** What a run lacks and a real deployment has: a fence device, room for the load, or an endpoint. */
+export const runGapIn = (history: History): string | undefined =>
+  fencingGapIn(history) ?? runLimitIn(history);
 
 /**
  * A cluster that cannot fence takes nothing over. That may explain any downtime, but no lost data or split brain.

@@ -68,11 +68,12 @@ interface Run {
   readonly host: readonly HistoryEvent[];
   readonly downMs: number;
   readonly expected?: Assertion;
+  readonly code?: string;
   readonly lost?: number;
   readonly injected?: HistoryEvent;
 }
 
-function afterFault({ host, downMs, expected = rto.all.atMost(2_000), lost, injected }: Run) {
+function afterFault({ host, downMs, expected = rto.all.atMost(2_000), lost, injected, code }: Run) {
   const probes = downFor(downMs);
   const written = probes.flatMap(({ type = 'ok' }, id) =>
     type === 'ok' && id !== lost ? [id] : [],
@@ -82,10 +83,15 @@ function afterFault({ host, downMs, expected = rto.all.atMost(2_000), lost, inje
     t: END,
   }));
   const regression = [begun, injected ?? faultAt(INJECTION), healed];
-  const events = [steadiness(true), full, ...regression, ...probeEvents(probes)];
+  const events = [steadiness(true), full, ...regression, ...withErrors(code, probeEvents(probes))];
   const history = literalHistory([...events, ...host, ...reads, end]);
   return reportOf(history, measures, [expected, nothingLost]);
 }
+
+const withErrors = (code: string | undefined, events: readonly HistoryEvent[]) =>
+  events.map((one) =>
+    code && one.type === 'fail' ? { ...one, error: { code, message: 'its cause' } } : one,
+  );
 
 /** A cluster that was never steady, so that no fault was injected. */
 function neverSteady(host: readonly HistoryEvent[], seen: readonly HistoryEvent[]) {
@@ -271,4 +277,30 @@ describe('a slow host does not explain', () => {
     for (const history of [broken, idle])
       expect(heldUpByHost(reportOf(history, measures, [nothingLost]))).toBeUndefined();
   });
+});
+
+test.each([
+  ['HTTP_401', /^the cluster was not steady/],
+  ['NO_ANSWER', /^this host was slow/],
+])('a load that only ever gets %s on a slow host gives %s', (code, because) => {
+  const events = withErrors(code, probeEvents([{ due: 0, after: 5, type: 'fail' }]));
+  expect(neverSteady(slowHost, events).verdict.because).toMatch(because);
+});
+
+test('a product that answers each login with an error fails, also on a slow host', () => {
+  const error = { code: 'STAYS_DOWN', message: 'no token', hint: 'See the log.' };
+  const history = literalHistory([...slowHost, { t: END, type: 'end', outcome: 'error', error }]);
+  expect(reportOf(history, measures, [nothingLost]).verdict).toMatchObject({
+    kind: 'fail',
+    because: 'no token',
+  });
+});
+
+test('a limit of the run explains downtime, and no lost data', () => {
+  const run = { host: calmHost, downMs: 3_000, code: 'RUN_LIMIT' };
+  expect(afterFault(run).verdict).toMatchObject({
+    kind: 'unknown',
+    because: expect.stringContaining(', but its cause'),
+  });
+  expect(afterFault({ ...run, lost: 7 }).verdict.kind).toBe('fail');
 });

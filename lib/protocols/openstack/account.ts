@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { shortList } from '../../core/text/short-list.ts';
 import { currentLogin } from '../login.ts';
 import { LoginRefused, type Members } from '../members.ts';
-import type { Api } from './api.ts';
-import { requestToken, type Scope } from './keystone/identity.ts';
+import { type Api, send } from './api.ts';
+import { requestToken, type Scope, validation } from './keystone/identity.ts';
 import { type CloudSettings, loginRequest } from './login.ts';
 import { readLoginFile } from './login-file.ts';
 import type { OpenstackOptions } from './options.ts';
@@ -16,6 +16,8 @@ export interface Account {
   reload(): Promise<void>;
   /** After a refusal, the next login reads the file again, because a playbook may have changed the password. */
   logIn(at: readonly Api[], how?: { scope?: Scope; withinMs?: number }): Promise<Token>;
+  /** The token with the current catalogue. Only one that is refused costs a login. */
+  renew(token: Token, at: readonly Api[]): Promise<Token>;
 }
 
 const inDomain = z.object({ id: z.string(), domain: z.object({ id: z.string() }) });
@@ -46,7 +48,7 @@ export function accountOf(members: Members, options: OpenstackOptions): Account 
     ofFile = await fileSettings(members, options);
     isStale = false;
   };
-  return {
+  const account: Account = {
     settings,
     reload,
     logIn: async (at, { scope = 'project', withinMs = FIRST_ANSWER_WITHIN_MS } = {}) => {
@@ -57,15 +59,25 @@ export function accountOf(members: Members, options: OpenstackOptions): Account 
           loginRequest(settings(), scope),
           withinMs,
         );
-        return { id, ...tokenSchema.parse(JSON.parse(body).token) };
+        return tokenIn(body, id);
       } catch (error) {
         if (!(error instanceof LoginRefused)) throw error;
         isStale = true;
         throw new LoginRefused(`${whyRefused(settings(), options)} (${error.message})`);
       }
     },
+    renew: async ({ id }, at) => {
+      const { status, body } = await send(at, validation(id), FIRST_ANSWER_WITHIN_MS);
+      return status === 200 ? tokenIn(body, id) : account.logIn(at);
+    },
   };
+  return account;
 }
+
+const tokenIn = (body: string, id: string): Token => ({
+  id,
+  ...tokenSchema.parse(JSON.parse(body).token),
+});
 
 /** A name replaces the file's ID for the same thing. */
 function givenSettings({ credential }: Members, options: OpenstackOptions): CloudSettings {

@@ -3,10 +3,11 @@ import { type ConnectionOptions, checkServerIdentity, createSecureContext } from
 import type { Host } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { shortList } from '../../core/text/short-list.ts';
-import type { Members } from '../members.ts';
+import { type Members, ServerFails } from '../members.ts';
 import { firstOf, type Server } from '../servers.ts';
 import { FIRST_ANSWER_WITHIN_MS, type Token } from './account.ts';
 import { type Api, send } from './api.ts';
+import { statusError } from './keystone/identity.ts';
 import type { CloudSettings } from './login.ts';
 import type { OpenstackOptions } from './options.ts';
 
@@ -117,13 +118,15 @@ export async function findUrl(server: Server, route: Route): Promise<URL> {
         const api = directApi(server, url, route);
         const { status, body } = await send([api], { path: '/v3' }, FIRST_ANSWER_WITHIN_MS);
         if (status === 200 && body.startsWith('{')) return url;
-        errors.push(new Error(`GET /v3 gets status ${status}, and no version of Keystone`));
+        errors.push(
+          statusError(status, `GET /v3 gets status ${status}, and no version of Keystone`),
+        );
       }
     } catch (error) {
       errors.push(error);
     }
   }
-  throw errors[0];
+  throw errors.find((one) => one instanceof ServerFails) ?? errors[0];
 }
 
 /** A node's certificate is for its proxy to check. */

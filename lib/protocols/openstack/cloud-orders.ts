@@ -1,10 +1,11 @@
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
-import type { Host } from '../../core/cluster/machine.ts';
 import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
+import { RUN_LIMIT } from '../../core/history/run-limit.ts';
 import type { DataModel, WorkloadSettings } from '../../core/model/system.ts';
 import { firstOf } from '../servers.ts';
 import type { Api } from './api.ts';
 import type { Cloud } from './cloud.ts';
+import { RequestError } from './orders/errors.ts';
 import { finalLists } from './orders/final-lists.ts';
 import { FIRST_ORDER_WITHIN_MS, firstOrder } from './orders/first-order.ts';
 import { placeOrder } from './orders/place-order.ts';
@@ -35,10 +36,10 @@ export function cloudOrders(name: string, cloud: Cloud, clock = monotonicClock):
       kinds[`${resource}`]
         ? undefined
         : `expected one of the workloads ${Object.keys(kinds).join(', ')}`,
-    prepare: async (machines, { resource }) => {
+    prepare: async (_, { resource }) => {
       const usual = kinds[`${resource}`];
       if (usual === undefined) throw new RangeError(`${name} has no workload ${resource}`);
-      const userWithin = await usersOf(`${resource} on ${name}`, usual, cloud, firstOf(machines));
+      const userWithin = await usersOf(`${resource} on ${name}`, usual, cloud);
       await untilOrdered(withoutLimits(usual, cloud), userWithin(FIRST_ORDER_WITHIN_MS), clock);
       const kind = withFullList(usual);
       all.set(resource, { kind, userWithin, finalList: finalLists(kind, clock, STUCK_AFTER_MS) });
@@ -64,29 +65,39 @@ async function usersOf(
   workload: string,
   kind: ResourceKind,
   cloud: Cloud,
-  inRun: Host,
 ): Promise<Prepared['userWithin']> {
   const refusal = (expected: string, hint: string) =>
     new UsageError(`${workload}: expected ${expected}`, { hint });
   if (cloud.entrance().token.project === undefined)
     throw refusal('a login to a project, found one to the system', 'Set `project` or `cloud`.');
-  const apis = new Map<ApiService, readonly Api[]>();
   for (const service of [kind.api, ...(kind.needs ?? [])]) {
-    const found = await cloud.service(service.types, inRun);
-    if (found === undefined) {
+    if ((await cloud.entrance().service(service)) === undefined) {
       throw refusal(
         `the service ${firstOf(service.types)} in the catalogue, found none`,
         'Deploy that service, or remove the workload.',
       );
     }
-    apis.set(service, found);
   }
   return (withinMs) =>
     openUser({
       withinMs,
-      apisOf: (service) => apis.get(service) ?? [],
+      apisOf: (service) => currentApis(service, cloud),
       logIn: async () => (await cloud.account.logIn(cloud.entrance().loginApis, { withinMs })).id,
     });
+}
+
+async function currentApis(service: ApiService, { entrance }: Cloud): Promise<readonly Api[]> {
+  const found = await entrance()
+    .service(service)
+    .catch((error: unknown) => {
+      throw new RequestError('fail', RUN_LIMIT, messageOf(error));
+    });
+  if (found !== undefined) return found;
+  throw new RequestError(
+    'fail',
+    'NOT_SENT',
+    `the catalogue no longer lists ${firstOf(service.types)}`,
+  );
 }
 
 /** A quota that ends the load would look like an outage. */

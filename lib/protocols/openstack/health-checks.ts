@@ -1,4 +1,4 @@
-import type { HealthCheck } from '../../core/cluster/health-check.ts';
+import { type HealthCheck, REFUSES_TOKEN } from '../../core/cluster/health-check.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { pathOf } from '../../core/deployment/plan.ts';
 import { messageOf } from '../../core/errors/errors.ts';
@@ -9,10 +9,7 @@ import { send } from './api.ts';
 import type { Cloud } from './cloud.ts';
 import { validation } from './keystone/identity.ts';
 
-/**
- * Checks that each node issues a token, and that the next node accepts the one from before the faults. Clients
- * may miss keys that differ, because one validation by the issuer puts a token back into the shared cache.
- */
+/** Checks that each node issues a token, and that the next node can decrypt it, and the one from before the faults. */
 export function tokenChecks(
   { name, nodes, mask }: Members,
   { account, keystoneAt }: Cloud,
@@ -20,19 +17,28 @@ export function tokenChecks(
 ): readonly HealthCheck[] {
   const statusAt = async (node: Server, token: string): Promise<number> =>
     (await send([await keystoneAt(node, inRun)], validation(token), FIRST_ANSWER_WITHIN_MS)).status;
+  let padding = '';
+  const isRefusedBy = async (other: Server, issuer: Server, token: string): Promise<boolean> => {
+    // Keystone caches a token by its text, and then needs no key. Base64's padding gives the same token a new text.
+    padding += '=';
+    for (const text of [token + padding, token]) {
+      // If the other node is down, its own check says so.
+      if (![401, 404].includes(await statusAt(other, text).catch(() => 0))) return false;
+      // The issuer too refuses an expired or revoked token, or padding that its provider does not allow.
+      if ((await statusAt(issuer, text)) === 200) return true;
+    }
+    return false;
+  };
   return nodes.map((node) => {
     let first: string | undefined;
-    // It stays, because this check fills the cache too.
-    let refusal: string | undefined;
     const ask = async (): Promise<string | undefined> => {
       const { id } = await account.logIn([await keystoneAt(node, inRun)]);
       first ??= id;
       const next = firstOf(rotated(nodes, nodes.indexOf(node) + 1));
-      // If the next node is down, its own check says so. The issuer too refuses an expired or revoked token.
-      const isRefused = [401, 404].includes(await statusAt(next, first).catch(() => 0));
-      if (isRefused && (await statusAt(node, first)) === 200)
-        refusal = `${next.id} refuses a valid token of ${node.id}; compare their Fernet keys`;
-      return refusal;
+      for (const token of new Set([id, first]))
+        if (await isRefusedBy(next, node, token))
+          return `${next.id} ${REFUSES_TOKEN} of ${node.id}; compare their Fernet keys`;
+      return undefined;
     };
     const check: HealthCheck['check'] = async () => {
       const problem = await ask().catch(

@@ -1,13 +1,21 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { monotonicClock as clock } from '../../core/async/clock.ts';
+import { formOf } from '../../deployment/form.ts';
 import { LoginRefused } from '../members.ts';
 import { firstOf } from '../servers.ts';
 import type { OpenstackOptions } from './options.ts';
+import { openstack } from './protocol.ts';
 import { openstackSystem } from './system.ts';
-import { type LiteralCloud, literalCloud, machine } from './testing/literal-cloud.ts';
+import {
+  type LiteralCloud,
+  literalCloud,
+  machine,
+  skippingClock,
+} from './testing/literal-cloud.ts';
 
 const PASSWORD = { password: 'right' };
+const CLIENT = { clock, clientIndex: 0, timeoutMs: 5_000, settings: {} };
 const FILE = { loginFile: 'openrc' };
 
 async function formed(cloud: LiteralCloud, options: Partial<OpenstackOptions> = PASSWORD) {
@@ -19,8 +27,7 @@ async function formed(cloud: LiteralCloud, options: Partial<OpenstackOptions> = 
   /** Resolves to the requests of a client that creates project 7. */
   const add = async () => {
     const before = requests.length;
-    const how = { clock, clientIndex: 0, timeoutMs: 5_000, settings: {} };
-    await using client = system.dataModels['set']?.open([machine], how);
+    await using client = system.dataModels['set']?.open([machine], CLIENT);
     expect(await client?.invoke({ f: 'add', value: 7 })).toMatchObject({ type: 'ok' });
     return requests.slice(before);
   };
@@ -85,18 +92,78 @@ test('a node that lists its versions and can no longer issue a token is unhealth
   expect(await check(0)).toEqual({ problem: expect.stringContaining('no token: status 500') });
 });
 
+const DIFFER = { problem: 'ctl2 refuses a valid token of ctl1; compare their Fernet keys' };
+
 test.for([
-  ['GET ctl2', { problem: 'ctl2 refuses a valid token of ctl1; compare their Fernet keys' }],
-  ['GET', undefined],
-] as const)('if %s refuses an old token once, the check gives %j', async ([start, found]) => {
-  let isCached = true;
+  ['ctl2 has other keys', 'GET ctl2', DIFFER],
+  ['no node allows padding', 'GET', undefined],
+] as const)('the token check behind a shared cache, if %s', async ([, refusing, found]) => {
+  const cached = new Set(['undefined', 'token']);
   const { system } = await formed({
-    answer: (request) => (!isCached && request.startsWith(start) ? [401] : undefined),
+    answer: (request, _, token) =>
+      request.startsWith(refusing) && !cached.has(token) ? [401] : void cached.add(token),
   });
   const { check } = firstOf((await system.healthChecks?.([machine], [])) ?? []);
-  expect(await check(0)).toBeUndefined();
-  for (isCached of [false, true]) expect(await check(0)).toEqual(found);
+  expect([await check(0), await check(0)]).toEqual([found, found]);
 });
+
+test.for([
+  ['api.test', { type: 'ok', machine: 'api.test' }],
+  [
+    'far.example',
+    { error: { code: 'RUN_LIMIT', message: expect.stringContaining('outside the run') } },
+  ],
+] as const)(
+  'a running client follows a rollout that moves Keystone to %s',
+  async ([host, outcome]) => {
+    const openrcFor = (name: string) => `OS_PASSWORD=right\nOS_AUTH_URL=http://${name}`;
+    const cloud = {
+      catalogue: ['identity public One http://10.0.0.100'],
+      files: { openrc: openrcFor('10.0.0.100') },
+    };
+    const { system, add } = await formed(cloud, FILE);
+    await using client = system.dataModels['set']?.open([machine], CLIENT);
+    const invoke = () => client?.invoke({ f: 'add', value: 1 });
+    expect(await invoke()).toMatchObject({ machine: '10.0.0.100' });
+    cloud.catalogue = [`identity public One http://${host}`];
+    cloud.files.openrc = openrcFor(host);
+    await system.watch(machine, [machine]).observe();
+    await expect.poll(invoke, { timeout: 10_000 }).toMatchObject(outcome);
+    if ('type' in outcome) expect(await add()).toContain('POST api.test/v3/auth/tokens');
+  },
+);
+
+test('a node that moves below /identity is found again', async () => {
+  let prefix = '/';
+  const { system } = await formed({
+    answer: (request) => (request.includes(prefix) ? undefined : [404]),
+  });
+  prefix = '/identity/';
+  const { observe } = system.watch(machine, [machine]);
+  await expect.poll(observe, { timeout: 10_000 }).toMatchObject({ reachable: true });
+});
+
+test.for([
+  ['POST', 500, 'STAYS_DOWN'],
+  ['GET', 500, 'STAYS_DOWN'],
+  ['POST', 401, 'LOGIN_REFUSED'],
+  ['POST', 504, 'TIMEOUT'],
+] as const)(
+  'a Keystone that answers each %s with %i ends the run with %s',
+  async ([method, status, code]) => {
+    const { members } = await literalCloud({
+      answer: (request) => (request.startsWith(method) ? [status] : undefined),
+    });
+    const system = openstackSystem(members, { protocol: 'openstack', nodes: [], ...PASSWORD });
+    const form = formOf(
+      { members: { ...members, nodes: members.nodes.slice(1) }, protocol: openstack, system },
+      1_000,
+    );
+    await expect(
+      form([{ ...machine, services: [] }], { clock: skippingClock(), progress: String }),
+    ).rejects.toMatchObject({ code, message: expect.stringContaining(`status ${status}`) });
+  },
+);
 
 test('the login file is read again after a refusal', async () => {
   const files = { openrc: 'OS_PASSWORD=right\nOS_USERNAME=old' };

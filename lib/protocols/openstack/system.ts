@@ -2,6 +2,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../core/errors/errors.ts';
+import { RUN_LIMIT } from '../../core/history/run-limit.ts';
 import type { DataModel, FormOptions } from '../../core/model/system.ts';
 import { TLS_ERROR } from '../endpoint.ts';
 import { onceCaughtUp } from '../final-read.ts';
@@ -9,23 +10,20 @@ import type { Members, ProtocolSystem } from '../members.ts';
 import { firstOf, serverOn } from '../servers.ts';
 import { type Cloud, cloudOf } from './cloud.ts';
 import { cloudOrders } from './cloud-orders.ts';
+import { cloudWatch } from './cloud-watch.ts';
 import { tokenChecks } from './health-checks.ts';
 import { keystoneHeldTokens } from './keystone/held-tokens.ts';
 import { listProjects, type Projects, projectSet } from './keystone/projects.ts';
 import { keystoneRedundancy } from './keystone/redundancy.ts';
 import { keystoneTokens } from './keystone/tokens.ts';
-import { watchNode } from './keystone/watch.ts';
 import type { OpenstackOptions } from './options.ts';
 
 /** A project costs Keystone up to a second on a busy host, and may wait behind a login. */
 export const USUAL_LOAD = { ratePerSecond: 1, clients: 4, deadlineMs: 5_000 };
 
-/** A status check waits in the same queue. */
-const POLL_WITHIN_MS = 5_000;
-
 /** A cloud whose nodes are its Keystones. Its clients go where their login file and the catalogue send them. */
 export function openstackSystem(members: Members, options: OpenstackOptions): ProtocolSystem {
-  const { name, nodes } = members;
+  const { name } = members;
   if (options.loginFile === undefined && options.password === undefined) {
     throw new UsageError(
       `in the systems, ${name}: expected \`loginFile\` or \`password\`, found neither`,
@@ -38,35 +36,46 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
   const { account, identity, keystoneAt } = cloud;
   let notes: readonly string[] = [];
   return {
-    logIn: async (server, inRun) => void (await account.logIn([await keystoneAt(server, inRun)])),
+    logIn: async (server, inRun) => {
+      await account.logIn([await keystoneAt(server, inRun)]).catch((error: unknown) => {
+        cloud.findAgain(server, inRun);
+        throw error;
+      });
+    },
     inspect: async (machines, waiting) => {
       await untilEntered(members, () => cloud.enter(firstOf(machines)), waiting);
       notes = bypassNotes(members, cloud, firstOf(machines));
     },
     notes: () => notes,
-    watch: (machine) => {
-      const node = serverOn(nodes, machine);
-      const api = () => keystoneAt(node, machine);
-      return watchNode(machine.name, {
-        api,
-        logIn: async (withinMs) =>
-          (await account.logIn([await api()], { scope: 'none', withinMs })).id,
-        answerWithinMs: POLL_WITHIN_MS,
-        giveUpAfterMs: POLL_WITHIN_MS,
-      });
-    },
+    watch: cloudWatch(members, cloud),
     minPollIntervalMs: 2_000,
     redundancy: keystoneRedundancy,
     healthChecks: async (machines) => tokenChecks(members, cloud, firstOf(machines)),
     roles: [],
     dataModels: {
-      set: cloudProjects(members, cloud),
-      requests: keystoneTokens(identity),
-      'held-tokens': keystoneHeldTokens(identity),
-      orders: cloudOrders(name, cloud),
+      set: whileFollowed(cloudProjects(members, cloud), cloud),
+      requests: whileFollowed(keystoneTokens(identity), cloud),
+      'held-tokens': whileFollowed(keystoneHeldTokens(identity), cloud),
+      orders: whileFollowed(cloudOrders(name, cloud), cloud),
     },
   };
 }
+
+/** An endpoint that real clients have left shows nothing, whether it serves or not. */
+const whileFollowed = (model: DataModel, { whyNotFollowed }: Cloud): DataModel => ({
+  ...model,
+  open: (machines, options) => {
+    const client = model.open(machines, options);
+    return {
+      ...client,
+      invoke: async (operation) => {
+        const message = whyNotFollowed();
+        if (message === undefined) return client.invoke(operation);
+        return { type: 'fail', error: { code: RUN_LIMIT, message } };
+      },
+    };
+  },
+});
 
 /** A proxy needs a few health checks, and a virtual IP an election. */
 const ENTERS_WITHIN_MS = 60_000;

@@ -4,6 +4,7 @@ import { shortLine } from '../../core/text/short-line.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import type { Judgement, VerdictKind } from '../../core/verdict/verdict.ts';
 import { conditionLines } from '../facts/conditions.ts';
+import { didNotForm } from '../facts/failure.ts';
 import { runNotes } from '../facts/faults.ts';
 import { ignoredSettings } from '../facts/ignored-settings.ts';
 import { PROOFS_TITLE, proofLines } from '../facts/proofs.ts';
@@ -42,7 +43,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     if (colour === 'no') return text;
     return styleText([colours[kind], 'bold'], text, { validateStream: false });
   };
-  const wasJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
+  const wasJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped' && !didNotForm(history);
   // If no fault was injected, every row would repeat that and hide the reason.
   const hasResults = wasJudged && (verdict.kind !== 'unknown' || !endedUnsteady(report));
   const inconclusive = wasJudged

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import type { HistoryEvent } from '../../../core/history/history.ts';
+import { reportOf } from '../../../core/verdict/report.ts';
 import {
   historyOfLoad,
   type LiteralOperation,
@@ -25,4 +27,22 @@ test('rejected tokens count, and errors do not', () => {
 
 test('the result is unknown if the run ends before a token is old enough', () => {
   expect(measure(show, show)).toMatchObject([{ status: 'unknown' }]);
+});
+
+const checked = (problem: string): HistoryEvent[] => [
+  {
+    t: 0,
+    type: 'steadiness',
+    steady: true,
+    detail: '',
+    unhealthy: [{ name: 'cloud/tokens', problem }],
+  },
+];
+
+test.each([
+  ['a refusal under load', 'fail', operationEvents([shown(true, 5_000)])],
+  ['a refusal in the first check', 'fail', checked('b refuses a valid token of a')],
+  ['another problem in that check', 'unknown', checked('a login at a fails')],
+])('without any assertion, %s gives %s', (_, kind, events) => {
+  expect(reportOf(historyOfLoad('held-tokens', events), [refusedTokens]).verdict.kind).toBe(kind);
 });

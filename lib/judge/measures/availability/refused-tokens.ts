@@ -1,6 +1,8 @@
 import { z } from 'zod';
+import { isExcepted, REFUSES_TOKEN } from '../../../core/cluster/health-check.ts';
+import type { History } from '../../../core/history/events.ts';
 import { formatMs } from '../../../core/text/duration.ts';
-import type { Measure } from '../../../core/verdict/measure.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import {
   type CheckResult,
   checkDataModel,
@@ -25,8 +27,12 @@ export const refusedTokens: Measure = {
   name: 'refused-tokens',
   unit: 'count',
   kind: 'safety',
+  implied: true,
   meaning: 'tokens that were rejected although they had neither expired nor been revoked',
-  of: (history) => checkDataModel(history, 'held-tokens', showSchema, check),
+  of: (history) => [
+    ...checkDataModel(history, 'held-tokens', showSchema, check),
+    ...refusedInChecks(history),
+  ],
 };
 
 function check(parsed: readonly ParsedOperation<z.infer<typeof showSchema>>[]): CheckResult {
@@ -49,4 +55,26 @@ function check(parsed: readonly ParsedOperation<z.infer<typeof showSchema>>[]): 
     ids: refused.map(({ id }) => id),
     note: `of ${shown.length} token validations${age}`,
   };
+}
+
+/** The health checks get past a shared cache, which hides wrong keys from clients. */
+function refusedInChecks({ header, events }: History): readonly Finding[] {
+  const refusals = [...events.recorded('steadiness'), ...events.recorded('phase')]
+    .flatMap(({ event: { unhealthy = [] }, position }) =>
+      unhealthy.map((one) => ({ ...one, position })),
+    )
+    .filter(
+      ({ name, problem }) =>
+        problem.includes(REFUSES_TOKEN) && !isExcepted(name, header.mayStayUnhealthy),
+    );
+  return [...Map.groupBy(refusals, ({ name }) => name.replace(/\/.*/, ''))].map(
+    ([system, own]) => ({
+      status: 'known',
+      subject: { system },
+      value: own.length,
+      resolution: 0,
+      evidence: [...new Set(own.map(({ position }) => position))],
+      note: own[0]?.problem ?? '',
+    }),
+  );
 }

@@ -74,3 +74,24 @@ test('two resources for one order are a duplicate', () => {
     { value: 1 },
   ]);
 });
+
+test.each([
+  [accepted, 'ERROR', 'unknown'],
+  [accepted, 'BUILD', 'censored'],
+  [done, 'ERROR', 'censored'],
+])('if the load has filled the cloud, the loss of %j in %s is %s', (first, state, status) => {
+  const error = { code: 'RUN_LIMIT', message: 'it is full' };
+  const events = operationEvents([first, { ...accepted, value: 1 }]).map((one) =>
+    one.type === 'info' && one.id === 1 ? { ...one, error } : one,
+  );
+  const reads = finalReadEvents(
+    {
+      a: [
+        [0, state],
+        [1, 'ERROR'],
+      ],
+    },
+    { workload: 'load' },
+  );
+  expect(lostWrites.of(historyOfLoad('orders', [...events, ...reads]))).toMatchObject([{ status }]);
+});

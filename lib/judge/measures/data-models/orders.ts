@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { History } from '../../../core/history/events.ts';
 import type { WorkloadFacts } from '../../../core/history/format/header.ts';
 import type { Json } from '../../../core/history/format/values.ts';
+import { RUN_LIMIT } from '../../../core/history/run-limit.ts';
 import { type FinalRead, type FinalReads, finalReads, passesOf } from '../history/final-reads.ts';
 import { parseOperations } from '../history/parse-operations.ts';
 import type { Probe } from '../history/probes.ts';
@@ -66,7 +67,12 @@ function lostOf({ orders: all, reads, lastPass, missing }: Records): Count {
     order,
     states: statesOfLost(order, { reads, lastPass }),
   }));
-  const lost = fates.filter(({ states }) => states.length > 0);
+  // A service reports its room only periodically, so earlier orders may have found it full too.
+  const full = accepted.find(({ error }) => error?.code === RUN_LIMIT)?.error?.message;
+  const unplaced = fates.filter(
+    ({ order, states }) => full && order.outcome !== 'ok' && /^error$/i.test(states.join()),
+  );
+  const lost = fates.filter((one) => one.states.length > 0 && !unplaced.includes(one));
   const late = fates.filter(
     ({ order, states }) => states.length === 0 && reads.some((one) => stateIn(one, order) !== DONE),
   );
@@ -86,7 +92,7 @@ function lostOf({ orders: all, reads, lastPass, missing }: Records): Count {
             `${late.length} more not done before the ${lastPass === 'live' ? 'last read' : 'restart'}`,
           ]),
     ].join('; '),
-    missing,
+    missing: missing ?? full,
     gone: lost.map(({ order }) => ({ ...order, settledAt: order.acceptedAt ?? order.settledAt })),
   };
 }

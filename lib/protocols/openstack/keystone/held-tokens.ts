@@ -33,17 +33,17 @@ interface Held {
  */
 export const keystoneHeldTokens = (identity: Identity): DataModel => ({
   prepare: async () => undefined,
-  open: (machines, options) => tokenClient(identity, identity.apis(machines), options),
+  open: (machines, options) => tokenClient(identity, () => identity.apis(machines), options),
 });
 
 function tokenClient(
   identity: Identity,
-  apis: readonly Api[],
+  apis: () => readonly Api[],
   { clock, timeoutMs, settings }: WorkloadClientOptions,
 ): Client {
   const held: Held[] = [];
   let turn = 0;
-  const ask = (request: HttpRequest, at = apis): Promise<HttpResponse> => {
+  const ask = (request: HttpRequest, at = apis()): Promise<HttpResponse> => {
     turn += 1;
     return send(rotated(at, turn), request, timeoutMs);
   };
@@ -53,7 +53,7 @@ function tokenClient(
    */
   const show = async (
     { token, since, validForMs }: Held,
-    times = Math.max(3, apis.length),
+    times = Math.max(3, apis().length),
   ): Promise<Outcome> => {
     const answer = await ask(validation(token));
     const refused = [401, 404].includes(answer.status) && isFromKeystone(answer.headers);

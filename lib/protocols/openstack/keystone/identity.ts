@@ -1,6 +1,6 @@
 import type { Host } from '../../../core/cluster/machine.ts';
 import type { HttpRequest } from '../../http/request.ts';
-import { LoginRefused } from '../../members.ts';
+import { LoginRefused, ServerFails } from '../../members.ts';
 import { type Api, send } from '../api.ts';
 
 /** The path for logins and for validations. */
@@ -32,8 +32,12 @@ export async function requestToken(
   const token = headers['x-subject-token'];
   if (status === 201 && typeof token === 'string') return { token, body };
   const message = `${apis.map(({ name }) => name).join(' or ')}: no token: status ${status}`;
-  throw [400, 401].includes(status) ? new LoginRefused(message) : new Error(message);
+  throw [400, 401].includes(status) ? new LoginRefused(message) : statusError(status, message);
 }
+
+/** A proxy's 502, 503 or 504 may only mean that Keystone is slow. */
+export const statusError = (status: number, message: string): Error =>
+  status === 500 ? new ServerFails(message) : new Error(message);
 
 /** The request that validates a token. */
 export const validation = (token: string): HttpRequest => ({

@@ -62,16 +62,26 @@ export function openClient(
   { clock, clientIndex, timeoutMs }: WorkloadClientOptions,
   options: ClientOptions,
 ): Client {
-  const all = options.identity
-    .apis(machines)
-    .map((api) => ({ ...api, own: machines.some(({ name }) => name === api.name) }));
+  const all = (): readonly Destination[] =>
+    options.identity
+      .apis(machines)
+      .map((api) => ({ ...api, own: machines.some(({ name }) => name === api.name) }));
   const tokenCache: TokenCache = { token: undefined };
   return openFailoverClient({
     clock,
     timeoutMs,
-    machines: rotated(all, clientIndex),
+    machines: () => rotated(all(), clientIndex),
     backOffMs: BACK_OFF_MS,
-    connect: (destination) => openSession(destination, options, tokenCache),
+    connect: async (destination) => {
+      const session = await openSession(destination, options, tokenCache);
+      return {
+        ...session,
+        get broken() {
+          const hasMoved = all().every(({ url }) => url?.href !== destination.url?.href);
+          return session.broken || hasMoved;
+        },
+      };
+    },
   });
 }
 

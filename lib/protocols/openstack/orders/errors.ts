@@ -1,3 +1,4 @@
+import { RUN_LIMIT } from '../../../core/history/run-limit.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import type { HttpResponse } from '../../http/request.ts';
 
@@ -16,6 +17,10 @@ export class RequestError extends Error {
 /** The request, its token and the policy are checked before anything is created. */
 const DEFINITE = [400, 401, 403];
 
+/** A quota or a unified limit gets 403 from Nova, 409 from Neutron, and 413 from Cinder and Glance. */
+const isOverLimit = (status: number, body: string): boolean =>
+  [403, 409, 413].includes(status) && /(quota.*exceed|exceed.*quota|over a limit)/is.test(body);
+
 /**
  * A 500 may come after the row was written. A 503 without a request ID never reached the service.
  */
@@ -28,5 +33,11 @@ export function requestErrorOf(api: string, { status, headers, body }: HttpRespo
       .replaceAll(/ +/g, ' ')
       .trim(),
   );
+  if (isOverLimit(status, body))
+    return new RequestError(
+      'fail',
+      RUN_LIMIT,
+      `the load has reached a limit of ${api} (${text}); raise it, or lower \`ratePerSecond\``,
+    );
   return new RequestError(type, `HTTP_${status}`, `${api} returned ${status}: ${text}`);
 }

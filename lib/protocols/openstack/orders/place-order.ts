@@ -1,5 +1,6 @@
 import type { Clock } from '../../../core/async/clock.ts';
 import { codeOf, messageOf } from '../../../core/errors/errors.ts';
+import { RUN_LIMIT } from '../../../core/history/run-limit.ts';
 import type { Outcome } from '../../../core/model/system.ts';
 import { DONE, type Resource, type ResourceKind } from '../resources/resource.ts';
 import { RequestError } from './errors.ts';
@@ -34,6 +35,10 @@ export async function placeOrder(name: string, options: OrderOptions): Promise<O
   const value = { acceptedAfterMs: Math.round(clock.now() - askedAt) };
   const { state, trouble } = await endOf(thing, askedAt + timeoutMs, options);
   if (state === DONE) return { type: 'ok', machine, value };
+  if (/^error$/i.test(state) && (await kind.isFull?.(user, thing).catch(() => false))) {
+    const message = `the load has filled all that ${machine} can use; give the cloud more room, or lower \`ratePerSecond\``;
+    return { type: 'info', machine, value, error: { code: RUN_LIMIT, message } };
+  }
   const message = `accepted, and last seen as ${state}${trouble === undefined ? '' : `; ${trouble}`}`;
   return { type: 'info', machine, value, error: { code: 'NOT_DONE', message } };
 }

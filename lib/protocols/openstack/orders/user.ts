@@ -18,7 +18,7 @@ export interface User {
 }
 
 export interface UserOptions {
-  readonly apisOf: (service: ApiService) => readonly Api[];
+  readonly apisOf: (service: ApiService) => readonly Api[] | Promise<readonly Api[]>;
   readonly logIn: () => Promise<string>;
   /** The timeout for each response. */
   readonly withinMs: number;
@@ -33,7 +33,7 @@ export function openUser({ apisOf, logIn, withinMs }: UserOptions): User {
   const ask: User['ask'] = async (api, request) => {
     token ??= await logIn().catch(notSent);
     const headers = { ...request.headers, ...NOVA_VERSION, 'x-auth-token': token };
-    const connection = await connectApi(apisOf(api), CONNECT_WITHIN_MS).catch(notSent);
+    const connection = await connectApi(await apisOf(api), CONNECT_WITHIN_MS).catch(notSent);
     const answer = await connection
       .ask({ ...request, headers }, withinMs)
       .catch(notAnswered)

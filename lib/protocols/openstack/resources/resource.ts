@@ -28,6 +28,8 @@ export interface ResourceKind {
   readonly prepare?: (user: User) => Promise<void>;
   /** Takes away the quotas that a load would exceed. The built-in cloud has none. */
   readonly liftLimits?: (user: User, projectId: string) => Promise<unknown>;
+  /** Whether a resource has failed for lack of room. A scheduler gives the same error if all hosts are down. */
+  readonly isFull?: (user: User, failed: Resource) => Promise<boolean>;
   /** Resolves when the order is accepted. */
   order(user: User, name: string): Promise<Resource>;
   stateOf(user: User, thing: Resource): Promise<string>;

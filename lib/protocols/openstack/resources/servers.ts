@@ -22,6 +22,12 @@ const accepted = z.object({ server: z.object({ id: z.string() }) });
 const one = z.object({ server });
 const page = z.object({ servers: z.array(server) });
 const flavors = z.object({ flavors: z.array(z.object({ id: z.string() })) });
+const failure = z.object({ server: z.object({ fault: z.object({ message: z.string() }) }) });
+const hosts = z.object({
+  hypervisors: z.array(
+    z.object({ state: z.string(), status: z.string(), free_ram_mb: z.number() }),
+  ),
+});
 
 /** Servers without a network: 202 accepts one, and it is done when it is ACTIVE. */
 export const serversWith = (more: Readonly<Record<string, Json>>): ResourceKind => ({
@@ -37,6 +43,15 @@ export const serversWith = (more: Readonly<Record<string, Json>>): ResourceKind 
   liftLimits: async (user, projectId) => {
     await user.post(api, `/v2.1/flavors/${FLAVOR.id}/os-extra_specs`, ONLY_MEMORY, z.unknown());
     await user.ask(api, jsonRequest('PUT', `/v2.1/os-quota-sets/${projectId}`, NO_QUOTA));
+  },
+  isFull: async (user, { id }) => {
+    const { fault } = (await user.get(api, `/v2.1/servers/${id}`, failure)).server;
+    if (!fault.message.startsWith('No valid host')) return false;
+    const { hypervisors } = await user.get(api, '/v2.1/os-hypervisors/detail', hosts);
+    const usable = hypervisors.filter(
+      ({ state, status }) => state === 'up' && status === 'enabled',
+    );
+    return usable.length > 0 && usable.every(({ free_ram_mb }) => free_ram_mb < FLAVOR.ram);
   },
   order: async (user, name) => {
     const wanted = { name, imageRef: IMAGE.id, flavorRef: FLAVOR.id, networks: 'none', ...more };

@@ -4,6 +4,7 @@ import { createServer as createTlsServer, type ServerOptions } from 'node:https'
 import type { AddressInfo, Server } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
+import { type Clock, monotonicClock } from '../../../core/async/clock.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { Members, RunFiles } from '../../members.ts';
 
@@ -14,6 +15,15 @@ export const filesOf = (files: Readonly<Record<string, string>>): RunFiles => ({
 
 export const machine = { name: 'ctl1', address: '127.0.0.1' } as Machine;
 
+/** Its time passes only in `sleep`, and at once. */
+export function skippingClock(): Clock {
+  let now = 0;
+  const sleep: Clock['sleep'] = async (ms) => {
+    now += ms;
+  };
+  return { ...monotonicClock, now: () => now, sleep };
+}
+
 type Answer = readonly [status: number, body?: object];
 
 export interface LiteralCloud {
@@ -23,7 +33,7 @@ export interface LiteralCloud {
   /** For port 443. */
   readonly certificate?: ServerOptions;
   /** Gets each request as `METHOD host/path`. Undefined leaves it to a Keystone whose password is `right`. */
-  readonly answer?: (request: string, body: string) => Answer | undefined;
+  readonly answer?: (request: string, body: string, token: string) => Answer | undefined;
 }
 
 /** A server of this test for the nodes `ctl1` and `ctl2`, and for the virtual IP 10.0.0.100 or `api.test`. */
@@ -37,7 +47,9 @@ export async function literalCloud(
       await text(request),
     ];
     requests.push(line);
-    const [status, body = {}] = cloud.answer?.(line, sent) ?? keystone(line, sent, cloud);
+    const [status, body = {}] =
+      cloud.answer?.(line, sent, `${request.headers['x-auth-token']}`) ??
+      keystone(line, sent, cloud);
     response
       .writeHead(status, { 'x-subject-token': 'token', 'x-openstack-request-id': '1' })
       .end(JSON.stringify(body));
@@ -79,13 +91,13 @@ async function listen(server: Server): Promise<number> {
 }
 
 function keystone(request: string, body: string, { catalogue = [] }: LiteralCloud): Answer {
-  if (!request.startsWith('POST')) return [200];
-  if (!request.endsWith('/tokens')) return [201];
-  if (!body.includes('"right"')) return [401];
+  const status = request.startsWith('POST') ? 201 : 200;
+  if (!request.endsWith('/tokens')) return [status];
+  if (status === 201 && !body.includes('"right"')) return [401];
   const catalog = catalogue.map((line) => {
     const [type, kind, region_id, url] = line.split(' ');
     return { type, endpoints: [{ interface: kind, region_id, url }] };
   });
   const owner = { id: '4f2c', domain: { id: 'corp' } };
-  return [201, { token: { user: owner, project: owner, catalog } }];
+  return [status, { token: { user: owner, project: owner, catalog } }];
 }
