@@ -86,7 +86,7 @@ async function formAndSetUp(
   if (mayFormLater)
     progress('the setup steps wait until the clusters have formed, or for startWithin');
   const timeout = await formSystems(context, provisioned).catch((error: unknown) => {
-    if (mayFormLater && codeOf(error) === 'TIMEOUT') return error;
+    if (mayFormLater && isOverdue(error)) return error;
     throw error;
   });
   for (const { system, machines } of provisioned.systems)
@@ -108,6 +108,8 @@ async function formAndSetUp(
   );
   return results;
 }
+
+const isOverdue = (error: unknown): boolean => ['TIMEOUT', 'STAYS_DOWN'].includes(codeOf(error));
 
 async function isFilled(
   { driver, recorder, timeline }: RunContext,
@@ -135,7 +137,7 @@ async function formSystems(
       }),
     );
   } catch (error) {
-    if (codeOf(error) === 'TIMEOUT') await assertDeploymentRuns(provisioned);
+    if (isOverdue(error)) await assertDeploymentRuns(provisioned);
     throw error;
   }
 }

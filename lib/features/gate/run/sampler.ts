@@ -6,7 +6,7 @@ import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import type { Injection } from '../../../core/model/schedule.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
 import { idleTargetsIn } from '../../../core/verdict/fault-reach.ts';
-import { fencingGapIn } from '../../../core/verdict/other-causes.ts';
+import { runGapIn } from '../../../core/verdict/other-causes.ts';
 import { type CheckedFault, checkSchedule } from '../../../run/phases/chaos/check-schedule.ts';
 import { injectInOrder, resolveTargetNow } from '../../../run/phases/chaos/inject-in-order.ts';
 import type { ChaosDriver, Stage } from '../../../run/phases/driver.ts';
@@ -61,7 +61,7 @@ export function samplerOf(scenario: Scenario, { key, control, timersOf }: Sample
   const sampleOf = (request: SampleRequest, { steady, detail }: Health): Sample => {
     if (header === undefined) throw new RangeError('the run is not watched');
     const report = sampleReport(header, recent.splice(0), taken[0]?.sample.fencingGap);
-    const fencingGap = fencingGapIn(report.history);
+    const fencingGap = runGapIn(report.history);
     const limits = limitsOf(scenario, request.fault);
     const limited = limits.map(({ measure }) => measure);
     return {

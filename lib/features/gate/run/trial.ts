@@ -2,13 +2,14 @@ import { bypassedNodes } from '../../../core/verdict/bypassed-nodes.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../../core/verdict/fault-reach.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
+import { refusedLoadIn } from '../../../core/verdict/inconclusive.ts';
 import {
   lateOutages,
   ownLimitsReached,
   ratesNotKept,
   recoveriesWithoutLoad,
 } from '../../../core/verdict/load-gaps.ts';
-import { confinementIn, fencingGapIn } from '../../../core/verdict/other-causes.ts';
+import { confinementIn, runGapIn } from '../../../core/verdict/other-causes.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { describeUnhealthy, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
 import { untriedOwnersIn } from '../../../core/verdict/untried-owners.ts';
@@ -42,7 +43,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     (gapsIn) => gapsIn(history),
   );
   const [bypassed] = bypassedNodes(history).values();
-  const fencingGap = fencingGapIn(history);
+  const fencingGap = runGapIn(history);
   const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.injection.index));
   return {
     ...key,
@@ -63,7 +64,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     because: verdict.because,
     steady: steadiness.every(({ steady }) => steady)
       ? 'yes'
-      : onSlowHost && isFilled
+      : onSlowHost && isFilled && !refusedLoadIn(history)
         ? 'slow host'
         : 'no',
     error: end?.outcome === 'complete' ? undefined : end?.error,

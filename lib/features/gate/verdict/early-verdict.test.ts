@@ -220,6 +220,7 @@ describe('beside four good pairs', () => {
     ['SERVICE_ENDED', 'fail'],
     ['NOT_STARTED', 'fail'],
     ['LOGIN_REFUSED', 'fail'],
+    ['STAYS_DOWN', 'fail'],
     ['NOT_PROVISIONED', 'fail'],
     ['UNEXPECTED', 'error'],
   ])('a candidate that ends with %s gives %s', (code, kind) => {

@@ -44,7 +44,7 @@ function notProvisioned(trials: readonly GateTrial[]): Conclusion | undefined {
 
 /** The product exited, stayed unhealthy, or rejected its clients' login. This is not a harness failure. */
 const isRefused = ({ error }: GateTrial): boolean =>
-  ['SERVICE_ENDED', 'NOT_STARTED', 'LOGIN_REFUSED'].includes(error?.code ?? '');
+  ['SERVICE_ENDED', 'NOT_STARTED', 'LOGIN_REFUSED', 'STAYS_DOWN'].includes(error?.code ?? '');
 
 /** Whether the harness failed in a run, which then says nothing about its arm. */
 export const isHarnessError = (trial: GateTrial): boolean =>

@@ -41,7 +41,7 @@ export function allowingFencingGaps(
     ...rest,
     kind: 'unknown',
     because: `${seen}, but ${first.fencingGap}`,
-    next: 'Give both versions fence devices that work in a run.',
+    next: 'Remove that cause in both versions.',
     isSure: false,
     // A suspected loss is still followed up.
     needs: rest.needs.filter(

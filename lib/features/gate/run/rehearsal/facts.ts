@@ -4,7 +4,7 @@ import { downNodesIn, nameOf } from '../../../../core/verdict/down-nodes.ts';
 import { inconclusiveReasonsWithCause } from '../../../../core/verdict/inconclusive.ts';
 import { judge } from '../../../../core/verdict/judge.ts';
 import { amountOf } from '../../../../core/verdict/measure.ts';
-import { confinementIn, fencingGapIn } from '../../../../core/verdict/other-causes.ts';
+import { confinementIn, runGapIn } from '../../../../core/verdict/other-causes.ts';
 import type { Report } from '../../../../core/verdict/report.ts';
 import { unhealthyPartsIn } from '../../../../core/verdict/unhealthy.ts';
 import type { Problem, RehearsalFacts } from '../../verdict/rehearsal/facts.ts';
@@ -26,7 +26,7 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
   const reached = reachedIn(history);
   const isJudged = !['error', 'skipped'].includes(report.verdict.kind) && reached >= 0;
   const seen = isJudged && confinementIn(history) === undefined ? problemsIn(report) : [];
-  const fencingGap = fencingGapIn(history);
+  const fencingGap = runGapIn(history);
   const excused = seen.filter(({ kind }) => fencingGap && (kind === 'health' || kind === 'step'));
   const problems = seen.filter((one) => !excused.includes(one));
   const excuse = excused[0] && `${excused[0].words}, but ${fencingGap}`;
