@@ -56,6 +56,7 @@ export interface MemoryRunOptions {
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
   readonly fencingGap?: () => Promise<string | undefined>;
+  readonly assertSupported?: () => Promise<void>;
   /** Replaces that of the topology. */
   readonly plan?: PlatformPlan;
   /** Changes the toy system. */
@@ -102,6 +103,7 @@ export async function runInMemory({
   askSettings,
   fencing,
   fencingGap,
+  assertSupported,
   plan,
   system = (toy) => toy,
   paths,
@@ -118,6 +120,7 @@ export async function runInMemory({
     clock,
     playbook,
     fencingGap,
+    assertSupported,
     ...(journal === undefined ? {} : { journal }),
   });
   const topology = deployment

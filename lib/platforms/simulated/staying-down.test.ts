@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { HarnessError } from '../../core/errors/errors.ts';
 import type { FaultSpec } from '../../core/model/fault.ts';
 import { afterRecovery, at, type Injection } from '../../core/model/schedule.ts';
 import { all, machine, role, rolling } from '../../core/model/target.ts';
@@ -179,4 +180,12 @@ test('a scenario may allow one node to stay down', async () => {
     expect: [inTime, { measure: 'nodes-down', atMost: 1 }],
   });
   expect(verdict.kind).toBe('pass');
+});
+
+test('a cluster that stays down is not blamed if it needs what only a server has', async () => {
+  const assertSupported = () =>
+    Promise.reject(new HarnessError('PROVISION', 'no udev', { hint: '' }));
+  const down = runInMemory({ dials: { restarts: 'exits' }, timing, assertSupported });
+  await expect(down).rejects.toThrow('no udev');
+  expect((await runInMemory({ assertSupported })).verdict.kind).toBe('pass');
 });

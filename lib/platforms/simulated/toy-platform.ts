@@ -14,7 +14,7 @@ export type ToyPlaybook = (
   on: { readonly machines: readonly Machine[]; readonly clock: Clock },
 ) => Promise<PlaybookResult>;
 
-export interface ToyPlatformOptions extends Pick<Cluster, 'fencingGap'> {
+export interface ToyPlatformOptions extends Pick<Cluster, 'fencingGap' | 'assertSupported'> {
   readonly cluster: ToyCluster;
   readonly clock: Clock;
   readonly journal?: Journal;
@@ -28,6 +28,7 @@ export function toyPlatform({
   journal = noJournal,
   playbook,
   fencingGap,
+  assertSupported,
 }: ToyPlatformOptions): Platform {
   const air = new ToyNetwork(clock);
   const { faults } = cluster.dials;
@@ -51,6 +52,7 @@ export function toyPlatform({
         clients: air.observerOf(CLIENTS),
         journal,
         fencingGap,
+        assertSupported,
         playbook: playbook && ((request) => playbook(request, { machines, clock })),
         [Symbol.asyncDispose]: async () => undefined,
       };

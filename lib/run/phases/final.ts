@@ -38,9 +38,10 @@ export async function final(
   for (const generator of load.generators) await generator.stop();
   await load.loadController.closeConnections();
   await formed.fencing?.restore();
+  const isWhole = recovery.isHealthy && recovery.down.length === 0;
+  if (!isWhole || recovery.unhealthy.length > 0) await formed.cluster.assertSupported?.();
   await yieldCpus(formed.cluster);
   const readAgain = await readData(context, formed, load, recovery);
-  const isWhole = recovery.isHealthy && recovery.down.length === 0;
   const late = isWhole ? await downAfterLoad(context, formed, load) : [];
   const watchedUntil = context.timeline.now();
   const down = [...late, ...((await readAgain?.()) ?? [])];
