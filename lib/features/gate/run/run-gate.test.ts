@@ -279,19 +279,28 @@ describe('a harmful change', () => {
   });
 });
 
-test('a problem of the rehearsal that may be chance waits only for the quickest scenario', async () => {
-  const simulation = { scenarios: { a: [watched()], b: [failover()] } };
-  const plan = simulatedPlan(simulation, { rollouts: [{ name: 'r', limits: [], canRun: true }] });
-  const clock = virtualClock();
-  const run: RunGateOptions['run'] = async (key, control) => {
-    if (key.scenario !== 'r') return simulatedRuns(simulation, clock)(key, control);
-    const rehearsal = key.arm === 'baseline' ? rehearsed() : rehearsed({ isCertain: false });
-    return { ...simulatedRollout(key, 'fail'), rehearsal };
-  };
-  const { judgement, trials } = await clock.run(() => runGate({ plan, clock, run }));
-  expect(judgement.kind).toBe('fail');
-  expect(trials.map(({ scenario }) => scenario).join('')).toMatch(/^raar+$/);
-});
+test.for([
+  ['decided', watched()],
+  [
+    'undecided',
+    failover({}, { costs: ({ pair }) => ({ rtoMs: 6_000, lost: 20 + 9 * (pair % 3) }) }),
+  ],
+] as const)(
+  'an open rehearsal waits for one pair of the quickest scenario, if that is %s',
+  async ([, fault]) => {
+    const simulation = { scenarios: { a: [fault], b: [failover()] } };
+    const plan = simulatedPlan(simulation, { rollouts: [{ name: 'r', limits: [], canRun: true }] });
+    const clock = virtualClock();
+    const run: RunGateOptions['run'] = async (key, control) => {
+      if (key.scenario !== 'r') return simulatedRuns(simulation, clock)(key, control);
+      const rehearsal = key.arm === 'baseline' ? rehearsed() : rehearsed({ isCertain: false });
+      return { ...simulatedRollout(key, 'fail'), rehearsal };
+    };
+    const { judgement, trials } = await clock.run(() => runGate({ plan, clock, run }));
+    expect(judgement.kind).toBe('fail');
+    expect(trials.map(({ scenario }) => scenario).join('')).toMatch(/^raar+$/);
+  },
+);
 
 describe('a soak test', () => {
   const soak = (candidate: Partial<Cost>, run: Partial<GateTrial> = {}) =>

@@ -82,18 +82,24 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
   gate.beginSampling();
   const { plan } = options;
   if (plan.sampling.length > 1 && plan.rollouts?.some((one) => nextRun(one, gate.trials))) {
-    // The quickest scenario may decide sooner than more rehearsals. The others would take longer.
+    // The quickest scenario may decide sooner than more rehearsals. It gets a second pair only if it looks worse.
     const quickest = { ...plan, sampling: plan.sampling.slice(0, 1) };
-    await followUp(await takeSamples(gate, { ...options, run, plan: quickest }));
+    const mayFailSoon = ({ scenario, isUrgent }: Need): boolean =>
+      isUrgent || gate.trials.filter((one) => one.scenario === scenario).length < 2;
+    await followUp(await takeSamples(gate, { ...options, run, plan: quickest }, mayFailSoon));
   }
   return followUp(await takeSamples(gate, { ...options, run }));
 }
 
-function takeSamples(gate: GateState, options: RunGateOptions): Promise<'pairs' | 'budget'> {
+function takeSamples(
+  gate: GateState,
+  options: RunGateOptions,
+  isWanted: (need: Need) => boolean = () => true,
+): Promise<'pairs' | 'budget'> {
   return samplePairs({
     ...options,
     endBy: gate.endBy,
-    needs: () => gate.needs(),
+    needs: () => gate.needs()?.filter(isWanted),
     trials: () => gate.trials,
     onPair: (pair) => gate.beginPair(pair),
     onSample: (sample) => gate.addSample(sample),
