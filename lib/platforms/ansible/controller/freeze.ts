@@ -1,6 +1,6 @@
 // What `pip freeze` prints. A virtual environment may have no pip, and Blackstart runs none of its programs on this host.
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { z } from 'zod';
 import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
@@ -21,13 +21,23 @@ export function freeze(virtualEnv: string): Frozen {
   const developed = found('*.egg-link').map(
     (link) => `-e ${near(readFileSync(link, 'utf8').split('\n')[0] ?? '')}`,
   );
+  const installed = found('{*.dist-info/METADATA,*.egg-info/PKG-INFO}').flatMap(requirementOf);
+  const python = /python(3\.\d+)\/site-packages/.exec(found('ansible_core-*').join())?.[1];
+  const bundled = python === undefined ? [] : bundledWith(virtualEnv, python);
   return {
-    requirements: [
-      ...found('{*.dist-info/METADATA,*.egg-info/PKG-INFO}').flatMap(requirementOf),
-      ...developed,
-    ],
-    python: /python(3\.\d+)\/site-packages/.exec(found('ansible_core-*').join())?.[1],
+    requirements: [...installed.filter((one) => !bundled.includes(one)), ...developed],
+    python,
   };
+}
+
+/** Up to 3.11, each virtual environment gets setuptools from Python itself. The sources of pip may lack that version. */
+function bundledWith(virtualEnv: string, python: string): readonly string[] {
+  const home = /^home *= *(.+)/m.exec(smallTextAt(join(virtualEnv, 'pyvenv.cfg')) ?? '')?.[1];
+  if (home === undefined || Number(python.split('.')[1]) > 11) return [];
+  const wheels = `{lib*/python${python}/ensurepip/_bundled,share/python*-wheels}/setuptools-*`;
+  return globSync(wheels, { cwd: dirname(home) }).map((path) =>
+    basename(path).split('-', 2).join('=='),
+  );
 }
 
 /** The lines for the places from which its pip installs. A URL with a password stays out of the project. */

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { findFiles } from '../project/provisioner.ts';
 import { environmentNotes, environmentOf } from './environment.ts';
+import { freeze } from './freeze.ts';
 import { installedFiles } from './image.ts';
 import { REQUIREMENTS, withOwnAnsible } from './propose.ts';
 import { controllerRemedy } from './remedy.ts';
@@ -98,4 +99,20 @@ test.for([
   'SyntaxError: future feature annotations is not defined',
 ])('the remedy for "%s" is another controller', (error) => {
   expect(controllerRemedy(error)).toContain('controller: {');
+});
+
+test('the setuptools that came with Python is left out, because no source of pip needs to have it', () => {
+  const requirementsWith = (bundled: number) => {
+    const python = temporaryFolder({
+      [`lib/python3.11/ensurepip/_bundled/setuptools-${bundled}-py3-none-any.whl`]: '',
+    });
+    const files = {
+      ...installed('ansible_core'),
+      ...installed('setuptools'),
+      'pyvenv.cfg': `home = ${python}/bin`,
+    };
+    return freeze(temporaryFolder(files)).requirements;
+  };
+  expect(requirementsWith(1)).toEqual(['ansible_core==1']);
+  expect(requirementsWith(0)).toContain('setuptools==1');
 });
