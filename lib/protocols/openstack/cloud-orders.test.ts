@@ -129,6 +129,7 @@ const noPool = (...pools: object[]) => ({
 test.for([
   ['servers', 403, { message: 'Project 4f2c is over a limit for [Resource servers]' }, 'RUN_LIMIT'],
   ['servers', 403, { message: "Policy doesn't allow it" }, 'HTTP_403'],
+  ['images', 413, { message: 'Image storage media is full' }, 'RUN_LIMIT'],
   ['servers', 200, noHost('up', 0), 'RUN_LIMIT'],
   ['servers', 200, noHost('up', 64), 'NOT_DONE'],
   ['servers', 200, noHost('down', 0), 'NOT_DONE'],

@@ -17,9 +17,10 @@ export class RequestError extends Error {
 /** The request, its token and the policy are checked before anything is created. */
 const DEFINITE = [400, 401, 403];
 
-/** A quota or a unified limit gets 403 from Nova, 409 from Neutron, and 413 from Cinder and Glance. */
+/** A quota or a unified limit gets 403 from Nova, 409 from Neutron, and 413 from Cinder and Glance, as does Glance's full store. */
 const isOverLimit = (status: number, body: string): boolean =>
-  [403, 409, 413].includes(status) && /(quota.*exceed|exceed.*quota|over a limit)/is.test(body);
+  [403, 409, 413].includes(status) &&
+  /(quota.*exceed|exceed.*quota|over a limit|media is full)/is.test(body);
 
 /**
  * A 500 may come after the row was written. A 503 without a request ID never reached the service.
