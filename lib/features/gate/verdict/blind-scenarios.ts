@@ -133,8 +133,7 @@ export function withUnrecoveredBaseline(
 
 const NEXT =
   'This problem exists without the change, and prevents a comparison. Fix it in both folders, or choose other scenarios.';
-const NEXT_SLOW =
-  'Inspect those runs. The cause may be this host (`blackstart doctor`), or a setting that both folders have.';
+const NEXT_SLOW = `${NEXT} The cause may be this host (\`blackstart doctor\`).`;
 
 const neverRecovers = (runs: readonly GateTrial[]): boolean =>
   runs.length >= MIN_SAMPLES && runs.every(({ unrecovered }) => unrecovered !== undefined);

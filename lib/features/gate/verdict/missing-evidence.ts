@@ -73,7 +73,7 @@ export function missingEvidenceIn(
     const held = results.filter(isShown).length;
     if (held >= needed) return [];
     const why = results.find((result) => !isShown(result))?.because;
-    const text = `${subjectPrefix(assertion)}its assertion held in only ${held} of ${samplesOf(proven)}: ${why}`;
+    const text = `${subjectPrefix(assertion)}its assertion ${mayFail ? 'could be judged' : 'held'} in only ${held} of ${samplesOf(proven)}: ${why}`;
     return [
       unshown(
         text,
