@@ -61,6 +61,7 @@ RESTLESS = {
     'mon_client_hunt_interval_max_multiple': '2',
 }
 ENDS_WITHIN_SECONDS = 5
+PEERS_WITHIN_SECONDS = 30
 LOCATED_OBJECTS = 20
 RECORD_BYTES = 2**20
 PG_STAT = '{"prefix": "pg stat", "format": "json"}'
@@ -74,6 +75,14 @@ class Cluster:
         self.patient = Connection(settings, {'rbd_validate_pool': 'false'})
         self.impatient = Connection(settings, impatient)
         self.manager = Manager(self.patient, *manager_seconds)
+        # When a read last changed the primaries, and the OSDs at that time.
+        self.moved = float('-inf'), []
+
+    def has_moved_primaries(self, osds: list[dict]) -> bool:
+        """Whether a read has just done so, and no OSD has come or gone since."""
+        at, before = self.moved
+        then, now = ([(one['up'], one['in'], one['up_from']) for one in each] for each in (before, osds))
+        return time.monotonic() - at < PEERS_WITHIN_SECONDS and then == now
 
 
 class Connection:
@@ -264,7 +273,7 @@ class Client(socketserver.StreamRequestHandler):
         quorum = command(CLUSTER.impatient, prefix='quorum_status')
         osds = command(CLUSTER.impatient, prefix='osd dump')
         try:
-            health = self.do_health(request)
+            health = {**self.do_health(request), 'moved_primaries': CLUSTER.has_moved_primaries(osds['osds'])}
         except Refused:
             health = None
         ours, *others = [{**one, 'mons': one['monmap']['mons']} for one in [quorum, *OTHER_QUORUMS.beside(quorum)]]
@@ -307,6 +316,7 @@ def set_affinities(weights: dict) -> dict:
         for number, weight in wanted.items()
         if found[number]['primary_affinity'] != weight
     ]
+    CLUSTER.moved = time.monotonic(), list(found.values())
     with ThreadPoolExecutor() as threads:
         list(threads.map(lambda change: command(CLUSTER.patient, **change), changes))
     CLUSTER.patient.use().wait_for_latest_osdmap()

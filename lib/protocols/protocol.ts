@@ -74,6 +74,8 @@ export interface Monitors<Options extends SystemOptions = SystemOptions> {
   /** The name of one in a sentence. */
   readonly title: string;
   readonly usualPort: number;
+  /** Set if clients may wait for an election after the loss of one. */
+  readonly hasFailover?: true;
   /** The names of the options that `given` reads. */
   readonly keys: Readonly<Record<keyof GivenMonitors, string>>;
   given(options: Options): GivenMonitors;

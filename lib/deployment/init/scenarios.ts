@@ -168,16 +168,19 @@ function proxyLines(cluster: FoundCluster, targetsOf: TargetsOf): readonly strin
   });
 }
 
-/** Clients should not notice. If they wait for the monitor, the RTO is a lower bound, and no pass. */
+/** If clients wait for the monitor, the RTO is a lower bound, and no pass. */
 function monitorLines(cluster: FoundCluster, targetsOf: TargetsOf): readonly string[] {
   const { monitors } = cluster.protocol;
   if (monitors === undefined) return [];
+  const targets = targetsOf(monitorsOf(cluster));
+  const fault =
+    monitors.hasFailover && targets.length > 1
+      ? '{ kill: { downFor: 60s } }, until: served'
+      : '{ kill: { downFor: 5s } }';
   return scenario(cluster, {
     name: `${cluster.name}-${monitors.name}`,
     title: `Each ${monitors.title} of ${cluster.name} is killed alone`,
-    faults: targetsOf(monitorsOf(cluster)).map(
-      (target) => `{ kill: { downFor: 5s } }, target: ${target}`,
-    ),
+    faults: targets.map((target) => `${fault}, target: ${target}`),
   });
 }
 

@@ -10,12 +10,25 @@ export const healthSchema = z.object({
     num_pgs: z.int(),
     num_pg_by_state: z.array(z.object({ name: z.string(), num: z.int() })),
   }),
+  /** Whether Blackstart has just changed the primary OSDs of a user's cluster, to read their copies. */
+  moved_primaries: z.boolean().optional(),
 });
 
+/** The states of a placement group that has all its copies, while it changes its primary. */
+const CHANGING_PRIMARY = new Set(['peering', 'activating', 'active+clean+wait']);
+
 /** Converts the cluster health to an observation without a role. */
-export function healthOf({ quorum, manager, osds, pgs }: z.infer<typeof healthSchema>) {
+export function healthOf({
+  quorum,
+  manager,
+  osds,
+  pgs,
+  moved_primaries: hasMoved,
+}: z.infer<typeof healthSchema>) {
   const states = pgs.num_pg_by_state.map(({ name, num }) => `${num} ${name}`);
-  const clean = pgs.num_pg_by_state.filter(({ name }) => isClean(name));
+  const clean = pgs.num_pg_by_state.filter(
+    ({ name }) => isClean(name) || (hasMoved && CHANGING_PRIMARY.has(name)),
+  );
   return {
     reachable: true,
     role: 'none',

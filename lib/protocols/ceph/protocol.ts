@@ -32,6 +32,7 @@ export const ceph = {
     name: 'ceph-mon',
     title: 'monitor',
     usualPort: 0,
+    hasFailover: true,
     keys: { services: 'monitors', port: 'port', password: 'keyring' },
     given: ({ monitors }) => ({ services: monitors, port: undefined, password: undefined }),
     signature: daemon('ceph-mon'),

@@ -49,6 +49,19 @@ test.for([
   expect(clusterRedundancy(seen).full).toBe(false);
 });
 
+test.for([
+  ['peering', true, true],
+  ['peering', false, false],
+  ['active+degraded', true, false],
+] as const)(
+  '%s, after a read has moved the primaries (%s), is redundant: %s',
+  ([name, moved, full]) => {
+    const pgs = { num_pgs: 8, num_pg_by_state: [{ name, num: 8 }] };
+    const health = whole.health && { ...whole.health, pgs, moved_primaries: moved };
+    expect(clusterRedundancy(observe({ ...whole, health })).full).toBe(full);
+  },
+);
+
 test.for<[string, Partial<Status>]>([
   ['2 of 3 monitors in the quorum', { quorum_names: ['b', 'c'] }],
   ['m3: its monitor is not in the quorum', { mons: whole.mons.slice(0, 2) }],

@@ -56,4 +56,5 @@ test('init finds the OSDs and the monitors', GATE_WITHIN, async () => {
   expect(parse(text).topology.ansible.systems).toEqual({
     storage: { ...example().topology.ansible.systems.storage, preloadMiB: 16 },
   });
+  expect(text).toContain('until: served, target: { named: [ceph3], service: ceph-mon@ceph3 }');
 });
