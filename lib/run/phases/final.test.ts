@@ -335,3 +335,14 @@ test('a busy host gives a restart more time, unless no service came back', async
     });
   expect(seen).toEqual([true, undefined]);
 });
+
+test.for([
+  ['a built-in cluster yields', false, [true]],
+  ['a user’s deployment does not yield', true, []],
+] as const)('%s its CPUs to another run', async ([, isUsersDeployment, expected]) => {
+  const calls: boolean[] = [];
+  const machines = [{ services: [], giveWay: async (yes: boolean) => void calls.push(yes) }];
+  const cluster = { hasNeighbours: async () => true, machines };
+  await ended({ formed: { isUsersDeployment, cluster } });
+  expect(calls).toEqual(expected);
+});

@@ -40,7 +40,8 @@ export async function final(
   await formed.fencing?.restore();
   const isWhole = recovery.isHealthy && recovery.down.length === 0;
   if (!isWhole || recovery.unhealthy.length > 0) await formed.cluster.assertSupported?.();
-  await yieldCpus(formed.cluster);
+  // The health of a user's deployment is still judged, and its own timeouts expire if it gets little CPU time.
+  if (!formed.isUsersDeployment) await yieldCpus(formed.cluster);
   const readAgain = await readData(context, formed, load, recovery);
   const late = isWhole ? await downAfterLoad(context, formed, load) : [];
   const watchedUntil = context.timeline.now();
