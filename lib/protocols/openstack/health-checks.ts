@@ -1,3 +1,4 @@
+import { serialQueue } from '../../core/async/serial-queue.ts';
 import { type HealthCheck, REFUSES_TOKEN } from '../../core/cluster/health-check.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { pathOf } from '../../core/deployment/plan.ts';
@@ -29,6 +30,8 @@ export function tokenChecks(
     }
     return false;
   };
+  // The load is running, and a login at every node at once may take all workers from it.
+  const inTurn = serialQueue();
   return nodes.map((node) => {
     let first: string | undefined;
     const ask = async (): Promise<string | undefined> => {
@@ -41,7 +44,7 @@ export function tokenChecks(
       return undefined;
     };
     const check: HealthCheck['check'] = async () => {
-      const problem = await ask().catch(
+      const problem = await inTurn(ask).catch(
         (error: unknown) => `a login at ${node.id} fails: ${mask(messageOf(error))}`,
       );
       return problem === undefined ? undefined : { problem };

@@ -31,7 +31,7 @@ async function formed(cloud: LiteralCloud, options: Partial<OpenstackOptions> = 
     expect(await client?.invoke({ f: 'add', value: 7 })).toMatchObject({ type: 'ok' });
     return requests.slice(before);
   };
-  return { system, add, logIn };
+  return { system, add, logIn, requests };
 }
 
 const catalogue = [
@@ -90,6 +90,18 @@ test('a node that lists its versions and can no longer issue a token is unhealth
   expect(await check(0)).toBeUndefined();
   hasKeys = false;
   expect(await check(0)).toEqual({ problem: expect.stringContaining('no token: status 500') });
+});
+
+test('the token checks ask one node after the other', async () => {
+  const { system, requests } = await formed({});
+  const checks = (await system.healthChecks?.([machine], [])) ?? [];
+  await Promise.all(checks.map(({ check }) => check(0)));
+  expect(requests.slice(-4).map((one) => one.split(':')[0])).toEqual([
+    'POST ctl1',
+    'GET ctl2',
+    'POST ctl2',
+    'GET ctl1',
+  ]);
 });
 
 const DIFFER = { problem: 'ctl2 refuses a valid token of ctl1; compare their Fernet keys' };
