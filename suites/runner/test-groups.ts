@@ -30,6 +30,8 @@ export const DOCKER_TESTS_ALONE: readonly string[] = [
   'lib/platforms/docker/disks/host-syncs.docker.test.ts',
   // Three Keystones need the whole host, as in the suites below.
   'lib/protocols/openstack/example.docker.test.ts',
+  // So do nine Ceph daemons with short timers.
+  'lib/cli/commands/gate/examples/ansible-ceph.docker.test.ts',
   // A gate already runs as many clusters side by side as the host can carry.
   'lib/cli/commands/gate/examples/*-harm*.docker.test.ts',
   'lib/cli/commands/gate/gate-mutations.docker.test.ts',

@@ -17,7 +17,7 @@ scenarios:
     title: The machine with the most copies loses power
     workloads:
       - objects: { on: storage, ratePerSecond: 20, clients: 3 }
-      - block: { on: storage, ratePerSecond: 10, clients: 3 }
+      - block: { on: storage, ratePerSecond: 10, clients: 3, blocks: 60 }
     schedule:
       - { at: 1s, fault: { power-cycle: { offFor: 40s } }, until: served, target: { role: serving, of: storage } }
     expect:

@@ -35,20 +35,44 @@ test('three copies survive a power cut', GATE_WITHIN, async () => {
   expect(redundancy).toContainEqual(expect.stringContaining('2 of 3 monitors'));
 });
 
-test('a pool with one copy does not', GATE_WITHIN, async () => {
-  const changed = await changedExample(ANSIBLE_EXAMPLES, 'ceph', 'harmful-one-copy');
-  const [cwd, file] = [copy(), example()];
-  // Applying the revision is faster than provisioning it.
-  const revision = join(changed, 'blackstart.yaml');
-  file.scenarios[0].setup = [{ step: { playbook: { revision } }, target: { named: ['ceph1'] } }];
-  writeFileSync(join(cwd, 'blackstart.yaml'), stringify(file));
-  const { status, output, history, measurements } = await runIn(cwd);
-  expect(status, output).toBe(1);
-  const rto = measurements.find(({ measure }) => measure.name === 'rto.all');
-  // Objects and blocks were served again only after the power was back.
-  expect(rto?.findings).toMatchObject([{ isHealedFirst: true }, { isHealedFirst: true }]);
-  expect(notesIn(history)).toContain('volumes (size 1, min_size 1)');
+const onCeph1 = (command: string) => ({
+  step: { exec: { command: `cd /etc/ceph && ${command}` } },
+  target: { named: ['ceph1'], service: 'ceph-mon@ceph1' },
 });
+
+test(
+  'a pool with one copy does not, and one monitor in mon_host keeps new clients out',
+  GATE_WITHIN,
+  async () => {
+    const changed = await changedExample(ANSIBLE_EXAMPLES, 'ceph', 'harmful-one-copy');
+    const [cwd, file] = [copy(), example()];
+    // Applying the revision is faster than provisioning it.
+    const revision = join(changed, 'blackstart.yaml');
+    const [scenario] = file.scenarios;
+    scenario.setup = [
+      { step: { playbook: { revision } }, target: { named: ['ceph1'] } },
+      onCeph1("sed -i.whole 's/^mon_host.*/mon_host = 10.0.4.13/' ceph.conf"),
+    ];
+    const target = { named: ['ceph3'], service: 'ceph-mon@ceph3' };
+    scenario.schedule = [
+      { at: '1s', fault: { kill: { downFor: '60s' } }, until: 'served', target },
+      { at: '17s', ...onCeph1('mv ceph.conf.whole ceph.conf') },
+      { ...scenario.schedule[0], at: 'after recovery' },
+    ];
+    writeFileSync(join(cwd, 'blackstart.yaml'), stringify(file));
+    const { status, output, history, measurements } = await runIn(cwd);
+    expect(status, output).toBe(1);
+    const rto = measurements.find(({ measure }) => measure.name === 'rto.all');
+    const after = (index: number) =>
+      rto?.findings.filter(({ subject }) => subject.faultIndex === index);
+    // Longer than an election: until mon_host had all monitors again.
+    const keptOut = { value: expect.toSatisfy((ms: number) => ms > 12_000) };
+    expect(after(0), output).toMatchObject([keptOut, keptOut]);
+    // Objects and blocks were served again only after the power was back.
+    expect(after(2), output).toMatchObject([{ isHealedFirst: true }, { isHealedFirst: true }]);
+    expect(notesIn(history)).toContain('volumes (size 1, min_size 1)');
+  },
+);
 
 test('init finds the OSDs and the monitors', GATE_WITHIN, async () => {
   const { text, output } = await initIn(copy(), '--force', 'site.yml', '-i', 'inventory');
