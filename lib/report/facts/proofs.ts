@@ -1,5 +1,6 @@
 import type { History } from '../../core/history/events.ts';
 import type { WorkloadFacts } from '../../core/history/format/header.ts';
+import { distinct } from '../../core/lists.ts';
 import { nounFor } from '../../core/text/plural.ts';
 import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
 import { assumedBmcsIn } from '../../core/verdict/other-causes.ts';
@@ -27,10 +28,10 @@ export function proofLines(report: Report): readonly string[] {
     ...assumedBmcsIn(history).map((gap) => ({ gap })),
     ...laterOutages(history),
   ];
-  return [
+  return distinct([
     ...all.flatMap((one) => ('shown' in one ? `shown: ${one.shown}` : [])),
     ...all.flatMap((one) => ('gap' in one ? `not shown: ${one.gap}` : [])),
-  ];
+  ]);
 }
 
 type Line = { readonly shown: string } | { readonly gap: string };
