@@ -138,7 +138,7 @@ test('what needs udev is refused by name, unlike tuning and the rules for other 
     `grep -q SYMLINK /lib/udev/rules.d/60-persistent-storage-dm.rules; mkdir -p /etc/udev/rules.d
     echo 'KERNEL=="sdb", ATTR{queue/scheduler}="none"' > ${rules}
     printf '[Service]\\nExecStart=true\\n[Unit]\\nWants=dev-sdb.device\\nAfter=dev-sdb.device\\n' > ${unit}
-    echo 'ENV{ID_PART_ENTRY_NAME}=="log", KERNEL=="nvme*", GROUP="db"' > ${packaged}
+    echo 'ENV{ID_FS_LABEL_ENC}=="opt", KERNEL=="nvme*", GROUP="db"' > ${packaged}
     echo ${packaged} > /var/lib/dpkg/info/db.list; ln -s /dev/null /etc/udev/rules.d/db.rules
     timeout 20 systemctl start own`,
   );
