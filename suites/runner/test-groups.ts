@@ -34,6 +34,7 @@ export const DOCKER_TESTS_ALONE: readonly string[] = [
   'lib/cli/commands/gate/examples/ansible-ceph.docker.test.ts',
   // A gate already runs as many clusters side by side as the host can carry.
   'lib/cli/commands/gate/examples/*-harm*.docker.test.ts',
+  'lib/cli/commands/gate/examples/ansible-pacemaker.docker.test.ts',
   'lib/cli/commands/gate/gate-mutations.docker.test.ts',
   'lib/features/gate/run/regressions.docker.test.ts',
 ];
