@@ -749,3 +749,13 @@ test('a running gate prints one line for each pair, with the faults that are don
   expect(board).toEqual(['✓ no worse     fault 1: rto.all of set +200 ms (+180 ms to +220 ms)']);
   expect(tookMs / expectedMs(simulatedPlan(simulation))).toBeCloseTo(1, 0);
 });
+
+test('if both versions lose a random number of writes, the advice is about the baseline', async () => {
+  const { next } = seededRandom(1, 'losses');
+  const costs = () => ({ rtoMs: 6_000, lost: Math.ceil(50 * next()) });
+  const { judgement } = await gate({ scenarios: { a: [failover({}, { costs })] } }, { pairs: 20 });
+  expect([judgement.kind, judgement.next]).toEqual([
+    'unknown',
+    expect.stringMatching(/^Both versions fail the assertion on lost-writes/),
+  ]);
+});

@@ -29,7 +29,12 @@ export function withNextStep(judgement: GateJudgement, ended: Ended): GateJudgem
       one.pairs >= AMPLE_PAIRS &&
       enoughPairs(one, plan.margin) > Math.max(MAX_ESTIMATED_PAIRS, 2 * one.pairs),
   );
+  const shared = open.find(
+    ({ measure, pairs }) => measure.kind === 'safety' && pairs >= AMPLE_PAIRS,
+  );
   const advice = (): string => {
+    if (shared !== undefined && judgement.regressions.length === 0)
+      return `Both versions fail the assertion on ${shared.measure.name}, by amounts that vary too much to compare. Fix that in the baseline. Or, if you accept it, give the baseline a limit that it keeps.`;
     if (isTooClose && judgement.regressions.length === 0)
       return 'The difference is close to the margin, or the times vary too much, so more samples are unlikely to help. Use --margin to set how much slower is acceptable.';
     if (endedBy === 'budget')
