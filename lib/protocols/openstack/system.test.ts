@@ -158,6 +158,8 @@ test('a node that moves below /identity is found again', async () => {
 test.for([
   ['POST', 500, 'STAYS_DOWN'],
   ['GET', 500, 'STAYS_DOWN'],
+  ['POST', 0, 'STAYS_DOWN'],
+  ['GET', 0, 'TIMEOUT'],
   ['POST', 401, 'LOGIN_REFUSED'],
   ['POST', 504, 'TIMEOUT'],
 ] as const)(
@@ -173,7 +175,10 @@ test.for([
     );
     await expect(
       form([{ ...machine, services: [] }], { clock: skippingClock(), progress: String }),
-    ).rejects.toMatchObject({ code, message: expect.stringContaining(`status ${status}`) });
+    ).rejects.toMatchObject({
+      code,
+      message: expect.stringContaining(status ? `status ${status}` : 'hang up'),
+    });
   },
 );
 

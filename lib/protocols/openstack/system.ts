@@ -6,8 +6,10 @@ import { RUN_LIMIT } from '../../core/history/run-limit.ts';
 import type { DataModel, FormOptions } from '../../core/model/system.ts';
 import { TLS_ERROR } from '../endpoint.ts';
 import { onceCaughtUp } from '../final-read.ts';
-import type { Members, ProtocolSystem } from '../members.ts';
-import { firstOf, serverOn } from '../servers.ts';
+import { type Members, type ProtocolSystem, ServerFails } from '../members.ts';
+import { firstOf, type Server, serverOn } from '../servers.ts';
+import { FIRST_ANSWER_WITHIN_MS } from './account.ts';
+import { send } from './api.ts';
 import { type Cloud, cloudOf } from './cloud.ts';
 import { cloudOrders } from './cloud-orders.ts';
 import { cloudWatch } from './cloud-watch.ts';
@@ -33,15 +35,10 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
     );
   }
   const cloud = cloudOf(members, options);
-  const { account, identity, keystoneAt } = cloud;
+  const { identity } = cloud;
   let notes: readonly string[] = [];
   return {
-    logIn: async (server, inRun) => {
-      await account.logIn([await keystoneAt(server, inRun)]).catch((error: unknown) => {
-        cloud.findAgain(server, inRun);
-        throw error;
-      });
-    },
+    logIn: (server, inRun) => logInAt(server, inRun, cloud),
     inspect: async (machines, waiting) => {
       await untilEntered(members, () => cloud.enter(firstOf(machines)), waiting);
       notes = bypassNotes(members, cloud, firstOf(machines));
@@ -59,6 +56,20 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
       orders: whileFollowed(cloudOrders(name, cloud), cloud),
     },
   };
+}
+
+async function logInAt(server: Server, inRun: Host, cloud: Cloud): Promise<void> {
+  const at = [await cloud.keystoneAt(server, inRun)];
+  try {
+    await cloud.account.logIn(at);
+  } catch (error) {
+    cloud.findAgain(server, inRun);
+    if (codeOf(error) !== 'ECONNRESET') throw error;
+    // After an exception in Keystone, Apache answers 500, and uWSGI closes the connection.
+    const { status } = await send(at, { path: '/v3' }, FIRST_ANSWER_WITHIN_MS);
+    if (status !== 200) throw error;
+    throw new ServerFails(`it answers GET /v3, and drops a login (${messageOf(error)})`);
+  }
 }
 
 /** An endpoint that real clients have left shows nothing, whether it serves or not. */

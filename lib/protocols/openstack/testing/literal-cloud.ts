@@ -24,6 +24,7 @@ export function skippingClock(): Clock {
   return { ...monotonicClock, now: () => now, sleep };
 }
 
+/** The status 0 closes the connection. */
 type Answer = readonly [status: number, body?: object];
 
 export interface LiteralCloud {
@@ -50,6 +51,7 @@ export async function literalCloud(
     const [status, body = {}] =
       cloud.answer?.(line, sent, `${request.headers['x-auth-token']}`) ??
       keystone(line, sent, cloud);
+    if (status === 0) return void response.destroy();
     response
       .writeHead(status, { 'x-subject-token': 'token', 'x-openstack-request-id': '1' })
       .end(JSON.stringify(body));
