@@ -29,6 +29,29 @@ language model chose each change and labelled it as harmful or harmless. The res
 other changes. The set has no harmful change of Ceph, memcached or Keystone. It also leaves out a missing arbitrator
 and a wrong VRRP router id.
 
+## Commits of public projects
+
+A separate trial gates changes that this project did not invent: ten fixes of an outage or a loss, each reversed, and ten
+ordinary commits near them. They are model-labelled, and were listed before the first run. Each gate had default options,
+the scenarios of \`init\`, and two cores that other runs also used.
+
+| project on GitHub | the fix | verdict of its reversal | ordinary commit | verdict |
+| --- | --- | --- | --- | --- |
+| getsentry/self-hosted | 53004dcb: a restart policy for PgBouncer | \`fail\` | 67c32e88 | \`pass\` |
+| the-momentum/open-wearables | 6c8067bb: Redis's append-only file | \`fail\` | 5e38d2c3 | \`pass\`, without a run |
+| the-momentum/open-wearables | 77967f82: the path of Redis's volume | \`fail\` | 94afe799 | \`unknown\`: both versions lose up to a second of writes |
+| knightcrawler-stremio/knightcrawler | 0b8e03e: RabbitMQ's host name | \`fail\` | 170d126 | \`pass\`, without a run |
+| cybertec-postgresql/pgwatch | 9ca9405c: a standby reuses its slot | \`fail\` | c5383f6e | \`pass\`, but refused until three unset variables were set as empty |
+| maborak/patroni-ha-dockerized | 4a264f2: a third etcd | refused: \`blackstart.yaml\` names the removed node | aab2390 | \`pass\`, without a run |
+| pulibrary/princeton_ansible | b60685a1: Redis starts at the boot | \`fail\` | 314c4e15 | \`pass\`, without a run |
+| DavidWittman/ansible-redis | 656993c: \`masterauth\` on every node | none: interrupted | 802e173 | not run |
+| HanXHX/ansible-mysql | ae5cb68: Galera nodes restart in turn | none: interrupted after the handler was \`not judged\` | ab76aa0 | not run |
+| vitabaks/postgresql_cluster | 3444c3f4: systemd restarts PgBouncer | \`fail\` | b5e29a35 | \`unknown\`: in both versions, nothing restarts the trial's PostgreSQL |
+
+Each \`fail\` showed its cause. The projects were cut to the affected services, and ran with Debian's packages in place of
+their images. Some commits were ported to a later state of their project. The scenario with an automatic failover was removed
+for pgwatch, which has none.
+
 ## Run the mutations
 
 \`\`\`sh
