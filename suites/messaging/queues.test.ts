@@ -6,6 +6,7 @@ test(
   fails(messagingDurable, ['rto.servers']),
 );
 
+// Its policy has the name of the built-in policy, which must not replace it.
 test(
   'a server with a mirrored queue recovers within seconds, after a kill and after a reset',
   passes(messagingMirrored),

@@ -14,6 +14,21 @@ export async function put(
   await managementRequest(host, path, { withinMs: WITHIN_MS, method: 'PUT', body });
 }
 
+interface Policy {
+  readonly pattern: string;
+  readonly 'apply-to': 'queues' | 'exchanges';
+  readonly definition: unknown;
+}
+
+/** Sets a policy of ours. If the configuration under test has one of that name, both stay. */
+export async function setPolicy(host: Host, name: string, policy: Policy): Promise<void> {
+  const existing = (await managementRequest(host, `policies/%2f/${name}`, {
+    withinMs: WITHIN_MS,
+  })) as Policy | undefined;
+  const isTaken = existing !== undefined && existing.pattern !== policy.pattern;
+  await put(host, `policies/%2f/${isTaken ? `blackstart-${name}` : name}`, { ...policy });
+}
+
 /** Sets the policy that mirrors the queues with matching names, if the queues are to be mirrored. */
 export async function mirror(
   host: Host,
@@ -22,7 +37,7 @@ export async function mirror(
 ): Promise<void> {
   if (durability.queue !== 'mirrored') return;
   const definition = definitionOf(durability.policy);
-  await put(host, `policies/%2f/${name}`, { pattern, 'apply-to': 'queues', definition });
+  await setPolicy(host, name, { pattern, 'apply-to': 'queues', definition });
 }
 
 export async function declareQueue(

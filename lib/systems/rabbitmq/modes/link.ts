@@ -1,7 +1,7 @@
 import type { Machine } from '../../../core/cluster/machine.ts';
 import { declareOn } from '../../../protocols/amqp/connection.ts';
 import { account, QUEUE } from '../../../protocols/amqp/constants.ts';
-import { mirror, put } from '../clients/declare.ts';
+import { mirror, put, setPolicy } from '../clients/declare.ts';
 import type { Durability } from '../replication.ts';
 
 /** The two clusters. Clients publish upstream, and consume downstream. */
@@ -64,7 +64,7 @@ export const links: Readonly<Record<'shovel' | 'federation', Link>> = {
       await put(downstream, 'parameters/federation-upstream/%2f/link', {
         value: { uri: urisOf(upstream, settings), ...commonOf(settings) },
       });
-      await put(downstream, `policies/%2f/${FEDERATED}`, {
+      await setPolicy(downstream, FEDERATED, {
         pattern: `^${FEDERATED}$`,
         'apply-to': 'exchanges',
         definition: { 'federation-upstream-set': 'all' },
