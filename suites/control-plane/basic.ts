@@ -138,6 +138,9 @@ export const controlPlaneRolling = chaos('control-plane-rolling', {
 
 const killed = (name: string, of: string) => service(name, role('primary', { of }));
 
+/** Longer than the predicted eviction. A node that returns during it makes the others agree again. */
+const databaseDies = kill({ downFor: predictGaleraLoss().maxMs + timing.stabilityMs });
+
 /**
  * Kills one process at a time, on the node where it matters most. keepalived is left out: when it
  * is killed, its virtual IP stays configured, which causes split brain (see edge-kill).
@@ -147,7 +150,7 @@ export const controlPlaneKills = chaos('control-plane-kills', {
   topology: controlPlane({ profile: 'hardened' }),
   workloads: everything,
   schedule: [
-    at(0, kill({ downFor: seconds(4) }), service('mariadb', role('primary', { of: 'edge' }))),
+    at(0, databaseDies, service('mariadb', role('primary', { of: 'edge' }))),
     afterRecovery(kill({ downFor: seconds(4) }), killed('rabbitmq', 'rabbitmq')),
     afterRecovery(kill({ downFor: seconds(12) }), killed('redis', 'redis')),
     afterRecovery(kill({ downFor: seconds(4) }), killed('haproxy', 'edge')),
@@ -206,9 +209,9 @@ export const controlPlaneUnreachable = chaos('control-plane-unreachable', {
 });
 
 /**
- * Expected to fail, by split brain only. The network between the controllers fails, and each takes
- * the virtual IPs, because VRRP has no quorum. Requests that need a quorum are not served, and
- * nothing is lost.
+ * Expected to fail. The network between the controllers fails, and each takes the virtual IPs,
+ * because VRRP has no quorum. Redis and the mirrored queue may lose writes too, as
+ * docs/systems/control-plane.md explains.
  */
 export const controlPlaneManagement = chaos('control-plane-management', {
   title:
@@ -303,7 +306,7 @@ export const controlPlaneKolla2026BlackStart = chaos('control-plane-kolla-2026-b
   schedule: [powerCutBackInOrder],
   topology: controlPlane({ profile: 'kolla-2026.1' }),
   workloads: [
-    ...controlPlaneKollaBlackStart.workloads,
+    ...withoutCache,
     set({ name: 'stream', on: 'rabbitmq', ratePerSecond: 25, deadlineMs: seconds(2) }),
   ],
 });

@@ -60,5 +60,5 @@ test(
   'with the settings and versions of Kolla-Ansible 2026.1, a black start loses acknowledged writes',
   fails(controlPlaneKolla2026BlackStart, ['lost-writes'], { also: redisRejectedItsFile }),
   // Rows survive if a node has just flushed. The kernel flushes a stream's 25 messages a second after 35 s at the latest.
-  (report) => expectLosses(report, 'stream', { ...ofOneCut, stream: 35 * 25 }),
+  (report) => expectLosses(report, 'stream', { ...ofOneCut, database: 2 * 50, stream: 35 * 25 }),
 );

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { loggedBy } from '../support/logs.ts';
 import type { Outcome } from '../support/outcome.ts';
 import { aNodeStayedDown } from '../support/rabbitmq-defects.ts';
 import type { Report } from '../support/scenario-test.ts';
@@ -22,6 +23,25 @@ function aBrokerNodeStayedDown(report: Report): Outcome | undefined {
   return { ...outcome, failsBy: [...outcome.failsBy, 'two-primaries'] };
 }
 
+/** The promotions that lose writes (docs/systems/control-plane.md), and how many at 25 a second. */
+const PROMOTIONS = [
+  // The old primary acknowledges for up to 12 s without replicas, and for 3 s while it is replaced.
+  { workload: 'coordination', line: /\+switch-master/, atMost: 15 * 25 },
+  // Only between the promotion and the pause, which follow each other within a second.
+  { workload: 'messages', line: /Promoting mirror/, atMost: 25 },
+];
+
+/** No side has a majority, so whether a replica is promoted is a race. */
+function aReplicaWasPromoted(report: Report): Outcome | undefined {
+  const promoted = PROMOTIONS.filter(({ line }) => loggedBy(report, line).length > 0);
+  if (promoted.length === 0) return undefined;
+  return {
+    name: `a replica was promoted for ${promoted.map(({ workload }) => workload).join(' and ')}`,
+    failsBy: ['two-primaries'],
+    mayFail: promoted.map(({ workload, atMost }) => ({ measure: 'lost-writes', workload, atMost })),
+  };
+}
+
 test(
   'clients that cannot reach the VRRP master cause no split brain, and lose nothing',
   passes(controlPlaneUnreachable),
@@ -34,7 +54,13 @@ test(
 );
 
 test(
-  'without a management network every controller takes the virtual IPs, and nothing is lost',
-  fails(controlPlaneManagement, ['two-primaries'], { or: aBrokerNodeStayedDown }),
+  'without a management network every controller takes the virtual IPs, and only a promotion loses writes',
+  fails(controlPlaneManagement, ['two-primaries'], {
+    or: (report) => {
+      const outcome = aBrokerNodeStayedDown(report);
+      return outcome && { ...aReplicaWasPromoted(report), ...outcome };
+    },
+    also: aReplicaWasPromoted,
+  }),
   onlyVrrpSplits,
 );
