@@ -352,6 +352,20 @@ describe('an overloaded host', () => {
     ).toEqual(['unknown', 'fail']);
   });
 
+  test.each(['blur', 'blur-until-recovered'] as const)(
+    'after the next fault explains a duration that lasted until then (%s)',
+    (stalls) => {
+      const history = literalHistory([...FAULTS, slow(25_000), watched(28_000, {})]);
+      const ended: Finding = { ...found, status: 'known', value: 25_000, evidence: [0, 3] };
+      const endedEarly: Finding = { ...ended, value: 10_000, evidence: [0] };
+      expect(
+        [ended, never, endedEarly].map(
+          (finding) => hostDelayOf({ ...recovery, stalls }, finding, history)?.upToMs,
+        ),
+      ).toEqual([2_500, 2_500, undefined]);
+    },
+  );
+
   test('adds its delay to that of an earlier slow disk', () => {
     const history = literalHistory([
       ...FAULTS,

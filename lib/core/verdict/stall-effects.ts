@@ -22,8 +22,8 @@ interface Span {
 
 /**
  * Determines how stalls of the harness affect a finding.
- * - A duration after a fault gets a margin of error from the stalls before the next fault, if its
- * measure declares that stalls have no other effect.
+ * - A duration after a fault gets a margin of error from the stalls before the next fault or its own
+ * end, if its measure declares that stalls have no other effect.
  * - If stalls only widen the gaps between polls, the resolution of the finding grows.
  * - A safety finding is inconclusive only if nothing was acknowledged just before a fault, because
  * those are the writes that the fault can destroy. Delayed operations are still valid.
@@ -85,8 +85,7 @@ export function hostDelayOf(
   const measured = spanOf(measure, finding, history);
   const span =
     measured ?? (faultIndex === undefined ? undefined : spanOfFault(history, faultIndex));
-  const isStillDown = finding.status === 'censored' && finding.isHealedFirst !== true;
-  const stuckFrom = isStillDown ? stuckSince(history) : Number.POSITIVE_INFINITY;
+  const stuckFrom = isStillDown(finding) ? stuckSince(history) : Number.POSITIVE_INFINITY;
   const shortages = hostOverloadsOf(history).filter(({ from }) => from < stuckFrom);
   const slow = [...shortages, ...diskStallsOf(history)];
   const overlapping = span === undefined ? slow : slow.filter(overlaps(span));
@@ -149,7 +148,8 @@ const overlaps =
 function spanOf({ stalls }: Measure, finding: Finding, history: History): Span | undefined {
   const { faultIndex, step } = finding.subject;
   if (faultIndex === undefined || (stalls !== 'blur' && stalls !== 'blur-until-recovered')) return;
-  const whole = spanOfFault(history, faultIndex);
+  const ofFault = spanOfFault(history, faultIndex);
+  const whole = { ...ofFault, until: Math.max(ofFault.until, measuredUntil(finding, history)) };
   const counted = finding.outages?.filter(({ isCounted }) => isCounted) ?? [];
   const [first, last] = [counted[0], counted.at(-1)];
   if (first !== undefined && last !== undefined) {
@@ -165,6 +165,15 @@ function spanOf({ stalls }: Measure, finding: Finding, history: History): Span |
   const recovered = (injectedAt ?? whole.until) + finding.value + history.header.stabilityMs;
   return { ...whole, until: Math.min(whole.until, recovered) };
 }
+
+const isStillDown = (finding: Finding): boolean =>
+  finding.status === 'censored' && finding.isHealedFirst !== true;
+
+/** When a duration ended, which may be after the next fault. */
+const measuredUntil = (finding: Finding, { events }: History): number =>
+  isStillDown(finding)
+    ? Number.POSITIVE_INFINITY
+    : Math.max(...finding.evidence.flatMap((position) => events.at(position)?.t ?? []));
 
 /** The time from the first step of a fault to the next fault. */
 function spanOfFault({ events }: History, injection: number): Span {
