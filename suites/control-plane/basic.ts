@@ -229,8 +229,8 @@ export const controlPlaneManagement = chaos('control-plane-management', {
  */
 const withoutCache = everything.filter(({ vocabulary: dataModel }) => dataModel !== 'cache');
 
-/** The time of the second power cut. The database accepts writes about 25 s after the first. */
-const AGAIN_AFTER_MS = seconds(35);
+/** The time of the second power cut. The database accepts writes 20 to 35 s after the first, on two cores. */
+const AGAIN_AFTER_MS = seconds(60);
 
 /**
  * The last controller, which has the Redis primary, returns well before two sentinels have missed

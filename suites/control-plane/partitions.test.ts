@@ -27,18 +27,23 @@ function aBrokerNodeStayedDown(report: Report): Outcome | undefined {
 const PROMOTIONS = [
   // The old primary acknowledges for up to 12 s without replicas, and for 3 s while it is replaced.
   { workload: 'coordination', line: /\+switch-master/, atMost: 15 * 25 },
-  // Only between the promotion and the pause, which follow each other within a second.
-  { workload: 'messages', line: /Promoting mirror/, atMost: 25 },
+  // The promoted mirror confirms the waiting messages, at most those of 3 s, and pauses within a second.
+  { workload: 'messages', line: /Promoting mirror/, atMost: 4 * 25 },
 ];
 
 /** No side has a majority, so whether a replica is promoted is a race. */
-function aReplicaWasPromoted(report: Report): Outcome | undefined {
+function aReplicaWasPromoted(report: Report, mayLack?: RegExp): Outcome | undefined {
   const promoted = PROMOTIONS.filter(({ line }) => loggedBy(report, line).length > 0);
   if (promoted.length === 0) return undefined;
   return {
     name: `a replica was promoted for ${promoted.map(({ workload }) => workload).join(' and ')}`,
     failsBy: ['two-primaries'],
-    mayFail: promoted.map(({ workload, atMost }) => ({ measure: 'lost-writes', workload, atMost })),
+    mayFail: promoted.map(({ workload, atMost }) => ({
+      measure: 'lost-writes',
+      workload,
+      atMost,
+      mayLack,
+    })),
   };
 }
 
@@ -58,7 +63,7 @@ test(
   fails(controlPlaneManagement, ['two-primaries'], {
     or: (report) => {
       const outcome = aBrokerNodeStayedDown(report);
-      return outcome && { ...aReplicaWasPromoted(report), ...outcome };
+      return outcome && { ...aReplicaWasPromoted(report, outcome.mayBeUnknown), ...outcome };
     },
     also: aReplicaWasPromoted,
   }),

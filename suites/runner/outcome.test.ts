@@ -49,11 +49,15 @@ test('a failure for another reason is not the expected failure', () => {
 test.for([
   ['within its limit', {}, true],
   ['above its limit', { value: 3 }, false],
-  ['only a lower bound', { status: 'censored' }, false],
+  ['only a lower bound', { status: 'censored', atLeast: 1, note: 'not recovered' }, false],
+  ['a lower bound for its reason', { status: 'censored', atLeast: 2, note: 'unread' }, true],
+  ['such a bound above its limit', { status: 'censored', atLeast: 3, note: 'unread' }, false],
   ['of another workload', { subject: { workload: 'ports', faultIndex: 0 } }, false],
   ['of another fault', { subject: { workload: 'servers', faultIndex: 1 } }, false],
 ] as const)('a failure that may occur, and is %s', ([, finding, isAccepted]) => {
-  const mayFail = [{ measure: 'lost-writes', workload: 'servers', fault: 1, atMost: 2 }];
+  const mayFail = [
+    { measure: 'lost-writes', workload: 'servers', fault: 1, atMost: 2, mayLack: /unread/ },
+  ];
   const verdict = verdictOf('fail', [judged('fail', 'lost-writes', finding)]);
   expect(differences(verdict, { failsBy: [], mayFail })).toHaveLength(isAccepted ? 0 : 1);
 });

@@ -1,3 +1,4 @@
+import { amountOf } from '../../lib/core/verdict/measure.ts';
 import type { Report } from '../../lib/core/verdict/report.ts';
 
 type Verdict = Report['verdict'];
@@ -16,13 +17,15 @@ export interface Outcome {
   readonly mayBeInconclusive?: RegExp;
 }
 
-/** How far an assertion may be exceeded. A value that is only a lower bound is never within it. */
+/** How far an assertion may be exceeded. */
 export interface Limit {
   readonly measure: string;
   readonly workload?: string;
   /** Counted from 1. */
   readonly fault?: number;
   readonly atMost: number;
+  /** Why the value may be only a lower bound. Otherwise such a value is never within the limit. */
+  readonly mayLack?: RegExp | undefined;
 }
 
 /**
@@ -97,5 +100,5 @@ const isWithin = ({ measure, finding }: Judgement, limit: Limit): boolean =>
   measure.name === limit.measure &&
   (limit.workload === undefined || finding.subject.workload === limit.workload) &&
   (limit.fault === undefined || finding.subject.faultIndex === limit.fault - 1) &&
-  finding.status === 'known' &&
-  finding.value <= limit.atMost;
+  (finding.status === 'known' || limit.mayLack?.test(finding.note) === true) &&
+  amountOf(finding) <= limit.atMost;
