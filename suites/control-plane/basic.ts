@@ -229,7 +229,7 @@ export const controlPlaneManagement = chaos('control-plane-management', {
  */
 const withoutCache = everything.filter(({ vocabulary: dataModel }) => dataModel !== 'cache');
 
-/** The time of the second power cut. The database accepts writes 20 to 35 s after the first, on two cores. */
+/** The time of the second power cut. The database accepts writes 20 to 45 s after the first, on two cores. */
 const AGAIN_AFTER_MS = seconds(60);
 
 /**

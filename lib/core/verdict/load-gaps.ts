@@ -34,8 +34,13 @@ export function ratesNotKept({ header, events }: History): readonly LoadGap[] {
     if (!worst || sum(lags, (one) => one.skipped * one.intervalMs) <= TOLERATED_MS) return [];
     const { t, sent, skipped, intervalMs, responseMs } = worst;
     const rate = 1_000 / intervalMs;
-    const kept = Math.floor((rate * sent) / (sent + skipped));
-    const what = `Blackstart could send only ${kept} of ${Math.round(rate)} operations/s of ${name}`;
+    const counted = Math.floor((rate * sent) / (sent + skipped));
+    // A count over one second cannot show less than one operation.
+    const kept =
+      counted > 0 || responseMs === 0
+        ? counted
+        : roundRate(Math.min(rate, (1_000 * clientCount) / responseMs));
+    const what = `Blackstart could send only ${kept} of ${roundRate(rate)} operations/s of ${name}`;
     const isBusy = events
       .of('harness')
       .some(
@@ -58,6 +63,9 @@ export function ratesNotKept({ header, events }: History): readonly LoadGap[] {
     };
   });
 }
+
+const roundRate = (rate: number): number =>
+  rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate);
 
 function wereAllAnswered(events: History['events'], name: string): boolean {
   for (const { error } of events.operations(name))

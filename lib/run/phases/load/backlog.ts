@@ -38,7 +38,7 @@ const QUEUE_OF_DEADLINE = 1 / 3;
 export function createBacklog(deadlineMs: number): Backlog {
   let [waiting, responses, meanMs, bestMs, healthyMs] = [0, 0, 0, 0, 0];
   let [admittedAt, respondedAt] = [Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
-  let [isFailing, wasFull] = [false, false];
+  let [isFailing, wasFull, hadOutage] = [false, false, false];
   const expectedMs = ({ isChanged }: BacklogTerms): number => {
     if (isFailing || meanMs > healthyMs) return bestMs;
     return responses === 0 && isChanged ? healthyMs : meanMs;
@@ -64,6 +64,7 @@ export function createBacklog(deadlineMs: number): Backlog {
     onSettled: ({ type, value }, invokedAt, settledAt) => {
       waiting -= 1;
       isFailing = type !== 'ok';
+      hadOutage ||= isFailing && responses > 1;
       if (isFailing) return;
       const ms = settledAt - Math.max(invokedAt, respondedAt);
       respondedAt = settledAt;
@@ -72,7 +73,8 @@ export function createBacklog(deadlineMs: number): Backlog {
       // The first response includes the login, and a single slow one says little.
       const weight = 1 / Math.min(Math.max(1, responses - 1), AVERAGED);
       meanMs += weight * ((responses === 1 ? ms : Math.min(ms, 2 * healthyMs)) - meanMs);
-      bestMs = responses <= AVERAGED ? meanMs : Math.min(bestMs, meanMs);
+      // A server that returns from an outage does not show its best time.
+      bestMs = responses <= AVERAGED && !hadOutage ? meanMs : Math.min(bestMs, meanMs);
     },
     responseMs: () => meanMs,
   };
