@@ -11,7 +11,7 @@ function admittedAfter(responses: readonly (number | 'fail')[]): number {
     backlog.admits(now, terms);
     if (ms === 'fail')
       backlog.onSettled({ type: 'fail', error: { code: 'EPIPE', message: '' } }, now, now);
-    else backlog.onSettled({ type: 'ok' }, now, now + ms);
+    else backlog.onSettled({ type: 'ok', machine: 'a' }, now, now + ms);
     now += 10_000;
   }
   return [1, 2, 3, 4, 5].filter(() => backlog.admits(now, terms)).length;
