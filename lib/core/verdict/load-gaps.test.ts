@@ -45,6 +45,7 @@ test.for<[string, readonly HistoryEvent[], RegExp]>([
   ['half a second is skipped', [lag(5)], NONE],
   ['more is skipped in all', [lag(1), lag(5)], /^queueing: .*5 of 10 .*400 ms.*clients: 8/],
   ['a whole second is skipped', [lag(10, { responseMs: 2_500 })], /only 0.8 of 10 .*2.50 s/],
+  ['fast clients send nothing', [lag(10, { responseMs: 5 })], /only 0 of 10 /],
   ['the warm-up lags', [lag(9, { t: 1_000 })], NONE],
   ['another workload lags', [lag(9, { workload: 'other' })], NONE],
   ['no response was slow', [lag(9, { responseMs: 0 })], /^delays: .*no CPU time/],

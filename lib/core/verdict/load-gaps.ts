@@ -34,12 +34,10 @@ export function ratesNotKept({ header, events }: History): readonly LoadGap[] {
     if (!worst || sum(lags, (one) => one.skipped * one.intervalMs) <= TOLERATED_MS) return [];
     const { t, sent, skipped, intervalMs, responseMs } = worst;
     const rate = 1_000 / intervalMs;
-    const counted = Math.floor((rate * sent) / (sent + skipped));
-    // A count over one second cannot show less than one operation.
-    const kept =
-      counted > 0 || responseMs === 0
-        ? counted
-        : roundRate(Math.min(rate, (1_000 * clientCount) / responseMs));
+    const possible = (1_000 * clientCount) / responseMs;
+    // A slow client may send nothing in one second, although its rate is above 0.
+    const reached = sent === 0 && possible < rate ? possible : (rate * sent) / (sent + skipped);
+    const kept = reached < 1 ? roundRate(reached) : Math.floor(reached);
     const what = `Blackstart could send only ${kept} of ${roundRate(rate)} operations/s of ${name}`;
     const isBusy = events
       .of('harness')

@@ -23,7 +23,7 @@ interface Span {
 /**
  * Determines how stalls of the harness affect a finding.
  * - A duration after a fault gets a margin of error from the stalls before the next fault or its own
- * end, if its measure declares that stalls have no other effect.
+ * end, whichever is later, if its measure declares that stalls have no other effect.
  * - If stalls only widen the gaps between polls, the resolution of the finding grows.
  * - A safety finding is inconclusive only if nothing was acknowledged just before a fault, because
  * those are the writes that the fault can destroy. Delayed operations are still valid.
