@@ -160,6 +160,10 @@ test('clients and final reads of several primaries report only what is known', a
     outcomes.flatMap(({ type }, element) => (type === 'ok' ? element : [])),
   );
 
+  // After a crash, MySQL cuts its last relay log at a repeated XID. Two primaries can use the same one.
+  await set.readAll?.(on('db3'));
+  await ask('db3', "FLUSH LOCAL RELAY LOGS FOR CHANNEL 'group_replication_applier'");
+
   // With no group left, a member first applies what it has received.
   await sqlAccountOf(members, options).use(
     serverOn(members.nodes, on('db3')),
