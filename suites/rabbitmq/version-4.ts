@@ -20,6 +20,12 @@ const killed = predictRabbitmqKill();
 const silent = predictRabbitmqQuorumSilence();
 
 /**
+ * Long enough for the isolated node to pause. It detects the partition within 12.5 s, and then waits
+ * 14 s for connections to its peers. If the partition ends sooner, Mnesia stays split.
+ */
+const PARTITION_MS = seconds(35);
+
+/**
  * Every way to lose the leader of a quorum queue. A majority has every message. In 4.0, an
  * acknowledgement just before a connection ends may be lost, so the message is redelivered
  * (rabbitmq-server#6126). A message that is delivered 20 times without an acknowledgement is
@@ -34,7 +40,7 @@ export const rabbitmq4Quorum = chaos('rabbitmq-4-quorum', {
     at(seconds(1), none({ lasts: seconds(3) }), role('primary')),
     afterRecovery(kill({ downFor: seconds(4) }), role('primary')),
     afterRecovery(powerCycle({ offFor: seconds(15) }), role('primary')),
-    afterRecovery(partition({ lasts: seconds(17) }), role('primary')),
+    afterRecovery(partition({ lasts: PARTITION_MS }), role('primary')),
   ],
   expect: [
     // The control.
