@@ -111,8 +111,8 @@ export function predictRabbitmqKill(): Prediction {
 }
 
 /**
- * Predicts how long a minority node takes to pause after a partition (pause_minority). Until then
- * it stays active.
+ * Predicts how long a minority node of RabbitMQ 3.10 takes to pause after a partition
+ * (pause_minority). Until then it stays active. A node of 4.0 takes about 14 s longer.
  */
 export function predictRabbitmqPause(config?: Layers): Prediction {
   return predictionOf([
