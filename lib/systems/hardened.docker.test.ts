@@ -1,4 +1,3 @@
-import { REDIS_PORT } from '../protocols/redis/ports.ts';
 // Hardened deployments: each cluster gets its files as `--config` gives them, and must form, be observed correctly and
 // serve a client. No fault is scheduled and no time is asserted.
 
@@ -20,6 +19,7 @@ import { cache, objects, queue, requests, set } from '../index.ts';
 import { builtInPlatform } from '../platforms/built-in/platform.ts';
 import { keepAliveAgent, requestHttp } from '../protocols/http/request.ts';
 import { connectWatcher } from '../protocols/redis/connection.ts';
+import { REDIS_PORT } from '../protocols/redis/ports.ts';
 import { setUpFor } from '../run/preflight/set-up-docker.ts';
 import { ceph } from './ceph/topology.ts';
 import { NGINX, STATS_PORT } from './edge/names.ts';
@@ -243,7 +243,9 @@ loopback_users.guest = true
   const cluster = await formed(rabbitmq(), { rabbitmq: files });
   // Roles and members are those of the queue, which the first client declares.
   await cluster.expectServed(queue());
-  await cluster.untilObserved(1, { members: ['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3'] });
+  // RabbitMQ lists the mirrors in the order in which they joined, which varies.
+  const members = expect.arrayContaining(['rabbitmq-1', 'rabbitmq-2', 'rabbitmq-3']);
+  await cluster.untilObserved(1, { members });
 });
 
 test('memcached with another port and user', async () => {
