@@ -12,9 +12,11 @@ import { rabbitmqctl } from '../../systems/rabbitmq/leftover-policy.ts';
 import { managementApi, managementRequest } from '../../systems/rabbitmq/management.ts';
 import { definitionOf, type MirrorPolicy } from '../../systems/rabbitmq/replication.ts';
 import { rabbitmq } from '../../systems/rabbitmq/topology.ts';
+import type { Members } from '../members.ts';
 import { type Amqp, connectAmqp } from './connection.ts';
-import { QUEUE } from './constants.ts';
+import { AMQP_PORT, account, QUEUE } from './constants.ts';
 import { fetchQueueStatus } from './node-status.ts';
+import { amqpSystem } from './system.ts';
 
 const WITHIN_MS = 10_000;
 const mirrored: MirrorPolicy = { haMode: 'all' };
@@ -148,5 +150,23 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
     expect(await receive()).toMatchObject({ type: 'fail', error: { code: 'NOT_FOUND' } });
     await dataModel.prepare(machines, {});
     expect(await dataModel.readAll?.(second())).toEqual([]);
+  });
+
+  test('a virtual host that is down is not blamed on the permissions alone', async () => {
+    const server = { machine: second().name };
+    const members = {
+      name: 'mq',
+      nodes: [server],
+      entries: [],
+      credential: String,
+      endpointOf: () => ({ name: second().name, address: second().address, port: AMQP_PORT }),
+    } as unknown as Members;
+    const system = amqpSystem(members, { protocol: 'amqp', nodes: [server.machine], ...account });
+    await system.logIn(server, second());
+    const stop = 'rabbit_vhost_sup_sup:stop_and_delete_vhost(<<"/">>).';
+    await serviceOf(second(), RABBITMQ).exec([...rabbitmqctl, 'eval', stop]);
+    await expect(system.logIn(server, second())).rejects.toThrow(
+      'the virtual host / is missing or down on this node',
+    );
   });
 });

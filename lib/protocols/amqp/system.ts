@@ -133,9 +133,10 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
   });
 }
 
+/** amqplib drops the text with which the broker refuses a virtual host. */
 const refusalOf = (error: unknown, { user, vhost }: Pick<AmqpLogin, 'user' | 'vhost'>): string =>
   /ConnectionOpenOk/.test(messageOf(error))
-    ? `${user} may not use the virtual host ${vhost}; ${permissionsFor(user, vhost)}`
+    ? `the virtual host ${vhost} is missing or down on this node, or ${user} may not use it (see the broker's log); for a missing permission, ${permissionsFor(user, vhost)}`
     : `the broker refuses the user ${user} (ACCESS_REFUSED)`;
 
 const permissionsFor = (user: string, vhost: string): string =>
