@@ -34,11 +34,15 @@ services:
   rabbit2:
     <<: *rabbit
     hostname: rabbit2
+    # A node that is booting while another creates the virtual host never starts that host.
+    depends_on: &first
+      rabbit1: { condition: service_healthy }
     volumes: [rabbit2:/var/lib/rabbitmq, *config, *definitions, *certs]
 
   rabbit3:
     <<: *rabbit
     hostname: rabbit3
+    depends_on: *first
     volumes: [rabbit3:/var/lib/rabbitmq, *config, *definitions, *certs]
 
 volumes:

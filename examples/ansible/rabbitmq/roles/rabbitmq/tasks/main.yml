@@ -5,6 +5,7 @@
     install_recommends: false
     cache_valid_time: 86400
     policy_rc_d: 101
+  register: rabbitmq_package
 
 - name: Send the log to the journal
   ansible.builtin.copy:
@@ -29,10 +30,13 @@
     enabled_plugins: /etc/rabbitmq/enabled_plugins
   notify: Restart RabbitMQ
 
+# New nodes start in turn: one that is booting while another creates the virtual host never starts that host.
+# Old nodes start together, because they may wait for each other.
 - name: Start RabbitMQ
   ansible.builtin.systemd_service:
     name: rabbitmq-server
     daemon_reload: "{{ rabbitmq_unit is changed }}"
     enabled: true
     state: started
+  throttle: "{{ 1 if rabbitmq_package is changed else 0 }}"
   register: rabbitmq_start
