@@ -23,6 +23,7 @@
     group: rabbitmq
     mode: "0400"
   with_dict:
+    advanced.config: /etc/rabbitmq/advanced.config
     cookie: /var/lib/rabbitmq/.erlang.cookie
     definitions.json: "{{ rabbitmq_definitions }}"
     rabbitmq-env.conf: /etc/rabbitmq/rabbitmq-env.conf
