@@ -13,6 +13,7 @@ import { managementApi, managementRequest } from '../../systems/rabbitmq/managem
 import { definitionOf, type MirrorPolicy } from '../../systems/rabbitmq/replication.ts';
 import { rabbitmq } from '../../systems/rabbitmq/topology.ts';
 import type { Members } from '../members.ts';
+import type { Server } from '../servers.ts';
 import { type Amqp, connectAmqp } from './connection.ts';
 import { AMQP_PORT, account, QUEUE } from './constants.ts';
 import { fetchQueueStatus } from './node-status.ts';
@@ -153,7 +154,7 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
   });
 
   test('a virtual host that is down is not blamed on the permissions alone', async () => {
-    const server = { machine: second().name };
+    const server = { machine: second().name } as Server;
     const members = {
       name: 'mq',
       nodes: [server],
@@ -162,10 +163,10 @@ describe.each(versions)('RabbitMQ $version', ({ version, keptPolicy, sent, recei
       endpointOf: () => ({ name: second().name, address: second().address, port: AMQP_PORT }),
     } as unknown as Members;
     const system = amqpSystem(members, { protocol: 'amqp', nodes: [server.machine], ...account });
-    await system.logIn(server, second());
+    await system.logIn?.(server, second());
     const stop = 'rabbit_vhost_sup_sup:stop_and_delete_vhost(<<"/">>).';
     await serviceOf(second(), RABBITMQ).exec([...rabbitmqctl, 'eval', stop]);
-    await expect(system.logIn(server, second())).rejects.toThrow(
+    await expect(system.logIn?.(server, second())).rejects.toThrow(
       'the virtual host / is missing or down on this node',
     );
   });
