@@ -90,8 +90,12 @@ async function describeGate(
   const stored = await readGate(folder);
   if (stored === undefined) return '  decided without a run';
   const { gate, histories } = stored;
-  const from = Date.parse(gate.startedAt);
-  const wall = ofProcess ?? { from, to: from + gate.durationMs };
+  // The gate's duration leaves out the building of images, which follows its start.
+  const to = Math.max(
+    Date.parse(gate.startedAt) + gate.durationMs,
+    ...histories.map(({ header, events }) => Date.parse(header.startedAt) + events.endMs),
+  );
+  const wall = ofProcess ?? { from: to - gate.durationMs, to };
   const wallMs = wall.to - wall.from;
   const profile = gateProfile(histories, wall);
   const floorMs = floorOf(gate);
