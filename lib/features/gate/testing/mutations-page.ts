@@ -75,4 +75,5 @@ again, which takes hours, give \`--results\` a new file. You can also [add a mut
 
 Each name links to the change, its expected effect and the source for that. In a checkout,
 \`blackstart gate --mutations --table-only --results reports/sample/mutations.jsonl\` prints the measurements.
-The results for Compose and Ansible projects are those of gates without [the rehearsal](rehearsal.md).`;
+The results of \`compose-galera-bootstrap\`, \`compose-kolla-check-user\` and \`compose-patroni-no-restart\` are those of
+gates without [the rehearsal](rehearsal.md).`;
