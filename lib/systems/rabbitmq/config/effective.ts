@@ -18,10 +18,11 @@ const EXPRESSION = `
 
 /**
  * erl_call needs 20 ms of CPU time. `rabbitmqctl eval` starts its own Erlang VM, which takes over
- * half a second.
+ * half a second. conda-forge links erl into PATH, but not erl_call, which is beside it.
  */
 const script = (withinMs: number): string =>
-  `timeout ${withinMs / 1_000} erl_call -e -n "$RABBITMQ_NODENAME" -c "$(cat /var/lib/rabbitmq/.erlang.cookie)" <<'END'
+  `PATH=$PATH:$(dirname "$(readlink -f "$(command -v erl)")")
+timeout ${withinMs / 1_000} erl_call -e -n "$RABBITMQ_NODENAME" -c "$(cat /var/lib/rabbitmq/.erlang.cookie)" <<'END'
 ${EXPRESSION}
 END`;
 
