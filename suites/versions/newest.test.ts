@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
 import { lostAnElection } from '../support/redis-elections.ts';
-import { passes, test } from '../support/scenario-test.ts';
+import { firstValue, passes, test } from '../support/scenario-test.ts';
 import {
   cephNewest,
   pacemakerNewest,
@@ -17,8 +17,30 @@ for (const [product, version, expected] of [
   ['Ceph', '18', passes(cephNewest)],
   ['Pacemaker', '3.0', passes(pacemakerNewest)],
 ] as const)
-  test(`${product} ${version} passes the smoke scenario`, expected, ({ history }) =>
-    expect(history.header.versions[`version of ${product}`]).toMatch(new RegExp(`^${version}\\.`)),
-  );
+  test(`${product} ${version} passes the smoke scenario`, expected, ({ history }) => {
+    expect(history.header.versions[`version of ${product}`]).toMatch(new RegExp(`^${version}\\.`));
+    // A node of this version tells its settings.
+    const settings = history.events.of('phase').flatMap((phase) => phase.settings ?? []);
+    expect(settings.filter(({ untold }) => untold !== undefined)).toEqual([]);
+  });
 
-test('a stream keeps its messages when a node is killed', passes(rabbitmqStreamKill));
+/** A line of the log can reach the history later than the poll that shows its effect. */
+const LOG_DELAY_MS = 500;
+
+test(
+  'a stream keeps its messages when a node is killed, and is redundant once that node runs its replica',
+  passes(rabbitmqStreamKill),
+  (report) => {
+    const { events } = report.history;
+    const killedAt = events.of('injection')[0]?.t ?? Number.NaN;
+    const started = events
+      .of('log')
+      .find(
+        ({ t, machine, line }) =>
+          t > killedAt && machine === 'rabbitmq-1' && line.includes('osiris replica starting'),
+      );
+    expect(firstValue(report, 'rto.redundancy')).toBeGreaterThan(
+      (started?.t ?? Number.NaN) - killedAt - LOG_DELAY_MS,
+    );
+  },
+);

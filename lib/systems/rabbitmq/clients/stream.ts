@@ -1,14 +1,16 @@
 import { randomUUID } from 'node:crypto';
-import type { Host } from '../../../core/cluster/machine.ts';
+import type { Host, Machine } from '../../../core/cluster/machine.ts';
 import type { DataModel, Outcome } from '../../../core/model/system.ts';
 import { type Amqp, connectAmqp, declareOn } from '../../../protocols/amqp/connection.ts';
 import { classify } from '../../../protocols/amqp/errors.ts';
 import { numberIn, publish } from '../../../protocols/amqp/session.ts';
+import { onceCaughtUp } from '../../../protocols/final-read.ts';
 import { whileProgressing } from '../../../protocols/long-read.ts';
+import { STREAM } from '../constants.ts';
 import type { Durability } from '../replication.ts';
+import { expectReplica } from '../stream-replicas.ts';
 import { openClientWith, rabbitmqQueue } from './queue.ts';
 
-const STREAM = 'blackstart-stream';
 const PREFETCH = 1_000;
 const CONNECT_WITHIN_MS = 20_000;
 
@@ -16,15 +18,19 @@ const CONNECT_WITHIN_MS = 20_000;
  * The `set` data model on a stream, as oslo.messaging uses one for fanouts. An add is a confirmed message. A read
  * consumes the stream from its beginning, which removes nothing.
  */
-export const rabbitmqStream = (durability: Durability): DataModel => ({
+export const rabbitmqStream = (
+  durability: Durability,
+  onDeclared: (machine: Machine) => void,
+): DataModel => ({
   prepare: async (machines, settings) => {
-    // Roles and redundancy are those of the usual queue.
+    // The roles are those of the usual queue.
     await rabbitmqQueue(durability).prepare(machines, settings);
     for (const first of machines.slice(0, 1)) {
       await declareOn(first, (channel) =>
         channel.assertQueue(STREAM, { arguments: { 'x-queue-type': 'stream' } }),
       );
     }
+    for (const machine of machines) onDeclared(machine);
   },
   open: openClientWith((amqp, machine, { f, value }) =>
     f === 'read'
@@ -32,6 +38,9 @@ export const rabbitmqStream = (durability: Durability): DataModel => ({
       : publish(amqp, machine, { id: Number(value), exchange: '', key: STREAM }),
   ),
   readAll: async (machine) => {
+    await onceCaughtUp({ machine: machine.name }, async () => ({
+      done: await expectReplica(machine, CONNECT_WITHIN_MS),
+    }));
     const amqp = await connectAmqp(machine, CONNECT_WITHIN_MS);
     const what = `${machine.name} has delivered its stream`;
     return await whileProgressing(what, (report) => readToEnd(amqp, report)).finally(amqp.destroy);

@@ -1,3 +1,4 @@
+import type { Machine } from '../../../core/cluster/machine.ts';
 import type { System } from '../../../core/model/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { rabbitmqRedundancy } from '../../../protocols/amqp/watch.ts';
@@ -9,6 +10,7 @@ import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../f
 import { rabbitmqChecks, watchRabbitmq } from '../management.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { copiesOf } from '../replication.ts';
+import { expectReplica, withAllReplicas, withStreamReplica } from '../stream-replicas.ts';
 import { type Nodes, numbered } from './nodes.ts';
 
 /** The size of the cluster that the images contain. */
@@ -28,18 +30,25 @@ export function cluster(
   const hosts = numbered(RABBITMQ, count);
   const isPrepared = count === PREPARED_NODES && ramNodes === 0 && withoutFeatureFlags.length === 0;
   const copies = copiesOf(durability, count);
+  // Several runs may share a topology, and only some of them declare the stream.
+  const withStream = new WeakSet<Machine>();
   const system: System = {
     name: RABBITMQ,
     form: isPrepared ? formRabbitmq : formByDiscovery(ramNodes),
     stop: stopRabbitmq,
-    watch: watchRabbitmq,
-    redundancy: rabbitmqRedundancy(copies),
+    watch: (machine, all) =>
+      withStreamReplica(watchRabbitmq(machine, all), {
+        nodes: all.length,
+        isDeclared: () => all.some((one) => withStream.has(one)),
+        ask: () => expectReplica(machine),
+      }),
+    redundancy: (seen) => withAllReplicas(rabbitmqRedundancy(copies)(seen), seen),
     redundancyWithoutLoad: areOneCluster,
     healthChecks: rabbitmqChecks,
     dataModels: {
       queue: rabbitmqQueue(durability),
       routing: rabbitmqRouting(durability),
-      set: rabbitmqStream(durability),
+      set: rabbitmqStream(durability, (machine) => withStream.add(machine)),
     },
   };
   return {

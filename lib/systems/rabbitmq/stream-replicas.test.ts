@@ -1,0 +1,60 @@
+import { expect, test, vi } from 'vitest';
+import type { Observation } from '../../core/model/system.ts';
+import { observationOf } from '../../protocols/amqp/watch.ts';
+import { unreachable } from '../../protocols/polling.ts';
+import { withAllReplicas, withStreamReplica } from './stream-replicas.ts';
+
+const seeing = (...running: string[]) =>
+  observationOf('a', undefined, { running, partitioned: [] });
+const joined = seeing('a', 'b');
+
+/** Polls a node once for each observation. Each query for its replica takes the next answer. */
+async function poll(observations: Observation[], answers: boolean[], isDeclared = true) {
+  const [left, toGive] = [[...observations], [...answers]];
+  const ask = vi.fn(async () => {
+    if (!toGive.shift()) throw new Error('no running replica');
+  });
+  await using watcher = withStreamReplica(
+    {
+      observe: async () => left.shift() ?? unreachable,
+      [Symbol.asyncDispose]: async () => undefined,
+    },
+    { nodes: 2, isDeclared: () => isDeclared, ask },
+  );
+  const found = [];
+  while (left.length > 0) found.push((await watcher.observe()).state['streamReplica']);
+  return { found, queries: ask.mock.calls.length };
+}
+
+test('a node is asked for its replica until it runs one', async () => {
+  expect(await poll([joined, joined, joined], [false, true])).toEqual({
+    found: [false, true, true],
+    queries: 2,
+  });
+});
+
+test.for([
+  ['was unreachable', unreachable],
+  ['lost a peer', seeing('a')],
+] as const)('a node that %s is asked again when it has rejoined', async ([, apart]) => {
+  expect(await poll([joined, apart, joined], [true, false])).toEqual({
+    found: [true, undefined, false],
+    queries: 2,
+  });
+});
+
+test('without a stream, no node is asked', async () => {
+  expect(await poll([joined], [], false)).toEqual({ found: [undefined], queries: 0 });
+});
+
+test('redundancy is full only if no node lacks its replica', () => {
+  const full = { full: true, detail: 'the queue is in sync' };
+  const nodes = (...states: Observation['state'][]) =>
+    new Map(states.map((state, index) => [`node-${index + 1}`, { ...joined, state }]));
+  expect(withAllReplicas(full, nodes({ streamReplica: true }, { streamReplica: false }))).toEqual({
+    full: false,
+    detail: 'the stream has no running replica on node-2',
+  });
+  expect(withAllReplicas(full, nodes({ streamReplica: true }, { streamReplica: true }))).toBe(full);
+  expect(withAllReplicas(full, nodes({}, {}))).toBe(full);
+});
