@@ -1,9 +1,6 @@
 /** The system's name, in topologies, workloads and reports. */
 export const RABBITMQ = 'rabbitmq';
 
-/** The stream of the workload `set`. */
-export const STREAM = 'blackstart-stream';
-
 /** The name of the node on a host. The host name must resolve. */
 export const nodeName = (host: string): string => `rabbit@${host}`;
 

@@ -22,11 +22,11 @@ async function poll(observations: Observation[], answers: boolean[], isDeclared 
     { nodes: 2, isDeclared: () => isDeclared, ask },
   );
   const found = [];
-  while (left.length > 0) found.push((await watcher.observe()).state['streamReplica']);
+  while (left.length > 0) found.push((await watcher.observe()).state['streamInSync']);
   return { found, queries: ask.mock.calls.length };
 }
 
-test('a node is asked for its replica until it runs one', async () => {
+test('a node is asked for its replica until that is in sync', async () => {
   expect(await poll([joined, joined, joined], [false, true])).toEqual({
     found: [false, true, true],
     queries: 2,
@@ -47,14 +47,14 @@ test('without a stream, no node is asked', async () => {
   expect(await poll([joined], [], false)).toEqual({ found: [undefined], queries: 0 });
 });
 
-test('redundancy is full only if no node lacks its replica', () => {
+test('redundancy is full only if every replica is in sync', () => {
   const full = { full: true, detail: 'the queue is in sync' };
   const nodes = (...states: Observation['state'][]) =>
     new Map(states.map((state, index) => [`node-${index + 1}`, { ...joined, state }]));
-  expect(withAllReplicas(full, nodes({ streamReplica: true }, { streamReplica: false }))).toEqual({
+  expect(withAllReplicas(full, nodes({ streamInSync: true }, { streamInSync: false }))).toEqual({
     full: false,
-    detail: 'the stream has no running replica on node-2',
+    detail: 'the stream has no replica in sync on node-2',
   });
-  expect(withAllReplicas(full, nodes({ streamReplica: true }, { streamReplica: true }))).toBe(full);
+  expect(withAllReplicas(full, nodes({ streamInSync: true }, { streamInSync: true }))).toBe(full);
   expect(withAllReplicas(full, nodes({}, {}))).toBe(full);
 });

@@ -1,4 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import { monotonicClock } from '../../../core/async/clock.ts';
+import { within } from '../../../core/async/within.ts';
 import type { Host, Machine } from '../../../core/cluster/machine.ts';
 import type { DataModel, Outcome } from '../../../core/model/system.ts';
 import { type Amqp, connectAmqp, declareOn } from '../../../protocols/amqp/connection.ts';
@@ -6,13 +8,13 @@ import { classify } from '../../../protocols/amqp/errors.ts';
 import { numberIn, publish } from '../../../protocols/amqp/session.ts';
 import { onceCaughtUp } from '../../../protocols/final-read.ts';
 import { whileProgressing } from '../../../protocols/long-read.ts';
-import { STREAM } from '../constants.ts';
 import type { Durability } from '../replication.ts';
-import { expectReplica } from '../stream-replicas.ts';
 import { openClientWith, rabbitmqQueue } from './queue.ts';
 
+const STREAM = 'blackstart-stream';
 const PREFETCH = 1_000;
 const CONNECT_WITHIN_MS = 20_000;
+const IN_SYNC_WITHIN_MS = 500;
 
 /**
  * The `set` data model on a stream, as oslo.messaging uses one for fanouts. An add is a confirmed message. A read
@@ -37,24 +39,40 @@ export const rabbitmqStream = (
       ? read(amqp, machine)
       : publish(amqp, machine, { id: Number(value), exchange: '', key: STREAM }),
   ),
-  readAll: async (machine) => {
-    await onceCaughtUp({ machine: machine.name }, async () => ({
-      done: await expectReplica(machine, CONNECT_WITHIN_MS),
-    }));
-    const amqp = await connectAmqp(machine, CONNECT_WITHIN_MS);
-    const what = `${machine.name} has delivered its stream`;
-    return await whileProgressing(what, (report) => readToEnd(amqp, report)).finally(amqp.destroy);
-  },
+  // A node refuses the read until it has started its replica.
+  readAll: (machine) =>
+    onceCaughtUp({ machine: machine.name }, async () => ({ done: await readAll(machine) })),
 });
 
+async function readAll(machine: Host): Promise<number[]> {
+  const amqp = await connectAmqp(machine, CONNECT_WITHIN_MS);
+  const what = `${machine.name} has delivered its stream`;
+  return whileProgressing(what, (report) => readToEnd(amqp, 'first', report)).finally(amqp.destroy);
+}
+
+/**
+ * Rejects unless the node's replica of the stream runs and has caught up. A node delivers only from its own replica. The
+ * management API does not tell: it lists a member as online as soon as its node runs.
+ */
+export async function expectInSync(machine: Host): Promise<void> {
+  const amqp = await connectAmqp(machine, IN_SYNC_WITHIN_MS);
+  const reading = readToEnd(amqp, 'next').finally(amqp.close);
+  if ((await within(monotonicClock, IN_SYNC_WITHIN_MS, reading).finally(amqp.destroy)) === 'late')
+    throw new Error(`${machine.name} did not deliver a new message within ${IN_SYNC_WITHIN_MS} ms`);
+}
+
 const read = (amqp: Amqp, { name: machine }: Host): Promise<Outcome> =>
-  readToEnd(amqp).then(
+  readToEnd(amqp, 'first').then(
     (value) => ({ type: 'ok', machine, value }),
     (thrown: unknown) => ({ type: 'fail', machine, error: classify(thrown).error }),
   );
 
 /** A stream does not report where it ends. So this appends a marker, and reads up to that. */
-async function readToEnd({ channel }: Amqp, report?: (count: number) => void): Promise<number[]> {
+async function readToEnd(
+  { channel }: Amqp,
+  from: 'first' | 'next',
+  report?: (count: number) => void,
+): Promise<number[]> {
   const messageId = randomUUID();
   const { promise: marked, resolve, reject } = Promise.withResolvers<void>();
   const closed = () => reject(new Error('the channel was closed'));
@@ -71,7 +89,7 @@ async function readToEnd({ channel }: Amqp, report?: (count: number) => void): P
       else if (message.properties.messageId === undefined) found.push(numberIn(message));
       report?.(found.length);
     },
-    { arguments: { 'x-stream-offset': 'first' } },
+    { arguments: { 'x-stream-offset': from } },
   );
   channel.sendToQueue(
     STREAM,

@@ -4,13 +4,13 @@ import type { Topology } from '../../../core/model/topology.ts';
 import { rabbitmqRedundancy } from '../../../protocols/amqp/watch.ts';
 import { rabbitmqQueue } from '../clients/queue.ts';
 import { rabbitmqRouting } from '../clients/routing.ts';
-import { rabbitmqStream } from '../clients/stream.ts';
+import { expectInSync, rabbitmqStream } from '../clients/stream.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
 import { rabbitmqChecks, watchRabbitmq } from '../management.ts';
 import { rabbitmqPlan } from '../plan.ts';
 import { copiesOf } from '../replication.ts';
-import { expectReplica, withAllReplicas, withStreamReplica } from '../stream-replicas.ts';
+import { withAllReplicas, withStreamReplica } from '../stream-replicas.ts';
 import { type Nodes, numbered } from './nodes.ts';
 
 /** The size of the cluster that the images contain. */
@@ -40,7 +40,7 @@ export function cluster(
       withStreamReplica(watchRabbitmq(machine, all), {
         nodes: all.length,
         isDeclared: () => all.some((one) => withStream.has(one)),
-        ask: () => expectReplica(machine),
+        ask: () => expectInSync(machine),
       }),
     redundancy: (seen) => withAllReplicas(rabbitmqRedundancy(copies)(seen), seen),
     redundancyWithoutLoad: areOneCluster,
