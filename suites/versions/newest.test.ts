@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { at, chaos, exec, machine, seconds } from '../../lib/index.ts';
 import { lostAnElection } from '../support/redis-elections.ts';
 import { firstValue, passes, test } from '../support/scenario-test.ts';
 import {
@@ -42,5 +43,30 @@ test(
     expect(firstValue(report, 'rto.redundancy')).toBeGreaterThan(
       (started?.t ?? Number.NaN) - killedAt - LOG_DELAY_MS,
     );
+  },
+);
+
+const ABSENT_S = 4;
+const REPLICA = 'blackstart-stream rabbit@rabbitmq-3';
+
+const streamReplicaDeleted = chaos('rabbitmq-stream-replica-deleted', {
+  ...rabbitmqStreamKill,
+  title: 'A replica of a stream is deleted and added again, while its node keeps running',
+  schedule: [
+    at(
+      seconds(1),
+      exec({
+        command: `rabbitmq-streams delete_replica ${REPLICA}; sleep ${ABSENT_S}; rabbitmq-streams add_replica ${REPLICA}`,
+      }),
+      machine(1),
+    ),
+  ],
+});
+
+test(
+  'a stream is not redundant while a running node lacks its replica',
+  passes(streamReplicaDeleted),
+  (report) => {
+    expect(firstValue(report, 'rto.redundancy')).toBeGreaterThan(seconds(ABSENT_S));
   },
 );

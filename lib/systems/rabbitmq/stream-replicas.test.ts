@@ -8,8 +8,12 @@ const seeing = (...running: string[]) =>
   observationOf('a', undefined, { running, partitioned: [] });
 const joined = seeing('a', 'b');
 
-/** Polls a node once for each observation. Each query for its replica takes the next answer. */
-async function poll(observations: Observation[], answers: boolean[], isDeclared = true) {
+/** Polls a node once for each observation. Polls are 400 ms apart. Each query for its replica takes the next answer. */
+async function poll(
+  observations: Observation[],
+  answers: boolean[],
+  { isDeclared = true, isMissing = async () => false } = {},
+) {
   const [left, toGive] = [[...observations], [...answers]];
   const ask = vi.fn(async () => {
     if (!toGive.shift()) throw new Error('no running replica');
@@ -19,7 +23,13 @@ async function poll(observations: Observation[], answers: boolean[], isDeclared 
       observe: async () => left.shift() ?? unreachable,
       [Symbol.asyncDispose]: async () => undefined,
     },
-    { nodes: 2, isDeclared: () => isDeclared, ask },
+    {
+      clock: { now: () => (observations.length - left.length) * 400 },
+      nodes: 2,
+      isDeclared: () => isDeclared,
+      ask,
+      isMissing,
+    },
   );
   const found = [];
   while (left.length > 0) found.push((await watcher.observe()).state['streamInSync']);
@@ -43,8 +53,27 @@ test.for([
   });
 });
 
+test('a replica that goes missing is not in sync until it has caught up again', async () => {
+  const isMissing = vi.fn(async () => false).mockResolvedValueOnce(true);
+  const polls = Array.from({ length: 4 }, () => joined);
+  expect(await poll(polls, [true, false, true], { isMissing })).toEqual({
+    found: [true, true, false, true],
+    queries: 3,
+  });
+});
+
+test('a replica that is in sync is checked once a second, without a marker', async () => {
+  const isMissing = vi.fn(async () => false);
+  const polls = Array.from({ length: 7 }, () => joined);
+  expect((await poll(polls, [true], { isMissing })).queries).toBe(1);
+  expect(isMissing).toHaveBeenCalledTimes(2);
+});
+
 test('without a stream, no node is asked', async () => {
-  expect(await poll([joined], [], false)).toEqual({ found: [undefined], queries: 0 });
+  expect(await poll([joined], [], { isDeclared: false })).toEqual({
+    found: [undefined],
+    queries: 0,
+  });
 });
 
 test('redundancy is full only if every replica is in sync', () => {

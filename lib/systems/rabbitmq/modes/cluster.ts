@@ -1,10 +1,11 @@
+import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { System } from '../../../core/model/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import { rabbitmqRedundancy } from '../../../protocols/amqp/watch.ts';
 import { rabbitmqQueue } from '../clients/queue.ts';
 import { rabbitmqRouting } from '../clients/routing.ts';
-import { expectInSync, rabbitmqStream } from '../clients/stream.ts';
+import { expectInSync, lacksReplica, rabbitmqStream } from '../clients/stream.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
 import { rabbitmqChecks, watchRabbitmq } from '../management.ts';
@@ -38,9 +39,11 @@ export function cluster(
     stop: stopRabbitmq,
     watch: (machine, all) =>
       withStreamReplica(watchRabbitmq(machine, all), {
+        clock: monotonicClock,
         nodes: all.length,
         isDeclared: () => all.some((one) => withStream.has(one)),
         ask: () => expectInSync(machine),
+        isMissing: () => lacksReplica(machine),
       }),
     redundancy: (seen) => withAllReplicas(rabbitmqRedundancy(copies)(seen), seen),
     redundancyWithoutLoad: areOneCluster,
