@@ -74,6 +74,4 @@ again, which takes hours, give \`--results\` a new file. You can also [add a mut
 ## Results
 
 Each name links to the change, its expected effect and the source for that. In a checkout,
-\`blackstart gate --mutations --table-only --results reports/sample/mutations.jsonl\` prints the measurements.
-The results of \`compose-galera-bootstrap\`, \`compose-kolla-check-user\` and \`compose-patroni-no-restart\` are those of
-gates without [the rehearsal](rehearsal.md).`;
+\`blackstart gate --mutations --table-only --results reports/sample/mutations.jsonl\` prints the measurements.`;
