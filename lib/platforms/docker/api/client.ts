@@ -2,12 +2,13 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
-import { within } from '../../../core/async/within.ts';
+import { within, withTimeout } from '../../../core/async/within.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { type Endpoint, FOUND_DOCKER } from './endpoint.ts';
 import { forSelinux } from './selinux.ts';
 
 const RESPONSE_WITHIN_MS = 5_000;
+const QUERY_WITHIN_MS = 60_000;
 
 /** Creates a client for an endpoint, and points testcontainers to the same one. */
 export function connectDocker({ host, certificates, explicit }: Endpoint): Docker {
@@ -22,11 +23,24 @@ export function connectDocker({ host, certificates, explicit }: Endpoint): Docke
   return new Client(connection(host, certificates));
 }
 
-/** No caller has to know about SELinux. Compose and testcontainers have clients of their own, and need `withoutLabel`. */
 class Client extends Docker {
+  /** No caller has to know about SELinux. Compose and testcontainers have clients of their own, and need `withoutLabel`. */
   override createContainer(options: Docker.ContainerCreateOptions): Promise<Docker.Container> {
     return super.createContainer(forSelinux(options));
   }
+
+  override info(): ReturnType<Docker['info']> {
+    return inTime(super.info(), 'Docker to describe itself');
+  }
+
+  override listNetworks(options: object = {}): Promise<Docker.NetworkInspectInfo[]> {
+    return inTime(super.listNetworks(options), 'Docker to list its networks');
+  }
+}
+
+/** A daemon whose network code is deadlocked still answers a ping, but no query that involves its networks. */
+function inTime<T>(query: Promise<T>, what: string): Promise<T> {
+  return withTimeout(monotonicClock, query, QUERY_WITHIN_MS, what);
 }
 
 function connection(host: string, certificates: string | undefined): Docker.DockerOptions {

@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
+import { serialQueue } from '../../../core/async/serial-queue.ts';
 import { withTimeout } from '../../../core/async/within.ts';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { labels } from '../api/labels.ts';
@@ -96,11 +97,7 @@ async function removeInOrder(docker: Docker, leftovers: Leftovers): Promise<void
     filters: { label: [`com.docker.compose.project=blackstart-${run}`] },
   });
   const hooks = ofCompose.filter(({ Labels }) => !(labels.run in Labels)).map(({ Id }) => Id);
-  for (const group of [hooks, containers, diskStores]) {
-    await Promise.all(
-      group.map((id) => untilGone(() => docker.getContainer(id).remove({ force: true, v: true }))),
-    );
-  }
+  await removeContainers(docker, run, [hooks, containers, diskStores]);
   // A volume for a data folder is bound inside its machine's disk volume, and must be removed first.
   // Its name sorts after the disk's, `<machine>-disk`.
   for (const name of volumes.toSorted().reverse()) {
@@ -111,6 +108,30 @@ async function removeInOrder(docker: Docker, leftovers: Leftovers): Promise<void
     ownedLoops().filter((loop) => loop.run === run),
   );
   await Promise.all(networks.map((id) => untilGone(() => docker.getNetwork(id).remove())));
+}
+
+/**
+ * Removes one group of containers after the other. Containers with a network namespace of their own
+ * go one at a time, because Docker 20.10 can deadlock when two leave a network at once, even the
+ * network `none`: moby/moby#46661.
+ */
+async function removeContainers(
+  docker: Docker,
+  run: string,
+  groups: readonly (readonly string[])[],
+): Promise<void> {
+  const filters = { label: [`${labels.run}=${run}`] };
+  const sharing = (await docker.listContainers({ all: true, filters }))
+    .filter(({ HostConfig }) => HostConfig.NetworkMode.startsWith('container:'))
+    .map(({ Id }) => Id);
+  const remove = (id: string) =>
+    untilGone(() => docker.getContainer(id).remove({ force: true, v: true }));
+  const inTurn = serialQueue();
+  for (const group of groups) {
+    await Promise.all(
+      group.map((id) => (sharing.includes(id) ? remove(id) : inTurn(() => remove(id)))),
+    );
+  }
 }
 
 /**
