@@ -58,14 +58,16 @@ test(
   onlyVrrpSplits,
 );
 
+// All three broker nodes resume at once. On some hosts one of them then hangs in every run, so the test cannot
+// wait for a run without that. The other two nodes are still read, and a loss on them fails the test.
 test(
-  'without a management network every controller takes the virtual IPs, and only a promotion loses writes',
+  'without a management network every controller takes the virtual IPs, and only after a promotion are writes found lost',
   fails(controlPlaneManagement, ['two-primaries'], {
-    or: (report) => {
+    also: (report) => {
       const outcome = aBrokerNodeStayedDown(report);
-      return outcome && { ...aReplicaWasPromoted(report, outcome.mayBeUnknown), ...outcome };
+      const promoted = aReplicaWasPromoted(report, outcome?.mayBeUnknown);
+      return outcome ? { ...promoted, ...outcome } : promoted;
     },
-    also: aReplicaWasPromoted,
   }),
   onlyVrrpSplits,
 );
