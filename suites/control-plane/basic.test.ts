@@ -1,11 +1,12 @@
 import type { Outcome } from '../support/outcome.ts';
+import { aNodeStayedDown } from '../support/rabbitmq-defects.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { passes, test } from '../support/scenario-test.ts';
 import { controlPlaneBlackStart, controlPlanePower } from './basic.ts';
 
 test(
   'after the controller with the virtual IPs loses power, every service recovers as predicted and loses nothing',
-  passes(controlPlanePower),
+  passes(controlPlanePower, { or: aNodeStayedDown }),
 );
 
 /** The times (ms) at which the lost Redis writes were acknowledged. */

@@ -3,7 +3,7 @@ import type { Variation } from './outcome.ts';
 
 /**
  * Log lines of defects in RabbitMQ 3.10.8 on Erlang 25. They occur at random, and keep a node that
- * paused down until it is restarted (docs/systems/rabbitmq.md).
+ * paused or lost power down until it is restarted (docs/systems/rabbitmq.md).
  */
 const DEFECTS =
   /failed_to_start_child,rabbit_mgmt_external_stats|Global hang workaround: global state on/;
