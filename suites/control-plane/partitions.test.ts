@@ -58,7 +58,7 @@ test(
   onlyVrrpSplits,
 );
 
-// All three broker nodes resume at once. On some hosts one of them then hangs in every run, so the test cannot
+// All three broker nodes resume at once. On some hosts one of them then hangs in most runs, so the test cannot
 // wait for a run without that. The other two nodes are still read, and a loss on them fails the test.
 test(
   'without a management network every controller takes the virtual IPs, and only after a promotion are writes found lost',
