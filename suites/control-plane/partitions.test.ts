@@ -17,10 +17,7 @@ function onlyVrrpSplits({ verdict }: Report): void {
 /** The broker node of a partitioned controller pauses, and may then stay down. VRRP must split all the same. */
 function aBrokerNodeStayedDown(report: Report): Outcome | undefined {
   const outcome = aNodeStayedDown(report);
-  if (outcome === undefined) return undefined;
-  const down = report.history.events.of('phase').flatMap((phase) => phase.down ?? []);
-  expect(down.filter(({ service }) => service !== 'rabbitmq')).toEqual([]);
-  return { ...outcome, failsBy: [...outcome.failsBy, 'two-primaries'] };
+  return outcome && { ...outcome, failsBy: [...outcome.failsBy, 'two-primaries'] };
 }
 
 /** The promotions that lose writes (docs/systems/control-plane.md), and how many at 25 a second. */

@@ -1,3 +1,4 @@
+import { stayingDown } from '../../lib/core/verdict/down-nodes.ts';
 import { loggedBy } from './logs.ts';
 import type { Variation } from './outcome.ts';
 
@@ -16,6 +17,9 @@ export const aNodeStayedDown: Variation = (report) => {
   const machines = loggedBy(report, DEFECTS);
   const down = report.history.events.of('phase').flatMap((phase) => phase.down ?? []);
   if (!down.some(({ machine }) => machines.includes(machine))) return undefined;
+  // `nodes-down` counts all services together, and the defect explains only the broker.
+  if ([...down, ...stayingDown(report.history)].some(({ service }) => service !== 'rabbitmq'))
+    return undefined;
   const asserted = report.verdict.judgements.filter(
     ({ measure }) => measure.name === 'rto.redundancy',
   );
