@@ -1,6 +1,5 @@
 import { isIPv4 } from 'node:net';
 import { z } from 'zod';
-import type { Clock } from '../../core/async/clock.ts';
 import type { PollResult } from '../../core/async/eventually.ts';
 import type { GatewayPlan } from '../../core/cluster/machine.ts';
 import { codeOf, HarnessError, messageOf } from '../../core/errors/errors.ts';
@@ -10,6 +9,7 @@ import type { Endpoint } from '../endpoint.ts';
 import type { GatewayRequest } from '../gateway/request.ts';
 import type { Members } from '../members.ts';
 import { ask } from './access.ts';
+import { keyTypeError, type UnreadableKey, unreadableKeyIn } from './key-type.ts';
 import type { CephOptions } from './options.ts';
 
 export const GATEWAY: Omit<GatewayPlan, 'name'> = { image: 'ceph', command: ['gateway.py'] };
@@ -41,12 +41,15 @@ export interface LaterLogins {
   logInAgain(): Promise<void>;
   /** Later logins use the files as they are now. */
   readFiles(): Promise<void>;
+  /** Rejects if a login has failed because a step has given the keyring a type of key that our client cannot read. */
+  assertReadableKeys(): Promise<undefined>;
 }
 
 interface Login {
   readonly request: GatewayRequest;
   /** Undefined if none was found. */
   readonly keyringPath: string | undefined;
+  readonly unreadableKey: UnreadableKey | undefined;
 }
 
 interface Refusal {
@@ -58,6 +61,7 @@ interface Refusal {
  * Connects the gateway with the deployment's own files.
  *
  * @throws HarnessError `LOGIN_REFUSED` if a file is missing, or the monitors refuse the key
+ * @throws HarnessError `UNSUPPORTED` if our client cannot read the key
  */
 export async function logIn(
   options: LoginOptions,
@@ -68,6 +72,8 @@ export async function logIn(
   const poll = async (): Promise<PollResult<Login>> => {
     const outcome = await tryLogin(options);
     if ('request' in outcome) return { done: outcome };
+    if ('entity' in outcome)
+      throw await keyTypeError(outcome, { name, services: waiting.services });
     const { message, hint } = outcome;
     refusedAt ??= waiting.clock.now();
     if (waiting.clock.now() - refusedAt < REFUSED_FOR_MS) return { state: message };
@@ -75,15 +81,20 @@ export async function logIn(
   };
   const what = `the monitors of ${name} accept a login`;
   const first = await whileRunning(what, poll, { ...waiting, everyMs: 500 });
-  return laterLogins(first, options, waiting.clock);
+  return laterLogins(first, options, waiting);
 }
 
 /** A step may change the files. Reading them is slow, and a fault may block it, so no login waits for that. */
-function laterLogins(first: Login, options: LoginOptions, clock: Clock): LaterLogins {
+function laterLogins(
+  first: Login,
+  options: LoginOptions,
+  { clock, services }: StartupWaitOptions,
+): LaterLogins {
   const { gateway, members } = options;
   let login = first;
   let readAt = Number.NEGATIVE_INFINITY;
   let revision: unknown;
+  let unreadable: UnreadableKey | undefined;
   const readFiles = async (): Promise<void> => {
     [readAt, revision] = [clock.now(), members.revised?.()?.options];
     const now = await readLogin(options).catch(() => undefined);
@@ -92,11 +103,16 @@ function laterLogins(first: Login, options: LoginOptions, clock: Clock): LaterLo
   };
   return {
     readFiles,
+    assertReadableKeys: async () => {
+      if (unreadable) throw await keyTypeError(unreadable, { name: members.name, services });
+    },
     logInAgain: async () => {
       if (revision !== members.revised?.()?.options) void readFiles();
+      const { request, unreadableKey } = login;
       try {
-        await ask(gateway, { ...login.request, do: 'log_in' }, z.null(), ANSWER_WITHIN_MS);
+        await ask(gateway, { ...request, do: 'log_in' }, z.null(), ANSWER_WITHIN_MS);
       } catch (error) {
+        if (codeOf(error) === 'REFUSED') unreadable ??= unreadableKey;
         if (clock.now() - readAt >= READ_EVERY_MS) void readFiles();
         throw error;
       }
@@ -105,7 +121,7 @@ function laterLogins(first: Login, options: LoginOptions, clock: Clock): LaterLo
 }
 
 /** It also tries without a keyring, because only the monitors know whether they need one. */
-async function tryLogin(options: LoginOptions): Promise<Login | Refusal> {
+async function tryLogin(options: LoginOptions): Promise<Login | Refusal | UnreadableKey> {
   const { members, gateway } = options;
   const servers = [...members.monitors, ...members.nodes];
   const machines = shortList([...new Set(servers.map(({ machine }) => machine))]);
@@ -121,6 +137,7 @@ async function tryLogin(options: LoginOptions): Promise<Login | Refusal> {
     return login;
   } catch (error) {
     if (codeOf(error) !== 'REFUSED') throw error;
+    if (login.unreadableKey !== undefined) return login.unreadableKey;
     if (keyringPath === undefined) return missing('keyring');
     return {
       message: `expected the monitors to accept ${request['user']} with ${keyringPath}, but: ${messageOf(error)}`,
@@ -149,7 +166,11 @@ async function readLogin(options: LoginOptions): Promise<Login | undefined> {
       ),
     ),
   };
-  return { request, keyringPath: keyring?.path };
+  return {
+    request,
+    keyringPath: keyring?.path,
+    unreadableKey: keyring && unreadableKeyIn(keyring),
+  };
 }
 
 async function fileOf(

@@ -12,7 +12,9 @@ const WITHIN_MS = 3_000;
  * So new clients log in beside the load, and the first client of each workload is down while none succeeds.
  * One alone may fail by chance, because librados tries only some of the addresses at a time.
  */
-export function withNewClients(logins: () => LaterLogins): (model: DataModel) => DataModel {
+export function withNewClients(
+  logins: () => Pick<LaterLogins, 'logInAgain' | 'readFiles'>,
+): (model: DataModel) => DataModel {
   let startedAt = Number.NEGATIVE_INFINITY;
   /** The start of the first attempt after the last success. */
   let waitingSince: number | undefined;

@@ -29,6 +29,10 @@ export function cephSystem(members: Members, options: CephOptions): ProtocolSyst
   const withOsds = members.nodes.map(({ machine }) => machine);
   const keeps = (machine: string): boolean => withOsds.includes(machine);
   const needingLogins = withNewClients(cluster);
+  const assertGatewayWorks = async (): Promise<undefined> => {
+    await cluster().gateway.assertRunning();
+    await cluster().assertReadableKeys();
+  };
   return {
     connect: async (machines, waiting) => {
       connected = await connectCluster({ members, options }, machines, waiting);
@@ -50,9 +54,7 @@ export function cephSystem(members: Members, options: CephOptions): ProtocolSyst
     }),
     minPollIntervalMs: POLL_MS,
     redundancy: clusterRedundancy,
-    healthChecks: async () => [
-      { name: `${name}/gateway`, needs: [], check: cluster().gateway.assertRunning },
-    ],
+    healthChecks: async () => [{ name: `${name}/gateway`, needs: [], check: assertGatewayWorks }],
     traffic: {
       includesPolls: false,
       count: () => copiesByMachine(cluster(), members).catch(() => new Map()),
