@@ -14,6 +14,8 @@ export interface PlatformPlan {
   readonly needs?: readonly Capability[];
   /** The size of a machine's disks, if the user sets it. */
   readonly diskMiB?: number;
+  /** Set if each machine has one disk, which without `diskMiB` shows far more space than a run may use. */
+  readonly hasThinDisks?: true;
   /** The devices of a machine's further disks. */
   devicesOf?(machine: string): readonly string[];
   /** The images that Blackstart builds for it. By default, those that the services name. */

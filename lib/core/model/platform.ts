@@ -102,6 +102,8 @@ export interface Platform {
    * measured.
    */
   readonly isBusy?: () => boolean;
+  /** Aborts with a `HarnessError` if the platform notices that the run cannot go on. */
+  readonly failed?: AbortSignal;
   /** Returns an error if the platform itself has failed. */
   diagnose(): Promise<HarnessError | undefined>;
   provision(topology: Topology, options: ProvisionOptions): Promise<Cluster>;

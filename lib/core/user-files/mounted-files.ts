@@ -4,7 +4,7 @@ import { dirname, extname, join } from 'node:path';
 import { codeOf, UsageError } from '../errors/errors.ts';
 import { sum } from '../lists.ts';
 
-/** Mounted files are copied for each run, to disks of 2 GiB. */
+/** Mounted files are copied for each run, to disks that are usually in memory. */
 export const MAX_MOUNTED = { files: 20_000, mib: 512 };
 
 /** A file, folder or link that a container gets from this host. */

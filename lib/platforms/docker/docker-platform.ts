@@ -64,10 +64,12 @@ export function dockerPlatform(
   const { docker, versions, keep } = options;
   const containers = new Map<string, string>();
   const monitor = monitorDocker({ docker, containers, hint: DOCKER_GONE_HINT });
+  const failure = new AbortController();
   let disk: DiskWatch | undefined;
   return {
     versions,
     ...monitor,
+    failed: failure.signal,
     vitals: () => ({ ...monitor.vitals(), diskWaitMaxMs: disk?.takeWaitMs() ?? null }),
     provision: async (topology, provisioning) => {
       collectGarbageNow();
@@ -76,7 +78,7 @@ export function dockerPlatform(
       unfinished.use(useRealTimePriority());
       const cluster = await build(
         topology,
-        { ...options, buildCluster, containers, isHostBusy: monitor.isBusy },
+        { ...options, buildCluster, containers, failure, isHostBusy: monitor.isBusy },
         provisioning,
         unfinished,
       );
@@ -105,6 +107,7 @@ interface BuildOptions extends DockerPlatformOptions {
   readonly buildCluster: BuildCluster;
   /** Is filled with the names of services (machine/service) by container id. */
   readonly containers: Map<string, string>;
+  readonly failure: AbortController;
   readonly isHostBusy: Platform['isBusy'];
 }
 
@@ -137,6 +140,7 @@ async function build(
         medium,
         disks,
         topology,
+        onFull: (error) => options.failure.abort(error),
       }).then((started) => cleanUp.use(started))
     : undefined;
   const building: Building = {

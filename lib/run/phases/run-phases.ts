@@ -38,7 +38,9 @@ export async function runPhases(scenario: Scenario, options: RunPhasesOptions): 
       timeline,
       driver,
       onRestart,
+      signal: AbortSignal.any([options.signal ?? [], platform.failed ?? []].flat()),
     });
+    platform.failed?.throwIfAborted();
     recorder.record({ t: timeline.now(), type: 'end', outcome: 'complete', ...results, ...seen });
   } catch (thrown) {
     const failure = await diagnose(thrown, timeline, options);
@@ -66,7 +68,7 @@ async function diagnose(
 ): Promise<Pick<EventOf<'end'>, 'outcome' | 'error'>> {
   const outcome = signal?.aborted === true ? 'interrupted' : 'error';
   const platformFailure = outcome === 'error' ? await platform.diagnose() : undefined;
-  const error = describeError(platformFailure ?? thrown, folder);
+  const error = describeError(platformFailure ?? platform.failed?.reason ?? thrown, folder);
   if (outcome === 'error') {
     // Sampling starts with the load, so only this sample can show that the host was too slow for
     // the cluster to form.

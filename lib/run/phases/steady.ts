@@ -2,6 +2,7 @@ import type { KeySetting } from '../../core/history/format/cluster-events.ts';
 import { whyNotPredicted } from '../../core/model/versioned.ts';
 import { type Baseline, healthyIn, takeBaseline } from './baseline.ts';
 import { enterPhase, type PhaseDetails, type RunContext } from './context.ts';
+import { withDiskRemedy } from './disk-remedy.ts';
 import type { FormedCluster } from './form.ts';
 import { awaitHealthy, type Health, type HealthSources } from './health.ts';
 import { askKeySettings } from './key-settings.ts';
@@ -101,6 +102,7 @@ async function awaitSteady(
     t: timeline.now(),
     type: 'steadiness',
     ...health,
+    detail: withDiskRemedy(health.detail, context.scenario.topology),
     ...failing,
     ...passing,
     ...(keySettings.length > 0 && { keySettings }),

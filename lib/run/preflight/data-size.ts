@@ -2,7 +2,8 @@ import { UsageError } from '../../core/errors/errors.ts';
 import { sum } from '../../core/lists.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { CANNOT_BE_FILLED } from '../../core/schema/preload.ts';
-import { type DiskStoreMedium, diskMiBOf } from '../../platforms/docker/disks/store.ts';
+import { roomMiBOf } from '../../platforms/docker/disks/sizes.ts';
+import type { DiskStoreMedium } from '../../platforms/docker/disks/store.ts';
 import { memoryAvailableMiB, type Needs, needsOf } from '../../platforms/docker/setup/preflight.ts';
 import { machinesOf } from '../phases/chaos/plan-faults.ts';
 
@@ -39,14 +40,16 @@ export function checkDataSize(scenario: Scenario): void {
       hint: 'Remove the setting.',
     });
   const own = topology.platform?.diskMiB;
-  const available = own ?? diskMiBOf(topology);
+  const available = own ?? roomMiBOf(topology);
   for (const [machine, copies] of Map.groupBy(copiesIn(scenario), (one) => one.machine)) {
     const needed = sum(copies, ({ diskMiB }) => diskMiB);
     if (needed <= available) continue;
     throw new UsageError(
       `the data does not fit on the disk of ${machine}: ${available} MiB available, ${needed} MiB needed with its logs`,
       {
-        hint: own ? `${SMALLER_DATA} Or raise \`diskSize\`.` : 'Lower `mib` of the write steps.',
+        hint: own
+          ? `${SMALLER_DATA} Or raise \`diskSize\`.`
+          : `Lower \`mib\` of the write steps.${topology.platform?.hasThinDisks ? ' Or set `diskSize`.' : ''}`,
       },
     );
   }

@@ -1,14 +1,11 @@
 import { z } from 'zod';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { diskSize, mibOfDisk } from '../../../core/schema/disk-size.ts';
 import { suggestion } from '../../../core/text/suggest.ts';
 import type { PlannedDisk, PlannedHost } from '../plan.ts';
 import type { Inventory } from '../project/inventory.ts';
 import { disksIn, PAGE } from './device-names.ts';
 import { lackOfDevice } from './kernel-features.ts';
-
-export const diskSize = z
-  .string()
-  .regex(/^[1-9]\d{0,2} ?GiB$/, { error: 'expected a size from 1GiB to 999GiB' });
 
 export const disksOption = z
   .record(z.string(), z.union([z.array(z.string()).readonly(), z.record(z.string(), diskSize)]))
@@ -53,7 +50,7 @@ export function withDisks(
 
 function diskOf(device: string, size: string): PlannedDisk {
   const [whole] = disksIn(device);
-  if (whole === device) return { device, mib: Number.parseInt(size, 10) * 1_024 };
+  if (whole === device) return { device, mib: mibOfDisk(size) };
   const lack = lackOfDevice(device);
   throw new UsageError(
     `disks: expected a whole disk such as /dev/sdb, found '${device}'${lack ? `; ${lack}` : ''}`,

@@ -1,7 +1,8 @@
 import { z } from 'zod';
+import { diskSize } from '../../../core/schema/disk-size.ts';
 import { fileOrFolder } from '../../../core/schema/folder.ts';
 import { controllerOptions, playbook } from '../controller/options.ts';
-import { diskSize, disksOption } from '../disks/option.ts';
+import { disksOption } from '../disks/option.ts';
 import { newHostsOption } from '../new-hosts/option.ts';
 import { IMAGE_NAMES } from './images.ts';
 

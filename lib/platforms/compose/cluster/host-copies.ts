@@ -99,7 +99,7 @@ async function runCopier(
   await copier.remove({ force: true });
   if (exitCode === 0) return;
   throw new HarnessError('DISK', `the mounted files could not be copied: ${output.trim()}`, {
-    hint: "A machine's disk has 2 GiB.",
+    hint: 'If a disk is full, raise `diskSize`.',
   });
 }
 

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { z } from 'zod';
 import type { DeploymentPlatform } from '../../../core/deployment/platform.ts';
+import { diskSize } from '../../../core/schema/disk-size.ts';
 import { file } from '../../../core/schema/folder.ts';
 import { fingerprintOf } from '../project/fingerprint.ts';
 import { inputsOf } from '../project/inputs.ts';
@@ -34,6 +35,11 @@ const options = z.strictObject({
     .describe(
       'A shell script that applies a change to the running project, in the gate and in the step `apply` (docs/apply.md). Default: docker compose up.',
     ),
+  diskSize: diskSize
+    .exactOptional()
+    .describe(
+      'The size of each machine’s disk, which it may fill. Default: thin disks of at least 64GiB; see docs/compose.md.',
+    ),
   machines: z
     .record(z.string().regex(/^[a-zA-Z0-9][\w-]*$/), machineSchema)
     .exactOptional()
@@ -47,10 +53,14 @@ export const composeDeployment: DeploymentPlatform<z.output<typeof options>, Com
   wording: WORDING,
   options,
   pathOptions: ['files', 'envFiles'],
-  read: ({ files, envFiles = [], profiles = [], machines, rollout }) => {
+  read: ({ files, envFiles = [], profiles = [], machines, rollout, diskSize }) => {
     const absolute = (paths: readonly string[]) => paths.map((path) => resolve(path));
     const source = { files: absolute(files), envFiles: absolute(envFiles), profiles };
-    return userProject(readProject(source), machines, rollout && resolve(rollout));
+    return userProject(readProject(source), {
+      machines,
+      diskSize,
+      rollout: rollout && resolve(rollout),
+    });
   },
   init: composeInit,
   makeRoom,

@@ -60,7 +60,7 @@ export function proposalFor(read: ReadProject): Proposal {
   const paths = (some: readonly string[]) => inline(some.map((path) => relative('.', path)));
   return {
     options: { ...read.source, machines },
-    project: userProject(read, machines),
+    project: userProject(read, { machines }),
     sourceLines: [
       `files: ${paths(files)}`,
       ...(envFiles.length > 0 ? [`envFiles: ${paths(envFiles)}`] : []),

@@ -5,6 +5,7 @@ import { allParts } from '../../../core/cluster/parts.ts';
 import { credentialText, firstLine, type UserProject } from '../../../core/deployment/project.ts';
 import { planScript } from '../../../core/deployment/script.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { mibOfDisk } from '../../../core/schema/disk-size.ts';
 import { maskerOf } from '../../../core/text/masker.ts';
 import { assertNoDriveLetter } from '../project/drive-letter.ts';
 import { assertNoHostAccess, mountedFiles } from '../project/host-access.ts';
@@ -39,11 +40,17 @@ export function readProject(source: ComposeSource): ReadProject {
   }
 }
 
+/** The settings of a topology that say how its project is run. */
+interface RunSettings {
+  readonly machines?: PlacementOptions['machines'] | undefined;
+  readonly rollout?: string | undefined;
+  readonly diskSize?: string | undefined;
+}
+
 /** A resolved project as a deployment sees it. */
 export function userProject(
   read: ReadProject,
-  machines: PlacementOptions['machines'] = {},
-  rollout?: string,
+  { machines = {}, rollout, diskSize }: RunSettings = {},
 ): UserProject {
   const { source, project, files } = read;
   const services = describedServices(read);
@@ -95,6 +102,8 @@ export function userProject(
         parts: { has: [...allParts, 'apply', 'members'] },
         images: [],
         startsServices: true,
+        hasThinDisks: true,
+        ...(diskSize && { diskMiB: mibOfDisk(diskSize) }),
         refuseUpgrade: (step) => refuseUpgrade(step, plan.containers),
         source,
         project,

@@ -92,7 +92,7 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
     DriverOpts: {
       type: 'ext4',
       device: disk.device,
-      o: `errors=remount-ro${barriers === 'off' ? ',nobarrier' : ''}`,
+      o: `errors=remount-ro${barriers === 'off' ? ',nobarrier' : ''}${diskStore.isThin ? ',discard' : ''}`,
     },
     Labels: { ...labels },
   });
@@ -257,8 +257,6 @@ async function fill(inMounter: InMounter): Promise<void> {
   const script = [
     `free=$(df --output=avail -B1 /disk | tail -n 1)`,
     `fallocate -l $((free - 1048576)) ${FILLING}`,
-    // Fill the rest block by block, because services that run as root can use the reserved blocks
-    // too.
     `dd if=/dev/zero of=${FILLING} oflag=append conv=notrunc bs=4096 2>/dev/null`,
     'true',
   ].join('; ');

@@ -3,13 +3,14 @@ import { z } from 'zod';
 import { ALIASES, withCurrentNames } from '../../../core/aliases.ts';
 import type { CacheLoss, CacheLossPolicy } from '../../../core/cluster/disk.ts';
 import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
-import { sum } from '../../../core/lists.ts';
 import type { Topology } from '../../../core/model/topology.ts';
 import type { Environment } from '../api/endpoint.ts';
 import { withoutNetwork } from '../api/no-network.ts';
 import { type Agent, startAgent } from '../machines/agent.ts';
 import { HARDWARE_SHARES } from '../machines/cpu-shares.ts';
 import { watchHostSyncs } from './host-syncs.ts';
+import { diskSizesOf, USUAL_SIZES } from './sizes.ts';
+import { watchThinDisks } from './thin-disks.ts';
 
 export interface DiskStoreOptions {
   readonly docker: Docker;
@@ -21,8 +22,10 @@ export interface DiskStoreOptions {
   readonly medium: DiskStoreMedium;
   /** Whether the disks support fault injection and have a drive cache. */
   readonly disks: 'plain' | 'faulty';
-  /** Its disks get room for its `preloadMiB`. */
+  /** It determines the sizes of the disks. */
   readonly topology?: Topology;
+  /** Called if thin disks hold more than the store has room for. */
+  readonly onFull?: (error: HarnessError) => void;
 }
 
 export type DiskStoreMedium = 'memory' | 'disk';
@@ -63,6 +66,8 @@ export interface StoredDisk {
 export interface DiskStore extends Disposable {
   readonly container: Docker.Container;
   readonly medium: DiskStoreMedium;
+  /** Whether its disks are larger than it is. They must then give back the space of deleted files. */
+  readonly isThin: boolean;
   /** The clock times at which a `sync` outside the machines has flushed all disks. */
   readonly hostSyncs: readonly number[];
   /** The image of a machine's disk, in that container. Its snapshot has the suffix `.cut`. */
@@ -73,17 +78,6 @@ export interface DiskStore extends Disposable {
   attach(machine: string, options?: { readonly rawMiB: number }): Promise<StoredDisk>;
 }
 
-/** The maximum size of all disks of a run together. Only written data takes space. */
-const DISK_STORE_MIB = 16_384;
-
-/** As in images/machine/rack. */
-const EMPTY_DISK_MIB = 2_048;
-
-/** The size of a new disk. A machine that is filled has as much free space as one that is not. */
-export const diskMiBOf = ({ systems }: Topology): number =>
-  EMPTY_DISK_MIB +
-  sum(systems, ({ bulk, preloadMiB = 0 }) => Math.ceil(preloadMiB * (bulk?.cost.disk ?? 0)));
-
 /**
  * The privileges that the disk store and the probe need. A privileged container would have more,
  * and cannot be started if the Docker daemon itself lacks a capability.
@@ -92,7 +86,7 @@ const PRIVILEGES = {
   CapAdd: ['SYS_ADMIN', 'NET_ADMIN', 'NET_RAW', 'IPC_LOCK'],
   SecurityOpt: ['apparmor=unconfined', 'seccomp=unconfined'],
   DeviceCgroupRules: ['b 7:* rmw', 'c 10:* rmw'],
-  Tmpfs: { '/rack-memory': `size=${DISK_STORE_MIB}m` },
+  Tmpfs: { '/rack-memory': `size=${USUAL_SIZES.storeMiB}m` },
 } satisfies Docker.HostConfig;
 
 /** Lets the server of a faulty disk avoid a deadlock when memory is short. Docker in a container may lack it. */
@@ -138,7 +132,7 @@ const CLEAR_DISK_FAULTS = 'for dials in /dials/*/dials; do echo clear > $dials; 
 
 /** Starts the disk store. Its container and loop devices are removed with the rest of the run. */
 export async function startDiskStore(options: DiskStoreOptions): Promise<DiskStore> {
-  const { docker, run, image, labels, medium, disks, topology } = options;
+  const { docker, run, image, labels, medium, disks, topology, onFull } = options;
   const container = await startWithDiskPrivileges(docker, {
     name: `blackstart-${run}-rack`,
     Image: image,
@@ -151,23 +145,30 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
   const agent = await startAgent(docker, container, { finally: CLEAR_DISK_FAULTS });
   await runInDiskStore(agent, ['mount', '-t', 'devtmpfs', 'devtmpfs', '/dev']);
   const folder = medium === 'memory' ? '/rack-memory' : '/rack-disk';
-  const own = await runInDiskStore(agent, ['rack', 'open', run, folder, String(DISK_STORE_MIB)]);
-  const grow = async (byMiB: number): Promise<void> => {
-    await runInDiskStore(agent, ['rack', 'grow', own, String(byMiB)]);
-  };
-  if (topology !== undefined && diskMiBOf(topology) > EMPTY_DISK_MIB) {
-    await grow(topology.machines.length * diskMiBOf(topology));
-    await runInDiskStore(agent, ['resize2fs', '-f', '/rack/empty', `${diskMiBOf(topology)}M`]);
-  }
+  const { storeMiB, diskMiB, thinRoomMiB } =
+    topology === undefined ? USUAL_SIZES : diskSizesOf(topology, await memoryMiBOf(docker));
+  const own = await runInDiskStore(agent, [
+    'rack',
+    'open',
+    run,
+    folder,
+    `${storeMiB}`,
+    `${diskMiB}`,
+  ]);
   const kind = disks === 'faulty' ? ['faulty'] : [];
   const fileOf = (machine: string): string => `/rack/blackstart-${run}~${machine}`;
   const syncs = watchHostSyncs(await mountIdleDisk(agent, run));
+  const thin =
+    thinRoomMiB === undefined ? undefined : watchThinDisks(agent, { roomMiB: thinRoomMiB, onFull });
   return {
     container,
     medium,
+    isThin: thin !== undefined,
     hostSyncs: syncs.times,
     fileOf,
-    grow,
+    grow: async (byMiB) => {
+      await runInDiskStore(agent, ['rack', 'grow', own, String(byMiB)]);
+    },
     attach: async (machine, size) => {
       const file = fileOf(machine);
       if (size) await runInDiskStore(agent, ['truncate', `--size=${size.rawMiB}M`, file]);
@@ -203,17 +204,23 @@ export async function startDiskStore(options: DiskStoreOptions): Promise<DiskSto
       };
     },
     [Symbol.dispose]: () => {
+      thin?.[Symbol.dispose]();
       syncs[Symbol.dispose]();
       agent[Symbol.dispose]();
     },
   };
 }
 
-/** Returns its device. No machine can have its name, and the kernel does not fill its inode tables in the background. */
+async function memoryMiBOf(docker: Docker): Promise<number> {
+  const { MemTotal: bytes }: { readonly MemTotal: number } = await docker.info();
+  return Math.ceil(bytes / 2 ** 20);
+}
+
+/** Returns its device. No machine can have its name. */
 async function mountIdleDisk(agent: Agent, run: string): Promise<string> {
   const device = `/dev/loop${await runInDiskStore(agent, ['rack', 'attach', run, '+idle'])}`;
-  await runInDiskStore(agent, ['mount', '-t', 'ext4', '-o', 'noinit_itable', device, '/srv']);
-  // The first mount after a resize leaves a transaction, whose commit would look like a sync of the host.
+  await runInDiskStore(agent, ['mount', '-t', 'ext4', device, '/srv']);
+  // The first mount may leave a transaction, whose commit would look like a sync of the host.
   await runInDiskStore(agent, ['sync', '--file-system', '/srv']);
   return device;
 }

@@ -7,6 +7,7 @@ import type { Scenario } from '../../../core/model/scenario.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { whyNotFilled } from '../../../core/verdict/stored-data.ts';
 import type { RunContext } from '../context.ts';
+import { withDiskRemedy } from '../disk-remedy.ts';
 import type { PlacedSystem } from '../load/loads.ts';
 import { type Contents, checkData } from './check-data.ts';
 import { writeRecords } from './write-records.ts';
@@ -87,7 +88,7 @@ export function clusterData(systems: readonly PlacedSystem[], options: Options):
 
 async function fill(
   { placed: { system, machines }, name, bulk, contents: { batches } }: Store,
-  { clock, timeline, recorder, progress, signal }: Options,
+  { scenario, clock, timeline, recorder, progress, signal }: Options,
 ): Promise<string | undefined> {
   const { preloadMiB = 0 } = system;
   if (preloadMiB === 0) return undefined;
@@ -103,7 +104,9 @@ async function fill(
     wantedMiB: preloadMiB,
     mib,
     tookMs: Math.round(clock.now() - startedAt),
-    ...(error !== undefined && { error: withoutSecrets(error).text }),
+    ...(error !== undefined && {
+      error: withDiskRemedy(withoutSecrets(error).text, scenario.topology),
+    }),
   };
   recorder.record(event);
   return whyNotFilled(event);
