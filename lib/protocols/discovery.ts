@@ -25,7 +25,7 @@ export interface Discovery {
   largeMessage?(access: Access, number: number): string;
   /** The TCP port of the server that answers, if it gets the request over a Unix socket, and so from a proxy. */
   portBehindSocket?(access: Access): Promise<number | undefined>;
-  /** The places for the workload's data, the best first. `ports` has every port of the first node. */
+  /** The places for the workload's data, the best first. `ports` has every port of the nodes. */
   places?(
     nodes: readonly Access[],
     ports: readonly Access[],

@@ -69,6 +69,8 @@ export interface ProtocolSystem extends Omit<System, 'name' | 'after' | 'form' |
   readonly connect?: (machines: readonly Machine[], waiting: StartupWaitOptions) => Promise<void>;
   /** Finds out what the credentials allow, once every node has accepted them. */
   readonly inspect?: (machines: readonly Machine[], waiting?: StartupWaitOptions) => Promise<void>;
+  /** Whether `inspect` has found a way to see the roles. By default it has, unless there is a note. */
+  readonly hasRoles?: () => boolean;
 }
 
 /** A server is up, and rejects the credentials. */

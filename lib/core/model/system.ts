@@ -40,6 +40,8 @@ export interface Observation {
   readonly retiredVoters?: readonly string[];
   /** Set by the run for a new node that has not been seen in its cluster yet. */
   readonly isJoining?: true;
+  /** Set if the node cannot be asked for its role, so that only another node reports it. */
+  readonly isIndirect?: true;
   /** Set while it sends its whole state to another node. */
   readonly isDonor?: true;
   /**

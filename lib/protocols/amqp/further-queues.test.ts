@@ -4,7 +4,10 @@ import { countingQueues, withFurtherQueues } from './further-queues.ts';
 
 const ALL = ['a', 'b', 'c'];
 
-function cluster() {
+/** Without `status`, its API lacks the positions, as before RabbitMQ 3.13. */
+function cluster(
+  status: () => unknown = () => Promise.reject(Object.assign(new Error(), { code: 'HTTP_400' })),
+) {
   const state = { online: ALL, output: '"positions:0"', commands: 0, count: 1, now: 0 };
   const watcher = countingQueues(
     {
@@ -14,7 +17,10 @@ function cluster() {
     {
       queuePath: '%2f/messages',
       machineOf: String,
-      get: async () => [{ name: 'old-1', members: ALL, online: state.online }],
+      get: async (path) =>
+        path === 'queues/quorum/%2f/old-1/status'
+          ? status()
+          : [{ name: 'old-1', members: ALL, online: state.online }],
       exec: async () => Object.assign(state, { commands: state.commands + 1 }),
     },
     { prefix: 'old-', copies: 3, count: () => state.count },
@@ -54,4 +60,32 @@ test('a queue that a step declares does not interrupt the redundancy', async () 
   const { polls } = cluster();
   expect(await polls({ count: 0 })).toEqual([true, true, true]);
   expect(await polls({ count: 1 })).toEqual([true, true, true]);
+});
+
+/** A row of rabbit_quorum_queue:status/1 in RabbitMQ 4.3. */
+const member = (node: string, index: number | '') => ({
+  'Node Name': node,
+  'Raft State': index === '' ? 'noproc' : 'follower',
+  Membership: index === '' ? '' : 'voter',
+  'Last Log Index': index,
+  'Last Written': index,
+  'Last Applied': index,
+  'Commit Index': index,
+  'Snapshot Index': index === '' ? '' : -1,
+  Term: index === '' ? '' : 1,
+  'Machine Version': 8,
+});
+
+test.for([
+  ['is behind', member('c', 7)],
+  ['has no process', member('c', '')],
+  ['does not respond in 3.13', { 'Node Name': 'c', 'LastLog Index': '', 'Commit Index': '' }],
+] as const)('the API shows a member that %s, and no command runs', async ([, behind]) => {
+  let third: object = behind;
+  const { state, polls, watcher } = cluster(() => [member('a', 90), member('b', 90), third]);
+  expect(await polls({ output: '"positions:1"' })).toEqual([false, false, false]);
+  expect((await watcher.observe()).state).toEqual({ queuesInSync: 0 });
+  third = member('c', 90);
+  expect((await polls({})).at(-1)).toBe(true);
+  expect(state.commands).toBe(0);
 });

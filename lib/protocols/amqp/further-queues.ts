@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
 import type { System, Watcher } from '../../core/model/system.ts';
 import { type ManagementApi, vhostPathOf } from './node-status.ts';
-import { countLagging } from './quorum-status.ts';
+import { laggingFromApi, laggingFromCommand } from './quorum-status.ts';
 
 /** The queues with bulk data. No client uses them. */
 export interface FurtherQueues {
@@ -47,8 +47,8 @@ export const withFurtherQueues =
 
 /**
  * Listing many queues is slow, so only the node of the workload's leader does it, in the background. A member of a
- * quorum queue is `online` as soon as its process runs. After each change in the cluster, a command therefore compares
- * the logs until they agree.
+ * quorum queue is `online` as soon as its process runs. After each change in the cluster, the logs are therefore
+ * compared until they agree.
  */
 export function countingQueues(
   watcher: Watcher,
@@ -110,10 +110,13 @@ async function countInSync(
   const [node, peer] = complete[0]?.online ?? [];
   if (complete.length < count()) view.logsAgree = false;
   else if (node && peer && !view.logsAgree && view.failures < COMMAND_ATTEMPTS) {
-    const lagging = await countLagging(api, node, prefix).catch((error: unknown) => {
-      view.failures += 1;
-      throw error;
-    });
+    const names = complete.map(({ name }) => name);
+    const lagging =
+      (await laggingFromApi(api, names)) ??
+      (await laggingFromCommand(api, node, prefix).catch((error: unknown) => {
+        view.failures += 1;
+        throw error;
+      }));
     [view.failures, view.logsAgree] = [0, lagging === 0];
     return complete.length - lagging;
   }

@@ -20,7 +20,7 @@ export async function quorumChecks(
     (queue) => (queue?.voters ?? 0) > 1,
     () => true,
   );
-  if (!isReplicated || (await statusFromApi(api))) return [];
+  if (!isReplicated || (await statusFromApi(api).catch(() => undefined))) return [];
   return [
     {
       name: `${system}/redundancy`,

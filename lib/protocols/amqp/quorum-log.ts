@@ -40,7 +40,7 @@ export function viewQuorumLog(api: ManagementApi, clock: Pick<Clock, 'now'>): Qu
   };
   const refresh = async (fallback: typeof byCommand | undefined): Promise<void> => {
     pending = 'request';
-    const reported = await statusFromApi(api);
+    const reported = await statusFromApi(api).catch(() => undefined);
     isInApi ||= reported !== undefined;
     const status = isInApi ? reported : await fallback?.();
     [pending, answeredAt] = [undefined, clock.now()];

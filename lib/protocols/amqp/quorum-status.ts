@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ExecResult, Service } from '../../core/cluster/service.ts';
+import { codeOf } from '../../core/errors/errors.ts';
 import { type ManagementApi, vhostPathOf } from './node-status.ts';
 
 /** The Raft log of a quorum queue. */
@@ -10,28 +11,64 @@ export interface QuorumStatus {
 }
 
 /** The indexes of a member that does not respond are empty strings. */
-const indexSchema = z.union([z.number(), z.string().transform(() => -1)]);
+const indexSchema = z.union([z.number(), z.literal('').transform(() => -1)]);
 
 const statusSchema = z.array(
-  z.object({ 'Node Name': z.string(), 'Last Log Index': indexSchema, 'Commit Index': indexSchema }),
+  z
+    .object({
+      'Node Name': z.string(),
+      'Last Log Index': indexSchema.optional(),
+      'Commit Index': indexSchema,
+    })
+    // For a member that does not respond, 3.13 misspells this column.
+    .refine((one) => one['Last Log Index'] !== undefined || one['Commit Index'] < 0, {
+      error: 'expected the column Last Log Index',
+    }),
 );
 
-/** Undefined if the API does not report it, as in RabbitMQ 3. */
+/** Undefined if the API does not report it, as before RabbitMQ 3.13, or if the queue does not exist. */
 export async function statusFromApi({
   get,
   queuePath,
   machineOf,
 }: ManagementApi): Promise<QuorumStatus | undefined> {
-  const answer = await get(`queues/quorum/${queuePath}/status`).catch(() => undefined);
-  const { data: members } = statusSchema.safeParse(answer);
-  return (
-    members && {
-      committed: Math.max(0, ...members.map((one) => one['Commit Index'])),
-      positions: new Map(
-        members.map((one) => [machineOf(one['Node Name']), one['Last Log Index']]),
-      ),
-    }
-  );
+  const answer = await get(`queues/quorum/${queuePath}/status`).catch((error: unknown) => {
+    // An older API takes this for the path of a file, in which it refuses an encoded slash.
+    if (codeOf(error) !== 'HTTP_400') throw error;
+  });
+  if (answer === undefined) return undefined;
+  const members = statusSchema.parse(answer);
+  return {
+    committed: Math.max(0, ...members.map((one) => one['Commit Index'])),
+    positions: new Map(
+      members.map((one) => [machineOf(one['Node Name']), one['Last Log Index'] ?? -1]),
+    ),
+  };
+}
+
+const REQUESTS_AT_ONCE = 8;
+
+/** Counts the quorum queues of which a member lacks committed entries. Undefined if the API does not report that. */
+export async function laggingFromApi(
+  api: ManagementApi,
+  queues: readonly string[],
+): Promise<number | undefined> {
+  const lags = async (name: string): Promise<boolean | undefined> => {
+    const queue = { ...api, queuePath: `${vhostPathOf(api)}/${encodeURIComponent(name)}` };
+    const first = await statusFromApi(queue);
+    if (first === undefined) return undefined;
+    const isBehind = ({ positions }: QuorumStatus): boolean =>
+      positions.values().some((index) => index < first.committed);
+    // The log may have grown between the members' answers.
+    return isBehind(first) && isBehind((await statusFromApi(queue)) ?? first);
+  };
+  let lagging = 0;
+  for (let from = 0; from < queues.length; from += REQUESTS_AT_ONCE) {
+    const found = await Promise.all(queues.slice(from, from + REQUESTS_AT_ONCE).map(lags));
+    if (found.includes(undefined)) return undefined;
+    lagging += found.filter(Boolean).length;
+  }
+  return lagging;
 }
 
 /** erl_call needs 20 ms of CPU time, and the cookie in its usual place. rabbitmqctl starts an Erlang VM. */
@@ -57,7 +94,7 @@ const expression = (queuePath: string): string =>
     ' ',
   );
 
-/** Asks the broker by a command on its machine. Rejects if that fails. */
+/** Asks a broker whose API lacks the positions, by a command on its machine. Rejects if that fails. */
 export async function statusFromCommand({
   get,
   queuePath,
@@ -83,20 +120,20 @@ export async function statusFromCommand({
 
 /** The same for many queues at once. A queue whose members do not all answer counts as lagging. */
 const laggingExpression = (vhost: string, prefix: string): string =>
-  `Column = fun(Name, Keys) ->
-    [V || M <- rabbit_quorum_queue:status(${vhost}, Name), {K, V} <- M, lists:member(K, Keys)] end,
-  Agrees = fun(Q, Name) ->
-    Committed = lists:max([C || C <- Column(Name, [<<"Commit Index">>]), is_integer(C)]),
-    length([I || I <- Column(Name, [<<"Log Index">>, <<"Last Log Index">>]), is_integer(I), I >= Committed])
-      >= length(maps:get(nodes, amqqueue:get_type_state(Q))) end,
-  Asked = [spawn_monitor(fun() -> timer:kill_after(4000), exit(catch Agrees(Q, N)) end)
+  `Column = fun(Members, Keys) -> [V || M <- Members, {K, V} <- M, lists:member(K, Keys), is_integer(V)] end,
+  Agrees = fun(Name) ->
+    Committed = lists:max([0 | Column(rabbit_quorum_queue:status(${vhost}, Name), [<<"Commit Index">>])]),
+    Members = rabbit_quorum_queue:status(${vhost}, Name),
+    length([I || I <- Column(Members, [<<"Log Index">>, <<"Last Log Index">>]), I >= Committed])
+      >= length(Members) end,
+  Asked = [spawn_monitor(fun() -> timer:kill_after(4000), exit(catch Agrees(N)) end)
     || Q <- rabbit_amqqueue:list(${vhost}), {resource, _, _, N} <- [amqqueue:get_name(Q)],
       string:prefix(N, ${prefix}) =/= nomatch],
   "positions:" ++ integer_to_list(length([R || {_, R} <- Asked,
     receive {'DOWN', R, _, _, Answer} -> Answer =/= true end])).`.replaceAll(/\s+/g, ' ');
 
 /** Counts the quorum queues with this prefix of which a member lacks committed entries. Rejects if the command fails. */
-export async function countLagging(
+export async function laggingFromCommand(
   api: ManagementApi,
   node: string,
   prefix: string,

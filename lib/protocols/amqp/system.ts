@@ -1,11 +1,8 @@
-import { type Host, type Machine, serviceOf } from '../../core/cluster/machine.ts';
-import { wordsOf } from '../../core/errors/client-errors.ts';
-import { codeOf, messageOf, UsageError } from '../../core/errors/errors.ts';
+import type { Host, Machine } from '../../core/cluster/machine.ts';
+import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { DataModel, Observation, Redundancy } from '../../core/model/system.ts';
-import { shortLine } from '../../core/text/short-line.ts';
-import { type Endpoint, EndpointAgent } from '../endpoint.ts';
+import type { Endpoint } from '../endpoint.ts';
 import { openFailoverClient } from '../failover-client.ts';
-import { basicAuth, requestHttp } from '../http/request.ts';
 import { currentLogin } from '../login.ts';
 import {
   CONNECT_WITHIN_MS,
@@ -15,24 +12,20 @@ import {
   serversFor,
 } from '../members.ts';
 import { allUp, pollOver } from '../polling.ts';
-import { firstOf, type Server, serverAt, serverOn } from '../servers.ts';
+import { firstOf, type Server, serverOn } from '../servers.ts';
 import { staysUnknown } from '../stays-unknown.ts';
 import { withBulkQueue } from './bulk-queue.ts';
 import { type Amqp, type AmqpLogin, connectAmqp } from './connection.ts';
-import { MANAGEMENT_PORT } from './constants.ts';
-import { type ManagementApi, queueKeySettings, REQUEST_TIMEOUT_MS } from './node-status.ts';
+import { managementOf } from './management.ts';
+import { queueKeySettings } from './node-status.ts';
 import type { AmqpOptions } from './options.ts';
 import { quorumChecks } from './quorum-check.ts';
-import { execBeside } from './quorum-status.ts';
 import { drain } from './read-all.ts';
 import { openSession } from './session.ts';
-import { rabbitmqRedundancy, seesAll, watchNode, withGrownQueue } from './watch.ts';
+import { rabbitmqRedundancy, seesAll, withGrownQueue } from './watch.ts';
+import { watchAnyNode } from './watch-any-node.ts';
 
-const MANAGEMENT_TLS_PORT = 15671;
 const BACK_OFF_MS = 250;
-
-/** RabbitMQ closes an idle connection to its API after 5 s. */
-const IDLE_MS = 3_000;
 
 type LoginAt = (server: Server, inRun: Host) => readonly [Endpoint, AmqpLogin];
 
@@ -61,20 +54,8 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
     const [endpoint, login] = loginAt(server, inRun);
     return connectAmqp(endpoint, withinMs, login);
   };
-  const apiAt = (machine: Machine, { port, hasTls }: ApiPlace): ManagementApi => {
-    // Without the option `tls`, no CA is known, and the same login already goes to this node unencrypted.
-    const { tls = { rejectUnauthorized: false }, ...endpoint } = endpointOf(
-      { ...serverOn(nodes, machine), port },
-      machine,
-    );
-    return {
-      ...managementAt({ ...endpoint, tls: hasTls ? tls : undefined }, account, nodes),
-      retiredAs: (node) =>
-        serverAt(changes?.retired('nodes') ?? [], node.split('@')[1] ?? '')?.machine,
-      exec: (argv) => execBeside(serviceOf(machine, name), argv),
-    };
-  };
-  let api: ApiPlace | { readonly missing: string } = { missing: 'it has not been asked yet' };
+  const management = managementOf(members, options, account);
+  const apiOf = (machine: Machine) => management.of(machine) ?? management.all()[0];
   // The queue's policy or type decides how many copies are all of them.
   let copies = 1;
   const system: ProtocolSystem = {
@@ -87,27 +68,24 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
       await amqp.close();
     },
     inspect: async (machines) => {
-      if ('missing' in api)
-        api = await findApi(options, account.user, (place) => apiAt(firstOf(machines), place));
+      await Promise.all(machines.map(management.find));
     },
-    keySettings: async (machine) =>
-      queueKeySettings('missing' in api ? undefined : apiAt(machine, api), account.queue),
-    notes: () =>
-      'missing' in api
-        ? [`the roles and the redundancy of ${name} are unknown, because ${api.missing}`]
-        : [],
+    keySettings: async (machine) => queueKeySettings(apiOf(machine), account.queue),
+    notes: management.notes,
+    hasRoles: management.hasAny,
     watch: (machine) =>
-      'missing' in api
-        ? pollOver(
-            (withinMs) => connect(serverOn(nodes, machine), machine, withinMs),
-            async ({ channel }) => {
-              await channel.prefetch(0);
-              return { reachable: true, role: 'unknown', members: [], state: {} };
-            },
-          )
-        : watchNode(machine.name, apiAt(machine, api), nodes.length),
+      watchAnyNode(machine, management, {
+        nodes: nodes.length,
+        overAmqp: pollOver(
+          (withinMs) => connect(serverOn(nodes, machine), machine, withinMs),
+          async ({ channel }) => {
+            await channel.prefetch(0);
+            return { reachable: true, role: 'unknown', members: [], state: {} };
+          },
+        ),
+      }),
     redundancy: staysUnknown((observations) => {
-      if ('missing' in api) return allUp(observations);
+      if (!management.hasAny()) return allUp(observations);
       const most = Math.max(copies, ...observations.values().map(({ members: own }) => own.length));
       if (changes?.hasAny()) {
         // While a node is replaced, there may be one more.
@@ -118,9 +96,11 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
       return rabbitmqRedundancy(copies)(observations);
     }),
     redundancyWithoutLoad: (observations) =>
-      'missing' in api ? allUp(observations) : clustered(observations),
-    healthChecks: async (machines) =>
-      'missing' in api ? [] : quorumChecks(name, machines, apiAt(firstOf(machines), api)),
+      management.hasAny() ? clustered(observations) : allUp(observations),
+    healthChecks: async (machines) => {
+      const [api] = management.all();
+      return api ? quorumChecks(name, machines, api) : [];
+    },
     dataModels: { queue: queueOn(members, loginAt, options) },
   };
   return withBulkQueue(system, {
@@ -129,7 +109,7 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
     connect,
     queue: account.queue,
     remedy: `To allow it, ${permissionsFor(account.user, account.vhost)}.`,
-    apiOf: (machine) => ('missing' in api ? undefined : apiAt(machine, api)),
+    apiOf,
   });
 }
 
@@ -149,69 +129,6 @@ function clustered(observations: ReadonlyMap<string, Observation>): Redundancy {
   return {
     full: together === observations.size,
     detail: `${together} of ${observations.size} nodes see all`,
-  };
-}
-
-interface ApiPlace {
-  readonly port: number;
-  readonly hasTls: boolean;
-}
-
-/** The plugin starts before the AMQP listeners do, so a port that refuses now has no API. */
-async function findApi(
-  { managementPort }: AmqpOptions,
-  user: string,
-  apiAt: (place: ApiPlace) => ManagementApi,
-): Promise<ApiPlace | { readonly missing: string }> {
-  const places = [
-    { port: managementPort ?? MANAGEMENT_PORT, hasTls: false },
-    { port: managementPort ?? MANAGEMENT_TLS_PORT, hasTls: true },
-  ];
-  for (const place of places) {
-    const failure = await apiAt(place)
-      .get('nodes?columns=name')
-      .then(
-        () => undefined,
-        (error: unknown) => error,
-      );
-    if (failure === undefined) return place;
-    if (/certificate/.test(messageOf(failure)))
-      return {
-        missing: `TLS to the management API at port ${place.port} fails: ${wordsOf(failure)}`,
-      };
-    if (codeOf(failure) === 'HTTP_401')
-      return {
-        missing: `${user} may not use the management API; run rabbitmqctl set_user_tags ${user} monitoring`,
-      };
-  }
-  const ports = [...new Set(places.map(({ port }) => port))].join(' or ');
-  return {
-    missing: `no management API answers at port ${ports}; enable the plugin rabbitmq_management, or set \`managementPort\``,
-  };
-}
-
-function managementAt(
-  endpoint: Endpoint,
-  account: Omit<AmqpLogin, 'port'>,
-  nodes: readonly Server[],
-): Omit<ManagementApi, 'exec'> {
-  const agent = new EndpointAgent(endpoint, IDLE_MS);
-  return {
-    get: async (path) => {
-      const { status, body } = await requestHttp(
-        { ...endpoint, path: `/api/${path}`, headers: basicAuth(account) },
-        { agent, withinMs: REQUEST_TIMEOUT_MS },
-      );
-      if (status === 404) return undefined;
-      if (status >= 300)
-        throw Object.assign(
-          new Error(`the management API answers with status ${status}: ${shortLine(body)}`),
-          { code: `HTTP_${status}` },
-        );
-      return JSON.parse(body);
-    },
-    queuePath: [account.vhost, account.queue].map(encodeURIComponent).join('/'),
-    machineOf: (node) => serverAt(nodes, node.split('@')[1] ?? '')?.machine ?? node,
   };
 }
 

@@ -190,5 +190,9 @@ export function withGrownQueue(
 export const seesAll = ({ reachable, state }: Observation, nodes: number): boolean =>
   reachable && wordsOf(state['running']).length === nodes && state['partitioned'] === '';
 
+/** Whether a node sees this machine running. */
+export const seesRunning = ({ state }: Observation, machine: string): boolean =>
+  wordsOf(state['running']).includes(machine);
+
 const wordsOf = (text: unknown): readonly string[] =>
   typeof text === 'string' && text !== '' ? text.split(' ') : [];

@@ -212,7 +212,7 @@ function startPolls(
 
 function recordPoll(
   machine: string,
-  { reachable, role, members, answers, holds, isJoining, error, state }: Observation,
+  { reachable, role, members, answers, holds, isJoining, isIndirect, error, state }: Observation,
   { recorder, timeline, system }: ObserverOptions,
 ): void {
   recorder.record({
@@ -226,6 +226,7 @@ function recordPoll(
     ...(answers === undefined ? {} : { answers }),
     ...(holds === undefined ? {} : { holds: [...holds] }),
     ...(isJoining && { joining: true }),
+    ...(isIndirect && { indirect: true }),
     ...(error === undefined ? {} : { error }),
     state: { ...state },
   });

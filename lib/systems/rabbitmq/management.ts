@@ -40,7 +40,10 @@ export async function managementRequest(
     { agent, withinMs },
   );
   if (status === 404) return undefined;
-  if (status >= 300) throw new Error(`${name}: ${method} ${path}: ${status} ${text}`);
+  if (status >= 300)
+    throw Object.assign(new Error(`${name}: ${method} ${path}: ${status} ${text}`), {
+      code: `HTTP_${status}`,
+    });
   return text === '' ? {} : JSON.parse(text);
 }
 

@@ -31,6 +31,10 @@ export const observation = z.object({
     .literal(true)
     .optional()
     .describe('It is a new node that has not been seen in its cluster yet.'),
+  indirect: z
+    .literal(true)
+    .optional()
+    .describe('The machine cannot be asked for its role, so only another machine reports it.'),
   error: z.string().optional().describe('The error that the status check got, if any.'),
   state: facts.describe("The state in the product's own terms."),
 });

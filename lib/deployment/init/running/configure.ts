@@ -126,7 +126,7 @@ async function* choicesFor(
     const tls = await tlsLines({ nodes, front }, login, options);
     const all = nodes.map((server) => accessTo(server, login, options));
     const ports = options.listeners
-      .filter(({ id }) => id === firstOf(nodes).id)
+      .filter(({ id }) => nodes.some((node) => node.id === id))
       .map((server) => accessTo(server, {}, options));
     yield ((await protocol.discovery.places?.(all, ports)) ?? [[]]).map((place) => [
       ...new Map([...tls, ...lines, ...place].map((one) => [one.key, one])).values(),

@@ -74,7 +74,7 @@ export async function trySystem(
       project,
     );
     hasFormed = true;
-    reached.hasRoles = (system.notes?.() ?? []).length === 0;
+    reached.hasRoles = system.hasRoles?.() ?? (system.notes?.() ?? []).length === 0;
     if (needsRoles && !reached.hasRoles) return reached;
     const recipe = workloads.find(({ word }) => word === protocol.workload);
     if (recipe === undefined) throw new RangeError(`there is no workload ${protocol.workload}`);

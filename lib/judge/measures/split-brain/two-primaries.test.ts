@@ -126,3 +126,11 @@ test('with several resources, only a resource that is active on two machines cou
     },
   ]);
 });
+
+test('the result is unknown if no other node could report the role of a node without a status API', () => {
+  const reported = (role: 'replica' | 'unknown') =>
+    ({ ...asPrimary(500, 'b', []), role, indirect: true }) as HistoryEvent;
+  const primary = [asPrimary(0, 'a', ['a']), asPrimary(1_000, 'a', ['a'])];
+  expect(measure(...primary, reported('replica'))).toMatchObject([{ status: 'known', value: 0 }]);
+  expect(measure(...primary, reported('unknown'))).toMatchObject([{ status: 'unknown' }]);
+});

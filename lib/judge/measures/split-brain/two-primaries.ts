@@ -21,10 +21,16 @@ export const twoPrimaries: Measure = {
   meaning: 'duration of split brain: two machines acted as primary for separate groups of nodes',
   of: (history) => {
     const systems = Map.groupBy(observations(history), ({ system }) => system);
+    const steadyAt = history.events.of('steadiness')[0]?.t ?? 0;
     return [...systems].map(([system, seen]) => {
       const roles = new Set(seen.map(({ role }) => role));
       if (roles.has(UNKNOWN) && !roles.has('primary')) return rolesUnknown(system);
       const overlaps = overlapsIn(seen, writesOf(history, system));
+      // A node that is cut off is exactly the one about which the others know nothing.
+      const isUnseen = seen.some(
+        ({ t, indirect, role }) => indirect && role === UNKNOWN && t > steadyAt,
+      );
+      if (isUnseen && overlaps.length === 0) return rolesUnknown(system);
       const found = find(system, overlaps, history.header.observeEveryMs);
       const notApplicable = whyNotApplicable(system, seen, history);
       return notApplicable === undefined ? found : { ...found, notApplicable };
