@@ -69,7 +69,10 @@ async function usersOf(
   const refusal = (expected: string, hint: string) =>
     new UsageError(`${workload}: expected ${expected}`, { hint });
   if (cloud.entrance().token.project === undefined)
-    throw refusal('a login to a project, found one to the system', 'Set `project` or `cloud`.');
+    throw refusal(
+      'a login to a project, found one to the system or a domain',
+      'Set `project` or `cloud`.',
+    );
   for (const service of [kind.api, ...(kind.needs ?? [])]) {
     if ((await cloud.entrance().service(service)) === undefined) {
       throw refusal(

@@ -44,3 +44,31 @@ test.for([
   const { body = '' } = loginRequest(await openrc(text), 'project');
   expect(JSON.parse(body).auth.scope).toEqual(scope);
 });
+
+const [CORP, STAFF] = [{ name: 'Corp' }, { name: 'Staff' }];
+
+test.for([
+  ['project_name: ops, domain_name: Corp', CORP, { project: { name: 'ops', domain: CORP } }],
+  ['tenant-name: ops, domain-name: Corp', CORP, { project: { name: 'ops', domain: CORP } }],
+  [
+    'project_id: 4f2c, domain_id: 7a, default_domain: other',
+    { id: '7a' },
+    { project: { id: '4f2c' } },
+  ],
+  [
+    'project_name: ops, domain_name: Corp, user_domain_name: Staff',
+    STAFF,
+    { project: { name: 'ops', domain: CORP } },
+  ],
+  ['domain_name: Corp, user_domain_name: Staff', STAFF, { domain: CORP }],
+] as const)(
+  'with %j in a clouds.yaml, the domain of the user is %j, and the scope is %j',
+  async ([auth, domain, scope]) => {
+    const files = filesOf({ 'clouds.yaml': `clouds: { a: { auth: { ${auth} } } }` });
+    const settings = (await readLoginFile('clouds.yaml', files)).get('a') ?? {};
+    expect(JSON.parse(loginRequest(settings, 'project').body ?? '').auth).toEqual({
+      identity: { methods: ['password'], password: { user: { name: 'admin', domain } } },
+      scope,
+    });
+  },
+);

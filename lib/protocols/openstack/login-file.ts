@@ -43,8 +43,13 @@ function cloudsIn(text: string): Clouds {
   );
 }
 
+/** As in openstacksdk, `domain-name` is `domain_name`. */
 const settingsOf = (entries: readonly (readonly [string, unknown])[]): CloudSettings =>
-  Object.fromEntries(entries.filter(([, value]) => typeof value === 'string' && value !== ''));
+  Object.fromEntries(
+    entries
+      .filter(([, value]) => typeof value === 'string' && value !== '')
+      .map(([key, value]) => [key.replaceAll('-', '_'), value]),
+  );
 
 const ASSIGNMENT =
   /^[ \t]*(?:export[ \t]+)?(\w+)=((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\;])*)/gm;

@@ -3,7 +3,7 @@ import { jsonRequest } from './api.ts';
 import { type Scope, TOKENS } from './keystone/identity.ts';
 
 type Key =
-  | `${'user_domain' | 'project_domain' | 'default_domain' | 'project' | 'tenant'}_${'id' | 'name'}`
+  | `${`${'' | 'user_' | 'project_' | 'default_'}domain` | 'project' | 'tenant'}_${'id' | 'name'}`
   | `application_credential_${'id' | 'name' | 'secret'}`
   | 'username'
   | 'user_id'
@@ -22,7 +22,8 @@ type Key =
 export type CloudSettings = { readonly [K in Key]?: string | undefined };
 
 /** The request for a token, by password or by application credential. */
-export function loginRequest(settings: CloudSettings, scope: Scope): HttpRequest {
+export function loginRequest(given: CloudSettings, scope: Scope): HttpRequest {
+  const settings = withSharedDomain(given);
   const { user_id, username = 'admin', password, application_credential_secret: secret } = settings;
   const user = user_id ? { id: user_id } : { name: username, domain: domainOf('user', settings) };
   if (secret !== undefined && password === undefined) {
@@ -38,11 +39,32 @@ export function loginRequest(settings: CloudSettings, scope: Scope): HttpRequest
   });
 }
 
+/** Beside a project, openstacksdk takes `domain_id` and `domain_name` for both the user and the project. */
+function withSharedDomain(settings: CloudSettings): CloudSettings {
+  const { id, name } = projectOf(settings);
+  if (!id && !name) return settings;
+  const { domain_id, domain_name } = settings;
+  return {
+    user_domain_id: domain_id,
+    user_domain_name: domain_name,
+    project_domain_id: domain_id,
+    project_domain_name: domain_name,
+    ...settings,
+  };
+}
+
+const projectOf = (settings: CloudSettings) => ({
+  id: settings.project_id ?? settings.tenant_id,
+  name: settings.project_name ?? settings.tenant_name,
+});
+
 function scopeOf(settings: CloudSettings): object {
-  const { project_id: id = settings.tenant_id, project_name: name = settings.tenant_name } =
-    settings;
+  const { id, name } = projectOf(settings);
+  const { domain_id, domain_name, system_scope } = settings;
   if (id) return { project: { id } };
-  if (!name && settings.system_scope) return { system: { all: true } };
+  if (!name && system_scope) return { system: { all: true } };
+  if (!name && (domain_id || domain_name))
+    return { domain: domain_id ? { id: domain_id } : { name: domain_name } };
   return { project: { name: name ?? 'admin', domain: domainOf('project', settings) } };
 }
 
