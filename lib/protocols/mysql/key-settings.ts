@@ -1,6 +1,7 @@
 import type { KeySettings } from '../../core/model/system.ts';
 import { keySettingsIn } from '../key-settings.ts';
 import type { SqlConnection } from './connection.ts';
+import { fetchWsrep, isGalera } from './status.ts';
 
 const FLUSHING = ['innodb_flush_log_at_trx_commit', 'sync_binlog', 'datadir'];
 
@@ -25,7 +26,8 @@ const OF_OTHERS = {
 
 export async function mysqlKeySettings(sql: SqlConnection): Promise<KeySettings> {
   const all: Record<string, unknown> = Object.fromEntries(await sql.query('SHOW GLOBAL VARIABLES'));
-  if (all['wsrep_on'] !== 'ON') return keySettingsIn(all, OF_OTHERS);
+  // Percona XtraDB Cluster has `wsrep_on` only for a session, so the loaded provider decides.
+  if (!isGalera(await fetchWsrep(sql))) return keySettingsIn(all, OF_OTHERS);
   const options = String(all['wsrep_provider_options'])
     .split('; ')
     .map((one) => one.split(' = '));

@@ -53,7 +53,7 @@ const WSREP_QUERY = `SHOW GLOBAL STATUS WHERE Variable_name IN (${WSREP.map((nam
 export async function fetchSqlStatus(sql: SqlConnection): Promise<SqlStatus> {
   const variables = await fetchWsrep(sql);
   const wsrep = (name: string): string => variables[`wsrep_${name}`] ?? '';
-  if (!/galera/i.test(wsrep('provider_name'))) return fetchWithoutGalera(sql);
+  if (!isGalera(variables)) return fetchWithoutGalera(sql);
   return {
     kind: 'galera',
     state: wsrep('local_state_comment'),
@@ -77,6 +77,9 @@ export const isServing = (status: Wsrep): boolean =>
   status['wsrep_ready'] === 'ON' &&
   status['wsrep_cluster_status'] === 'Primary' &&
   status['wsrep_local_state_comment'] === 'Synced';
+
+export const isGalera = (status: Wsrep): boolean =>
+  /galera/i.test(status['wsrep_provider_name'] ?? '');
 
 const committedIn = (status: Wsrep): number => Number(status['wsrep_last_committed']);
 
