@@ -40,8 +40,9 @@ function linkFolder(from: string, to: string): void {
   }
 }
 
-/** The folders of finished runs in a folder. */
+/** The folders of finished runs in a folder. A CI's artifact has a copy of a run in place of the link `latest`. */
 export const runFoldersIn = (folder: string): readonly string[] =>
   (existsSync(folder) ? readdirSync(folder, { withFileTypes: true }) : [])
-    .filter((entry) => entry.isDirectory() && existsSync(join(folder, entry.name, 'results.json')))
+    .filter((entry) => entry.isDirectory() && entry.name !== 'latest')
+    .filter(({ name }) => existsSync(join(folder, name, 'results.json')))
     .map(({ name }) => join(folder, name));

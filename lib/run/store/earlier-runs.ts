@@ -52,13 +52,13 @@ interface Run {
 }
 
 /**
- * Sorted by name, which starts with the time. `latest` is skipped, because it links to one of the
- * others.
+ * Sorted by name, which starts with the time. `latest` is skipped, because it is a link to one of
+ * the others, or a copy.
  */
 const foldersOf = (reports: string): readonly string[] =>
   existsSync(reports)
     ? readdirSync(reports, { withFileTypes: true })
-        .filter((entry) => entry.isDirectory())
+        .filter((entry) => entry.isDirectory() && entry.name !== 'latest')
         .map(({ name }) => join(reports, name))
         .toSorted()
     : [];

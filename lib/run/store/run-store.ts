@@ -85,15 +85,14 @@ function withRuns(path: string, index: StoreIndex): Pick<Store, 'entries' | 'run
 const hasResults = (reports: string, folder: string): boolean =>
   existsSync(join(reports, folder, 'results.json'));
 
-/** Appends the runs that have a folder and are not known. Links such as `latest` are skipped. */
+/** Appends the runs that have a folder and are not known. `latest` is a link to one, or a copy. */
 function addFolders(
   reports: string,
   { known, to }: { readonly known: ReadonlySet<string>; readonly to: string },
 ): { readonly added: readonly string[]; readonly unreadable: readonly string[] } {
   const folders = readdirSync(reports, { withFileTypes: true })
-    .filter(
-      (entry) => entry.isDirectory() && !known.has(entry.name) && hasResults(reports, entry.name),
-    )
+    .filter((entry) => entry.isDirectory() && entry.name !== 'latest')
+    .filter(({ name }) => !known.has(name) && hasResults(reports, name))
     .map(({ name }) => name);
   const [added, unreadable]: [string[], string[]] = [[], []];
   for (const folder of folders.toSorted()) {

@@ -1,4 +1,4 @@
-import { renameSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Report } from '../../core/verdict/report.ts';
 import { htmlReport } from '../../report/html/index.ts';
@@ -52,7 +52,10 @@ export const reportTexts = (report: Report): Readonly<Record<string, string>> =>
 
 /** Replaces the link atomically, because two runs may end at the same time. */
 function pointLatestTo(folder: string): void {
-  const made = `${folder}.latest`;
+  const [made, latest] = [`${folder}.latest`, join(dirname(folder), 'latest')];
+  // A CI's artifact has a copy of the run in place of the link.
+  if (existsSync(join(latest, names.json)) && lstatSync(latest).isDirectory())
+    rmSync(latest, { recursive: true, force: true });
   symlinkSync(basename(folder), made);
-  renameSync(made, join(dirname(folder), 'latest'));
+  renameSync(made, latest);
 }

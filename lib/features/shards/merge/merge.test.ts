@@ -1,6 +1,15 @@
-import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { runInProcess } from '../../../cli/testing/run-in-process.ts';
@@ -12,6 +21,7 @@ import type { VerdictKind } from '../../../core/verdict/verdict.ts';
 import { nothingLost, rto } from '../../../judge/measures/assertions.ts';
 import { measures } from '../../../judge/measures/index.ts';
 import { runInMemory } from '../../../platforms/simulated/run-in-memory.ts';
+import { writeReports } from '../../../run/store/write.ts';
 import { VerdictWithoutRuns } from '../../gate/diff/verdict-without-runs.ts';
 import { filesVerdict } from '../../gate/report/without-runs.ts';
 import { openShard } from '../open-shard.ts';
@@ -61,6 +71,30 @@ test('every trial belongs to exactly one shard', () => {
       expect(shards.filter((one) => isInShard(one, position))).toHaveLength(1);
     }),
   );
+});
+
+/** As upload-artifact does with the link. */
+function copyAsLatest(runs: string): void {
+  const [results = ''] = globSync(join(cwd, runs, '*/results.json'));
+  cpSync(dirname(results), join(dirname(results), '../latest'), { recursive: true });
+}
+
+test('a copy of a run in place of a shard’s link `latest` is no further run', async () => {
+  for (const index of [1, 2, 3]) await shard(index);
+  copyAsLatest('shards/1/*');
+  expect((await merge()).status).toBe(0);
+  expect(globSync(join(cwd, 'reports/*/results.json'))).toHaveLength(7);
+});
+
+test('such a copy in the reports is not stored, and the next run replaces it by the link', async () => {
+  for (const index of [1, 2, 3]) await shard(index);
+  await merge();
+  copyAsLatest('reports');
+  await merge();
+  expect(read('reports/runs.jsonl').trimEnd().split('\n')).toHaveLength(7);
+  mkdirSync(join(cwd, 'reports/next'));
+  writeReports(passing, join(cwd, 'reports/next'));
+  expect(readlinkSync(join(cwd, 'reports/latest'))).toBe('next');
 });
 
 test('all shards give one verdict, one page and one store, also if they are merged twice', async () => {
