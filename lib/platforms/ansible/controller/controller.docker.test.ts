@@ -36,8 +36,9 @@ const SITE = `
     - { name: Load, command: modprobe blackstart_test }
     - shell: echo net.netfilter.nf_conntrack_max=262144 > /etc/sysctl.conf
     - { name: Reload, command: sysctl -p /etc/sysctl.conf, register: reload, failed_when: reload.stderr != '' }
-    - { name: Tune, debug: { msg: "{{ undefined_here }}" } }
+    - { name: Tune, debug: { msg: "{{ undefined_here }}" }, register: tune }
     - name: Log in
+      when: tune is not failed
       shell: echo $WAY {{ 'core' | shout }} {{ ansible_version.minor }} {{ hash_suffix }} {{ hostvars.localhost.late_password }} >&2; false`;
 
 test('the Ansible that a wrapper starts in an execution environment is as good as a playbook', async () => {

@@ -16,6 +16,7 @@ import {
   program,
 } from '../controller/contents.ts';
 import { PAGE } from '../controller/remedy.ts';
+import { type Unsupported, unsupportedError } from '../controller/unsupported.ts';
 import type { Provisioner } from '../plan.ts';
 import { type Inventory, MAX_HOSTS } from './inventory.ts';
 import { type Refused, refusalError } from './refusal.ts';
@@ -28,6 +29,12 @@ export interface Question {
   /** Asks for the outline of these files instead. They are relative to the working folder. */
   readonly changed?: readonly string[];
 }
+
+type Answer =
+  | { inventory: Inventory }
+  | { outline: Outline }
+  | { refusal: Refused }
+  | { unsupported: Unsupported };
 
 const LIMIT_SECONDS = 600;
 const LIFE_SECONDS = LIMIT_SECONDS + 60;
@@ -73,10 +80,12 @@ export async function askInContainer(
       withinMs: LIFE_SECONDS * 1_000,
     });
     if (exitCode !== 0) throw noAnswer(exitCode, output);
-    const answer: { inventory: Inventory } | { outline: Outline } | { refusal: Refused } =
-      JSON.parse((await exec(docker, container, ['cat', `${OWN}/answer`])).output);
+    const answer: Answer = JSON.parse(
+      (await exec(docker, container, ['cat', `${OWN}/answer`])).output,
+    );
     if ('inventory' in answer) return answer.inventory;
     if ('outline' in answer) return answer;
+    if ('unsupported' in answer) throw unsupportedError(answer.unsupported);
     const { variables = [] } = answer.refusal;
     throw refusalError(
       { ...answer.refusal, variables: [...variables, ...Object.entries(provisioner.environment)] },

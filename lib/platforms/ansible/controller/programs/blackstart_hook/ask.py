@@ -3,16 +3,20 @@
 The question comes from project/container.ts.
 """
 
+from __future__ import annotations
+
 import contextlib
 import json
 import os
 import re
+import shutil
 import signal
 import subprocess
 import time
 
 from . import FOLDER
 from .common import SETTINGS, is_template
+from .trial import Ansible, failure_of
 from .variables import replaces
 
 QUESTION = SETTINGS["question"]
@@ -22,6 +26,23 @@ MOST_FILE_BYTES = 2**20
 # A command may wait for a machine or a download, which do not exist here.
 MOST_SECONDS_WITHOUT_ANSIBLE = 60
 NO_PLAYS = ".blackstart.yml"
+
+# For each Ansible that provisioning will start, whether it has answered.
+started: dict[Ansible, bool] = {}
+
+
+def ask_and_try():
+    """A broken hook may also be the cause of a refusal."""
+    answer = ask()
+    if "wanted" in QUESTION:
+        return answer
+    # The hook may not even have been loaded.
+    if not started and shutil.which("ansible-playbook"):
+        started[Ansible(("ansible-playbook",), os.environ["PYTHONPATH"])] = False
+    for ansible, has_answered in started.items():
+        if failure := failure_of(ansible, has_answered=has_answered):
+            return {"unsupported": failure}
+    return answer
 
 
 def ask():
@@ -96,10 +117,21 @@ def run(words, environment):
         found = [json.loads(line) for line in (lines + events.read()).splitlines()]
         log.seek(0)
         last = " ".join(log.read().strip().splitlines()[-3:])
+    # A direct run may have another Ansible than the command.
+    if not environment or not started:
+        note_started(found)
     if process.returncode != 0:
         end = "did not end" if process.returncode is None else f"ended with code {process.returncode}"
         found.append({"type": "refusal", "kind": "command", "text": f"it {end}: {last}", "vaulted": []})
     return of_type("answer", found) + of_type("refusal", found)
+
+
+def note_started(events: list[dict]) -> None:
+    for one in of_type("ansible", events):
+        # A command may remove its virtual environment at its end.
+        if os.path.exists(one["python"]):
+            ansible = Ansible((one["python"], "-m", "ansible.cli.playbook"), ":".join(one["path"]))
+            started[ansible] = started.get(ansible) or bool(of_type("answer", events))
 
 
 def of_type(kind, events):
@@ -145,4 +177,4 @@ def merged(answers, with_machines):
 
 
 with open(f"{FOLDER}/answer", "w") as output:
-    json.dump(ask_outline() if "changed" in QUESTION else ask(), output)
+    json.dump(ask_outline() if "changed" in QUESTION else ask_and_try(), output)

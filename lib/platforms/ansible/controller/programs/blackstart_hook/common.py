@@ -11,11 +11,11 @@ from . import FOLDER
 with open(f"{FOLDER}/settings.json", encoding="utf-8") as given:
     SETTINGS = json.load(given)
 
-PROJECT = "/project"
+PROJECT = SETTINGS.get("project", "/project")
 LOCALHOST = ("localhost", "127.0.0.1", "::1")
 MOST_TEMPLATE_BYTES = 2**20
 MAGIC = re.compile(
-    r"(vars|hostvars|groups|group_names|omit|environment|play_hosts|playbook_dir|role_(names?|path|uuid)"
+    r"(_task|vars|hostvars|groups|group_names|omit|environment|play_hosts|playbook_dir|role_(names?|path|uuid)"
     r"|inventory_(dir|file)|ansible_(play_\w+|\w*role_(name|path)s?|collection_name|version|facts|inventory_sources))$"
 )
 

@@ -15,7 +15,9 @@ outside = {}
 
 
 def use_ssh_program(module):
-    module.connection_loader.aliases.update(dict.fromkeys(OTHER_SSH, "ssh"))
+    @around(module.connection_loader, "get_with_context")
+    def with_ssh(get, name, *args, **kwargs):
+        return get("ssh" if name in OTHER_SSH else name, *args, **kwargs)
 
 
 def adapt(module):

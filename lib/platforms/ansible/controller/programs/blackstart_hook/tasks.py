@@ -1,11 +1,11 @@
-"""Reports a playbook's progress as JSON lines, and lets it continue after tasks that a container cannot do."""
+"""Lets a playbook continue after tasks that a container cannot do, or that `mayFail` names."""
 import re
 import stat
 from pathlib import Path
 
 from . import usage
 from .common import SETTINGS, around, emit
-from .launch import outside
+from .results import as_success, error_of, fields_of
 
 SYSCTL_ERROR = re.compile(r'(?<!Failed to reload )sysctl: .*')
 DENIED_KEY = re.compile(r'permission denied on key "([^"]+)"|setting key "([^"]+)".*: (?:Operation not permitted|Read-only)')
@@ -14,14 +14,6 @@ MISSING_KEY = re.compile(r'cannot stat /proc/sys/(\S+): No such file')
 OF_MODULES = ('net/bridge/', 'net/ipv4/vs/')
 ONE_COMMAND = re.compile(r'(?:\S*/)?([\w-]+)[^;&|`$\n]*')
 NO_RIGHT = re.compile(r'Operation not permitted|Not superuser')
-
-
-def error_of(result):
-    items = [one for one in result.get('results') or [] if isinstance(one, dict) and (one.get('failed') or one.get('unreachable'))]
-    if items:
-        return error_of(items[0])
-    texts = [str(result.get(key) or '').strip() for key in ('censored', 'msg', 'reason', 'stderr', 'module_stderr')]
-    return '\n'.join(dict.fromkeys(filter(None, texts))) or str(result.get('stdout') or 'failed')
 
 
 def host_key(error):
@@ -80,53 +72,17 @@ def tolerate(module):
             # From core 2.19 on, such an error is a result.
             if not may_fail():
                 raise
-            result = {'failed': True, 'msg': str(error)}
-        task = executor._task
-        what = impossible_part(task, result)
+            # It may quote a template, which must not be evaluated in a registered result.
+            result = {'failed': True, 'msg': module.wrap_var(str(error))}
+        task, fields = executor._task, fields_of(result)
+        what = impossible_part(task, fields)
         place = {'task': task.get_name(), 'host': executor._host.name}
         if what:
             emit('impossible', what=what, **place)
-        elif result.get('failed') and may_fail():
-            emit('allowed', error='hidden by no_log' if task.no_log else error_of(result), **place)
+        elif fields.get('failed') and may_fail():
+            emit('allowed', error='hidden by no_log' if task.no_log else error_of(fields), **place)
         else:
-            usage.note_item(result)
+            usage.note_item(fields)
             return result
         usage.note_item({'skipped': True})
-        result.pop('exception', None)
-        result.pop('failed_when_result', None)
-        return {**result, 'failed': False, **({'rc': 0} if 'rc' in result else {})}
-
-
-def report(module):
-    last_failures = {}
-    usage.watch(module.TaskQueueManager)
-
-    @around(module.TaskQueueManager, 'send_callback')
-    def reporting(send, manager, name, *args, **kwargs):
-        if name in ('v2_playbook_on_task_start', 'v2_playbook_on_handler_task_start') and not args[0].implicit:
-            emit('task', task=args[0].get_name())
-        if name in ('v2_runner_on_failed', 'v2_runner_on_unreachable') and not kwargs.get('ignore_errors'):
-            host, result = censored(args[0])
-            last_failures.pop(host.name, None)
-            last_failures[host.name] = {'task': args[0].task_name, 'error': with_limit(error_of(result))}
-        # Only now is it known which failures were rescued.
-        if name == 'v2_playbook_on_stats':
-            stats = args[0]
-            for host, failure in last_failures.items():
-                if stats.failures.get(host) or stats.dark.get(host):
-                    emit('failed', host=host, **failure)
-            emit('recap', hosts=list(stats.processed), changed=list(stats.changed))
-        return send(manager, name, *args, **kwargs)
-
-
-def with_limit(error):
-    """A task may be delegated to any host, as for its facts. remedy.ts knows these words."""
-    tried = re.findall(r'(?:resolve hostname|connect to host) ([\w.-]+)', error)
-    return error + ''.join(f' ({name} is outside the limit)' for name, address in outside.items() if address in tried)
-
-
-def censored(result):
-    """The host and the result as a callback gets them, without what no_log hides. Core 2.19 has renamed both."""
-    if hasattr(result, 'as_callback_task_result'):
-        return result.host, result.as_callback_task_result().result
-    return result._host, result.clean_copy()._result
+        return as_success(result)

@@ -55,6 +55,7 @@ class Trace(threading.local):
         self.opened = []
         # For each template in the arguments of set_fact, its facts. For each fact, the digests of its values.
         self.facts_of, self.facts = {}, {}
+        self.is_cacheable = False
         self.scopes = collections.defaultdict(Scope)
         # Both are by id, and keep the value, so that no other gets its id.
         self.digests, self.owners = {}, {}

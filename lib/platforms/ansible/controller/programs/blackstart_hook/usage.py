@@ -17,6 +17,7 @@ from .parts import definitions, inventories, place_of, role_place
 from .plugins import watch_plugins
 from .probes import hand_over, use_by, use_key, use_whole, watch_templates
 from .reads import settings_among, watch_reads
+from .results import fields_of
 from .trace import NOTES, note, trace, value_of
 from .values import is_among, items_in, settings_in, sign_of_item, signs_of, texts_in
 
@@ -54,10 +55,11 @@ def watch(queue):
                 trace.facts_of[text] = (*trace.facts_of.get(text, ()), path[0])
         result = run(executor)
         if any(trace.items):
-            for name in settings_among(executor._job_vars):
-                trace.read(executor._job_vars, name)
-                use_whole(executor._job_vars[name])
-        note_task(task, executor._host, result)
+            variables = variables_of(executor)
+            for name in settings_among(variables):
+                trace.read(variables, name)
+                use_whole(variables[name])
+        note_task(task, executor._host, fields_of(result))
         return result
 
     @around(StrategyBase, "_execute_meta")
@@ -65,7 +67,8 @@ def watch(queue):
         trace.begin(task)
         results = execute(strategy, task, play_context, iterator, target_host)
         for one in results:
-            note_item(one._return_data if hasattr(one, "_return_data") else one._result)
+            # Its name from core 2.21 on, from 2.19 on, and before.
+            note_item(fields_of(next(getattr(one, name) for name in ("utr", "_return_data", "_result") if hasattr(one, name))))
         note_task(task, target_host, {})
         trace.begin(None)
         return results
@@ -76,13 +79,24 @@ def watch(queue):
         return cleanup(manager)
 
 
+def variables_of(executor) -> Mapping:
+    if hasattr(executor, "_job_vars"):  # before core 2.21
+        return executor._job_vars
+    from ansible._internal._task import TaskContext
+
+    return TaskContext.current().task_vars
+
+
 def watch_arguments(executor_class):
     """A module may use each key that it gets, and so may the lookup of a loop."""
+    from ansible.module_utils.parsing.convert_bool import boolean
     from ansible.playbook.task import Task
 
     @around(Task, "post_validate")
     def of_module(validate, task, *args, **kwargs):
         validate(task, *args, **kwargs)
+        if short_name(task.action) == "set_fact":
+            trace.is_cacheable |= boolean(task.args.get("cacheable"), strict=False)
         if short_name(task.action) not in WITHOUT_EFFECT:
             use_whole([dict(task.args), task.environment, task.module_defaults])
 
@@ -168,7 +182,7 @@ def note_task(task, host, result):
             note_at(how if has_run else "skipped", own, f"[{index}]")
         for one, has_run in zip(result.get("results", ()), trace.items):
             trace.scope.keys.add(sign_of_item("used" if has_run else "skipped", one.get(one.get("ansible_loop_var"))))
-    trace.end(how, **links_of(task, sources, result))
+    trace.end(how, **links_of(task, sources))
     # An include has run if one of its tasks has.
     if isinstance(task, TaskInclude) and how != "skipped":
         return
@@ -184,16 +198,17 @@ def note_task(task, host, result):
             note_at("changed", source)
 
 
-def links_of(task, sources, result):
+def links_of(task, sources):
     """A loop passes its items to the tasks that it includes, and to those that read its result."""
     own = getattr(task, "_ds", None)
     file = position_of(own)[0] and in_project(position_of(own)[0])
-    results = result.get("results", []) if task.loop is not None else [result]
+    # From core 2.21 on, a task may register several variables.
+    registered = list(task.register) if isinstance(task.register, Mapping) else [task.register]
     return {
         "place": file and file + place_of(own),
         "within": [str(position_of(one)) for one in sources if position_of(one) != position_of(own)],
-        "passes": [str(one) for one in (task.register, position_of(own)) if one and (task.loop is not None or trace.facts)],
-        "isCacheable": bool(trace.facts) and any(one.get("_ansible_facts_cacheable") for one in results),
+        "passes": [str(one) for one in (*registered, position_of(own)) if one and (task.loop is not None or trace.facts)],
+        "isCacheable": trace.is_cacheable,
     }
 
 
