@@ -66,6 +66,9 @@ LOCATED_OBJECTS = 20
 RECORD_BYTES = 2**20
 PG_STAT = '{"prefix": "pg stat", "format": "json"}'
 
+# What each connection has asked last, for the error about an answer that cannot be parsed.
+LAST_COMMAND = threading.local()
+
 
 class Cluster:
     """Two connections: one with a timeout for status checks, one without for all other requests."""
@@ -126,7 +129,7 @@ class Manager:
             try:
                 code, output, _ = self.connection.handle.mgr_command(PG_STAT, b'')
                 if code == 0:
-                    self.answer = (json.loads(output)['pg_summary'], time.monotonic())
+                    self.answer = (json.loads(output), time.monotonic())
             except (rados.Error, ValueError) as error:
                 print(f'gateway: pg stat: {error}', file=sys.stderr, flush=True)
             time.sleep(self.every_seconds)
@@ -135,7 +138,8 @@ class Manager:
         summary, at = self.answer
         if time.monotonic() - at > self.silent_after_seconds:
             raise Refused('NO_MANAGER', 'no manager answers')
-        return summary
+        LAST_COMMAND.asked, LAST_COMMAND.answer = 'ceph pg stat', json.dumps(summary)
+        return summary['pg_summary']
 
 
 class Client(socketserver.StreamRequestHandler):
@@ -157,6 +161,8 @@ class Client(socketserver.StreamRequestHandler):
             return {'error': code, 'message': str(error)}
         except (rados.Error, rbd.Error) as error:
             return {'error': type(error).__name__, 'message': str(error)}
+        except (KeyError, TypeError, json.JSONDecodeError) as error:
+            return {'error': 'UNREADABLE', 'message': f'{type(error).__name__}: {error}', **vars(LAST_COMMAND)}
 
     def pool(self, request: dict) -> rados.Ioctx:
         handle = CLUSTER.patient.use()
@@ -294,6 +300,7 @@ def command(connection: Connection, **words) -> dict | list | str:
     code, output, said = connection.use().mon_command(asked, b'')
     if code != 0:
         raise rados.OSError(said, errno=-code)
+    LAST_COMMAND.asked, LAST_COMMAND.answer = f'ceph {words["prefix"]}', output[:4096].decode(errors='replace')
     # Ceph 18 writes a pool's read balance as inf or nan if a primary affinity is 0.
     return json.loads(re.sub(rb'(?<=":)\s*-?(inf|nan)\b', b'null', output)) if output.strip() else said
 

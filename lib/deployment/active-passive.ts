@@ -21,7 +21,10 @@ export function systemOf(
 ): ProtocolSystem {
   if (!options.activePassive) return protocol.system(members, options);
   const entry = virtualIpOf(members, options);
-  const { logIn, inspect, dataModels } = protocol.system({ ...members, nodes: [entry] }, options);
+  const { logIn, inspect, product, dataModels } = protocol.system(
+    { ...members, nodes: [entry] },
+    options,
+  );
   const asServer = (machine: Machine): Machine => ({ ...machine, name: entry.machine });
   const alone = (machines: readonly Machine[]): readonly Machine[] => [asServer(firstOf(machines))];
   let active = firstOf(members.nodes).machine;
@@ -49,6 +52,7 @@ export function systemOf(
   return {
     ...(logIn && { logIn: (_, inRun) => logIn(entry, inRun) }),
     ...(inspect && { inspect: (machines) => inspect(alone(machines)) }),
+    ...(product && { product: (machine) => product(asServer(machine)) }),
     watch: (machine) => ({
       observe: () => observe(machine).catch(() => unreachable),
       [Symbol.asyncDispose]: async () => undefined,

@@ -6,6 +6,7 @@ import { CRASH_LOOP_RESTARTS, exitedError } from '../core/cluster/service-startu
 import { pathOf } from '../core/deployment/plan.ts';
 import { wordsOf } from '../core/errors/client-errors.ts';
 import { codeOf, HarnessError } from '../core/errors/errors.ts';
+import { UnreadableAnswer, unreadableField } from '../core/errors/unreadable-answer.ts';
 import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
 import { TLS_ERROR } from '../protocols/endpoint.ts';
@@ -94,6 +95,7 @@ export const healthChecksOf =
           () => undefined,
           (error: unknown) => ({
             problem: `a login at ${entry.id}:${entry.port} fails: ${members.mask(wordsOf(error))}`,
+            ...unreadableField(error),
           }),
         ),
     }));
@@ -127,6 +129,7 @@ async function untilLoggedIn(
       await logIn(server, inRun);
       return { done: true };
     } catch (error) {
+      if (error instanceof UnreadableAnswer) throw error;
       const state = members.mask(wordsOf(error));
       const isOfTls = TLS_ERROR.test(codeOf(error));
       failure =

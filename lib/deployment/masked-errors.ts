@@ -2,6 +2,11 @@ import { harnessAddress } from '../core/cluster/addresses.ts';
 import type { Host } from '../core/cluster/machine.ts';
 import type { CommonPlan } from '../core/deployment/plan.ts';
 import { wordsOf } from '../core/errors/client-errors.ts';
+import {
+  UnreadableAnswer,
+  UnreadableError,
+  unreadableIn,
+} from '../core/errors/unreadable-answer.ts';
 import { type DataModel, ReadSkipped } from '../core/model/system.ts';
 import type { Members, ProtocolSystem } from '../protocols/members.ts';
 
@@ -52,7 +57,11 @@ const maskedModel = ({ readAll, ...model }: DataModel, mask: Members['mask']): D
 const rethrowWith =
   (mask: Members['mask']) =>
   (error: unknown): never => {
-    throw error instanceof ReadSkipped ? error : new Error(mask(wordsOf(error)));
+    if (error instanceof ReadSkipped || error instanceof UnreadableError) throw error;
+    const found = unreadableIn(error);
+    throw found
+      ? new UnreadableAnswer(found.asked, mask(found.reason), found.answer)
+      : new Error(mask(wordsOf(error)));
   };
 
 /** A driver names the address that the run forwards to a server. The user knows only its machine, or the virtual IP. */

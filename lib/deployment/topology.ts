@@ -112,6 +112,7 @@ function topologyOf(planned: Deployed): Topology {
       ...('preloadMiB' in own && { preloadMiB: own.preloadMiB }),
       healthChecks: healthChecksOf({ members, system }),
       name: members.name,
+      mask: members.mask,
       ...(protocol.images && { images: protocol.images }),
       after: [],
       ...(plan.bmcs && { fencing: fenceByBmcs }),

@@ -1,6 +1,7 @@
 import { type Clock, monotonicClock } from '../core/async/clock.ts';
 import { eventually, type PollResult } from '../core/async/eventually.ts';
 import { wordsOf } from '../core/errors/client-errors.ts';
+import { unreadableIn } from '../core/errors/unreadable-answer.ts';
 import { ReadSkipped } from '../core/model/system.ts';
 import { formatMs } from '../core/text/duration.ts';
 import type { Server } from './servers.ts';
@@ -25,7 +26,10 @@ export async function onceCaughtUp<T>(
   const lateAt = clock.now() + FINAL_READ_LIMITS.withinMs / 2;
   const data = await eventually(
     `${machine} returns its data`,
-    () => poll({ isLate: clock.now() > lateAt }),
+    () =>
+      poll({ isLate: clock.now() > lateAt }).catch((error: unknown) =>
+        Promise.reject(unreadableIn(error) ?? error),
+      ),
     {
       ...FINAL_READ_LIMITS,
       clock,
@@ -42,7 +46,10 @@ export async function withProgress<T>(
   attempt: Promise<PollResult<T>>,
   position: () => Promise<number | undefined>,
 ): Promise<PollResult<T>> {
-  const result = await attempt.catch((error: unknown) => ({ state: wordsOf(error) }));
+  const result = await attempt.catch((error: unknown) => {
+    if (unreadableIn(error)) throw error;
+    return { state: wordsOf(error) };
+  });
   return 'done' in result
     ? result
     : { reached: await position().catch(() => undefined), ...result };

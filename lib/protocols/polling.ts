@@ -2,6 +2,7 @@ import { monotonicClock } from '../core/async/clock.ts';
 import { within } from '../core/async/within.ts';
 import type { Machine } from '../core/cluster/machine.ts';
 import { wordsOf } from '../core/errors/client-errors.ts';
+import { unreadableField } from '../core/errors/unreadable-answer.ts';
 import type { Observation, Redundancy, Watcher } from '../core/model/system.ts';
 
 export const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
@@ -10,6 +11,7 @@ export const unreachable: Observation = { reachable: false, role: 'none', member
 export const failedCheck = (thrown: unknown): Observation => ({
   ...unreachable,
   error: wordsOf(thrown),
+  ...unreadableField(thrown),
 });
 
 /** A node that does not respond within this time counts as unreachable. */

@@ -1,5 +1,7 @@
 import { HarnessError, messageOf } from '../errors/errors.ts';
+import { UnreadableAnswer } from '../errors/unreadable-answer.ts';
 import type { Clock } from './clock.ts';
+import { unreadableSeries } from './unreadable-series.ts';
 import { beginWait } from './waits.ts';
 
 export interface EventuallyOptions {
@@ -42,7 +44,8 @@ export type PollResult<T> =
  * state was. `what` is a statement that can follow "waiting until".
  *
  * An error from a poll counts as a state, because the server may not be reachable yet. A
- * HarnessError ends the wait at once: it means that waiting cannot help.
+ * HarnessError ends the wait at once: it means that waiting cannot help. So does an
+ * `UnreadableAnswer` that lasts.
  */
 export async function eventually<T>(
   what: string,
@@ -63,14 +66,19 @@ export async function eventually<T>(
   let countedAt = startedAt;
   let state = 'not polled yet';
   let furthest = Number.NEGATIVE_INFINITY;
+  const answers = unreadableSeries(clock);
   using wait = beginWait(clock, what, withinMs);
   for (;;) {
     signal?.throwIfAborted();
+    let unreadable: UnreadableAnswer | undefined;
     const found = await poll().catch((error: unknown): PollResult<T> => {
       if (error instanceof HarnessError) throw error;
+      if (error instanceof UnreadableAnswer) unreadable = error;
       return { state: messageOf(error) };
     });
     if ('done' in found) return found.done;
+    answers.note(unreadable);
+    answers.assertShorter('early');
     state = found.state;
     const now = clock.now();
     countedMs += (now - countedAt) * (isHostBusy() ? BUSY_TIME_WEIGHT : 1);
@@ -83,6 +91,7 @@ export async function eventually<T>(
     if (countedMs >= withinMs) break;
     await clock.sleep(Math.max(everyMs, Math.min(slowsToMs, (now - startedAt) / 20)), signal);
   }
+  answers.assertShorter('atLimit');
   throw new HarnessError(
     'TIMEOUT',
     `timed out after ${secondsOf(Math.max(withinMs, countedAt - startedAt))} s waiting until ${what}; last state: ${state}`,

@@ -1,9 +1,13 @@
+import type { UnreadableAnswer } from '../errors/unreadable-answer.ts';
+
 /** Why a health check does not pass. */
 export interface HealthProblem {
   /** A sentence without a full stop, with secrets masked. */
   readonly problem: string;
   /** Set while its own settings give it more time to start. */
   readonly isStarting?: boolean;
+  /** Set if the check could not parse an answer. */
+  readonly unreadable?: UnreadableAnswer;
 }
 
 /**

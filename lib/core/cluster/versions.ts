@@ -1,6 +1,9 @@
 import { OWN_IMAGE } from './image-name.ts';
 import type { UpgradeProcedure } from './upgrade.ts';
 
+/** The prefix of the versions in a history that a product has reported. */
+export const PRODUCT_VERSION = 'version of ';
+
 /** The versions of a built-in product that one folder of images/ can be built for. */
 export interface Versions {
   /** The product's name in reports. */

@@ -2,6 +2,7 @@ import { eventually, type PollResult } from '../async/eventually.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { Service } from '../cluster/service.ts';
 import { assertRunning, logName } from '../cluster/service-startup.ts';
+import { UnreadableError } from '../errors/unreadable-answer.ts';
 import { withRefusal } from '../text/refusals.ts';
 import type { FormOptions, Observation, System } from './system.ts';
 
@@ -108,10 +109,26 @@ export async function untilRedundant(
         watchers.map(async ({ name, watcher }) => [name, await watcher.observe()] as const),
       ),
     );
+  let observations: ReadonlyMap<string, Observation> = new Map();
   const poll = async (): Promise<PollResult<true>> => {
-    const observations = await observeAll();
+    observations = await observeAll();
     const { full, isFormed, detail } = redundancy(observations);
-    return full || isFormed ? { done: true } : { state: withRefusal(detail, observations) };
+    if (full || isFormed) return { done: true };
+    return stateUnlessUnreadable(withRefusal(detail, observations), [...observations.values()]);
   };
-  await whileRunning(what, poll, options);
+  await whileRunning(what, poll, options).catch((error: unknown) => {
+    if (!(error instanceof UnreadableError)) throw error;
+    const [machine] = [...observations].find(([, one]) => one.unreadable) ?? [];
+    throw new UnreadableError(error.unreadable, { machine });
+  });
+}
+
+/** The result of a poll that goes on waiting. Throws the first unreadable answer, because the state may be wrong. */
+export function stateUnlessUnreadable(
+  state: string,
+  observations: readonly Observation[],
+): PollResult<never> {
+  const { unreadable } = observations.find((one) => one.unreadable) ?? {};
+  if (unreadable !== undefined) throw unreadable;
+  return { state };
 }

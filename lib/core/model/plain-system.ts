@@ -4,6 +4,7 @@ import type { Service } from '../cluster/service.ts';
 import { assertRunning, logName } from '../cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../errors/errors.ts';
 import { lastException } from '../errors/python-traceback.ts';
+import { unreadableField } from '../errors/unreadable-answer.ts';
 import { shortLine } from '../text/short-line.ts';
 import {
   type StartupWaitOptions,
@@ -16,7 +17,7 @@ import {
 import type { FormOptions, Observation, Redundancy, System, Watcher } from './system.ts';
 
 /** What a product reports about one machine. */
-export interface Status extends Partial<Pick<Observation, 'role' | 'members'>> {
+export interface Status extends Partial<Pick<Observation, 'role' | 'members' | 'unreadable'>> {
   /** Why it does not count towards full redundancy. */
   readonly problem?: string | undefined;
 }
@@ -78,12 +79,21 @@ function watcherOf(
       const down = services.filter((_, index) => reached[index] !== 'accepts');
       const reachable = down.length < services.length;
       const status: Status = reachable
-        ? await poll().catch((error: unknown) => ({ problem: shortLine(messageOf(error)) }))
+        ? await poll().catch((error: unknown) => ({
+            problem: shortLine(messageOf(error)),
+            ...unreadableField(error),
+          }))
         : {};
-      const { role = 'none', members = [] } = status;
+      const { role = 'none', members = [], unreadable } = status;
       const problem =
         down.length > 0 ? `${down.map((one) => one.name).join(', ')} down` : status.problem;
-      return { reachable, role, members, state: problem === undefined ? {} : { problem } };
+      return {
+        reachable,
+        role,
+        members,
+        ...(unreadable && { unreadable }),
+        state: problem === undefined ? {} : { problem },
+      };
     },
     [Symbol.asyncDispose]: async () => undefined,
   };

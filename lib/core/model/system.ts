@@ -4,6 +4,7 @@ import type { BulkData } from '../cluster/bulk-data.ts';
 import type { HealthCheck } from '../cluster/health-check.ts';
 import type { Host, Machine } from '../cluster/machine.ts';
 import type { Roster } from '../cluster/roster.ts';
+import type { UnreadableAnswer } from '../errors/unreadable-answer.ts';
 import type { Fact, Json, OperationError } from '../history/format/values.ts';
 import type { Fencing, FencingContext } from './fencing.ts';
 
@@ -51,6 +52,8 @@ export interface Observation {
   readonly retriesWithinMs?: number;
   /** The error that the status check got, in the words of the driver or the server. */
   readonly error?: string;
+  /** Set if one of its answers could not be parsed. The rest then says nothing about the node, if that lasts. */
+  readonly unreadable?: UnreadableAnswer;
   readonly state: Readonly<Record<string, Fact>>;
 }
 
@@ -263,6 +266,10 @@ export interface System {
   readonly notes?: () => readonly string[];
   /** Asks a node once, before the first fault. Reports show the answer beside a failure, and no verdict depends on it. */
   readonly keySettings?: (machine: Machine) => Promise<KeySettings>;
+  /** Asks a node for the name and the version of its product, for the error about an unreadable answer. */
+  readonly product?: (machine: Machine) => Promise<string>;
+  /** For a user's deployment: masks the project's secrets in a text. */
+  readonly mask?: (text: string) => string;
   /** For a user's deployment: its nodes and its proxies, as `machine/service`. */
   readonly parts?: { readonly nodes: readonly string[]; readonly proxies: readonly string[] };
   /** For a system whose clients do not know which node answers. */

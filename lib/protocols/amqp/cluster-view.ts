@@ -1,4 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { type UnreadableAnswer, unreadableIn } from '../../core/errors/unreadable-answer.ts';
 import type { ClusterStatus } from './node-status.ts';
 
 /** How long a node's cluster status stays valid. */
@@ -21,6 +22,8 @@ export interface ClusterView {
   take(): ClusterStatus | undefined;
   /** Signals that something has changed. For one second, every `take` starts a refresh. */
   inconclusiveReason(): void;
+  /** The last answer, if it could not be parsed. */
+  unreadable(): UnreadableAnswer | undefined;
 }
 
 export function viewCluster(
@@ -28,13 +31,16 @@ export function viewCluster(
   { clock, nodes }: { readonly clock: Pick<Clock, 'now'>; readonly nodes: number },
 ): ClusterView {
   let asking = false;
+  let unreadable: UnreadableAnswer | undefined;
   let changedAt = Number.NEGATIVE_INFINITY;
   let held: { readonly value: ClusterStatus; readonly askedAt: number } | undefined;
   const next = async (): Promise<void> => {
     asking = true;
     const askedAt = clock.now();
-    const value = await ask().catch(() => undefined);
-    held = value && { value, askedAt };
+    [held, unreadable] = await ask().then(
+      (value) => [{ value, askedAt }, undefined] as const,
+      (error: unknown) => [undefined, unreadableIn(error)] as const,
+    );
     asking = false;
   };
   const isCalm = (): boolean =>
@@ -47,6 +53,7 @@ export function viewCluster(
       if (!asking && !isCalm()) void next();
       return held && clock.now() - held.askedAt <= VALID_FOR_MS ? held.value : undefined;
     },
+    unreadable: () => unreadable,
     inconclusiveReason: () => {
       changedAt = clock.now();
     },

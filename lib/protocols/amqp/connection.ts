@@ -19,6 +19,8 @@ export interface Amqp {
    * Why the node or the network closed the connection or channel; undefined while both are open.
    */
   readonly lost: Error | undefined;
+  /** The name and the version that the broker has announced. */
+  readonly product: string;
   /** Set while an alarm of the broker blocks this publisher. */
   readonly blocked?: string | undefined;
   /** Replaces the channel by a new one on the same connection. If that fails, the connection counts as lost. */
@@ -91,6 +93,7 @@ async function open({ address }: Host, timeoutMs: number, login: AmqpLogin): Pro
     socketOf(model).destroy();
     throw error;
   });
+  const { product, version } = model.connection.serverProperties;
   const renewChannel = async (): Promise<void> => {
     await channel.off('close', lose).close();
     channel = await openChannel();
@@ -100,6 +103,7 @@ async function open({ address }: Host, timeoutMs: number, login: AmqpLogin): Pro
       return channel;
     },
     renewChannel: () => renewChannel().catch(lose),
+    product: `${product} ${version}`,
     queue: login.queue,
     exchange: login.exchange ?? '',
     get lost() {

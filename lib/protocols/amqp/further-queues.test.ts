@@ -89,3 +89,12 @@ test.for([
   expect((await polls({})).at(-1)).toBe(true);
   expect(state.commands).toBe(0);
 });
+
+test('an exception of our expression is an unreadable answer, and no lag', async () => {
+  const { polls, watcher } = cluster();
+  await polls({ output: '{ok, "positions:exception error:badarg"}' });
+  expect(await watcher.observe()).toMatchObject({
+    state: { queuesInSync: null },
+    unreadable: { answer: 'exception error:badarg' },
+  });
+});

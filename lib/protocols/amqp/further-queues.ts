@@ -1,5 +1,11 @@
 import { z } from 'zod';
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
+import {
+  parseAnswer,
+  requireFields,
+  type UnreadableAnswer,
+  unreadableIn,
+} from '../../core/errors/unreadable-answer.ts';
 import type { System, Watcher } from '../../core/model/system.ts';
 import { type ManagementApi, vhostPathOf } from './node-status.ts';
 import { laggingFromApi, laggingFromCommand } from './quorum-status.ts';
@@ -19,10 +25,11 @@ const POLL_EVERY_MS = 1_000;
 /** A fault may end one command. After this many failures in a row, the positions are unknown. */
 const COMMAND_ATTEMPTS = 2;
 
+const namesSchema = z.array(z.looseObject({ name: z.string(), state: z.string().optional() }));
+
 const queuesSchema = z.array(
   z.object({
     name: z.string(),
-    state: z.string().optional(),
     slave_nodes: z.array(z.string()).default([]),
     synchronised_slave_nodes: z.array(z.string()).default([]),
     members: z.array(z.string()).default([]),
@@ -60,7 +67,10 @@ export function countingQueues(
   let isPending = false;
   const refresh = async (own: View): Promise<void> => {
     isPending = true;
-    own.inSync = await countInSync(own, api, queues).catch(() => null);
+    [own.inSync, own.unreadable] = await countInSync(own, api, queues).then(
+      (count) => [count, undefined] as const,
+      (error: unknown) => [null, unreadableIn(error)] as const,
+    );
     own.logsAgree &&= own.inSync !== null;
     own.dueAt = clock.now() + POLL_EVERY_MS;
     isPending = false;
@@ -75,10 +85,14 @@ export function countingQueues(
       // The first write of a step must not make a healthy cluster look degraded.
       if (queues.count() === 0) view.inSync = undefined;
       else if (!isPending && clock.now() >= view.dueAt) void refresh(view);
-      const { inSync: queuesInSync, failures } = view;
+      const { inSync: queuesInSync, failures, unreadable } = view;
       if (queuesInSync === undefined) return seen;
       const unknown = failures >= COMMAND_ATTEMPTS && { lacksPositions: true };
-      return { ...seen, state: { ...seen.state, queuesInSync, ...unknown } };
+      return {
+        ...(unreadable && { unreadable }),
+        ...seen,
+        state: { ...seen.state, queuesInSync, ...unknown },
+      };
     },
   };
 }
@@ -90,6 +104,7 @@ interface View {
   dueAt: number;
   logsAgree: boolean;
   failures: number;
+  unreadable?: UnreadableAnswer | undefined;
 }
 
 async function countInSync(
@@ -97,16 +112,18 @@ async function countInSync(
   api: ManagementApi,
   { prefix, count, copies }: FurtherQueues,
 ): Promise<number> {
-  const complete = queuesSchema
-    .parse(await api.get(`queues/${vhostPathOf(api)}?disable_stats=true`))
-    .filter(
-      ({ name, state = '' }) => name.startsWith(prefix) && !/down|stopped|crashed/.test(state),
-    )
-    .filter(
-      (one) =>
-        (one.online?.length ?? one.synchronised_slave_nodes.length + 1) >=
-        Math.max(copies, one.members.length, one.slave_nodes.length + 1),
-    );
+  const path = `queues/${vhostPathOf(api)}?disable_stats=true`;
+  // The virtual host may be down on this node.
+  const listed = parseAnswer(`/api/${path}`, (await api.get(path)) ?? [], namesSchema);
+  const running = listed.filter(
+    ({ name, state = '' }) => name.startsWith(prefix) && !/down|stopped|crashed/.test(state),
+  );
+  for (const one of running) if ('members' in one) requireFields(`/api/${path}`, one, ['online']);
+  const complete = parseAnswer(`/api/${path}`, running, queuesSchema).filter(
+    (one) =>
+      (one.online?.length ?? one.synchronised_slave_nodes.length + 1) >=
+      Math.max(copies, one.members.length, one.slave_nodes.length + 1),
+  );
   const [node, peer] = complete[0]?.online ?? [];
   if (complete.length < count()) view.logsAgree = false;
   else if (node && peer && !view.logsAgree && view.failures < COMMAND_ATTEMPTS) {
@@ -114,7 +131,7 @@ async function countInSync(
     const lagging =
       (await laggingFromApi(api, names)) ??
       (await laggingFromCommand(api, node, prefix).catch((error: unknown) => {
-        view.failures += 1;
+        if (!unreadableIn(error)) view.failures += 1;
         throw error;
       }));
     [view.failures, view.logsAgree] = [0, lagging === 0];

@@ -1,6 +1,7 @@
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { wordsOf } from '../../core/errors/client-errors.ts';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
+import { parseAnswer } from '../../core/errors/unreadable-answer.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { shortList } from '../../core/text/short-list.ts';
 import { type Endpoint, EndpointAgent } from '../endpoint.ts';
@@ -136,7 +137,7 @@ function managementAt(
           new Error(`the management API answers with status ${status}: ${shortLine(body)}`),
           { code: `HTTP_${status}` },
         );
-      return JSON.parse(body);
+      return parseAnswer(`/api/${path}`, body, JSON.parse);
     },
     queuePath: [account.vhost, account.queue].map(encodeURIComponent).join('/'),
     machineOf: (node) => serverAt(nodes, node.split('@')[1] ?? '')?.machine ?? node,

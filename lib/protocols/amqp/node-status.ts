@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { parseAnswer, requireFields } from '../../core/errors/unreadable-answer.ts';
 import type { KeySettings } from '../../core/model/system.ts';
 
 /** The queue's state as one node reports it. */
@@ -76,9 +77,17 @@ export async function fetchQueueStatus({
   queuePath,
   machineOf,
 }: ManagementApi): Promise<QueueStatus | undefined> {
-  const found = await get(`queues/${queuePath}?disable_stats=true`);
+  const path = `queues/${queuePath}?disable_stats=true`;
+  const found = await get(path);
   if (found === undefined) return undefined;
-  const queue = queueSchema.parse(found);
+  const queue = parseAnswer(`/api/${path}`, found, queueSchema);
+  // A queue that does not run may lack them.
+  if (['running', 'live'].includes(queue.state))
+    requireFields(
+      `/api/${path}`,
+      Object(found),
+      queue.leader === undefined ? ['node'] : ['members', 'online'],
+    );
   if (queue.leader !== undefined) {
     const online = queue.online.map(machineOf);
     return {
@@ -109,8 +118,11 @@ export async function fetchClusterStatus({
   machineOf,
   retiredAs,
 }: ManagementApi): Promise<ClusterStatus> {
-  const found = await get('nodes?columns=name,running,partitions,type');
-  const nodes = nodesSchema.parse(found);
+  const path = 'nodes?columns=name,running,partitions,type';
+  const found = await get(path);
+  // A node that is starting or stopping may not serve its API yet, or any more.
+  if (found === undefined) throw new Error('the management API answers with status 404');
+  const nodes = parseAnswer(`/api/${path}`, found, nodesSchema);
   const ram = nodes.filter(({ type }) => type === 'ram').map(({ name }) => machineOf(name));
   const retired = nodes.flatMap(({ name }) => retiredAs?.(name) ?? []);
   return {

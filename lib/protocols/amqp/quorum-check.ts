@@ -2,6 +2,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import type { HealthCheck, HealthProblem } from '../../core/cluster/health-check.ts';
 import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { messageOf } from '../../core/errors/errors.ts';
+import { unreadableField } from '../../core/errors/unreadable-answer.ts';
 import { fetchQueueStatus, type ManagementApi } from './node-status.ts';
 import { type QuorumStatus, statusFromApi, statusFromCommand } from './quorum-status.ts';
 
@@ -25,7 +26,11 @@ export async function quorumChecks(
     {
       name: `${system}/redundancy`,
       needs: machines.map((one) => `${one.name}/${serviceOf(one, system).name}`),
-      check: () => findLag(api).catch((error: unknown) => ({ problem: messageOf(error) })),
+      check: () =>
+        findLag(api).catch((error: unknown) => ({
+          problem: messageOf(error),
+          ...unreadableField(error),
+        })),
     },
   ];
 }

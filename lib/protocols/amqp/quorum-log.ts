@@ -1,4 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { type UnreadableAnswer, unreadableIn } from '../../core/errors/unreadable-answer.ts';
 import type { ManagementApi, QueueStatus } from './node-status.ts';
 import { type QuorumStatus, statusFromApi, statusFromCommand } from './quorum-status.ts';
 
@@ -15,6 +16,8 @@ export interface QuorumLog {
   take(queue: Pick<QueueStatus, 'copies' | 'voters'>): LogState;
   /** The node has not answered a poll, as when it waits for a member. */
   missedPoll(): void;
+  /** The last answer, if it could not be parsed. */
+  unreadable(): UnreadableAnswer | undefined;
 }
 
 /**
@@ -31,20 +34,37 @@ export function viewQuorumLog(api: ManagementApi, clock: Pick<Clock, 'now'>): Qu
   let failures = 0;
   let isInApi = false;
   let pending: 'request' | 'command' | undefined;
-  const byCommand = async (): Promise<QuorumStatus | undefined> => {
+  let unreadable: UnreadableAnswer | undefined;
+  const byCommand = async (): Promise<QuorumStatus> => {
     pending = 'command';
-    const status = await statusFromCommand(api).catch(() => undefined);
-    failures = status ? 0 : failures + 1;
-    commandDueAt = clock.now() + SLOW_POLL_MS;
-    return status;
+    try {
+      const status = await statusFromCommand(api);
+      failures = 0;
+      return status;
+    } catch (error) {
+      if (!unreadableIn(error)) failures += 1;
+      throw error;
+    } finally {
+      commandDueAt = clock.now() + SLOW_POLL_MS;
+    }
+  };
+  const ask = async (fallback: typeof byCommand | undefined): Promise<QuorumStatus | undefined> => {
+    const reported = await statusFromApi(api).catch((error: unknown) => {
+      if (isInApi || unreadableIn(error)) throw error;
+      return undefined;
+    });
+    isInApi ||= reported !== undefined;
+    return isInApi ? reported : fallback?.();
   };
   const refresh = async (fallback: typeof byCommand | undefined): Promise<void> => {
     pending = 'request';
-    const reported = await statusFromApi(api).catch(() => undefined);
-    isInApi ||= reported !== undefined;
-    const status = isInApi ? reported : await fallback?.();
+    const status = await ask(fallback).catch((error: unknown) => {
+      unreadable = unreadableIn(error);
+      return undefined;
+    });
     [pending, answeredAt] = [undefined, clock.now()];
     if (status === undefined) return;
+    unreadable = undefined;
     // Under load the log grows between the members' answers, so they must reach the previous position.
     wanted = Math.min(committed ?? status.committed, status.committed);
     committed = status.positions.size > 0 ? status.committed : undefined;
@@ -57,6 +77,7 @@ export function viewQuorumLog(api: ManagementApi, clock: Pick<Clock, 'now'>): Qu
       const behind = online.filter((one) => !synchronised.includes(one));
       const isUnknown = !isInApi && failures >= COMMAND_ATTEMPTS;
       const needsCommand = behind.length > 0 && online.length === voters && !isUnknown;
+      if (behind.length === 0 || online.length < voters) unreadable = undefined;
       // Without further commands, that position gets old.
       if (!isInApi && !needsCommand) committed = undefined;
       const mayRun = needsCommand && clock.now() >= commandDueAt;
@@ -69,6 +90,7 @@ export function viewQuorumLog(api: ManagementApi, clock: Pick<Clock, 'now'>): Qu
       const reached = behind.flatMap((one) => positions.get(one) ?? []);
       return { synchronised, ...(reached.length > 0 && { catchingUp: Math.min(...reached) }) };
     },
+    unreadable: () => unreadable,
     missedPoll: () => {
       if (isInApi || pending === 'command') return;
       positions.clear();

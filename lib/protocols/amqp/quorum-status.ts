@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { ExecResult, Service } from '../../core/cluster/service.ts';
 import { codeOf } from '../../core/errors/errors.ts';
+import { parseAnswer, UnreadableAnswer } from '../../core/errors/unreadable-answer.ts';
 import { type ManagementApi, vhostPathOf } from './node-status.ts';
 
 /** The Raft log of a quorum queue. */
@@ -32,12 +33,13 @@ export async function statusFromApi({
   queuePath,
   machineOf,
 }: ManagementApi): Promise<QuorumStatus | undefined> {
-  const answer = await get(`queues/quorum/${queuePath}/status`).catch((error: unknown) => {
+  const path = `queues/quorum/${queuePath}/status`;
+  const answer = await get(path).catch((error: unknown) => {
     // An older API takes this for the path of a file, in which it refuses an encoded slash.
     if (codeOf(error) !== 'HTTP_400') throw error;
   });
   if (answer === undefined) return undefined;
-  const members = statusSchema.parse(answer);
+  const members = parseAnswer(`/api/${path}`, answer, statusSchema);
   return {
     committed: Math.max(0, ...members.map((one) => one['Commit Index'])),
     positions: new Map(
@@ -76,6 +78,30 @@ const EVALUATE = `case \${1#*@} in *.*) name=-name ;; *) name=-sname ;; esac
 echo "$2" | HOME=/var/lib/rabbitmq erl_call -e $name "$1" -timeout 5 2> /dev/null | grep positions: ||
   rabbitmqctl eval "$2"`;
 
+/** Evaluates an expression whose value is `positions:` and a text. Resolves to that text. */
+async function evaluate(
+  { exec }: Pick<ManagementApi, 'exec'>,
+  node: string,
+  body: string,
+): Promise<string> {
+  const guarded = `try ${body} catch Class:Reason ->
+    lists:flatten(io_lib:format("positions:exception ~w:~W", [Class, Reason, 12])) end.`;
+  const { output } = await exec([
+    'sh',
+    '-c',
+    EVALUATE,
+    'sh',
+    node,
+    guarded.replaceAll(/\s+/g, ' '),
+  ]);
+  const [, text] = /"positions:(\d.*|exception .*)"/.exec(output) ?? [];
+  if (text === undefined)
+    throw new Error('neither erl_call nor rabbitmqctl reports the positions of the quorum queue');
+  if (text.startsWith('exception'))
+    throw new UnreadableAnswer('rabbit_quorum_queue:status/2', 'our expression fails', text);
+  return text;
+}
+
 const binary = (text: string): string => `<<${Buffer.from(decodeURIComponent(text)).join()}>>`;
 
 /**
@@ -85,14 +111,11 @@ const binary = (text: string): string => `<<${Buffer.from(decodeURIComponent(tex
 const expression = (queuePath: string): string =>
   `Status = fun() ->
     case rpc:call(node(), rabbit_quorum_queue, status, [${queuePath.split('/').map(binary).join()}], 2000) of
-      {badrpc, timeout} -> []; Members -> Members end end,
+      {badrpc, timeout} -> []; {error, not_found} -> []; Members -> Members end end,
   Commits = [C || M <- Status(), {<<"Commit Index">>, C} <- M, is_integer(C)],
   lists:flatten(["positions:", integer_to_list(lists:max([0 | Commits])),
     [io_lib:format(" ~s=~b", [N, I]) || Commits =/= [], M <- Status(), {<<"Node Name">>, N} <- M, {K, I} <- M,
-      lists:member(K, [<<"Log Index">>, <<"Last Log Index">>]), is_integer(I)]]).`.replaceAll(
-    /\s+/g,
-    ' ',
-  );
+      lists:member(K, [<<"Log Index">>, <<"Last Log Index">>]), is_integer(I)]])`;
 
 /** Asks a broker whose API lacks the positions, by a command on its machine. Rejects if that fails. */
 export async function statusFromCommand({
@@ -104,16 +127,15 @@ export async function statusFromCommand({
   const { leader } = z
     .object({ leader: z.string() })
     .parse(await get(`queues/${queuePath}?disable_stats=true`));
-  const { output } = await exec(['sh', '-c', EVALUATE, 'sh', leader, expression(queuePath)]);
-  const [, committed, members = ''] = /"positions:(\d+)(.*)"/.exec(output) ?? [];
-  if (committed === undefined)
-    throw new Error('neither erl_call nor rabbitmqctl reports the positions of the quorum queue');
+  const [committed, ...members] = (await evaluate({ exec }, leader, expression(queuePath))).split(
+    ' ',
+  );
   return {
     committed: Number(committed),
     positions: new Map(
       members
-        .matchAll(/(\S+)=(\d+)/g)
-        .map(([, node = '', index]) => [machineOf(node), Number(index)]),
+        .map((one) => one.split('='))
+        .map(([node = '', index]) => [machineOf(node), Number(index)]),
     ),
   };
 }
@@ -121,16 +143,19 @@ export async function statusFromCommand({
 /** The same for many queues at once. A queue whose members do not all answer counts as lagging. */
 const laggingExpression = (vhost: string, prefix: string): string =>
   `Column = fun(Members, Keys) -> [V || M <- Members, {K, V} <- M, lists:member(K, Keys), is_integer(V)] end,
+  Status = fun(Name) ->
+    case rabbit_quorum_queue:status(${vhost}, Name) of {error, _} -> exit(false); Members -> Members end end,
   Agrees = fun(Name) ->
-    Committed = lists:max([0 | Column(rabbit_quorum_queue:status(${vhost}, Name), [<<"Commit Index">>])]),
-    Members = rabbit_quorum_queue:status(${vhost}, Name),
+    Committed = lists:max([0 | Column(Status(Name), [<<"Commit Index">>])]),
+    Members = Status(Name),
     length([I || I <- Column(Members, [<<"Log Index">>, <<"Last Log Index">>]), I >= Committed])
       >= length(Members) end,
-  Asked = [spawn_monitor(fun() -> timer:kill_after(4000), exit(catch Agrees(N)) end)
+  Asked = [spawn_monitor(fun() -> timer:kill_after(4000), exit(try Agrees(N) catch _:Why -> Why end) end)
     || Q <- rabbit_amqqueue:list(${vhost}), {resource, _, _, N} <- [amqqueue:get_name(Q)],
       string:prefix(N, ${prefix}) =/= nomatch],
   "positions:" ++ integer_to_list(length([R || {_, R} <- Asked,
-    receive {'DOWN', R, _, _, Answer} -> Answer =/= true end])).`.replaceAll(/\s+/g, ' ');
+    receive {'DOWN', R, _, _, Answer} ->
+      case Answer of true -> false; false -> true; killed -> true; _ -> error(Answer) end end]))`;
 
 /** Counts the quorum queues with this prefix of which a member lacks committed entries. Rejects if the command fails. */
 export async function laggingFromCommand(
@@ -139,11 +164,7 @@ export async function laggingFromCommand(
   prefix: string,
 ): Promise<number> {
   const asked = laggingExpression(binary(vhostPathOf(api)), binary(encodeURIComponent(prefix)));
-  const { output } = await api.exec(['sh', '-c', EVALUATE, 'sh', node, asked]);
-  const [, count] = /"positions:(\d+)"/.exec(output) ?? [];
-  if (count === undefined)
-    throw new Error('neither erl_call nor rabbitmqctl reports the positions');
-  return Number(count);
+  return Number(await evaluate(api, node, asked));
 }
 
 const COMMAND_WITHIN_MS = 30_000;

@@ -71,6 +71,15 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
       await Promise.all(machines.map(management.find));
     },
     keySettings: async (machine) => queueKeySettings(apiOf(machine), account.queue),
+    product: async (machine) => {
+      const { product, destroy } = await connect(
+        serverOn(nodes, machine),
+        machine,
+        CONNECT_WITHIN_MS,
+      );
+      destroy();
+      return product;
+    },
     notes: management.notes,
     hasRoles: management.hasAny,
     watch: (machine) =>

@@ -63,7 +63,9 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
       before = queue;
       if (hasChanged) cluster.inconclusiveReason();
       const seen = cluster.take();
-      const found = observationOf(machine, withPositions(queue), seen);
+      const observed = observationOf(machine, withPositions(queue), seen);
+      const unreadable = cluster.unreadable() ?? log?.unreadable();
+      const found = { ...observed, ...(unreadable && { unreadable }) };
       // A cluster status from before the queue changed does not show whether the node is isolated
       // now.
       const current = hasChanged ? undefined : seen;

@@ -52,6 +52,12 @@ export function cephSystem(members: Members, options: CephOptions): ProtocolSyst
           ) ?? unreachable,
       [Symbol.asyncDispose]: async () => undefined,
     }),
+    product: async () => {
+      const request = { do: 'command', command: { prefix: 'version' } };
+      const schema = z.object({ version: z.string() });
+      const { version } = await ask(cluster().gateway, request, schema, CONNECT_WITHIN_MS);
+      return `Ceph ${/\d\S*/.exec(version)?.[0] ?? version}`;
+    },
     minPollIntervalMs: POLL_MS,
     redundancy: clusterRedundancy,
     healthChecks: async () => [{ name: `${name}/gateway`, needs: [], check: assertGatewayWorks }],

@@ -53,7 +53,13 @@ test('a member that has stopped applying lags, however few entries it lacks', as
       const header = { member_id: machine, cluster_id: '7' };
       const etcd = {
         maintenance: {
-          status: () => ({ header, leader: 'a', raftIndex: 20, raftAppliedIndex, errors: [] }),
+          status: async () => ({
+            header,
+            leader: 'a',
+            raftIndex: 20,
+            raftAppliedIndex,
+            errors: [],
+          }),
         },
         cluster: { memberList: () => ({ members: [{ ID: 'b' }] }) },
       };

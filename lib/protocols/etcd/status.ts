@@ -1,3 +1,6 @@
+import { z } from 'zod';
+import { messageOf } from '../../core/errors/errors.ts';
+import { parseAnswer, rethrowOfQuery } from '../../core/errors/unreadable-answer.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import { describeUnreachable } from '../../core/text/refusals.ts';
 import { type LagTracker, lagTracker } from '../lag.ts';
@@ -5,15 +8,24 @@ import type { Server } from '../servers.ts';
 import type { Etcd } from './connection.ts';
 import { isForbidden } from './errors.ts';
 
+const STATUS = 'Maintenance.Status';
+
+/** Protocol Buffers give every other field a default. */
+const statusSchema = z.object({
+  header: z.object({ member_id: z.string(), cluster_id: z.string() }),
+});
+
+const isUnimplemented = (thrown: unknown): boolean => /\bUNIMPLEMENTED\b/.test(messageOf(thrown));
+
 /** Returns the poll of the members of one system. */
 export function memberObserver(
   tracker: LagTracker = lagTracker(),
 ): (etcd: Etcd, node: Server) => Promise<Observation> {
   const machines = new Map<string, string>();
   const observe = async (etcd: Etcd, { machine }: Server): Promise<Observation> => {
-    const { header, leader, raftIndex, raftAppliedIndex, raftTerm, errors } =
-      await etcd.maintenance.status();
-    const { member_id: id, cluster_id: cluster } = header;
+    const status = await etcd.maintenance.status().catch(rethrowOfQuery(STATUS, isUnimplemented));
+    const { leader, raftIndex, raftAppliedIndex, raftTerm, errors } = status;
+    const { member_id: id, cluster_id: cluster } = parseAnswer(STATUS, status, statusSchema).header;
     // A node that was restored into a cluster of its own is not the member that its old leader lists.
     for (const [member, name] of machines) if (name === machine) machines.delete(member);
     machines.set(`${cluster}/${id}`, machine);

@@ -1,5 +1,6 @@
 import type { IKeyValue } from 'etcd3';
 import { z } from 'zod';
+import { unreadableIn } from '../../core/errors/unreadable-answer.ts';
 import type { DataModel } from '../../core/model/system.ts';
 import { preloadMiB } from '../../core/schema/preload.ts';
 import { type Connector, connectorOf } from '../connector.ts';
@@ -14,7 +15,7 @@ import {
 } from '../operations.ts';
 import { loginOptions, wireOptions } from '../options.ts';
 import { allUp } from '../polling.ts';
-import { firstOf } from '../servers.ts';
+import { firstOf, serverOn } from '../servers.ts';
 import type { Execute } from '../session.ts';
 import { etcdBulk } from './bulk.ts';
 import { caughtUpReader } from './caught-up.ts';
@@ -84,9 +85,18 @@ export function etcdSystem(members: Members, options: EtcdOptions): ProtocolSyst
     logIn,
     inspect: async (machines) => {
       const node = firstOf(nodes);
-      isHidden =
-        (await use(node, firstOf(machines), (etcd) => observe(etcd, node))).role === 'unknown';
+      const seen = await use(node, firstOf(machines), (etcd) => observe(etcd, node)).catch(
+        // The polls report that.
+        (error: unknown) => (unreadableIn(error) ? undefined : Promise.reject(error)),
+      );
+      isHidden = seen?.role === 'unknown';
     },
+    product: (machine) =>
+      use(
+        serverOn(nodes, machine),
+        machine,
+        async ({ maintenance }) => `etcd ${(await maintenance.status()).version}`,
+      ),
     notes: () =>
       isHidden
         ? [

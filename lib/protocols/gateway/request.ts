@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Host } from '../../core/cluster/machine.ts';
+import { parseAnswer, UnreadableAnswer } from '../../core/errors/unreadable-answer.ts';
 import { connectJsonLines, type JsonConnection } from './json-lines.ts';
 
 /** An error that a gateway reports. The code is the product's or the gateway's own. */
@@ -15,6 +16,14 @@ export class GatewayError extends Error {
 }
 
 const errorSchema = z.object({ error: z.string(), message: z.string() });
+
+/** The gateway itself could not parse the product's answer. */
+const unreadableSchema = z.object({
+  error: z.literal('UNREADABLE'),
+  message: z.string(),
+  asked: z.string().optional(),
+  answer: z.string().optional(),
+});
 
 /** A request to a gateway. The `do` field names the action. */
 export type GatewayRequest = Readonly<Record<string, unknown>>;
@@ -30,8 +39,11 @@ export async function requestGateway<T>(
 ): Promise<T> {
   const reported = await conversation.ask(question);
   const refusal = errorSchema.safeParse(reported);
+  const asked = `the request ${question['do']}`;
+  const failure = unreadableSchema.safeParse(reported).data;
+  if (failure) throw new UnreadableAnswer(failure.asked ?? asked, failure.message, failure.answer);
   if (refusal.success) throw new GatewayError(refusal.data.error, refusal.data.message);
-  return answer.parse(reported);
+  return parseAnswer(asked, reported, answer);
 }
 
 export interface RequestOnceOptions {

@@ -1,5 +1,6 @@
 import { Agent, type IncomingHttpHeaders, request } from 'node:http';
 import type { z } from 'zod';
+import { parseJsonAnswer } from '../../core/errors/unreadable-answer.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 
 /** An HTTP request. The default method is GET. */
@@ -38,7 +39,7 @@ export async function requestJson<T>(
   };
   const how = { agent: new Agent(), withinMs };
   const { status, body } = await requestHttp({ ...asked, ...payload }, how);
-  if (status >= 200 && status < 300) return schema.parse(body === '' ? null : JSON.parse(body));
+  if (status >= 200 && status < 300) return parseJsonAnswer(asked.path, body || 'null', schema);
   const message = `${asked.path} returned ${status}: ${shortLine(body.replaceAll(/\s+/g, ' '))}`;
   throw Object.assign(new Error(message), { code: `HTTP_${status}` });
 }

@@ -1,3 +1,4 @@
+import { UnreadableAnswer } from '../../core/errors/unreadable-answer.ts';
 import type { LineConnection } from '../line-connection.ts';
 
 /** Where clients connect. */
@@ -53,7 +54,9 @@ export async function stats(
   return connection.ask(`stats${about}\r`, (line) => {
     if (line === 'END') return facts;
     const [, name = '', value = ''] = line.match(/^STAT (\S+) (.*)$/) ?? [];
-    if (name === '') throw new Refused(line);
+    // A bare ERROR means an unknown command.
+    if (/^(\w+_)?ERROR ./.test(line)) throw new Refused(line);
+    if (name === '') throw new UnreadableAnswer(`stats${about}`, 'expected STAT or END', line);
     facts.set(name, value);
     return undefined;
   });

@@ -65,6 +65,13 @@ function memcachedSystem(members: Members): ProtocolSystem {
       if (answer === 'late') throw new Error(`no response within ${CONNECT_WITHIN_MS} ms`);
     },
     watch: (machine) => watchMemcached(endpointOf(serverOn(nodes, machine), machine)),
+    product: async (machine) => {
+      const endpoint = endpointOf(serverOn(nodes, machine), machine);
+      const connection = await connectLines(endpoint, endpoint.port, CONNECT_WITHIN_MS);
+      return connection
+        .ask('version\r', (line) => line.replace('VERSION', 'memcached'))
+        .finally(connection.destroy);
+    },
     redundancy: memcachedRedundancy,
     roles: [],
     dataModels: {

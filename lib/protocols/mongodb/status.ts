@@ -1,9 +1,11 @@
 import type { Timestamp } from 'mongodb';
 import { z } from 'zod';
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
+import { parseAnswer, rethrowOfQuery } from '../../core/errors/unreadable-answer.ts';
 import type { Observation } from '../../core/model/system.ts';
 import { lagTracker } from '../lag.ts';
 import type { Mongo } from './connection.ts';
+import { hasCode } from './errors.ts';
 
 const helloSchema = z
   .object({
@@ -26,8 +28,19 @@ const helloSchema = z
 /** What a server reports to any client, whatever its rights. */
 export type Hello = z.output<typeof helloSchema>;
 
-export const helloOf = async ({ admin }: Mongo): Promise<Hello> =>
-  helloSchema.parse(await admin({ hello: 1 }));
+const COMMAND_NOT_FOUND = 59;
+
+async function ask<T>({ admin }: Mongo, command: string, schema: z.ZodType<T>): Promise<T> {
+  const isUnknown = (thrown: unknown): boolean => hasCode(thrown, COMMAND_NOT_FOUND);
+  const answer = await admin({ [command]: 1 }).catch(rethrowOfQuery(command, isUnknown));
+  return parseAnswer(command, answer, schema);
+}
+
+export const helloOf = (mongo: Mongo): Promise<Hello> =>
+  ask(mongo, 'hello', helloSchema.required({ isWritablePrimary: true }));
+
+export const fetchProduct = async (mongo: Mongo): Promise<string> =>
+  `MongoDB ${(await ask(mongo, 'buildInfo', z.object({ version: z.string() }))).version}`;
 
 export const isRouter = ({ msg }: Hello): boolean => msg === 'isdbgrid';
 
@@ -88,8 +101,8 @@ const setStatusSchema = z.object({
   initialSyncStatus: z.object({ approxTotalBytesCopied: z.coerce.number().optional() }).optional(),
 });
 
-const fetchSetStatus = async ({ admin }: Mongo): Promise<z.output<typeof setStatusSchema>> =>
-  setStatusSchema.parse(await admin({ replSetGetStatus: 1 }));
+const fetchSetStatus = (mongo: Mongo): Promise<z.output<typeof setStatusSchema>> =>
+  ask(mongo, 'replSetGetStatus', setStatusSchema);
 
 /**
  * Adds the members that it reaches, and the shards that a config server lists. That needs the role clusterMonitor.

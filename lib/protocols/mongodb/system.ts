@@ -12,6 +12,7 @@ import { mongodbKeySettings } from './key-settings.ts';
 import type { MongodbOptions } from './options.ts';
 import { shardedRedundancy } from './redundancy.ts';
 import {
+  fetchProduct,
   type Hello,
   helloOf,
   inShard,
@@ -55,6 +56,7 @@ export function mongodbSystem(members: Members, options: MongodbOptions): Protoc
       connector.use(serverOn(members.nodes, machine), machine, (mongo) =>
         mongodbKeySettings(mongo, { w: options.w, journal: options.journal }),
       ),
+    product: (machine) => connector.use(serverOn(members.nodes, machine), machine, fetchProduct),
     notes: () =>
       arePeersHidden
         ? [

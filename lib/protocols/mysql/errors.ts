@@ -1,4 +1,5 @@
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
+import { rethrowOfQuery } from '../../core/errors/unreadable-answer.ts';
 import type { Classified } from '../session.ts';
 import { Definite } from '../sql/transaction.ts';
 
@@ -47,3 +48,11 @@ export function classify(thrown: unknown): Classified {
     serves: !notServing.has(code),
   };
 }
+
+/** For the errors of a status query. A server that does not know its syntax or its names is not down. */
+export const rethrowOfStatus = (asked: string): ((thrown: unknown) => never) =>
+  rethrowOfQuery(asked, (thrown) =>
+    /^ER_(PARSE_ERROR|BAD_FIELD_ERROR|NO_SUCH_TABLE|UNKNOWN_(TABLE|SYSTEM_VARIABLE))$/.test(
+      Object(thrown).code,
+    ),
+  );

@@ -1,8 +1,10 @@
 import { codeOf } from '../../core/errors/errors.ts';
+import { requireFields } from '../../core/errors/unreadable-answer.ts';
 import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import type { Sql } from '../sql/access.ts';
 import type { SqlConnection } from './connection.ts';
+import { rethrowOfStatus } from './errors.ts';
 import type { Replication } from './replication.ts';
 
 /** The view of a member of Group Replication. */
@@ -30,21 +32,24 @@ interface GroupMember {
   readonly host: string;
 }
 
+const IDENTITY = 'SELECT @@server_uuid, @@read_only';
+
 /** MySQL 5.7 has no column for the role. */
 const MEMBERS = 'SELECT * FROM performance_schema.replication_group_members';
 
 export async function fetchGroupStatus(sql: SqlConnection): Promise<GroupStatus> {
-  const [[id, readOnly] = []] = await sql.query('SELECT @@server_uuid, @@read_only');
+  const [[id, readOnly] = []] = await sql.query(IDENTITY).catch(rethrowOfStatus(IDENTITY));
   const known = { kind: 'group', id: String(id) } as const;
   const isWritable = Number(readOnly) === 0;
   const view = await sql.records(MEMBERS).catch((error: unknown) => {
-    if (codeOf(error) !== 'ER_TABLEACCESS_DENIED_ERROR') throw error;
+    if (codeOf(error) !== 'ER_TABLEACCESS_DENIED_ERROR') rethrowOfStatus(MEMBERS)(error);
   });
   if (view === undefined) {
     const serves = await isOnlineWithMajority(sql);
     const state = serves ? 'ONLINE' : 'not online with a majority';
     return { ...known, serves, state, isPrimary: serves && isWritable };
   }
+  for (const member of view) requireFields(MEMBERS, member, ['MEMBER_ID', 'MEMBER_STATE']);
   const own = view.find((member) => member['MEMBER_ID'] === id);
   const state = String(own?.['MEMBER_STATE'] ?? 'OFFLINE');
   const reached = view

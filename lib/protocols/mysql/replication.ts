@@ -1,8 +1,10 @@
 import { codeOf } from '../../core/errors/errors.ts';
+import { requireFields } from '../../core/errors/unreadable-answer.ts';
 import { sum } from '../../core/lists.ts';
 import type { Observation } from '../../core/model/system.ts';
 import type { LagTracker } from '../lag.ts';
 import type { SqlConnection } from './connection.ts';
+import { rethrowOfStatus } from './errors.ts';
 
 /** A server's part in replication by binary log. Files and offsets are reported with and without GTIDs. */
 export interface Replication {
@@ -45,7 +47,9 @@ export async function fetchReplication(sql: SqlConnection): Promise<Replication 
   const timeoutSeconds = Number(settings['replica_net_timeout'] ?? settings['slave_net_timeout']);
   const ask = /mariadb/i.test(String(settings['version'])) ? askMariadb : askMysql;
   try {
-    const { rows, file, offset } = await ask(sql);
+    const { rows, file, offset } = await ask(sql).catch(
+      rethrowOfStatus('the status of the replication'),
+    );
     const all = rows.map((row) => sourceIn(row, timeoutSeconds));
     // A replica may keep a spare connection for a failover.
     const used = all.filter(({ isOff, serverId }) => !isOff || serverId !== '0');
@@ -85,9 +89,19 @@ async function askMysql(sql: SqlConnection): Promise<Answers> {
   return { rows, file: log?.['File'], offset: log?.['Position'] };
 }
 
+const NEEDED = [
+  'Replica_IO_Running',
+  'Replica_SQL_Running',
+  'Read_Source_Log_Pos',
+  'Exec_Source_Log_Pos',
+];
+
 function sourceIn(row: Row, timeoutSeconds: number): Source {
   const field = (name: string): unknown =>
     row[name] ?? row[name.replace('Source', 'Master').replace('Replica', 'Slave')];
+  // The row may have the text of a statement, which no error may show.
+  const needed = Object.fromEntries(NEEDED.map((name) => [name, field(name)]));
+  requireFields('SHOW REPLICA STATUS', { ...needed, columns: Object.keys(row) }, NEEDED);
   const threads = ['IO', 'SQL'].map((name) => ({
     name,
     running: field(`Replica_${name}_Running`),

@@ -1,5 +1,7 @@
 import { codeOf } from '../../core/errors/errors.ts';
+import { requireFields } from '../../core/errors/unreadable-answer.ts';
 import type { SqlConnection } from './connection.ts';
+import { rethrowOfStatus } from './errors.ts';
 import { fetchGroupStatus, type GroupStatus } from './group-status.ts';
 import { fetchReplication, type Replication } from './replication.ts';
 
@@ -47,6 +49,13 @@ const WSREP = [
   'incoming_addresses',
 ];
 
+const NEEDED = [
+  'wsrep_ready',
+  'wsrep_cluster_status',
+  'wsrep_cluster_size',
+  'wsrep_local_state_comment',
+];
+
 const WSREP_QUERY = `SHOW GLOBAL STATUS WHERE Variable_name IN (${WSREP.map((name) => `'wsrep_${name}'`).join(', ')})`;
 
 /** The status of a server of any kind. If the kind is known, `fetchWsrep` and `fetchReplication` need fewer queries. */
@@ -68,8 +77,14 @@ export async function fetchSqlStatus(sql: SqlConnection): Promise<SqlStatus> {
 export type Wsrep = Readonly<Record<string, string>>;
 
 export async function fetchWsrep(sql: SqlConnection): Promise<Wsrep> {
-  const rows = await sql.query(WSREP_QUERY);
-  return Object.fromEntries(rows.map(([name, value]) => [String(name), String(value ?? '')]));
+  const rows = await sql.query(WSREP_QUERY).catch(rethrowOfStatus('SHOW GLOBAL STATUS'));
+  const status = Object.fromEntries(
+    rows.map(([name, value]) => [String(name), String(value ?? '')]),
+  );
+  // A node whose provider is not ready may lack any of them.
+  if (/galera/i.test(status['wsrep_provider_name'] ?? '') && status['wsrep_ready'] !== 'OFF')
+    requireFields("SHOW GLOBAL STATUS LIKE 'wsrep%'", status, NEEDED);
+  return status;
 }
 
 /** Whether a Galera node is synced in the primary component. */
@@ -114,7 +129,9 @@ async function fetchWithoutGalera(sql: SqlConnection): Promise<SqlStatus> {
 const REPLICAS = "SELECT id FROM information_schema.processlist WHERE command LIKE 'Binlog Dump%'";
 
 async function fetchWithoutGroup(sql: SqlConnection): Promise<ReplicationStatus> {
-  const [[readOnly] = []] = await sql.query('SELECT @@read_only');
+  const [[readOnly] = []] = await sql
+    .query('SELECT @@read_only')
+    .catch(rethrowOfStatus('SELECT @@read_only'));
   const known = { kind: 'replication', readOnly: !/^(0|OFF)$/.test(String(readOnly)) } as const;
   const replication = await fetchReplication(sql);
   if (replication === undefined) return { ...known, link: 'forbidden' };

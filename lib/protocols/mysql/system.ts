@@ -26,6 +26,11 @@ export function mysqlSystem(members: Members, options: MysqlOptions): ProtocolSy
     logIn: account.logIn,
     keySettings: async (machine) =>
       account.use(serverOn(nodes, machine), machine, mysqlKeySettings),
+    product: (machine) =>
+      account.use(serverOn(nodes, machine), machine, async (sql) => {
+        const version = String(await sql.query('SELECT VERSION()'));
+        return `${/mariadb/i.test(version) ? 'MariaDB' : 'MySQL'} ${version}`;
+      }),
     notes: () =>
       grant === undefined
         ? []

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { parseJsonAnswer } from '../../core/errors/unreadable-answer.ts';
 import { shortList } from '../../core/text/short-list.ts';
 import { currentLogin } from '../login.ts';
 import { LoginRefused, type Members } from '../members.ts';
@@ -76,7 +77,7 @@ export function accountOf(members: Members, options: OpenstackOptions): Account 
 
 const tokenIn = (body: string, id: string): Token => ({
   id,
-  ...tokenSchema.parse(JSON.parse(body).token),
+  ...parseJsonAnswer('/v3/auth/tokens', body, z.object({ token: tokenSchema })).token,
 });
 
 /** A name replaces the file's ID for the same thing. */

@@ -3,6 +3,7 @@ import { type HealthCheck, REFUSES_TOKEN } from '../../core/cluster/health-check
 import type { Host } from '../../core/cluster/machine.ts';
 import { pathOf } from '../../core/deployment/plan.ts';
 import { messageOf } from '../../core/errors/errors.ts';
+import { unreadableField } from '../../core/errors/unreadable-answer.ts';
 import type { Members } from '../members.ts';
 import { firstOf, rotated, type Server } from '../servers.ts';
 import { FIRST_ANSWER_WITHIN_MS } from './account.ts';
@@ -50,12 +51,14 @@ export function tokenChecks(
         return `${node.id} ${REFUSES_TOKEN} of its own unless it is cached; its Fernet key is gone`;
       return undefined;
     };
-    const check: HealthCheck['check'] = async () => {
-      const problem = await inTurn(ask).catch(
-        (error: unknown) => `a login at ${node.id} fails: ${mask(messageOf(error))}`,
+    const check: HealthCheck['check'] = () =>
+      inTurn(ask).then(
+        (problem) => (problem === undefined ? undefined : { problem }),
+        (error: unknown) => ({
+          problem: `a login at ${node.id} fails: ${mask(messageOf(error))}`,
+          ...unreadableField(error),
+        }),
       );
-      return problem === undefined ? undefined : { problem };
-    };
     return { name: `${name}/tokens`, needs: [pathOf(node)], check };
   });
 }

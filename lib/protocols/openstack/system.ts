@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Host } from '../../core/cluster/machine.ts';
@@ -6,7 +7,7 @@ import { RUN_LIMIT } from '../../core/history/run-limit.ts';
 import type { DataModel, FormOptions } from '../../core/model/system.ts';
 import { TLS_ERROR } from '../endpoint.ts';
 import { onceCaughtUp } from '../final-read.ts';
-import { type Members, type ProtocolSystem, ServerFails } from '../members.ts';
+import { CONNECT_WITHIN_MS, type Members, type ProtocolSystem, ServerFails } from '../members.ts';
 import { firstOf, type Server, serverOn } from '../servers.ts';
 import { FIRST_ANSWER_WITHIN_MS } from './account.ts';
 import { send } from './api.ts';
@@ -42,6 +43,14 @@ export function openstackSystem(members: Members, options: OpenstackOptions): Pr
     inspect: async (machines, waiting) => {
       await untilEntered(members, () => cloud.enter(firstOf(machines)), waiting);
       notes = bypassNotes(members, cloud, firstOf(machines));
+    },
+    product: async (machine) => {
+      const api = await cloud.keystoneAt(serverOn(members.nodes, machine), machine);
+      const { body } = await send([api], { path: '/v3' }, CONNECT_WITHIN_MS);
+      const { version } = z
+        .object({ version: z.object({ id: z.string() }) })
+        .parse(JSON.parse(body));
+      return `OpenStack with the identity API ${version.id}`;
     },
     notes: () => notes,
     watch: cloudWatch(members, cloud),

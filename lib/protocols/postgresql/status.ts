@@ -1,4 +1,6 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { codeOf } from '../../core/errors/errors.ts';
+import { rethrowOfQuery } from '../../core/errors/unreadable-answer.ts';
 import { sum } from '../../core/lists.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import { describeUnreachable } from '../../core/text/refusals.ts';
@@ -44,9 +46,12 @@ const STATUS = `SELECT
     OR EXISTS (SELECT FROM pg_stat_activity WHERE wait_event = 'RecoveryApplyDelay'),
   ${inMs('wal_receiver_timeout')} + ${inMs('wal_retrieve_retry_interval')}`;
 
+/** Class 42 has the errors of syntax and of unknown names. 42501 is a missing privilege. */
+const isOfQuery = (thrown: unknown): boolean => /^42(?!501)/.test(codeOf(thrown));
+
 export async function fetchStatus(sql: Sql): Promise<Status> {
   const [[role, cluster, receives, senders, flushed, applied, delay, awaitsDelay, retry] = []] =
-    await sql.query(STATUS);
+    await sql.query(STATUS).catch(rethrowOfQuery('the query of the replication status', isOfQuery));
   return {
     role: role as Status['role'],
     cluster: String(cluster),

@@ -60,6 +60,12 @@ export function postgresqlSystem(members: Members, options: PostgresqlOptions): 
       );
       return keySettingsIn(Object.fromEntries(rows), KEY_NAMES);
     },
+    product: (machine) =>
+      connector.use(
+        serverOn(nodes, machine),
+        machine,
+        async (sql) => `PostgreSQL ${await sql.query('SHOW server_version')}`,
+      ),
     notes: () => missingRights,
     watch: postgresqlWatch(connector),
     redundancy: staysUnknown((observations) => ({

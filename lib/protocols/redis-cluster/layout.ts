@@ -1,3 +1,4 @@
+import { parseAnswer } from '../../core/errors/unreadable-answer.ts';
 import { type Connection, text } from '../redis/connection.ts';
 
 export const SLOTS = 16_384;
@@ -17,11 +18,15 @@ export interface Peer {
 
 /** The cluster as one node knows it. */
 export async function fetchLayout({ call }: Pick<Connection, 'call'>): Promise<readonly Peer[]> {
-  const lines = text(await call('CLUSTER', 'NODES'))
-    .trim()
-    .split('\n');
+  return parseAnswer('CLUSTER NODES', await call('CLUSTER', 'NODES'), peersIn);
+}
+
+function peersIn(answer: unknown): readonly Peer[] {
+  const lines = text(answer).trim().split('\n');
   return lines.toSorted().map((line) => {
     const [id = '', address = '', flags = '', follows = '', , , , link, ...slots] = line.split(' ');
+    if (link !== 'connected' && link !== 'disconnected')
+      throw new Error('expected the state of the link in the eighth field');
     return {
       id,
       host: address.replace(/:\d+(@.*)?$/, ''),

@@ -1,4 +1,5 @@
 import { hash } from 'node:crypto';
+import { parseAnswer, requireFields } from '../../core/errors/unreadable-answer.ts';
 import type { Observation, Redundancy } from '../../core/model/system.ts';
 import { describeUnreachable } from '../../core/text/refusals.ts';
 import type { LagTracker } from '../lag.ts';
@@ -22,8 +23,11 @@ export async function observeNode(
   const [own, layout, info] = await Promise.all([
     observeServer(connection, server, nodes, tracker),
     fetchLayout(connection),
-    connection.call('CLUSTER', 'INFO').then(text).then(parseInfo),
+    connection
+      .call('CLUSTER', 'INFO')
+      .then((answer) => parseInfo(parseAnswer('CLUSTER INFO', answer, text))),
   ]);
+  requireFields('CLUSTER INFO', info, ['cluster_state', 'cluster_slots_ok']);
   const { id, ranges = [] } = layout.find(({ isMyself }) => isMyself) ?? {};
   const cluster = info['cluster_state'] ?? '';
   const serves = cluster === 'ok' && ranges.length > 0;

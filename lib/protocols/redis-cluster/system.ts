@@ -13,6 +13,7 @@ import { isForbidden, unlessForbidden } from '../redis/errors.ts';
 import { OF_CLUSTER, serverSettings } from '../redis/key-settings.ts';
 import type { RedisOptions } from '../redis/options.ts';
 import { registersAt } from '../redis/register.ts';
+import { fetchProduct } from '../redis/server-status.ts';
 import { readElements, setAt } from '../redis/set.ts';
 import { nodeAt } from '../redis/system.ts';
 import { firstOf, serverOn } from '../servers.ts';
@@ -93,6 +94,7 @@ export function clusterSystem(
       }),
     keySettings: async (machine) =>
       use(serverOn(nodes, machine), machine, (open) => serverSettings(open, OF_CLUSTER)),
+    product: (machine) => use(serverOn(nodes, machine), machine, fetchProduct),
     notes: () => (isInfoHidden ? [hiddenInfoNote(name, user)] : []),
     watch: watch((connection, server) => observeNode(connection, server, nodes, tracker)),
     redundancy: clusterRedundancy,

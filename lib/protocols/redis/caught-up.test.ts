@@ -11,10 +11,10 @@ const server = (info: () => string): Connection => ({
 });
 
 const replica = (of: string, id: string, offset: number): string =>
-  `role:slave master_host:${of} master_link_status:up master_replid:${id} slave_repl_offset:${offset} master_repl_offset:${offset}`;
+  `role:slave loading:0 master_host:${of} master_link_status:up master_replid:${id} slave_repl_offset:${offset} master_repl_offset:${offset}`;
 
 const sources: Readonly<Record<string, string>> = {
-  a: 'role:master master_replid:new master_repl_offset:50',
+  a: 'role:master loading:0 master_replid:new master_repl_offset:50',
   b: replica('a', 'new', 20),
 };
 

@@ -1,4 +1,6 @@
+import { z } from 'zod';
 import type { Host } from '../../core/cluster/machine.ts';
+import { parseAnswer, requireFields } from '../../core/errors/unreadable-answer.ts';
 import type { Fact } from '../../core/history/format/values.ts';
 import type { Connection } from './connection.ts';
 import { type Facts, nameAt, pairs } from './info.ts';
@@ -19,8 +21,17 @@ export async function fetchSentinelStatus(
     connection.call('SENTINEL', 'SENTINELS', group),
     connection.call('SENTINEL', 'REPLICAS', group),
   ]);
-  return { master: factsOf(master), sentinels: listOf(sentinels), replicas: listOf(replicas) };
+  const status = {
+    master: factsOf(parseAnswer('SENTINEL MASTER', master, instanceSchema)),
+    sentinels: listOf(parseAnswer('SENTINEL SENTINELS', sentinels, z.array(instanceSchema))),
+    replicas: listOf(parseAnswer('SENTINEL REPLICAS', replicas, z.array(instanceSchema))),
+  };
+  for (const instance of [status.master, ...status.sentinels, ...status.replicas])
+    requireFields('SENTINEL', instance, ['ip', 'flags']);
+  return status;
 }
+
+const instanceSchema = z.array(z.unknown());
 
 const factsOf = (answer: unknown): Facts =>
   pairs(Array.isArray(answer) ? answer.map((one) => String(one)) : []);

@@ -1,4 +1,5 @@
 import type { Host } from '../../core/cluster/machine.ts';
+import { parseAnswer, requireFields } from '../../core/errors/unreadable-answer.ts';
 import type { Fact } from '../../core/history/format/values.ts';
 import { sum } from '../../core/lists.ts';
 import type { Observation } from '../../core/model/system.ts';
@@ -38,7 +39,18 @@ export async function fetchServerStatus(connection: Connection): Promise<ServerS
 /** Before Redis 7, INFO takes only one section. */
 export async function fetchInfo({ call }: Connection): Promise<Facts> {
   const sections = await Promise.all([call('INFO', 'replication'), call('INFO', 'persistence')]);
-  return parseInfo(sections.map(text).join('\r\n'));
+  const info = parseAnswer('INFO', sections, (all) => parseInfo(all.map(text).join('\r\n')));
+  const ofReplica = info['role'] === 'master' ? [] : ['master_link_status', 'slave_repl_offset'];
+  requireFields('INFO', info, ['role', 'loading', ...ofReplica]);
+  return info;
+}
+
+/** Valkey also reports the version of Redis with which it is compatible. */
+export async function fetchProduct({ call }: Connection): Promise<string> {
+  const info = parseInfo(text(await call('INFO', 'server')));
+  if (info['valkey_version'] !== undefined) return `Valkey ${info['valkey_version']}`;
+  requireFields('INFO server', info, ['redis_version']);
+  return `Redis ${info['redis_version']}`;
 }
 
 /** Undefined if CONFIG was renamed or is forbidden. */

@@ -18,7 +18,7 @@ import type { RedisOptions } from './options.ts';
 import { NO_SERVER, redisRedundancy } from './redundancy.ts';
 import { redisRegister } from './register.ts';
 import { fetchSentinelStatus, isUp, listOf, sentinelFacts } from './sentinel-status.ts';
-import { fetchInfo, fetchServerStatus, observationOf } from './server-status.ts';
+import { fetchInfo, fetchProduct, fetchServerStatus, observationOf } from './server-status.ts';
 import { assertNoReplica, BACK_OFF_MS, type RedisAccess, SILENT_MS, sessionOn } from './session.ts';
 import { redisSet } from './set.ts';
 
@@ -60,6 +60,7 @@ export function redisSystem(members: Members, options: RedisOptions): ProtocolSy
       });
     },
     keySettings: redisKeySettings(members, use, groupOf),
+    product: (machine) => use(serverOn([...nodes, ...sentinels], machine), machine, fetchProduct),
     notes: () => (isInfoHidden ? [hiddenInfoNote(name, user)] : []),
     watch: (machine) => {
       const [server, sentinel] = [nodes, sentinels].map((all) =>
@@ -224,7 +225,12 @@ const bothOf = (server: Watcher | undefined, sentinel: Watcher | undefined): Wat
     const facts = opinion?.reachable === false ? sentinelFacts(undefined, []) : opinion?.state;
     const { retiredVoters = [] } = opinion ?? {};
     const error = mostTelling([own?.error ?? [], opinion?.error ?? []].flat());
-    const shared = { retiredVoters, ...(error !== undefined && { error }) };
+    const unreadable = own?.unreadable ?? opinion?.unreadable;
+    const shared = {
+      retiredVoters,
+      ...(unreadable && { unreadable }),
+      ...(error !== undefined && { error }),
+    };
     if (own !== undefined) return { ...own, ...shared, state: { ...own.state, ...facts } };
     return {
       reachable: opinion?.reachable === true,

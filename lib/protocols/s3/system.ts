@@ -2,10 +2,10 @@ import type { Observation } from '../../core/model/system.ts';
 import { connectorOf } from '../connector.ts';
 import { CONNECT_WITHIN_MS, type Members, type ProtocolSystem } from '../members.ts';
 import { allUp } from '../polling.ts';
-import { firstOf } from '../servers.ts';
+import { firstOf, serverOn } from '../servers.ts';
 import { s3Bulk } from './bulk.ts';
 import { s3Driver } from './driver.ts';
-import { driveRedundancy, fetchDrives } from './drives.ts';
+import { driveRedundancy, fetchDrives, fetchProduct } from './drives.ts';
 import { s3Objects } from './objects.ts';
 import type { S3Options } from './options.ts';
 
@@ -31,6 +31,7 @@ export function s3System(members: Members, options: S3Options): ProtocolSystem {
         () => false,
       );
     },
+    product: (machine) => connector.use(serverOn(nodes, machine), machine, fetchProduct),
     notes: () =>
       seesDrives
         ? []

@@ -13,7 +13,7 @@ export interface Script {
   serve(socket: Socket, refusal: string | undefined): void;
 }
 
-const bytes = (...parts: readonly (string | Uint8Array)[]): Buffer =>
+export const bytes = (...parts: readonly (string | Uint8Array)[]): Buffer =>
   Buffer.concat(
     parts.map((part) => (typeof part === 'string' ? Buffer.from(part, 'latin1') : part)),
   );
@@ -21,7 +21,7 @@ const int32 = (value: number): Buffer => Buffer.from(value.toString(16).padStart
 const zeros = (count: number): Buffer => Buffer.alloc(count);
 
 /** On loopback, each small request arrives in one piece. */
-const answering =
+export const answering =
   (answer: (request: Buffer, refusal: string | undefined) => string | Buffer): Script['serve'] =>
   (socket, refusal) =>
     socket.on('data', (request: Buffer) => socket.write(answer(request, refusal)));
@@ -30,13 +30,16 @@ async function skip(socket: Socket, count: number): Promise<void> {
   while (socket.read(count) === null) await once(socket, 'readable');
 }
 
-const mysqlPacket = (number: number, body: Buffer): Buffer =>
+export const mysqlPacket = (number: number, body: Buffer): Buffer =>
   bytes(Buffer.of(body.length, 0, 0, number), body);
+
+const OFFERS_TLS = '\x01\x8a\x21\x02\0\0\0\0';
+
+export const MYSQL_GREETING = mysqlPacket(0, bytes('\n8.0.0\0', zeros(13), OFFERS_TLS, zeros(23)));
 
 export const mysql: Script = {
   greet: (socket) => {
-    const withTls = '\x01\x8a\x21\x02\0\0\0\0';
-    socket.write(mysqlPacket(0, bytes('\n8.0.0\0', zeros(13), withTls, zeros(23))));
+    socket.write(MYSQL_GREETING);
     return skip(socket, 36);
   },
   serve: answering((request, refusal) =>
@@ -47,7 +50,7 @@ export const mysql: Script = {
   ),
 };
 
-const pgMessage = (type: string, body: string | Buffer): Buffer =>
+export const pgMessage = (type: string, body: string | Buffer): Buffer =>
   bytes(type, int32(body.length + 4), body);
 
 export const postgresql: Script = {
@@ -64,7 +67,8 @@ export const postgresql: Script = {
 
 const [OP_REPLY, OP_MSG] = [1, 2013];
 
-export const mongodb: Script = {
+/** `answerTo` gets the bytes of each command after the handshake, and may replace the answer of a primary. */
+export const mongodbWith = (answerTo: (command: Buffer) => object | undefined): Script => ({
   serve: answering((request, errmsg) => {
     const little = (value: number): Buffer => int32(value).reverse();
     const isHandshake = request.readInt32LE(12) !== OP_MSG;
@@ -78,11 +82,19 @@ export const mongodb: Script = {
     };
     const body = bytes(
       isHandshake ? bytes(little(OP_REPLY), zeros(16), little(1)) : bytes(little(OP_MSG), zeros(5)),
-      BSON.serialize(errmsg && !isHandshake ? { ok: 0, code: 18, errmsg } : primary),
+      BSON.serialize(
+        errmsg && !isHandshake
+          ? { ok: 0, code: 18, errmsg }
+          : (!isHandshake && answerTo(request)) || primary,
+      ),
     );
     return bytes(little(body.length + 12), zeros(4), request.subarray(4, 8), body);
   }),
-};
+});
+
+export const mongodb = mongodbWith(() => undefined);
+
+const RABBITMQ = bytes('\x07productS', int32(8), 'RabbitMQ', '\x07versionS', int32(4), '99.0');
 
 export const amqp: Script = {
   serve: answering((request, refusal) => {
@@ -97,7 +109,12 @@ export const amqp: Script = {
     const has = (group: number, method: number): boolean =>
       request.includes(Buffer.of(0, group, 0, method), 7);
     if (request.indexOf('AMQP') === 0)
-      return frame(0, 10, 10, bytes('\0\x09', zeros(4), int32(5), 'PLAIN', zeros(4)));
+      return frame(
+        0,
+        10,
+        10,
+        bytes('\0\x09', int32(RABBITMQ.length), RABBITMQ, int32(5), 'PLAIN', zeros(4)),
+      );
     if (refusal)
       return frame(0, 10, 50, bytes('\x01\x93', Buffer.of(refusal.length), refusal, zeros(4)));
     // The answers to connection.start-ok, connection.open, channel.open, confirm.select, basic.qos and basic.get.
@@ -142,7 +159,7 @@ export const etcd: Script = {
       }),
 };
 
-const overHttp = (
+export const overHttp = (
   answer: (path: string, refusal: string | undefined) => readonly [number, string],
 ): Script => ({
   serve: (socket, refusal) =>

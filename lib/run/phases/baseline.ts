@@ -5,6 +5,7 @@ import type { Unhealthy } from '../../core/history/format/run-events.ts';
 import { platformPlanOf } from '../../core/model/topology.ts';
 import type { RunContext } from './context.ts';
 import type { FormedCluster } from './form.ts';
+import { assertCheckReadable } from './unreadable.ts';
 
 /** The health of a cluster before its first fault, beyond what its clients and observers see. */
 export interface Baseline {
@@ -15,7 +16,7 @@ export interface Baseline {
 
 /** Runs the checks of all services, machines and systems once. */
 export async function takeBaseline(
-  { scenario: { workloads } }: RunContext,
+  { scenario: { workloads }, clock, signal }: RunContext,
   { cluster, systems, expectedServices, probes }: FormedCluster,
 ): Promise<Baseline> {
   const ofServices = [...expectedServices.keys()].flatMap(checksOf);
@@ -37,6 +38,8 @@ export async function takeBaseline(
       found: await one.check(0),
     })),
   );
+  for (const { one, found } of results)
+    await assertCheckReadable({ ...one, ...found }, { clock, signal });
   return {
     passing: results.flatMap(({ one, found }) => (found ? [] : one)),
     failing: results.flatMap(({ one: { name }, found }) =>

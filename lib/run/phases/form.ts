@@ -23,6 +23,7 @@ import {
   yieldCpus,
 } from './provision.ts';
 import { inStartOrder } from './start-order.ts';
+import { fromSource, withProduct } from './unreadable.ts';
 
 /** A cluster that is ready for its load. Disposing of it heals and removes it. */
 export interface FormedCluster extends ProvisionedCluster, AsyncDisposable {
@@ -50,7 +51,9 @@ export async function form(context: RunContext): Promise<FormedCluster | undefin
   const { cluster, systems } = provisioned;
   await yieldCpus(cluster);
   const data = clusterData(systems, context);
-  const setup = await formAndSetUp(context, provisioned, data);
+  const setup = await formAndSetUp(context, provisioned, data).catch(async (error: unknown) => {
+    throw await withProduct(error, systems, context);
+  });
   if (setup === undefined) return undefined;
   const loadPreparer = await prepareWorkloads(context, provisioned);
   const probes = await prepareProbes(context, provisioned);
@@ -151,12 +154,14 @@ async function formSystems(
 ): Promise<void> {
   try {
     await inStartOrder(provisioned.systems, ({ system, machines }, otherFailed) =>
-      system.form(machines, {
-        clock,
-        progress,
-        isHostBusy: platform.isBusy,
-        signal: AbortSignal.any([otherFailed, ...(signal === undefined ? [] : [signal])]),
-      }),
+      system
+        .form(machines, {
+          clock,
+          progress,
+          isHostBusy: platform.isBusy,
+          signal: AbortSignal.any([otherFailed, ...(signal === undefined ? [] : [signal])]),
+        })
+        .catch((error: unknown) => Promise.reject(fromSource(error, { system: system.name }))),
     );
   } catch (error) {
     if (isOverdue(error)) await assertDeploymentRuns(provisioned);

@@ -54,6 +54,8 @@ export interface HealthWaitOptions {
   readonly withinMs: number;
   /** The total wait for a cluster that makes progress. By default, `PATIENCE` times `withinMs`. */
   readonly atMostMs?: number;
+  /** Called at each poll. It ends the wait if it throws. */
+  readonly onPoll?: () => void;
 }
 
 /**
@@ -62,7 +64,7 @@ export interface HealthWaitOptions {
  */
 export async function awaitHealthy(
   { clock, generators, observers, isStartingUp, healedAt, signal }: HealthSources,
-  { forMs, withinMs, atMostMs = PATIENCE * withinMs }: HealthWaitOptions,
+  { forMs, withinMs, atMostMs = PATIENCE * withinMs, onPoll }: HealthWaitOptions,
 ): Promise<Health> {
   const what = forMs > 1 ? `healthy for ${formatMs(forMs)}` : 'healthy';
   const since = clock.now();
@@ -74,6 +76,7 @@ export async function awaitHealthy(
     const sinceHealMs = clock.now() - (healedAt?.() ?? Number.NEGATIVE_INFINITY);
     const healthyMs = Math.min(sinceHealMs, ...healthyTimes({ generators, observers }));
     if (healthyMs >= forMs) return { steady: true, detail: `for ${forMs} ms` };
+    onPoll?.();
     wait.state = [
       ...generators.filter((generator) => generator.goodForMs() < forMs).map(describeWorkload),
       ...observers.filter((observer) => observer.fullForMs() < forMs).map(describeRedundancy),

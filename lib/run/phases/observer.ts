@@ -1,4 +1,5 @@
 import type { Clock } from '../../core/async/clock.ts';
+import { type UnreadableSeries, unreadableSeries } from '../../core/async/unreadable-series.ts';
 import { ATTACHED_SYSTEM as OTHERS } from '../../core/cluster/attached-project.ts';
 import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
@@ -43,6 +44,8 @@ export interface Observer extends AsyncDisposable {
   fullForMs(): number;
   /** Whether the system has yet to recover from Blackstart's own read. */
   isProvisional?(): boolean;
+  /** While redundancy is not full: throws if a machine's answers have been unreadable for that long. */
+  readonly assertReadable?: UnreadableSeries['assertShorter'];
   /** A description of the latest redundancy. Undefined until every machine has been polled. */
   detail(): string | undefined;
 }
@@ -72,6 +75,7 @@ export function startObserver(options: ObserverOptions): Observer {
   const downSince = new Map<string, number>();
   let reported: (Redundancy & { readonly since: number; readonly reportedAt: number }) | undefined;
   let isUnknown = false;
+  const answers = trackAnswers(options);
 
   const report = (): void => {
     if (latest.size < machines.length) return;
@@ -111,6 +115,7 @@ export function startObserver(options: ObserverOptions): Observer {
       isFull: reported?.full === true,
     });
     latest.set(name, observation);
+    answers.note(name, observation);
     const { reachable, role } = observation;
     if (role === 'primary' || role === 'replica') hadRole.add(name);
     const isOut = observation.outside !== undefined || (role === 'none' && hadRole.has(name));
@@ -145,6 +150,7 @@ export function startObserver(options: ObserverOptions): Observer {
       );
     },
     isProvisional: () => reported?.isProvisional === true,
+    assertReadable: (than) => (reported?.full ? undefined : answers.assertShorter(than)),
     detail: () => (machines.length === 0 ? 'it has no members' : reported?.detail),
     withoutPolls: (work) => {
       const done = work();
@@ -152,6 +158,26 @@ export function startObserver(options: ObserverOptions): Observer {
       return done;
     },
     [Symbol.asyncDispose]: () => polls[Symbol.asyncDispose](),
+  };
+}
+
+/** The unreadable answers of each machine. */
+function trackAnswers({ clock, system }: ObserverOptions): {
+  note(machine: string, observation: Observation): void;
+  readonly assertShorter: UnreadableSeries['assertShorter'];
+} {
+  const all = new Map<string, UnreadableSeries>();
+  return {
+    note: (machine, { reachable, error, unreadable }) => {
+      // A poll that has timed out, as on a busy host, shows nothing about the answers.
+      if (!reachable && error === undefined && unreadable === undefined) return;
+      const series = all.get(machine) ?? unreadableSeries(clock, { system: system.name, machine });
+      all.set(machine, series);
+      series.note(unreadable);
+    },
+    assertShorter: (than) => {
+      for (const series of all.values()) series.assertShorter(than);
+    },
   };
 }
 

@@ -8,10 +8,11 @@ import { scheduleDriver } from './chaos/run-schedule.ts';
 import { chaos } from './chaos.ts';
 import type { RunContext, RunPhasesOptions } from './context.ts';
 import { type FinalResults, final } from './final.ts';
-import { form } from './form.ts';
+import { type FormedCluster, form } from './form.ts';
 import { heal } from './heal.ts';
 import { settle } from './settle.ts';
 import { steady } from './steady.ts';
+import { withProduct } from './unreadable.ts';
 
 /**
  * Runs the phases of a scenario, and records the events. On a harness failure or an abort, it undoes
@@ -52,6 +53,12 @@ export async function runPhases(scenario: Scenario, options: RunPhasesOptions): 
 async function phases(context: RunContext): Promise<FinalResults> {
   await using formed = await form(context);
   if (formed === undefined) return {};
+  return await phasesUnderLoad(context, formed).catch(async (error: unknown) => {
+    throw await withProduct(error, formed.systems, context);
+  });
+}
+
+async function phasesUnderLoad(context: RunContext, formed: FormedCluster): Promise<FinalResults> {
   await using load = await steady(context, formed);
   // Without a fault, there is nothing to heal and no data loss to check.
   if (!load.isReadyForFaults) return {};

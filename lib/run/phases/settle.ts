@@ -41,6 +41,8 @@ export async function settle(
   let underLoad: readonly FailedCheck[] = [];
   const becomesHealthy = async (): Promise<boolean> => {
     const { steady } = await awaitHealthy(load, { forMs, withinMs });
+    // Until the limit, a node may still be starting.
+    if (!steady) for (const observer of load.observers) observer.assertReadable?.('atLimit');
     // A cluster that is driven by hand may never have been healthy.
     underLoad = steady || !load.health.steady ? [] : failedUnderLoad(context, formed, load);
     return steady;

@@ -83,6 +83,9 @@ async function awaitSteady(
   const wait = {
     forMs: timing.steadyMs,
     withinMs: timing.steadyWithinMs,
+    onPoll: () => {
+      for (const observer of sources.observers) observer.assertReadable?.('early');
+    },
     // An interactive cluster is handed over in any case, so the user need not wait longer.
     ...(driver.isInteractive && { atMostMs: timing.steadyWithinMs }),
   };
@@ -95,6 +98,8 @@ async function awaitSteady(
     // The checks may have delayed clients.
     health = await awaitHealthy(sources, wait);
   }
+  if (!health.steady)
+    for (const observer of sources.observers) observer.assertReadable?.('atLimit');
   const failing = baseline.failing.length > 0 && { unhealthy: [...baseline.failing] };
   const passing = health.steady &&
     formed.isUsersDeployment && { healthy: healthyIn(baseline, formed) };

@@ -1,5 +1,5 @@
 import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
-import { imageOfVersion } from '../../core/cluster/versions.ts';
+import { imageOfVersion, PRODUCT_VERSION } from '../../core/cluster/versions.ts';
 import { HarnessError, UsageError } from '../../core/errors/errors.ts';
 import type { Release, Topology } from '../../core/model/topology.ts';
 import { versionsIn } from '../../core/model/versioned.ts';
@@ -7,9 +7,6 @@ import { runInSandbox } from '../../platforms/docker/api/sandbox.ts';
 import { ensureOwnImage } from '../../platforms/docker/images/own-image.ts';
 import type { PullOptions } from '../../platforms/docker/images/pull.ts';
 import type { Ready } from '../../platforms/docker/setup/set-up.ts';
-
-/** The prefix of the versions in a history that a product has reported. */
-export const PRODUCT_VERSION = 'version of ';
 
 /** The answers by image. An image does not change. */
 const answers = new Map<string, Promise<string>>();

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { hasPower, type Machine } from '../../core/cluster/machine.ts';
+import { parseAnswer } from '../../core/errors/unreadable-answer.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { healthOf, healthSchema, redundancyOf } from '../../protocols/ceph/health.ts';
 import { connectJsonLines, type JsonConnection } from '../../protocols/gateway/json-lines.ts';
@@ -28,7 +29,13 @@ export function watchCeph(machine: Machine): Watcher {
     );
   }
   if (!hasMonitor(machine.name)) return watchOsdHost(machine);
-  return poll(MON_STATUS_PORT, async (monitor) => roleOf(monSchema.parse(await monitor.ask({}))));
+  return poll(MON_STATUS_PORT, async (monitor) => {
+    const answer = await monitor.ask({});
+    // This is how images/ceph/mon-status.py reports a monitor that is down.
+    const { error } = Object(answer);
+    if (error !== undefined) throw new Error(error);
+    return roleOf(parseAnswer('mon_status', answer, monSchema));
+  });
 }
 
 /** A machine without a monitor has no role. The monitors report whether its OSDs are up. */

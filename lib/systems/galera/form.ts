@@ -5,6 +5,7 @@ import type { Service } from '../../core/cluster/service.ts';
 import {
   servicesOf,
   startUnlessRunning,
+  stateUnlessUnreadable,
   stopIfRunning,
   untilAccepts,
   untilRedundant,
@@ -79,7 +80,10 @@ async function untilSynced(
       // A donor serves no clients for a while, but is still in the primary component.
       const isCluster = seen.some((one) => one !== own && one.state['status'] === 'Primary');
       if (own?.role === 'primary' || !(isCluster || bootstraps)) return { done: true };
-      return { state: own?.reachable === true ? `${own.state['state']}` : 'no answer' };
+      return stateUnlessUnreadable(
+        own?.reachable === true ? `${own.state['state']}` : 'no answer',
+        seen,
+      );
     },
     { ...options, services: [started], everyMs: 50, withinMs: FORM_WITHIN_MS },
   );

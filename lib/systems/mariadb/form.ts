@@ -6,6 +6,7 @@ import { HarnessError } from '../../core/errors/errors.ts';
 import {
   servicesOf,
   startUnlessRunning,
+  stateUnlessUnreadable,
   stopIfRunning,
   whileRunning,
 } from '../../core/model/forming.ts';
@@ -181,7 +182,12 @@ async function until<T>(
   );
   const observeAll = () =>
     Promise.all(watchers.map(async ([{ name }, one]) => [name, await one.observe()] as const));
-  return await whileRunning(what, async () => check(new Map(await observeAll())), {
+  const poll = async (): Promise<PollResult<T>> => {
+    const seen = new Map(await observeAll());
+    const found = await check(seen);
+    return 'done' in found ? found : stateUnlessUnreadable(found.state, [...seen.values()]);
+  };
+  return await whileRunning(what, poll, {
     ...forming,
     services: servicesOf(some, MARIADB, [MARIADB, 'mha', BINLOG_SERVER]),
     withinMs: WITHIN_MS,

@@ -5,6 +5,7 @@ import { FALLEN_BACK, SEMI_SYNC } from '../../judge/measures/durability/async-fa
 import { keepAliveAgent, requestHttp } from '../../protocols/http/request.ts';
 import { lagTracker, perCluster } from '../../protocols/lag.ts';
 import { admin, type SqlConnection } from '../../protocols/mysql/connection.ts';
+import { rethrowOfStatus } from '../../protocols/mysql/errors.ts';
 import { fetchReplication, replicaHealth } from '../../protocols/mysql/replication.ts';
 import { watchSql } from '../clients/sql.ts';
 import { BINLOG_SERVER, isServer, MANAGER, STATUS_PORT } from './names.ts';
@@ -47,7 +48,9 @@ async function observeServer(
   name: string,
   all: readonly Host[],
 ): Promise<Observation> {
-  const [[readOnly, isEnabled, status] = []] = await sql.query(STATUS_QUERY);
+  const [[readOnly, isEnabled, status] = []] = await sql
+    .query(STATUS_QUERY)
+    .catch(rethrowOfStatus(STATUS_QUERY));
   const replication = await fetchReplication(sql);
   const { problem, ...progress } = replication
     ? replicaHealth(trackerOf(all), name, replication)

@@ -4,6 +4,7 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { codeOf } from '../../core/errors/errors.ts';
 import {
   startUnlessRunning,
+  stateUnlessUnreadable,
   stopIfRunning,
   untilRedundant,
   whileRunning,
@@ -131,7 +132,8 @@ async function until(
   await using watcher = watchGroup(member);
   const poll = async (): Promise<PollResult<true>> => {
     const seen = await watcher.observe();
-    return holds(seen) ? { done: true } : { state: String(seen.state['state'] ?? 'no answer') };
+    if (holds(seen)) return { done: true };
+    return stateUnlessUnreadable(String(seen.state['state'] ?? 'no answer'), [seen]);
   };
   const services = [serviceOf(member, MYSQL)];
   await whileRunning(`${member.name} ${what}`, poll, { ...options, services, withinMs: WITHIN_MS });

@@ -1,6 +1,7 @@
 import { Agent } from 'node:http';
 import type { HealthCheck } from '../../core/cluster/health-check.ts';
 import { type Host, type Machine, serviceOf } from '../../core/cluster/machine.ts';
+import { parseAnswer } from '../../core/errors/unreadable-answer.ts';
 import type { Watcher } from '../../core/model/system.ts';
 import { account, MANAGEMENT_PORT, QUEUE } from '../../protocols/amqp/constants.ts';
 import { type ManagementApi, REQUEST_TIMEOUT_MS } from '../../protocols/amqp/node-status.ts';
@@ -44,7 +45,7 @@ export async function managementRequest(
     throw Object.assign(new Error(`${name}: ${method} ${path}: ${status} ${text}`), {
       code: `HTTP_${status}`,
     });
-  return text === '' ? {} : JSON.parse(text);
+  return text === '' ? {} : parseAnswer(`/api/${path}`, text, JSON.parse);
 }
 
 /**

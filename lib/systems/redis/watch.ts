@@ -36,9 +36,10 @@ export function watchRedis(machine: Machine, all: readonly Machine[]): Watcher {
     observe: async () => {
       const [ofServer, ofSentinel] = await Promise.all([server.observe(), sentinel.observe()]);
       const facts = ofSentinel.reachable ? ofSentinel.state : sentinelFacts(undefined, all);
-      const { error } = ofSentinel;
+      const { error, unreadable } = ofSentinel;
       return {
         ...(error !== undefined && { error }),
+        ...(unreadable && { unreadable }),
         ...ofServer,
         state: { ...ofServer.state, ...facts },
       };

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { parseJsonAnswer } from '../../../core/errors/unreadable-answer.ts';
 
 const schema = z.object({
   projects: z.array(z.object({ name: z.string() })),
@@ -14,7 +15,7 @@ export interface ProjectList {
 
 /** Parses the response to GET /v3/projects. */
 export function projectsIn(body: string): ProjectList {
-  const { projects, truncated = false } = schema.parse(JSON.parse(body));
+  const { projects, truncated = false } = parseJsonAnswer('/v3/projects', body, schema);
   return { names: projects.map(({ name }) => name), isWhole: !truncated };
 }
 

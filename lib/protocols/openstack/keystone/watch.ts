@@ -1,6 +1,7 @@
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { within } from '../../../core/async/within.ts';
 import { wordsOf } from '../../../core/errors/client-errors.ts';
+import { unreadableField } from '../../../core/errors/unreadable-answer.ts';
 import type { Observation, Watcher } from '../../../core/model/system.ts';
 import { type Api, send } from '../api.ts';
 
@@ -56,7 +57,7 @@ export function watchNode(
   };
 }
 
-type Failure = Pick<Observation, 'error'>;
+type Failure = Pick<Observation, 'error' | 'unreadable'>;
 
 function observationOf(name: string, status: number | undefined, database: string): Observation {
   const reachable = status === 200;
@@ -131,7 +132,7 @@ function watchDatabase({ logIn, ask, giveUpAfterMs }: DatabaseRequests): {
       asking = true;
       askedAt = monotonicClock.now();
       await question().then(settle, (thrown: unknown) =>
-        settle('no answer', { error: wordsOf(thrown) }),
+        settle('no answer', { error: wordsOf(thrown), ...unreadableField(thrown) }),
       );
     },
   };

@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import { wordsOf } from '../../../core/errors/client-errors.ts';
 import { codeOf } from '../../../core/errors/errors.ts';
+import { parseJsonAnswer } from '../../../core/errors/unreadable-answer.ts';
 import type { HttpRequest, HttpResponse } from '../../http/request.ts';
 import { type Api, connectApi, jsonRequest } from '../api.ts';
 import type { ApiService } from '../resources/services.ts';
@@ -45,10 +46,11 @@ export function openUser({ apisOf, logIn, withinMs }: UserOptions): User {
   };
   return {
     ask,
-    get: async (api, path, answer) => answer.parse(JSON.parse((await ask(api, { path })).body)),
+    get: async (api, path, answer) =>
+      parseJsonAnswer(`${path} of ${api.name}`, (await ask(api, { path })).body, answer),
     post: async (api, path, body, answer) => {
       const reported = await ask(api, jsonRequest('POST', path, body));
-      return answer.parse(JSON.parse(reported.body));
+      return parseJsonAnswer(`${path} of ${api.name}`, reported.body, answer);
     },
   };
 }

@@ -26,6 +26,12 @@ interface CheckOptions extends Pick<Check, 'pass'> {
   /** Whether a step changes the records on purpose. The nodes must then only agree. */
   readonly isEdited?: boolean;
   readonly signal?: AbortSignal | undefined;
+  /** Gets the error of a node's read, and a way to repeat that. It ends the check if it rejects. */
+  readonly onError?: (
+    error: unknown,
+    again: () => Promise<unknown>,
+    machine: string,
+  ) => Promise<void>;
 }
 
 /** Reads these nodes in turn, and compares them with the contents. The first pass also makes their data old. */
@@ -50,6 +56,7 @@ export async function checkData(
       if (pass === 'first') await bulk.age?.(machine);
     } catch (error) {
       signal?.throwIfAborted();
+      await options.onError?.(error, () => readNode(machine, contents, options), machine.name);
       const { text } = withoutSecrets(messageOf(error));
       problem = error instanceof ReadSkipped ? { skipped: text } : { error: text };
     }

@@ -9,6 +9,7 @@ import { whyNotFilled } from '../../../core/verdict/stored-data.ts';
 import type { RunContext } from '../context.ts';
 import { withDiskRemedy } from '../disk-remedy.ts';
 import type { PlacedSystem } from '../load/loads.ts';
+import { assertReadable } from '../unreadable.ts';
 import { type Contents, checkData } from './check-data.ts';
 import { writeRecords } from './write-records.ts';
 
@@ -133,11 +134,19 @@ async function write(
 async function check(
   { placed: { machines }, name, bulk, contents }: Store,
   pass: EventOf<'data-check'>['pass'],
-  { scenario, timeline, recorder, progress, signal }: Options,
+  { scenario, clock, timeline, recorder, progress, signal }: Options,
 ): Promise<void> {
   progress(`checking the data of ${name}`);
   const isEdited = edits(scenario, bulk);
-  const found = await checkData(contents, { bulk, machines, pass, signal, isEdited });
+  const found = await checkData(contents, {
+    bulk,
+    machines,
+    pass,
+    signal,
+    isEdited,
+    onError: (error, again, machine) =>
+      assertReadable(error, again, { clock, signal, system: name, machine }),
+  });
   recorder.record({ t: timeline.now(), type: 'data-check', system: name, pass, ...found });
 }
 

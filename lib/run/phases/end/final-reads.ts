@@ -7,6 +7,7 @@ import type { Timeline } from '../../../core/history/timeline.ts';
 import { type DataModel, ReadSkipped } from '../../../core/model/system.ts';
 import type { ClusterData } from '../data/cluster-data.ts';
 import type { Load, Loads } from '../load/loads.ts';
+import { assertReadable } from '../unreadable.ts';
 
 export interface FinalOptions extends Loads {
   readonly clock: Clock;
@@ -36,8 +37,9 @@ export interface ReadBeforeRebuild {
  */
 export async function readEveryNode(
   pass: EventOf<'final-read'>['pass'],
-  { loads, timeline, recorder, progress, signal, rebuilt }: FinalOptions,
+  options: FinalOptions,
 ): Promise<void> {
+  const { loads, timeline, recorder, progress, signal, rebuilt } = options;
   progress(`reading the data of every node${pass === 'live' ? '' : ' again'}`);
   const earlier = rebuilt.splice(0);
   for (const machine of new Set(loads.flatMap(({ machines }) => machines))) {
@@ -45,7 +47,7 @@ export async function readEveryNode(
       signal?.throwIfAborted();
       const { readAll, shardOf } = load.dataModel;
       const contents =
-        shardOf?.(machine.name) === null ? {} : await contentsOf(machine, load, readAll);
+        shardOf?.(machine.name) === null ? {} : await contentsOf(machine, load, readAll, options);
       // The read may have shown that the node has moved.
       const shard = shardOf?.(machine.name);
       const before = earlier.find((one) => one.load === load && one.machine === machine);
@@ -64,12 +66,10 @@ export async function readEveryNode(
 }
 
 /** Reads a node as it is, because a rebuild replaces its data with that of other nodes. */
-export async function readBeforeRebuild(
-  machine: Machine,
-  { loads, rebuilt }: FinalOptions,
-): Promise<void> {
+export async function readBeforeRebuild(machine: Machine, options: FinalOptions): Promise<void> {
+  const { loads, rebuilt } = options;
   for (const load of loads.filter((one) => isStoredOn(machine, one))) {
-    const contents = await contentsOf(machine, load, load.dataModel.readAsItIs);
+    const contents = await contentsOf(machine, load, load.dataModel.readAsItIs, options);
     rebuilt.push({ load, machine, contents });
   }
 }
@@ -83,12 +83,22 @@ async function contentsOf(
   machine: Machine,
   { workload }: Load,
   read: DataModel['readAll'],
+  { clock, signal }: FinalOptions,
 ): Promise<Contents> {
   const unreadable = (message: string): Contents => ({ error: { code: 'UNREADABLE', message } });
   if (read === undefined) return unreadable('its data model has no such read');
-  return read(machine, workload.settings).then(
+  const readNode = () => read(machine, workload.settings);
+  return readNode().then(
     (elements) => ({ elements: [...elements] }),
-    (error: unknown) =>
-      error instanceof ReadSkipped ? { skipped: error.message } : unreadable(wordsOf(error)),
+    async (error: unknown) => {
+      if (error instanceof ReadSkipped) return { skipped: error.message };
+      await assertReadable(error, readNode, {
+        clock,
+        signal,
+        system: workload.system,
+        machine: machine.name,
+      });
+      return unreadable(wordsOf(error));
+    },
   );
 }

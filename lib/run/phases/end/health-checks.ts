@@ -17,6 +17,7 @@ import {
   type RecoveryWait,
 } from '../health.ts';
 import type { RunningLoad } from '../steady.ts';
+import { assertCheckReadable } from '../unreadable.ts';
 
 export interface FailedCheck extends Pick<HealthCheck, 'name' | 'needs'> {
   readonly problem: string;
@@ -51,8 +52,10 @@ export async function awaitChecks(
       ? latestAt
       : Math.min(endAt, latestAt);
     const now = clock.now();
-    if (awaited.length === 0 || now >= limit)
+    if (awaited.length === 0 || now >= limit) {
+      for (const one of awaited) await assertCheckReadable(one, { clock, signal });
       return { failed, hasImproved: failed.length < failedAtFirst };
+    }
     wait.limitMs = limit - from;
     wait.state = awaited.map(({ name, problem }) => `${name}: ${problem}`).join('; ');
     await clock.sleep(Math.min(Math.max(LEAST_PAUSE_MS, (now - from) / 4), limit - now), signal);

@@ -1,11 +1,13 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { ServiceState } from '../../../core/cluster/service.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
+import { UnreadableError } from '../../../core/errors/unreadable-answer.ts';
 import type { DownService } from '../../../core/history/format/run-events.ts';
 import { HARNESS_LOG_SERVICE, type Repair } from '../../../core/history/harness-log.ts';
 import type { FormOptions } from '../../../core/model/system.ts';
 import type { PlacedSystem } from '../load/loads.ts';
 import { inStartOrder, inStopOrder } from '../start-order.ts';
+import { fromSource } from '../unreadable.ts';
 import { type DownCheckOptions, downAmong, type RunningServices } from './down-services.ts';
 import { type FinalOptions, readBeforeRebuild } from './final-reads.ts';
 
@@ -128,8 +130,11 @@ async function startedSince(
   return new Map(own.filter((_, index) => (now[index]?.startedAt ?? 0) >= wallTime));
 }
 
-const note = (placed: PlacedSystem, what: string, error: unknown, options: FinalOptions): void =>
-  recordLine(placed, { line: `${placed.system.name} ${what}: ${messageOf(error)}` }, options);
+function note(placed: PlacedSystem, what: string, error: unknown, options: FinalOptions): void {
+  const { name } = placed.system;
+  if (error instanceof UnreadableError) throw fromSource(error, { system: name });
+  recordLine(placed, { line: `${name} ${what}: ${messageOf(error)}` }, options);
+}
 
 const noteRepair = (placed: PlacedSystem, repair: Repair, options: FinalOptions): void =>
   recordLine(

@@ -3,6 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually } from '../../../core/async/eventually.ts';
 import { type Machine, serviceOf } from '../../../core/cluster/machine.ts';
+import { parseAnswer, unreadableField } from '../../../core/errors/unreadable-answer.ts';
 import { sum } from '../../../core/lists.ts';
 import type {
   DataModel,
@@ -109,19 +110,22 @@ const statusSchema = z.array(
 function watch(machine: Machine, all: readonly Machine[], { runsIn, statusPath }: Link): Watcher {
   const side = sideOf(machine.name);
   const node = watchRabbitmq(machine, machinesOf(side, all));
-  const askLink = async (): Promise<string> => {
+  const askLink = async (): Promise<{ readonly link: string }> => {
     const found = await managementRequest(machine, statusPath, { withinMs: POLL_TIMEOUT_MS });
-    const [{ state, status } = {}] = statusSchema.parse(found);
-    return state ?? status ?? 'none';
+    const [{ state, status } = {}] = parseAnswer(`/api/${statusPath}`, found ?? [], statusSchema);
+    return { link: state ?? status ?? 'none' };
   };
   return {
     ...node,
     observe: async () => {
-      const [seen, link] = await Promise.all([
+      const [seen, { link, ...failure }] = await Promise.all([
         node.observe(),
-        side === runsIn ? askLink().catch(() => 'no answer') : undefined,
+        side === runsIn
+          ? askLink().catch((error: unknown) => ({ link: 'no answer', ...unreadableField(error) }))
+          : { link: undefined },
       ]);
       return {
+        ...failure,
         ...seen,
         // Each cluster has a primary of its own, which is no split brain.
         holds: seen.role === 'primary' ? [`${side} queue`] : [],
