@@ -16,8 +16,9 @@ FROM ${BASE}
 # 7.0 is from Debian 12. With `own`, BASE already has the server.
 ARG VERSION=7.0
 ARG FROM_CONDA="8 valkey-9"
-# The brackets make each file optional. For Debian's versions only the first exists, and COPY needs one.
-COPY --from=micromamba /etc/passw[d] /bin/micromamb[a] /etc/ssl/certs/ca-certificates.cr[t] /tmp/conda/
+# The brackets make each file optional. For Debian's versions only the first exists, and COPY needs one. A pattern
+# follows no link, and /bin is one in the image of micromamba's makers.
+COPY --from=micromamba /etc/passw[d] /bin/micromamb[a] /usr/bin/micromamb[a] /etc/ssl/certs/ca-certificates.cr[t] /tmp/conda/
 COPY install-server /tmp/
 RUN /tmp/install-server && rm -rf /tmp/* /etc/redis/* /var/lib/apt/lists/* /var/cache/apt
 

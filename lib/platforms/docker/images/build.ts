@@ -193,7 +193,7 @@ async function build(
     ...proxyVariables(env),
     BASE: on.tag,
     ...(version && { VERSION: version }),
-    ...(needsMicromamba(context, version) && { MICROMAMBA: await micromambaImage(env, options) }),
+    ...(await micromambaArgument(context, { version, on }, options)),
   };
   const output: string[] = [];
   const onOutput = (text: string): void => {
@@ -263,9 +263,18 @@ async function build(
   }
 }
 
-/** A Dockerfile that needs micromamba only for some versions lists those in its argument FROM_CONDA. */
-function needsMicromamba(context: string, version: string | undefined): boolean {
+/**
+ * The argument MICROMAMBA, if the Dockerfile has it. One that needs micromamba only for some versions lists those in its
+ * argument FROM_CONDA. For the others it gets the base image, so that nothing is pulled.
+ */
+async function micromambaArgument(
+  context: string,
+  { version, on }: { readonly version: string | undefined; readonly on: ImageRef },
+  options: BuildOptions,
+): Promise<{ readonly MICROMAMBA?: string }> {
   const { args } = inputsOfDockerfile(readFileSync(join(context, 'Dockerfile'), 'utf8'));
+  if (!args.has('MICROMAMBA')) return {};
   const versions = args.get('FROM_CONDA')?.split(' ');
-  return versions?.includes(version ?? '') ?? args.has('MICROMAMBA');
+  const isNeeded = versions?.includes(version ?? args.get('VERSION') ?? '') ?? true;
+  return { MICROMAMBA: isNeeded ? await micromambaImage(options.env, options) : on.tag };
 }
