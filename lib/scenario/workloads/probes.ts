@@ -17,9 +17,9 @@ export const probesFor = ({
 }: Pick<Scenario, 'topology' | 'workloads'>): readonly Workload[] =>
   topology.systems
     .filter(({ name }) => !workloads.some(({ system }) => system === name))
-    .flatMap(
-      ({ name, dataModels }) =>
-        SIMPLE.map((make) => make({ on: name })).find(
-          ({ vocabulary: dataModel }) => dataModel in dataModels,
-        ) ?? [],
-    );
+    .flatMap(({ name, dataModels }) => {
+      const supported = SIMPLE.filter((make) => make({}).vocabulary in dataModels);
+      // Another workload could add something that the system does not usually have, such as a stream in RabbitMQ.
+      const usual = supported.find((make) => make({}).system === name) ?? supported[0];
+      return usual?.({ on: name }) ?? [];
+    });
