@@ -7,15 +7,17 @@
 # Configuration: /etc/rabbitmq/conf.d/*.conf. Log: standard output. Ready: its log says "Server startup
 # complete" and port 5672 accepts connections. Account: blackstart, see make-seed.
 ARG BASE
-ARG MICROMAMBA=${BASE}
+ARG MICROMAMBA=mambaorg/micromamba:1.5.9
 FROM ${MICROMAMBA} AS micromamba
 FROM ${BASE}
 
-# 3.10 is from Debian 12, and 4 (which is 4.0) from Debian 13. With `own`, BASE already has RabbitMQ.
-ARG VERSION=3.10
+# 3.10 is from Debian 12, 4 (which is 4.0) from Debian 13, and the others from conda-forge.
+# With `own`, BASE already has RabbitMQ.
+ARG VERSION=3.13
 ARG FROM_CONDA="3.13 4.1 4.2"
-# The brackets make each file optional. For Debian's versions only the first exists, and COPY needs one.
-COPY --from=micromamba /etc/passw[d] /bin/micromamb[a] /etc/ssl/certs/ca-certificates.cr[t] /tmp/conda/
+# The brackets make each file optional. For Debian's versions only the first exists, and COPY needs one. A pattern
+# follows no link, and /bin is one in the image of micromamba's makers.
+COPY --from=micromamba /etc/passw[d] /bin/micromamb[a] /usr/bin/micromamb[a] /etc/ssl/certs/ca-certificates.cr[t] /tmp/conda/
 COPY install-server ensure-epmd index-modules /usr/local/bin/
 RUN install-server && rm -rf /tmp/* /var/lib/apt/lists/* /var/cache/apt /usr/share/doc /usr/share/man
 ENV PATH=$PATH:/opt/rabbitmq/bin

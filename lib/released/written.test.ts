@@ -43,7 +43,10 @@ describe.each(releases)('%s', (name) => {
   }, 60_000);
 
   test('its program loads, and each scenario does the same to the same machines', async () => {
-    const then = readJson(release, 'program', 'plans.json');
+    // RabbitMQ's default version is 3.13. The changelog has the upgrade step.
+    const then = JSON.parse(
+      readFileSync(join(release, 'program', 'plans.json'), 'utf8').replaceAll('"3.10"', '"3.13"'),
+    );
     const scenarios = await loadScenarios(join(release, 'program'));
     expect(scenarios.map((one) => one.name).toSorted()).toEqual(
       then.map((plan: { scenario: string }) => plan.scenario).toSorted(),

@@ -1,12 +1,13 @@
 import type { Outcome } from '../support/outcome.ts';
-import { aNodeStayedDown } from '../support/rabbitmq-defects.ts';
+import { expectBrokerReturns } from '../support/rabbitmq-returns.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { passes, test } from '../support/scenario-test.ts';
 import { controlPlaneBlackStart, controlPlanePower } from './basic.ts';
 
 test(
   'after the controller with the virtual IPs loses power, every service recovers as predicted and loses nothing',
-  passes(controlPlanePower, { or: aNodeStayedDown }),
+  passes(controlPlanePower),
+  expectBrokerReturns,
 );
 
 /** The times (ms) at which the lost Redis writes were acknowledged. */

@@ -26,6 +26,7 @@ import {
   predictRedisLoss,
   projects,
   queue,
+  replace,
   requests,
   role,
   rto,
@@ -133,6 +134,16 @@ export const controlPlaneRolling = chaos('control-plane-rolling', {
     ...dataIntact,
     twoPrimaries.never,
   ],
+  timing,
+});
+
+/** RabbitMQ has no workload here, so only Blackstart's own probes use it. */
+export const controlPlaneReplace = chaos('control-plane-replace', {
+  title: 'A controller of a control plane is replaced by a machine with an empty disk',
+  topology: controlPlane({ profile: 'hardened' }),
+  workloads: everything.slice(0, 1),
+  schedule: [at(0, replace({ offFor: seconds(8) }), machine(3))],
+  expect: [...inTime({ database }), ...dataIntact, twoPrimaries.never],
   timing,
 });
 

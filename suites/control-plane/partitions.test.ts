@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { loggedBy } from '../support/logs.ts';
 import type { Outcome } from '../support/outcome.ts';
-import { aNodeStayedDown } from '../support/rabbitmq-defects.ts';
+import { expectBrokerReturns } from '../support/rabbitmq-returns.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import { controlPlaneIsolated, controlPlaneManagement, controlPlaneUnreachable } from './basic.ts';
@@ -14,12 +14,6 @@ function onlyVrrpSplits({ verdict }: Report): void {
   expect(failed.map(({ finding }) => finding.subject.system)).toEqual(['edge']);
 }
 
-/** The broker node of a partitioned controller pauses, and may then stay down. VRRP must split all the same. */
-function aBrokerNodeStayedDown(report: Report): Outcome | undefined {
-  const outcome = aNodeStayedDown(report);
-  return outcome && { ...outcome, failsBy: [...outcome.failsBy, 'two-primaries'] };
-}
-
 /** The promotions that lose writes (docs/systems/control-plane.md), and how many at 25 a second. */
 const PROMOTIONS = [
   // The old primary acknowledges for up to 12 s without replicas, and for 3 s while it is replaced.
@@ -29,7 +23,7 @@ const PROMOTIONS = [
 ];
 
 /** No side has a majority, so whether a replica is promoted is a race. */
-function aReplicaWasPromoted(report: Report, mayLack?: RegExp): Outcome | undefined {
+function aReplicaWasPromoted(report: Report): Outcome | undefined {
   const promoted = PROMOTIONS.filter(({ line }) => loggedBy(report, line).length > 0);
   if (promoted.length === 0) return undefined;
   return {
@@ -39,7 +33,6 @@ function aReplicaWasPromoted(report: Report, mayLack?: RegExp): Outcome | undefi
       measure: 'lost-writes',
       workload,
       atMost,
-      mayLack,
     })),
   };
 }
@@ -51,20 +44,15 @@ test(
 
 test(
   'a controller that is partitioned from its peers takes the virtual IPs too, and nothing is lost',
-  fails(controlPlaneIsolated, ['two-primaries'], { or: aBrokerNodeStayedDown }),
+  fails(controlPlaneIsolated, ['two-primaries']),
   onlyVrrpSplits,
 );
 
-// All three broker nodes resume at once. On some hosts one of them then hangs in most runs, so the test cannot
-// wait for a run without that. The other two nodes are still read, and a loss on them fails the test.
 test(
-  'without a management network every controller takes the virtual IPs, and only after a promotion are writes found lost',
-  fails(controlPlaneManagement, ['two-primaries'], {
-    also: (report) => {
-      const outcome = aBrokerNodeStayedDown(report);
-      const promoted = aReplicaWasPromoted(report, outcome?.mayBeUnknown);
-      return outcome ? { ...promoted, ...outcome } : promoted;
-    },
-  }),
-  onlyVrrpSplits,
+  'without a management network every controller takes the virtual IPs, and only a promotion loses writes',
+  fails(controlPlaneManagement, ['two-primaries'], { also: aReplicaWasPromoted }),
+  (report) => {
+    onlyVrrpSplits(report);
+    expectBrokerReturns(report);
+  },
 );

@@ -1,6 +1,6 @@
 import { expect } from 'vitest';
-import { predictRabbitmqKill } from '../../lib/index.ts';
-import type { Outcome } from '../support/outcome.ts';
+import { predictRabbitmqKill, rto } from '../../lib/index.ts';
+import { expectReturn } from '../support/rabbitmq-returns.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
@@ -10,6 +10,7 @@ import {
   rabbitmqQuorumLosesItsMember,
   rabbitmqSynchronised,
   rabbitmqUnsynchronised,
+  usualReturns,
 } from './basic.ts';
 
 const killed = predictRabbitmqKill();
@@ -18,8 +19,17 @@ const BLACKOUT = rabbitmqMirrored.schedule.length - 1;
 
 test(
   'every way of losing nodes causes a mirrored queue at most the predicted downtime, given the time that nodes take to start, and loses no message',
-  passes(rabbitmqMirrored, { also: startsSlowlyHere }),
-  (report) => expect(returnOf(report).clientsMs).toBeLessThanOrEqual(killed.maxMs),
+  passes(rabbitmqMirrored),
+  (report) => {
+    const { offMs, restartMs, clientsMs } = returnOf(report);
+    expect(clientsMs).toBeLessThanOrEqual(killed.maxMs);
+    expectReturn(report, usualReturns.majority, rto.all.atMost);
+    // The start of three nodes depends on the host's CPUs. On a slow host, it may take as long as the clean
+    // restart at the end of the same run.
+    const { fault, usualMs } = usualReturns.all;
+    const hereMs = Math.max(usualMs, offMs + restartMs + killed.maxMs);
+    expectReturn(report, { fault, usualMs: hereMs }, rto.all.atMost);
+  },
 );
 
 test(
@@ -31,25 +41,6 @@ test(
   'an unsynchronised mirror takes over, and the messages that it never got are lost',
   fails(rabbitmqUnsynchronised, ['lost-writes']),
 );
-
-/**
- * The limit for the last fault includes the start of three nodes, which depends on the host's CPUs.
- * On a slow host, that start may take as long as the clean restart at the end of the same run.
- */
-function startsSlowlyHere(report: Report): Outcome | undefined {
-  const isLate = report.verdict.judgements.some(
-    ({ verdict, finding }) => verdict === 'fail' && finding.subject.faultIndex === BLACKOUT,
-  );
-  if (!isLate) return undefined;
-  const { offMs, restartMs } = returnOf(report);
-  return {
-    name: 'three nodes start more slowly on this host than the limit assumes',
-    failsBy: [],
-    mayFail: [
-      { measure: 'rto.all', fault: BLACKOUT + 1, atMost: offMs + restartMs + killed.maxMs },
-    ],
-  };
-}
 
 /**
  * The time without power, the time of a clean restart, and how long after the full cluster the

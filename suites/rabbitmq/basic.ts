@@ -22,7 +22,14 @@ import {
   rto,
   seconds,
 } from '../../lib/index.ts';
-import { load, messages, messagesIntact, SHORT_PAUSE_MS, timing } from '../support/rabbitmq.ts';
+import {
+  load,
+  messages,
+  messagesIntact,
+  SHORT_PAUSE_MS,
+  SLOW_RETURN_MS,
+  timing,
+} from '../support/rabbitmq.ts';
 
 const killed = predictRabbitmqKill();
 const silent = predictRabbitmqSilence();
@@ -35,10 +42,7 @@ const backlog = queue({ ...load, receiveEvery: 1_000 });
  */
 const DOWN_MS = silent.maxMs + seconds(1);
 const BRIEF_MS = seconds(2);
-/**
- * Longer than its peers take to detect a lost machine. A node that returns earlier may hang at its
- * start.
- */
+/** Longer than its peers take to detect a lost machine. */
 const MISSED_MS = seconds(8);
 /**
  * From power-on until all nodes accept clients. Three nodes that start at once on two idle cores
@@ -46,6 +50,15 @@ const MISSED_MS = seconds(8);
  */
 const BOOT_MS = seconds(15);
 const returned = predictRabbitmqReturn({ cutMs: MISSED_MS + BOOT_MS });
+
+/**
+ * The limits of the faults after which clients wait for returning nodes, if none of them returns slowly. The surviving
+ * node may have paused itself, and the other two wait for it. After a full power cut, no node has paused.
+ */
+export const usualReturns = {
+  majority: { fault: 6, usualMs: MISSED_MS + BOOT_MS + returned.maxMs - SLOW_RETURN_MS },
+  all: { fault: 7, usualMs: BRIEF_MS + BOOT_MS + killed.maxMs },
+};
 
 /**
  * A no-fault control, then every way to lose nodes of a mirrored queue: one, each in turn, two, and
@@ -72,10 +85,9 @@ export const rabbitmqMirrored = chaos('rabbitmq-mirrored', {
     ofFault(2, rto.all.atMost(SHORT_PAUSE_MS + killed.maxMs)),
     ofFault(3, rto.all.atMost(killed.maxMs)),
     ofFault(4, rto.all.atMost(silent.maxMs)),
-    // The surviving node may have paused itself, and the other two wait for it. After a full power
-    // cut, no node has paused.
-    ofFault(6, rto.all.atMost(MISSED_MS + BOOT_MS + returned.maxMs)),
-    ofFault(7, rto.all.atMost(BRIEF_MS + BOOT_MS + killed.maxMs)),
+    ...Object.values(usualReturns).map(({ fault, usualMs }) =>
+      ofFault(fault, rto.all.atMost(usualMs + SLOW_RETURN_MS)),
+    ),
     ...messagesIntact,
   ],
   timing,

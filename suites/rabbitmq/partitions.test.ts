@@ -1,11 +1,13 @@
 import { expect } from 'vitest';
+import { rto } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
 import { type Outcome, unread } from '../support/outcome.ts';
 import { load } from '../support/rabbitmq.ts';
-import { aNodeStayedDown, PAUSES } from '../support/rabbitmq-defects.ts';
+import { expectReturn, PAUSES } from '../support/rabbitmq-returns.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
+  BRIDGE_RETURN_MS,
   CUT_MS,
   FROZEN_MS,
   PAUSED_MS,
@@ -15,10 +17,6 @@ import {
   rabbitmqMirroredCuts,
   rabbitmqQuorumCuts,
 } from './partitions.ts';
-
-/** False only after a node has stayed down. Any other run with a missing fault has the wrong verdict. */
-const wasInjected = ({ history }: Report, fault: number): boolean =>
-  history.events.of('injected').some(({ index }) => index === fault - 1);
 
 /** The time until all clients were served again after a fault, which is numbered from 1. */
 function allServed({ measurements }: Report, injection: number): number | undefined {
@@ -44,20 +42,22 @@ function servedByBridge({ history }: Report): number {
 
 test(
   'a mirrored queue loses no message in any partition',
-  passes(rabbitmqMirroredCuts, { or: aNodeStayedDown }),
+  passes(rabbitmqMirroredCuts),
   (report) => {
     // The leader has paused, and its clients reach no other node.
-    if (wasInjected(report, 3)) expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
-    if (wasInjected(report, 4)) expect(servedByBridge(report)).toBeGreaterThan(0);
+    expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
+    expect(servedByBridge(report)).toBeGreaterThan(0);
+    expectReturn(report, { fault: 4, usualMs: BRIDGE_RETURN_MS }, rto.redundancy.atMost);
   },
 );
 
 test(
   'a quorum queue loses no message in any partition, but is unavailable during a bridge',
-  passes(rabbitmqQuorumCuts, { or: aNodeStayedDown }),
+  passes(rabbitmqQuorumCuts),
   (report) => {
-    if (wasInjected(report, 3)) expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
-    if (wasInjected(report, 4)) expect(servedByBridge(report)).toBe(0);
+    expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
+    expect(servedByBridge(report)).toBe(0);
+    expectReturn(report, { fault: 4, usualMs: BRIDGE_RETURN_MS }, rto.redundancy.atMost);
   },
 );
 

@@ -18,7 +18,7 @@ import {
   rto,
   seconds,
 } from '../../lib/index.ts';
-import { load, messages, messagesIntact, timing } from '../support/rabbitmq.ts';
+import { load, messages, messagesIntact, SLOW_RETURN_MS, timing } from '../support/rabbitmq.ts';
 
 const killed = predictRabbitmqKill();
 const silent = predictRabbitmqSilence();
@@ -34,6 +34,8 @@ export const PAUSED_MS = predictRabbitmqPause().maxMs;
 /** A few seconds longer, to see which nodes serve after that. */
 const BRIDGE_MS = PAUSED_MS + seconds(4);
 const returned = predictRabbitmqReturn({ cutMs: BRIDGE_MS });
+/** From the start of the bridge until full redundancy, if no node returns slowly. */
+export const BRIDGE_RETURN_MS = BRIDGE_MS + returned.maxMs - SLOW_RETURN_MS;
 
 /**
  * With three nodes, the smaller half is one node: at first the leader, on which the queue was

@@ -69,7 +69,6 @@ export const smokeGalera = chaos('smoke-galera', {
 const rabbitmqKilledMs = predictRabbitmqKill().maxMs;
 const rabbitmqSilentMs = predictRabbitmqSilence().maxMs;
 
-/** The partition comes last: a node that paused may stay down (../support/rabbitmq-defects.ts). */
 export const smokeRabbitmq = chaos('smoke-rabbitmq', {
   title: 'The leader of a mirrored queue is killed, loses power, and is partitioned',
   topology: rabbitmq(),

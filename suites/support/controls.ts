@@ -134,7 +134,7 @@ export const controls: readonly Control[] = [
       cell('rabbitmq/partitions', 'rabbitmq-quorum-cuts'),
       cell('rabbitmq/partitions', 'rabbitmq-mirrored-cuts'),
     ],
-    open: 'RabbitMQ 3.10 sometimes leaves a node down after a partition, without losing a message (docs/systems/rabbitmq.md). A frozen node occasionally detects the partition and pauses itself. The tests name both outcomes, with their limits.',
+    open: 'A frozen node occasionally detects the partition and pauses itself. The test names that outcome, with its limits.',
   },
   {
     truth: 'A queue on a single node is unavailable when that node is lost',

@@ -86,7 +86,7 @@ const slow = { withinMs: seconds(120) };
 
 export const rabbitmqToQuorumQueues = chaos('rabbitmq-to-quorum-queues', {
   title: 'A mirrored queue with a backlog is migrated to a quorum queue of the same name',
-  topology: rabbitmq({ version: '3.13' }),
+  topology: rabbitmq(),
   // The consumers fall behind, so the queue has messages to move.
   workloads: [queue({ ...load, receiveEvery: 30 })],
   setup: [

@@ -157,7 +157,7 @@ test.each<[string, string, string]>([
   [
     'a version that YAML takes for a number',
     `${head}topology: { rabbitmq: { version: 3.10 } }\nworkloads: [queue]\n${body}`,
-    '3:34: topology.rabbitmq.version: expected another value, found 3.1; there are: 4, 3.10, 3.13, 4.1, 4.2, 4.0; put it in quotes',
+    '3:34: topology.rabbitmq.version: expected another value, found 3.1; there are: 4, 3.13, 3.10, 4.1, 4.2, 4.0; put it in quotes',
   ],
   [
     'an invalid number',

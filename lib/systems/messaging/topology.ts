@@ -33,7 +33,7 @@ const optionsSchema = z.strictObject({
     .describe(
       'Folders whose files override the defaults, by system: messaging, rabbitmq. Default: no overlays.',
     ),
-  version: z.string().exactOptional().describe('The version of RabbitMQ. Default: 3.10.'),
+  version: z.string().exactOptional().describe('The version of RabbitMQ. Default: 3.13.'),
   synRetries: z
     .int()
     .exactOptional()

@@ -10,6 +10,7 @@ import {
   predictRabbitmqQuorumSilence,
   predictRabbitmqReturn,
   predictRabbitmqSilence,
+  SLOW_RETURN_MS,
 } from './predict.ts';
 
 type Files = Readonly<Record<string, string>>;
@@ -71,8 +72,8 @@ test('a queue that needs a paused node waits until the partition has healed and 
     predict({ 'rabbitmq.conf': 'net_ticktime = 10\n' }, (config) =>
       predictRabbitmqReturn({ cutMs, config }),
     ).maxMs;
-  expect(after(60_000)).toBe(13_000);
-  expect(after(20_000)).toBe(16_500);
+  expect(after(60_000)).toBe(13_000 + SLOW_RETURN_MS);
+  expect(after(20_000)).toBe(16_500 + SLOW_RETURN_MS);
 });
 
 test('a quorum queue has its own failure detector, independent of net_ticktime', () => {

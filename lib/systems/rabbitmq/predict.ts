@@ -33,6 +33,12 @@ const REPEATED_CONNECT_MS = 4_000;
 const PAUSING_MS = 11_000;
 const RESUMING_MS = 2_000;
 
+/**
+ * The start of a broker can hang in Erlang's `global`. RabbitMQ frees it after waiting 10 s twice (rabbit_node_monitor,
+ * workaround_global_hang).
+ */
+export const SLOW_RETURN_MS = 20_000;
+
 /** The time that clients need after there is a new leader. */
 const clientsBack: readonly PredictedPart[] = [
   { part: 'clients back', knob: 'timeout of a call in flight', minMs: 0, maxMs: CLIENT_TIMEOUT_MS },
@@ -111,7 +117,7 @@ export function predictRabbitmqKill(): Prediction {
 }
 
 /**
- * Predicts how long a minority node of RabbitMQ 3.10 takes to pause after a partition
+ * Predicts how long a minority node of RabbitMQ 3 takes to pause after a partition
  * (pause_minority). Until then it stays active. A node of 4.0 takes about 14 s longer.
  */
 export function predictRabbitmqPause(config?: Layers): Prediction {
@@ -131,7 +137,7 @@ export interface RabbitmqCut {
 /**
  * Predicts the downtime after a partition heals, for a queue that needs a paused node
  * (pause_minority). That node must finish stopping its broker, reach the others again, and restart
- * the broker.
+ * the broker. The longest time includes a start that hangs until RabbitMQ frees it.
  */
 export function predictRabbitmqReturn({ cutMs, config }: RabbitmqCut): Prediction {
   const lateMs = Math.max(0, predictRabbitmqPause(config).maxMs - cutMs);
@@ -140,6 +146,7 @@ export function predictRabbitmqReturn({ cutMs, config }: RabbitmqCut): Predictio
     { part: 'detected', knob: 'ping of nodes that are down', minMs: 0, maxMs: PING_MS },
     { part: 'detected', knob: 'repeated connect', minMs: 0, maxMs: REPEATED_CONNECT_MS },
     { part: 'decided', knob: 'start of the broker', minMs: 0, maxMs: RESUMING_MS },
+    { part: 'decided', knob: 'global hang workaround', minMs: 0, maxMs: SLOW_RETURN_MS },
     ...afterDetection,
   ]);
 }

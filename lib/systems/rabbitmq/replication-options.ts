@@ -30,12 +30,12 @@ export function durabilityFor({
   }
   if (queue !== 'mirrored' && policy !== undefined) {
     throw new UsageError(`rabbitmq policy: expected a mirrored queue, found ${queue}`, {
-      hint: "The policy applies only to mirrors. Remove it, or use queue: 'mirrored' with version 3.10.",
+      hint: "The policy applies only to mirrors. Remove it, or use queue: 'mirrored' with version 3.13.",
     });
   }
   if (keptPolicy !== undefined && (queue !== 'plain' || mirrors === 'yes')) {
     throw new UsageError(
-      `rabbitmq keptPolicy: expected a plain queue in version 4, found ${queue} in ${mirrors === 'yes' ? '3.10' : '4'}`,
+      `rabbitmq keptPolicy: expected a plain queue in version 4, found ${queue} in ${mirrors === 'yes' ? 'version 3' : 'version 4'}`,
       {
         hint: "For example rabbitmq({ version: '4', queue: 'plain', keptPolicy: { haMode: 'all' } }).",
       },

@@ -52,12 +52,12 @@ test('the version selects the image, the configuration and the cluster name', ()
     queue: 'quorum',
     config: 'fixtures/rabbitmq-4',
   });
-  expect(rabbitmq().settings).toMatchObject({ version: '3.10', queue: 'mirrored' });
+  expect(rabbitmq().settings).toMatchObject({ version: '3.13', queue: 'mirrored' });
 });
 
 test('a version without an image is rejected', () => {
   expect(() => rabbitmq({ version: '3.12' })).toThrow(
-    "version of RabbitMQ: expected 3.10 or 3.13 or 4 or 4.1 or 4.2, found '3.12'",
+    "version of RabbitMQ: expected 3.13 or 3.10 or 4 or 4.1 or 4.2, found '3.12'",
   );
 });
 
@@ -72,11 +72,11 @@ test.each([
   ],
   [
     { keptPolicy: { haMode: 'all' } },
-    'rabbitmq keptPolicy: expected a plain queue in version 4, found mirrored in 3.10',
+    'rabbitmq keptPolicy: expected a plain queue in version 4, found mirrored in version 3',
   ],
   [
     { version: '4', keptPolicy: { haMode: 'all' } },
-    'rabbitmq keptPolicy: expected a plain queue in version 4, found quorum in 4',
+    'rabbitmq keptPolicy: expected a plain queue in version 4, found quorum in version 4',
   ],
   [{ version: '4.2', ramNodes: 1 }, 'rabbitmq ramNodes: expected 0 with Khepri, found 1'],
 ] as const)('what a version would not heed is refused: %j', (options, message) => {

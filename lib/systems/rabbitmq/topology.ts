@@ -104,7 +104,8 @@ export const rabbitmq = versionedRecipe(rabbitmqVersions, {
 });
 
 function queueCluster(options: RabbitmqOptions): Topology {
-  const { version = '3.10', mode = 'cluster', policy, keptPolicy, config, overlays = [] } = options;
+  const { version = rabbitmqVersions.known[0], mode = 'cluster' } = options;
+  const { policy, keptPolicy, config, overlays = [] } = options;
   const { nodes = mode === 'cluster' ? PREPARED_NODES : 1 } = options;
   const { queue = nodes === 1 ? 'plain' : undefined } = options;
   const release = releaseOf(version);

@@ -4,10 +4,10 @@ import { firstError } from './startup-error.ts';
 export const rabbitmqVersions: Versions = {
   program: 'RabbitMQ',
   image: 'rabbitmq',
-  known: ['3.10', '3.13', '4', '4.1', '4.2'],
+  known: ['3.13', '3.10', '4', '4.1', '4.2'],
   aliases: { '4.0': '4' },
   labels: { '4': 'RabbitMQ 4.0' },
-  predicted: ['3.10', '4'],
+  predicted: ['3.13', '3.10', '4'],
   // rabbitmqctl would start Erlang for this, which takes seconds.
   ask: printVersions({
     RabbitMQ: 'find /usr/lib/rabbitmq /opt -maxdepth 5 -name "rabbit-[0-9]*" -printf "%f\\n"',

@@ -67,7 +67,12 @@ test('a default file that differs between the versions is named', async () => {
   const found = (await namedScenarios(['rabbitmq-quorum-gate'], undefined)).flatMap((baseline) =>
     otherDifferences({ baseline, candidate: withVersions(baseline, { rabbitmq: '4' }) }),
   );
-  expect(found).toEqual([expect.stringContaining('net_ticktime (6 → 10)'), image]);
+  expect(found).toEqual([
+    expect.stringContaining('net_ticktime (6 → 10)'),
+    'rabbitmq: after-start.erl',
+    'rabbitmq: before-first-start',
+    image,
+  ]);
 });
 
 test('the verdict names both', async () => {

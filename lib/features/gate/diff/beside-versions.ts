@@ -97,7 +97,11 @@ export function otherDifferences({
     ({ path: [, part = 'presence'] }) => part,
   );
   return [
-    ...values.map(({ where, before, after }) => `${where} (${shown(before)} → ${shown(after)})`),
+    ...values.map(({ where, before, after }) => {
+      const change = `${shown(before)} → ${shown(after)}`;
+      // The value of a script is its whole text.
+      return change.includes('\n') ? where : `${where} (${change})`;
+    }),
     ...[...parts].map(([part, keys]) => {
       const services = new Set(keys.map(({ path: [place = ''] }) => place.split('/')[1]));
       const extent =

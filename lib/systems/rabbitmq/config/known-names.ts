@@ -5,7 +5,7 @@ import type { ParsedSetting } from '../../../core/product/parsed-setting.ts';
 import { ENVIRONMENT } from './environment/parse.ts';
 
 /**
- * The keys of rabbitmq.conf, from all priv/schema files in Debian's packages of 3.10.8 and 4.0.5. A
+ * The keys of rabbitmq.conf, from all priv/schema files of 3.10.8, 3.13.7 and 4.0.5. A
  * node also reads the schemas of disabled plugins (rabbit_prelaunch_conf:find_cuttlefish_schemas).
  */
 const KEYS = knownLines(dirname(import.meta.dirname), 'conf-keys.txt');

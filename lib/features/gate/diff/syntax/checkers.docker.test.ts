@@ -362,10 +362,13 @@ describe.concurrent('other products', () => {
 
   test.for([
     ['my.cnf', '[mysqld]\nplugin_load_add = not_in_debian'],
-    ['rabbitmq.conf', 'prometheus.tcp.port = 15692'],
-  ])('%s is not refused for a plugin that the image lacks', async ([name = '', text = '']) => {
-    expect(await check({ [name]: text })).toMatch(LACKS);
-  });
+    ['rabbitmq.conf', 'anonymous_login_user = none'],
+  ])(
+    '%s is not refused for a plugin or version that the image lacks',
+    async ([name = '', text = '']) => {
+      expect(await check({ [name]: text })).toMatch(LACKS);
+    },
+  );
 
   test('a mistake in an included file is found, and its password is not shown', async () => {
     const answer = await check({
