@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { at, chaos, exec, machine, seconds } from '../../lib/index.ts';
+import { expectCleanStart } from '../support/ceph.ts';
 import { lostAnElection } from '../support/redis-elections.ts';
 import { firstValue, passes, test } from '../support/scenario-test.ts';
 import {
@@ -18,7 +19,9 @@ for (const [product, version, expected] of [
   ['Ceph', '18', passes(cephNewest)],
   ['Pacemaker', '3.0', passes(pacemakerNewest)],
 ] as const)
-  test(`${product} ${version} passes the smoke scenario`, expected, ({ history }) => {
+  test(`${product} ${version} passes the smoke scenario`, expected, (report) => {
+    const { history } = report;
+    if (product === 'Ceph') expectCleanStart(report);
     expect(history.header.versions[`version of ${product}`]).toMatch(new RegExp(`^${version}\\.`));
     // A node of this version tells its settings.
     const settings = history.events.of('phase').flatMap((phase) => phase.settings ?? []);

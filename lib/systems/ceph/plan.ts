@@ -76,7 +76,7 @@ function daemon({ config, name, port, data, node }: DaemonOptions): ServicePlan 
     },
     data: data === undefined ? [] : [data],
     arguments: () => [name],
-    memoryMiB: 100,
+    memoryMiB: name === 'mgr' ? 200 : 100,
   };
 }
 
