@@ -1,7 +1,8 @@
 # The helper containers of a machine: one owns its network namespace and address (the services join
 # it), one keeps its disk mounted, and one is the disk store (`rack`) with all disks of a run. So
 # network faults and disk faults need no tools in the services' own images. For a Compose project,
-# dnsmasq resolves the names of containers. /tools is mounted into every service.
+# dnsmasq resolves the names of containers. /tools is mounted into every service, so its
+# programs are linked statically.
 # The programs in guest/ boot a whole machine, with systemd.
 #
 # By hand:
@@ -26,10 +27,12 @@ RUN apt-get update \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/skew skew.c \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/user-namespace user-namespace.c \
  && gcc -O2 -Wall -Wextra -Werror -o /usr/local/bin/own-sync own-sync.c \
- && mkdir /tools && cp /bin/busybox /bin/date /tools/ && cp /usr/bin/tini-static /tools/docker-init \
+ && mkdir /tools && cp /bin/busybox /tools/ && cp /usr/bin/tini-static /tools/docker-init \
  && gcc -O2 -Wall -Wextra -Werror -static -s -o /tools/enter enter.c -lseccomp && setcap all=p /tools/enter \
+ && gcc -O2 -Wall -Wextra -Werror -static -s -o /tools/date date.c \
  && mkdir /skew && head -c 64 /dev/zero > /skew/state \
- && gcc -O2 -Wall -Wextra -Werror -shared -fPIC -o /skew/wrong-clock.so wrong-clock.c \
+ && gcc -O2 -Wall -Wextra -Werror -shared -fPIC -nostdlib -fno-stack-protector -o /skew/wrong-clock.so \
+      wrong-clock.c next-function.c -lgcc \
  && cd / && apt-get purge -y --auto-remove -o APT::AutoRemove::SuggestsImportant=false \
       gcc libc6-dev libnftables-dev libfuse3-dev libseccomp-dev \
  && rm -rf /source /var/lib/apt/lists/* /var/cache/apt

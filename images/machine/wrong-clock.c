@@ -2,18 +2,19 @@
  * Preloaded into the services of a machine. It skews their wall clock as set by skew.c, and no
  * other clock.
  *
+ * It is linked to no C library, and calls only functions that every glibc and musl has. A missing
+ * symbol or version would stop every program of a user's image at its start.
+ *
  * It allocates nothing, because allocators read the time during their own start-up. A deadline on
  * the skewed clock is converted back for the kernel. Not affected: waits that began before the
  * jump, file timestamps, and programs that bypass the C library, such as Go programs.
  */
 #define _GNU_SOURCE
+#include "next-function.h"
 #include "skew.h"
-#include <dlfcn.h>
-#include <fcntl.h>
 #include <pthread.h>
 #include <semaphore.h>
 #include <stdlib.h>
-#include <sys/mman.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
@@ -25,19 +26,16 @@
  */
 #define NEVER_SECONDS (8 * BILLION)
 
-/* The C library's own function of that name: from glibc 2.36 on, in its newest version. */
-#define REAL(name) ({ static __typeof__(name) *real; real ?: (real = dlsym(RTLD_NEXT, #name)); })
+/* The C library's own function of that name. */
+#define REAL(name) ({ static __typeof__(name) *real; real ?: (real = next_function(#name)); })
 
 static const struct skew *skew;
 static int (*fast_clock)(clockid_t, struct timespec *);
 
 __attribute__((constructor)) static void begin(void)
 {
-    int file = open(SKEW_FILE, O_RDONLY | O_CLOEXEC);
-    void *mapped = mmap(NULL, sizeof *skew, PROT_READ, MAP_SHARED, file, 0);
-    close(file);
-    skew = mapped == MAP_FAILED ? NULL : mapped;
-    fast_clock = dlsym(RTLD_NEXT, "clock_gettime");
+    skew = map_skew();
+    fast_clock = next_function("clock_gettime");
 }
 
 static int64_t ns_of(struct timespec time) { return time.tv_sec * BILLION + time.tv_nsec; }
@@ -53,7 +51,7 @@ int clock_gettime(clockid_t clock, struct timespec *time)
 {
     int result = fast_clock ? fast_clock(clock, time) : syscall(SYS_clock_gettime, clock, time);
     if (result == 0 && is_wrong(clock))
-        *time = time_of(ns_of(*time) + skew->jump_ns + (int64_t)((ns_of(*time) - skew->since_ns) * skew->drift));
+        *time = time_of(skewed(skew, ns_of(*time)));
     return result;
 }
 
@@ -107,7 +105,12 @@ int pthread_cond_timedwait(pthread_cond_t *condition, pthread_mutex_t *lock, con
 
 int pthread_cond_clockwait(pthread_cond_t *condition, pthread_mutex_t *lock, clockid_t clock, const struct timespec *deadline)
 {
-    return REAL(pthread_cond_clockwait)(condition, lock, clock, BACK(clock, deadline));
+    __typeof__(pthread_cond_clockwait) *real = REAL(pthread_cond_clockwait);
+    if (real)
+        return real(condition, lock, clock, BACK(clock, deadline));
+    /* musl and glibc before 2.30 lack it, but a program that looks for it finds this one. */
+    struct timespec wall = time_of(ns_of(now_on(CLOCK_REALTIME)) + ns_of(*deadline) - ns_of(now_on(clock)));
+    return pthread_cond_timedwait(condition, lock, deadline->tv_sec < NEVER_SECONDS ? &wall : deadline);
 }
 
 int pthread_mutex_timedlock(pthread_mutex_t *lock, const struct timespec *deadline)

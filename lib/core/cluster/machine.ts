@@ -96,6 +96,8 @@ export interface MachinePower {
 export interface MachineClock {
   /** A second call replaces the first, and `undefined` restores the clock. */
   skew(skew: Skew | undefined): Promise<Instant>;
+  /** Rejects with a `UsageError` if a running service would not follow a skew, as `skew` then does. */
+  assertSkewable?(): Promise<void>;
 }
 
 /** The optional parts of a machine that a fault can ask for. A run builds only those that it needs. */

@@ -32,7 +32,7 @@ export const FAULT_REMEDIES: Readonly<Record<string, string>> = {
     'Target a machine that has TCP connections to other machines. For the connections of clients, use reset.',
   dns: 'Target a machine whose name another machine can resolve before the fault.',
   'clock-skew':
-    'Choose a larger `jumpMs` or `drift`. The fault cannot change the time of a program that bypasses glibc.',
+    'Choose a larger `jumpMs` or `drift`. The fault cannot change the time of a program that bypasses the C library.',
   'disk-full': DISK,
   'disk-read-only': DISK,
   'disk-slow':

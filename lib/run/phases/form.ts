@@ -7,6 +7,7 @@ import { codeOf, HarnessError, UsageError } from '../../core/errors/errors.ts';
 import type { EffectiveSettings } from '../../core/history/format/run-events.ts';
 import type { StepResult } from '../../core/history/step-result.ts';
 import type { FaultContext } from '../../core/model/fault.ts';
+import { checkClocks } from './chaos/check-clocks.ts';
 import { checkSetup } from './chaos/check-schedule.ts';
 import { runSetup } from './chaos/run-setup.ts';
 import { enterPhase, type RunContext } from './context.ts';
@@ -55,6 +56,7 @@ export async function form(context: RunContext): Promise<FormedCluster | undefin
     throw await withProduct(error, systems, context);
   });
   if (setup === undefined) return undefined;
+  await checkClocks(context.scenario, cluster.machines);
   const loadPreparer = await prepareWorkloads(context, provisioned);
   const probes = await prepareProbes(context, provisioned);
   const [settings = []] = await Promise.all([

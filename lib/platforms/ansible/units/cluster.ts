@@ -9,6 +9,7 @@ import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/error
 import type { PossibleNode } from '../../docker/bmc/ask-pacemaker.ts';
 import { fencingGapAmong } from '../../docker/bmc/fencing-gap.ts';
 import type { BuiltCluster } from '../../docker/docker-platform.ts';
+import { assertSkewable } from '../../docker/machines/skewable.ts';
 import { gatewayStarter } from '../../docker/private-network/gateways.ts';
 import { refuseUdevUse, UDEV_NOTE } from '../disks/udev.ts';
 import type { Guest } from '../machines/guest.ts';
@@ -144,8 +145,9 @@ function machineOf(connected: InspectedMachine, options: ClusterOptions): Machin
       },
     },
     clock: clock && {
+      assertSkewable: async () => (systemd.isUp() ? assertUnitsSkewable(connected) : undefined),
       skew: async (skew) => {
-        if (skew !== undefined && systemd.isUp()) await assertSkewable(connected);
+        if (skew !== undefined && systemd.isUp()) await assertUnitsSkewable(connected);
         return clock.skew(skew);
       },
     },
@@ -183,21 +185,17 @@ function servicesOf(
   });
 }
 
-/** The proof would be true of `date` even if no program of a unit had loaded the library. */
-async function assertSkewable({
+async function assertUnitsSkewable({
   systemd: { units, ask, guest },
   processesOf,
 }: InspectedMachine): Promise<void> {
   for (const unit of units) {
     const { workers } = await processesOf(unit);
-    const maps = await allAfterSettled(workers.map(({ pid }) => ask('read', `/proc/${pid}/maps`)));
-    if (maps.length === 0 || maps.some((one) => one.includes('wrong-clock'))) continue;
-    throw new UsageError(
-      `clock-skew: expected a program in ${guest.machine.name}/${unit.name} that loads the library of this fault, found none`,
-      {
-        hint: 'It cannot affect a static program, a container inside the machine, or a unit that sets or clears LD_PRELOAD.',
-      },
-    );
+    const files = workers.map(async ({ pid }) => ({
+      status: await ask('read', `/proc/${pid}/status`),
+      maps: await ask('read', `/proc/${pid}/maps`),
+    }));
+    assertSkewable(`${guest.machine.name}/${unit.name}`, await allAfterSettled(files));
   }
 }
 

@@ -130,6 +130,7 @@ export async function startProject(
       bmc: bmcs.of(name),
       address: addressOf(own[0]?.planned, hardware, options),
       services: own.flatMap((member) => services.get(member) ?? []),
+      helpers: options,
       hasSkewableClock: options.needs.has('skewable-clock'),
       missingData: async (fault) => {
         const checks = own.map(async (member) => {

@@ -1,13 +1,12 @@
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import type { MachineData } from '../../../core/cluster/disk.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
-import { UsageError } from '../../../core/errors/errors.ts';
-import { readIfThere } from '../../docker/host/read-if-there.ts';
 import { setSkew } from '../../docker/machines/clock-skew.ts';
 import { removeAddedAddresses } from '../../docker/machines/forget-network.ts';
-import { cgroupPaths } from '../../docker/machines/kernel-view.ts';
 import { machinePower } from '../../docker/machines/power.ts';
+import { assertSkewable } from '../../docker/machines/skewable.ts';
 import type { Hardware } from './hardware.ts';
+import { type ProcessesOptions, processesOf } from './processes.ts';
 import type { ProjectService } from './service.ts';
 
 export interface ProjectMachineOptions
@@ -18,11 +17,12 @@ export interface ProjectMachineOptions
   readonly services: readonly ProjectService[];
   readonly hardware: Hardware;
   readonly hasSkewableClock: boolean;
+  readonly helpers: ProcessesOptions;
 }
 
 /** A machine of a user's project: some of its containers, their network namespaces, and a disk. */
 export function projectMachine(options: ProjectMachineOptions): Machine {
-  const { services, hardware, hasSkewableClock, ...members } = options;
+  const { services, hardware, hasSkewableClock, helpers, ...members } = options;
   const { namespaces, disk } = hardware.partsOf(members.name);
   // A revision may add volumes.
   const data = (): MachineData => hardware.partsOf(members.name).data;
@@ -36,6 +36,10 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
     await data().erase();
     for (const service of services) service.discardFiles();
   };
+  const checkClocks = (): Promise<void> =>
+    each(async (one) =>
+      assertSkewable(`${one.machine}/${one.name}`, await processesOf(one, helpers)),
+    );
   return {
     ...members,
     ...connected,
@@ -69,30 +73,11 @@ export function projectMachine(options: ProjectMachineOptions): Machine {
     }),
     giveWay: (yes) => each((service) => service.giveWay(yes)),
     clock: clockAgent && {
+      assertSkewable: checkClocks,
       skew: async (skew) => {
-        if (skew !== undefined) await each(assertSkewable);
+        if (skew !== undefined) await checkClocks();
         return setSkew(clockAgent, skew);
       },
     },
   };
-}
-
-/**
- * The clock is skewed by a preloaded library. The proof would be true of our own `date` even if no
- * program of the service loaded it.
- */
-async function assertSkewable(service: ProjectService): Promise<void> {
-  const { pid } = await service.state();
-  const maps = cgroupPaths({ pid, container: service.containerId() }, 'freezer')
-    .flatMap((folder) => readIfThere(`${folder}/cgroup.procs`)?.trim().split('\n') ?? [])
-    .map((process) => readIfThere(`/proc/${process}/maps`));
-  // Only root can read them.
-  if (maps.length === 0 || maps.some((one) => one === undefined || one.includes('wrong-clock')))
-    return;
-  throw new UsageError(
-    `clock-skew: expected a program that is linked dynamically in ${service.machine}/${service.name}, found none`,
-    {
-      hint: 'The fault preloads a library for glibc. It cannot affect a static program.',
-    },
-  );
 }

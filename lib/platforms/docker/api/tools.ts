@@ -32,7 +32,7 @@ export async function toolsVolume({ docker, run, image, labels }: ToolsOptions):
 /** It is linked statically, and its shell has the usual programs built in. */
 export const BUSYBOX = `${TOOLS}/busybox`;
 
-/** Replaces the programs that faults run. `date` is linked dynamically, so that clock skew affects it. */
+/** Replaces the programs that faults run. Our `date` shows the clock skew, in nanoseconds. */
 export const withOurTools = ([program = '', ...args]: readonly string[]): readonly string[] =>
   program === 'sh'
     ? [BUSYBOX, program, ...args]

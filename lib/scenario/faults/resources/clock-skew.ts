@@ -46,8 +46,8 @@ const SLACK_MS = 25;
 const SHOWS_WITHIN_MS = 10_000;
 
 /**
- * Affects only CLOCK_REALTIME. It is verified by a process in each service's container, with the
- * same library.
+ * Affects only CLOCK_REALTIME. It is verified by a process in each service's container. A
+ * platform with a user's programs refuses the fault if one of them would not follow it.
  */
 export const clockSkewFault = fault({
   kind: 'clock-skew',

@@ -71,7 +71,7 @@ configuration files.`,
     '[Retires](members.md#retire) the services: stops them permanently, and no longer counts them as members.',
   'move-disk': `Moves the data of the machine \`from\` to the target, whose own data is lost. The services of both must be stopped.`,
   'clock-skew': `Makes the wall clock of the machines jump or drift, and corrects it later; set \`jumpMs\`, \`drift\` or both. Monotonic
-clocks do not change, and neither does the time of programs that bypass glibc, such as Go programs.`,
+clocks do not change, and neither does the time of programs that bypass the C library, such as Go programs.`,
   'disk-full': `Fills the disk of the machines, so that writes fail with ENOSPC while reads still work. Healing frees the space. A
 service that has exited [may stay down](measures.md#restarts).`,
   'disk-read-only':

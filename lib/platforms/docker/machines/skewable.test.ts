@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { assertSkewable } from './skewable.ts';
+
+const processOf = (name: string, kib: number, maps: string) => ({
+  status: `Name:\t${name}\nVmRSS:\t${kib} kB\n`,
+  maps,
+});
+
+const LOADED = '7f00-7f01 r-xp /skew/wrong-clock.so';
+
+test('a static server is refused, although its shell has the library', () => {
+  const processes = [processOf('sh', 900, LOADED), processOf('etcd', 30_000, '/etcd')];
+  expect(() => assertSkewable('a/etcd', processes)).toThrow(
+    /a\/etcd .* found etcd, which does not/,
+  );
+});
+
+test('a static init, or a process that has just exited, does not count', () => {
+  const others = [processOf('tini', 4, '/tini'), processOf('probe', 90_000, '')];
+  expect(() => assertSkewable('a/db', [...others, processOf('db', 9_000, LOADED)])).not.toThrow();
+});
