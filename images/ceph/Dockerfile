@@ -20,6 +20,12 @@ RUN printf '#!/bin/sh\nexit 101\n' > /usr/sbin/policy-rc.d && chmod +x /usr/sbin
  && rm -rf /var/lib/apt/lists/* /var/cache/apt /usr/share/doc /usr/share/man \
       /usr/bin/radosgw-admin /usr/bin/cephfs-* /usr/bin/ceph-syn
 
+# Without this, the manager logs errors for its always-on modules. Debian 13's bcrypt cannot be imported in their
+# interpreters, and only the dashboard uses it. Most modules also lack the list of the events that they want.
+RUN cd /usr/share/ceph/mgr \
+ && sed -i -e '/^import bcrypt$/d' -e 's/^def password_hash(.*/&\n    import bcrypt/' mgr_util.py \
+ && printf '\nMgrModule.NOTIFY_TYPES = []\n' >> mgr_module.py
+
 COPY seed.conf /usr/share/ceph-seed/
 COPY make-seed /usr/local/bin/
 RUN make-seed && for tool in ceph rados rbd; do ln -s in-cluster /usr/local/bin/$tool; done

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { Report } from '../../lib/core/verdict/report.ts';
 
 /** Errors in the cluster's log, and those of a manager's module. */
-const ERROR = /\[ERR\]|\[\w+ ERROR |MGR_MODULE_/;
+const ERROR = /\[ERR\]|\[\w+ ERROR | -1 mgr\[py\]|MGR_MODULE_/;
 
 /** Blackstart's own set-up must leave Ceph healthy, or its errors would be taken for the cause of a failure. */
 export function expectCleanStart({ history: { events } }: Report): void {
