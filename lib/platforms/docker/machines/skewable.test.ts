@@ -16,6 +16,6 @@ test('a static server is refused, although its shell has the library', () => {
 });
 
 test('a static init, or a process that has just exited, does not count', () => {
-  const others = [processOf('tini', 4, '/tini'), processOf('probe', 90_000, '')];
-  expect(() => assertSkewable('a/db', [...others, processOf('db', 9_000, LOADED)])).not.toThrow();
+  const others = [processOf('docker-init', 600, '/init'), processOf('probe', 90_000, '')];
+  expect(() => assertSkewable('a/db', [...others, processOf('db', 400, LOADED)])).not.toThrow();
 });

@@ -6,6 +6,9 @@ export interface ProcessFiles {
   readonly maps: string;
 }
 
+/** These are often static, and may be larger than a small server. */
+const INIT = /^Name:\s*(docker-init|tini|tini-static|dumb-init)$/m;
+
 /**
  * Refuses `clock-skew` unless a service's server has loaded the library of that fault. The proof would
  * be true of `date` anyway. The server is the process with the most memory, because a shell that has
@@ -13,7 +16,7 @@ export interface ProcessFiles {
  */
 export function assertSkewable(service: string, processes: readonly ProcessFiles[]): void {
   const [server] = processes
-    .filter(({ maps }) => maps.trim() !== '')
+    .filter(({ status, maps }) => maps.trim() !== '' && !INIT.test(status))
     .toSorted((one, other) => residentKiB(other) - residentKiB(one));
   if (server === undefined || server.maps.includes('wrong-clock')) return;
   const [, program] = /^Name:\s*(.*)/m.exec(server.status) ?? [];
