@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { loggedBy } from '../support/logs.ts';
 import { ordersWereInFlight } from '../support/orders.ts';
 import type { Outcome } from '../support/outcome.ts';
-import { PAUSES } from '../support/rabbitmq-returns.ts';
+import { PAUSES } from '../support/rabbitmq-pauses.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, test } from '../support/scenario-test.ts';
 import { openstackBrokerSilent } from './broker.ts';

@@ -3,7 +3,8 @@ import { rto } from '../../lib/index.ts';
 import { loggedBy } from '../support/logs.ts';
 import { type Outcome, unread } from '../support/outcome.ts';
 import { load } from '../support/rabbitmq.ts';
-import { expectReturn, PAUSES } from '../support/rabbitmq-returns.ts';
+import { aPausingNodeConfirmed, PAUSES } from '../support/rabbitmq-pauses.ts';
+import { expectReturn } from '../support/rabbitmq-returns.ts';
 import type { Report } from '../support/scenario-test.ts';
 import { fails, firstValue, passes, test } from '../support/scenario-test.ts';
 import {
@@ -41,22 +42,20 @@ function servedByBridge({ history }: Report): number {
 }
 
 test(
-  'a mirrored queue loses no message in any partition',
-  passes(rabbitmqMirroredCuts),
-  (report) => {
-    // The leader has paused, and its clients reach no other node.
-    expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
-    expect(servedByBridge(report)).toBeGreaterThan(0);
-    expectReturn(report, { fault: 4, usualMs: BRIDGE_RETURN_MS }, rto.redundancy.atMost);
-  },
+  'a mirrored queue loses no message if its leader is cut off from both peers',
+  passes(rabbitmqMirroredCuts, { or: aPausingNodeConfirmed }),
+  // The leader has paused, and its clients reach no other node.
+  (report) => expect(allServed(report, 3)).toBeGreaterThan(CUT_MS),
 );
 
 test(
-  'a quorum queue loses no message in any partition, but is unavailable during a bridge',
+  'a quorum queue loses no message in any partition, but is unavailable during a bridge in which both ends pause',
   passes(rabbitmqQuorumCuts),
   (report) => {
     expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
-    expect(servedByBridge(report)).toBe(0);
+    const paused = loggedBy(report, /Partial partition detected/);
+    expect(paused).not.toEqual([]);
+    expect(servedByBridge(report) === 0).toBe(paused.length > 1);
     expectReturn(report, { fault: 4, usualMs: BRIDGE_RETURN_MS }, rto.redundancy.atMost);
   },
 );

@@ -39,8 +39,7 @@ export const BRIDGE_RETURN_MS = BRIDGE_MS + returned.maxMs - SLOW_RETURN_MS;
 
 /**
  * With three nodes, the smaller half is one node: at first the leader, on which the queue was
- * declared. A one-way partition acts like a two-way one, because TCP needs replies. In a bridge,
- * every node reaches a majority.
+ * declared. A one-way partition acts like a two-way one, because TCP needs replies.
  */
 const cuts = (replacedMs: number) => ({
   workloads: [messages],
@@ -51,7 +50,6 @@ const cuts = (replacedMs: number) => ({
       partition({ lasts: cutFor(replacedMs), clients: 'with-targets' }),
       role('primary'),
     ),
-    afterRecovery(partition({ lasts: BRIDGE_MS, shape: 'bridge' }), all()),
   ],
   timing,
 });
@@ -64,36 +62,42 @@ const oneSideServes = (replacedMs: number) => [
   ofFault(1, rto.all.atMost(replacedMs)),
   ofFault(2, rto.all.atMost(replacedMs)),
   ofFault(3, rto.all.atMost(cutFor(replacedMs) + killed.maxMs)),
-  ofFault(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
   ...messagesIntact,
 ];
 
-/** The middle node of a bridge continues alone, which is enough for a mirrored queue. */
+/** It has no bridge, which a mirrored queue of 3.13 does not reliably survive (docs/systems/rabbitmq.md). */
 export const rabbitmqMirroredCuts = chaos('rabbitmq-mirrored-cuts', {
   ...cuts(silent.maxMs),
   title:
-    'The nodes of a mirrored queue are partitioned into halves, in one direction, together with clients, and as a bridge',
+    'The nodes of a mirrored queue are partitioned into halves, in one direction, and together with clients',
   topology: rabbitmq(),
-  expect: [...oneSideServes(silent.maxMs), ofFault(4, rto.all.atMost(silent.maxMs))],
+  expect: oneSideServes(silent.maxMs),
 });
 
 /**
- * A quorum queue needs one of the two nodes that pause, so it is down from their pause until they
- * return.
+ * In a bridge, every node reaches a majority, but one or both ends pause. If both do, a quorum queue is down until
+ * they return.
  */
 export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
   ...cuts(elected.maxMs),
   title:
     'The nodes of a quorum queue are partitioned into halves, in one direction, together with clients, and as a bridge',
   topology: rabbitmq({ queue: 'quorum' }),
-  expect: oneSideServes(elected.maxMs),
+  schedule: [
+    ...cuts(elected.maxMs).schedule,
+    afterRecovery(partition({ lasts: BRIDGE_MS, shape: 'bridge' }), all()),
+  ],
+  expect: [
+    ...oneSideServes(elected.maxMs),
+    ofFault(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
+  ],
 });
 
 /** Longer than it takes to detect and replace a silent leader. */
 export const FROZEN_MS = seconds(12);
 
 /**
- * The leader's side first waits for a connection to the other (net_setuptime, 7 s). After that,
+ * The leader's side first waits for a connection to the other (net_setuptime). After that,
  * both sides accept writes.
  */
 const SPLIT_MS = seconds(18);

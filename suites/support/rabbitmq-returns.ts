@@ -4,13 +4,6 @@ import { type Report, reportOf } from '../../lib/core/verdict/report.ts';
 import { ofFault, ofSystem, rto, seconds } from '../../lib/index.ts';
 import { SLOW_RETURN_MS } from '../../lib/systems/rabbitmq/predict.ts';
 
-/**
- * The log lines with which RabbitMQ pauses: its peers had disconnected from it, or it sees too few
- * of them.
- */
-export const PAUSES =
-  /We will therefore pause until the \*entire\* cluster recovers|Cluster minority\/secondary status detected/;
-
 /** The log line with which RabbitMQ frees a node whose start hangs (docs/systems/rabbitmq.md). */
 const FREED = /global hang workaround: faking nodedown/;
 

@@ -22,6 +22,8 @@ export interface ClusterView {
   take(): ClusterStatus | undefined;
   /** Signals that something has changed. For one second, every `take` starts a refresh. */
   inconclusiveReason(): void;
+  /** Whether the last status was requested after the last change. */
+  isCurrent(): boolean;
   /** The last answer, if it could not be parsed. */
   unreadable(): UnreadableAnswer | undefined;
 }
@@ -53,6 +55,7 @@ export function viewCluster(
       if (!asking && !isCalm()) void next();
       return held && clock.now() - held.askedAt <= VALID_FOR_MS ? held.value : undefined;
     },
+    isCurrent: () => held !== undefined && held.askedAt >= changedAt,
     unreadable: () => unreadable,
     inconclusiveReason: () => {
       changedAt = clock.now();

@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
 import { unreachable } from '../polling.ts';
@@ -182,4 +182,24 @@ test('a retired node that the cluster has not forgotten is reported', async () =
 test('if no node answers, the detail says that the query was for the queue', () => {
   const { detail } = rabbitmqRedundancy(3)(new Map(names.map((name) => [name, unreachable])));
   expect(detail).toBe('no status of the queue from rabbitmq-1, rabbitmq-2, rabbitmq-3');
+});
+
+test('a leader that has lost its mirrors is no primary while its cluster status is from before that', async () => {
+  const [leader = '', ...mirrors] = names;
+  let isCutOff = false;
+  const get = async (path: string) => {
+    if (!path.startsWith('nodes'))
+      return { state: 'running', node: leader, slave_nodes: isCutOff ? [] : mirrors };
+    // The node waits for its silent peers.
+    return isCutOff ? new Promise(() => {}) : names.map((name) => ({ name, running: true }));
+  };
+  const exec = async () => ({ output: '{{ok,"3.13.7"},pause_minority,7}' });
+  const watcher = watchNode(leader, { get, exec, queuePath: '%2f/q', machineOf: String }, 3);
+  const poll = async () => {
+    await setTimeout(2);
+    return (await watcher.observe()).role;
+  };
+  expect([await poll(), await poll()]).toEqual(['primary', 'primary']);
+  isCutOff = true;
+  expect([await poll(), await poll(), await poll()]).toEqual(['unknown', 'unknown', 'unknown']);
 });

@@ -12,16 +12,11 @@ import {
   type ManagementApi,
   type QueueStatus,
 } from './node-status.ts';
+import { pausesWithinMs } from './pause-time.ts';
 import { type QuorumLog, viewQuorumLog } from './quorum-log.ts';
 
 /** A node that does not respond within this time counts as unreachable. */
 const POLL_TIMEOUT_MS = 500;
-
-/**
- * A node that pauses because it sees no majority stops responding within this time. Measured: 0.1
- * s.
- */
-const PAUSES_WITHIN_MS = 2_000;
 
 /**
  * Polls one node through its management API. The node is primary while it has the queue's leader
@@ -40,6 +35,7 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
   let before: QueueStatus | undefined;
   let waiting = false;
   let aloneSince: number | undefined;
+  let pauseMs: number | undefined;
   const ask = async (): Promise<QueueStatus | undefined> => {
     waiting = true;
     return fetchQueueStatus(api).finally(() => {
@@ -59,23 +55,29 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
         return answer === 'late' ? unreachable : answer;
       }
       const { value: queue } = answer;
-      const hasChanged = !isDeepStrictEqual(queue, before);
+      if (!isDeepStrictEqual(queue, before)) cluster.inconclusiveReason();
       before = queue;
-      if (hasChanged) cluster.inconclusiveReason();
       const seen = cluster.take();
       const observed = observationOf(machine, withPositions(queue), seen);
       const unreadable = cluster.unreadable() ?? log?.unreadable();
       const found = { ...observed, ...(unreadable && { unreadable }) };
       // A cluster status from before the queue changed does not show whether the node is isolated
       // now.
-      const current = hasChanged ? undefined : seen;
+      const current = cluster.isCurrent() ? seen : undefined;
       if (queue === undefined || !isIsolatedLeader(found, queue, current, nodes)) {
         aloneSince = undefined;
         return found;
       }
       const now = monotonicClock.now();
       aloneSince ??= now;
-      return now - aloneSince < PAUSES_WITHIN_MS ? { ...found, role: 'unknown' } : found;
+      // The node is asked only now, because that takes a second of CPU time.
+      if (pauseMs === undefined) {
+        pauseMs = Number.POSITIVE_INFINITY;
+        void pausesWithinMs(api).then((ms) => {
+          pauseMs = ms;
+        });
+      }
+      return now - aloneSince < pauseMs ? { ...found, role: 'unknown' } : found;
     },
     [Symbol.asyncDispose]: async () => undefined,
   };
@@ -123,7 +125,7 @@ function roleOf(
 
 /**
  * Whether a node leads the rest of a mirrored queue and sees no majority of the nodes. With
- * pause_minority it usually stops at once and confirms nothing until then (RabbitMQ's
+ * pause_minority it usually stops soon, and its open channels confirm nothing until then (RabbitMQ's
  * rabbit_node_monitor, pause_partition_guard), so it is not a primary. If it keeps running while
  * the others promote a mirror, it is one.
  */

@@ -60,11 +60,15 @@ test('a dead process is detected at once', () => {
   expect(predictRabbitmqKill()).toMatchObject({ minMs: 0, maxMs: 6_000 });
 });
 
-test('a minority node pauses after net_ticktime plus the time to stop its broker', () => {
+test('a minority node pauses after net_ticktime plus two attempts to connect and the time to stop its broker', () => {
   expect(predict({ 'rabbitmq.conf': 'net_ticktime = 10\n' }, predictRabbitmqPause)).toMatchObject({
     minMs: 7_500,
-    maxMs: 23_500,
+    maxMs: 37_500,
   });
+  const files = { 'rabbitmq.conf': 'net_ticktime = 10\n', 'vm.args': '-kernel net_setuptime 2\n' };
+  expect(predict(files, predictRabbitmqPause).maxMs).toBe(27_500);
+  const terms = { 'advanced.config': '[{kernel, [{net_setuptime, 1}]}].' };
+  expect(predict({ ...files, ...terms }, predictRabbitmqPause).maxMs).toBe(25_500);
 });
 
 test('a queue that needs a paused node waits until the partition has healed and the pause is complete', () => {
@@ -73,7 +77,7 @@ test('a queue that needs a paused node waits until the partition has healed and 
       predictRabbitmqReturn({ cutMs, config }),
     ).maxMs;
   expect(after(60_000)).toBe(13_000 + SLOW_RETURN_MS);
-  expect(after(20_000)).toBe(16_500 + SLOW_RETURN_MS);
+  expect(after(20_000)).toBe(30_500 + SLOW_RETURN_MS);
 });
 
 test('a quorum queue has its own failure detector, independent of net_ticktime', () => {

@@ -117,12 +117,13 @@ export function predictRabbitmqKill(): Prediction {
 }
 
 /**
- * Predicts how long a minority node of RabbitMQ 3 takes to pause after a partition
- * (pause_minority). Until then it stays active. A node of 4.0 takes about 14 s longer.
+ * Predicts how long a minority node takes to pause after a partition (pause_minority). Until then it
+ * stays active. From 3.12, it first makes up to two attempts to connect to its peers.
  */
 export function predictRabbitmqPause(config?: Layers): Prediction {
   return predictionOf([
     detection(config),
+    { part: 'decided', knob: 'net_setuptime', minMs: 0, maxMs: 2 * setupTimeMs(config) },
     { part: 'decided', knob: 'stop of the broker', minMs: 0, maxMs: PAUSING_MS },
   ]);
 }
@@ -159,6 +160,16 @@ const afterDetection: readonly PredictedPart[] = [
 function detection(config: Layers = fixtureFolder('rabbitmq')): PredictedPart {
   const tickMs = tickTimeSeconds(config) * 1_000;
   return { part: 'detected', knob: 'net_ticktime', minMs: 0.75 * tickMs, maxMs: 1.25 * tickMs };
+}
+
+/** The default net_setuptime of Erlang's kernel application. */
+const DEFAULT_SETUP_TIME_S = 7;
+
+function setupTimeMs(layers: Layers = fixtureFolder('rabbitmq')): number {
+  const texts = configTexts(layers);
+  const term = lastOf(readRabbitmqFiles(texts).settings, 'kernel.net_setuptime')?.value;
+  const argument = /^-kernel net_setuptime (\S+)/m.exec(texts.get('vm.args') ?? '')?.[1];
+  return Number(term ?? argument ?? DEFAULT_SETUP_TIME_S) * 1_000;
 }
 
 const POLL_INTERVAL = 'raft.adaptive_failure_detector.poll_interval';

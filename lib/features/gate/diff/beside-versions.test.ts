@@ -71,6 +71,7 @@ test('a default file that differs between the versions is named', async () => {
     expect.stringContaining('net_ticktime (6 → 10)'),
     'rabbitmq: after-start.erl',
     'rabbitmq: before-first-start',
+    'rabbitmq: vm.args',
     image,
   ]);
 });
