@@ -65,7 +65,7 @@ test(
   fails(rabbitmqIgnore, ['two-primaries', 'lost-writes']),
 );
 
-/** autoheal may restart the leader, rabbitmq-1, and one of its peers too. The queue can then hang (docs/systems/rabbitmq.md). */
+/** In 3.13, autoheal usually restarts the leader, rabbitmq-1, and one of its peers too. The queue can then hang (docs/systems/rabbitmq.md). */
 function bothSidesRestarted(report: Report): Outcome | undefined {
   const restarted = loggedBy(report, /Autoheal: we were selected to restart/);
   if (!restarted.includes('rabbitmq-1') || restarted.length < 2) return undefined;
@@ -77,8 +77,8 @@ function bothSidesRestarted(report: Report): Outcome | undefined {
 }
 
 test(
-  'with autoheal, both sides of a partition keep serving and one side’s messages are discarded',
-  fails(rabbitmqAutoheal, ['two-primaries', 'lost-writes'], { or: bothSidesRestarted }),
+  'with autoheal, both sides of a partition keep serving, and messages are discarded when it ends',
+  fails(rabbitmqAutoheal, ['two-primaries', 'lost-writes'], { also: bothSidesRestarted }),
 );
 
 /**
