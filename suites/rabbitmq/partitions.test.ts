@@ -15,6 +15,7 @@ import {
   rabbitmqAutoheal,
   rabbitmqFrozen,
   rabbitmqIgnore,
+  rabbitmqLatePause,
   rabbitmqMirroredCuts,
   rabbitmqQuorumCuts,
 } from './partitions.ts';
@@ -42,16 +43,20 @@ function servedByBridge({ history }: Report): number {
 }
 
 test(
-  'a mirrored queue loses no message if its leader is cut off from both peers',
+  'a mirrored queue loses no message if its leader is cut off, and the clients reach the other nodes',
   passes(rabbitmqMirroredCuts, { or: aPausingNodeConfirmed }),
-  // The leader has paused, and its clients reach no other node.
-  (report) => expect(allServed(report, 3)).toBeGreaterThan(CUT_MS),
+);
+
+test(
+  'a leader whose clients reach no other node confirms their messages until it pauses, and they are lost',
+  fails(rabbitmqLatePause, ['lost-writes']),
 );
 
 test(
   'a quorum queue loses no message in any partition, but is unavailable during a bridge in which both ends pause',
   passes(rabbitmqQuorumCuts),
   (report) => {
+    // The leader has paused, and its clients reach no other node.
     expect(allServed(report, 3)).toBeGreaterThan(CUT_MS);
     const paused = loggedBy(report, /Partial partition detected/);
     expect(paused).not.toEqual([]);

@@ -4,6 +4,8 @@ import {
   at,
   chaos,
   fixtureFolder,
+  noPhantoms,
+  nothingLost,
   ofFault,
   partition,
   pause,
@@ -46,37 +48,41 @@ const cuts = (replacedMs: number) => ({
   schedule: [
     at(seconds(1), partition({ lasts: cutFor(replacedMs), shape: 'halves' }), all()),
     afterRecovery(partition({ lasts: cutFor(replacedMs), direction: 'in' }), role('primary')),
-    afterRecovery(
-      partition({ lasts: cutFor(replacedMs), clients: 'with-targets' }),
-      role('primary'),
-    ),
   ],
   timing,
 });
 
-/**
- * With pause_minority one side serves. Clients that reach only the other side wait for the
- * partition to end.
- */
+/** With pause_minority one side serves. */
 const oneSideServes = (replacedMs: number) => [
   ofFault(1, rto.all.atMost(replacedMs)),
   ofFault(2, rto.all.atMost(replacedMs)),
-  ofFault(3, rto.all.atMost(cutFor(replacedMs) + killed.maxMs)),
   ...messagesIntact,
 ];
 
-/** It has no bridge, which a mirrored queue of 3.13 does not reliably survive (docs/systems/rabbitmq.md). */
+/** A mirrored queue of 3.13 does not reliably survive the further partitions of the quorum queue. */
 export const rabbitmqMirroredCuts = chaos('rabbitmq-mirrored-cuts', {
   ...cuts(silent.maxMs),
-  title:
-    'The nodes of a mirrored queue are partitioned into halves, in one direction, and together with clients',
+  title: 'The nodes of a mirrored queue are partitioned into halves, and in one direction',
   topology: rabbitmq(),
   expect: oneSideServes(silent.maxMs),
 });
 
+/** Expected to fail: until the leader pauses, it confirms messages on new channels, and those are lost. */
+export const rabbitmqLatePause = chaos('rabbitmq-late-pause', {
+  title:
+    'The leader of a mirrored queue is partitioned together with its clients, with pause_minority',
+  topology: rabbitmq(),
+  workloads: [queue({ ...load, receiveEvery: 1_000 })],
+  schedule: [
+    at(seconds(1), partition({ lasts: CUT_MS, clients: 'with-targets' }), role('primary')),
+  ],
+  expect: [nothingLost, noPhantoms],
+  timing,
+});
+
 /**
- * In a bridge, every node reaches a majority, but one or both ends pause. If both do, a quorum queue is down until
- * they return.
+ * Clients that reach only the minority wait for the partition to end. In a bridge, every node reaches a majority,
+ * but one or both ends pause. If both do, a quorum queue is down until they return.
  */
 export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
   ...cuts(elected.maxMs),
@@ -85,10 +91,15 @@ export const rabbitmqQuorumCuts = chaos('rabbitmq-quorum-cuts', {
   topology: rabbitmq({ queue: 'quorum' }),
   schedule: [
     ...cuts(elected.maxMs).schedule,
+    afterRecovery(
+      partition({ lasts: cutFor(elected.maxMs), clients: 'with-targets' }),
+      role('primary'),
+    ),
     afterRecovery(partition({ lasts: BRIDGE_MS, shape: 'bridge' }), all()),
   ],
   expect: [
     ...oneSideServes(elected.maxMs),
+    ofFault(3, rto.all.atMost(cutFor(elected.maxMs) + killed.maxMs)),
     ofFault(4, rto.redundancy.atMost(BRIDGE_MS + returned.maxMs)),
   ],
 });

@@ -129,6 +129,7 @@ export const controls: readonly Control[] = [
       cell('rabbitmq/partitions', 'rabbitmq-autoheal'),
       // The paused node does not detect a partition. This harness found this case.
       cell('rabbitmq/partitions', 'rabbitmq-frozen'),
+      cell('rabbitmq/partitions', 'rabbitmq-late-pause'),
     ],
     green: [
       cell('rabbitmq/partitions', 'rabbitmq-quorum-cuts'),

@@ -7,31 +7,33 @@ import type { Variation } from './outcome.ts';
 export const PAUSES =
   /We will therefore pause until the \*entire\* cluster recovers|Cluster minority\/secondary status detected/;
 
-/** From the log line of a pause until the node has closed its connections. Measured: 1.1 s. */
-const STOPS_WITHIN_MS = 3_000;
+/** A node logs its pause up to 4 s after it has lost its peers, and closes its connections up to 3.2 s later. */
+const AROUND_PAUSE_MS = 4_500;
 
 /**
- * A minority node of 3.13 can confirm a message on a new channel while it stops (docs/systems/rabbitmq.md). The run
- * must then fail for that loss, and may lose no more than the node confirmed in that time.
+ * A minority node of 3.13 confirms messages on a new channel until it has paused (docs/systems/rabbitmq.md). If a client
+ * reconnects to it in that time, the run may fail for a short split brain, and may lose what the node confirmed.
  */
-export const aPausingNodeConfirmed: Variation = ({ history: { events }, verdict }) => {
-  const lost = verdict.judgements.find(
-    ({ measure, verdict }) => measure.name === 'lost-writes' && verdict === 'fail',
-  );
+export const aPausingNodeConfirmed: Variation = ({ history: { header, events } }) => {
   const pauses = events.of('log').filter(({ line }) => PAUSES.test(line));
-  const confirmed = [...events.operations(lost?.finding.subject.workload ?? '')].filter(
+  const workload = header.workloads.find(({ system }) => system === 'rabbitmq')?.name ?? '';
+  const end = events.of('healed').at(-1)?.t ?? 0;
+  const confirmed = [...events.operations(workload)].filter(
     ({ f, outcome, machine, settledAt }) =>
       f === 'send' &&
       outcome === 'ok' &&
+      settledAt < end &&
       pauses.some(
-        (pause) =>
-          pause.machine === machine && settledAt > pause.t && settledAt < pause.t + STOPS_WITHIN_MS,
+        (pause) => pause.machine === machine && Math.abs(settledAt - pause.t) < AROUND_PAUSE_MS,
       ),
   );
-  if (lost === undefined || confirmed.length === 0) return undefined;
+  if (confirmed.length === 0) return undefined;
   return {
-    name: 'a minority node confirmed a message while it paused',
+    name: 'a minority node confirmed messages before it paused',
     failsBy: [],
-    mayFail: [{ measure: 'lost-writes', atMost: confirmed.length }],
+    mayFail: [
+      { measure: 'lost-writes', workload, atMost: confirmed.length },
+      { measure: 'two-primaries', atMost: 2 * AROUND_PAUSE_MS },
+    ],
   };
 };

@@ -7,8 +7,8 @@ import { SLOW_RETURN_MS } from '../../lib/systems/rabbitmq/predict.ts';
 /** The log line with which RabbitMQ frees a node whose start hangs (docs/systems/rabbitmq.md). */
 const FREED = /global hang workaround: faking nodedown/;
 
-/** From the end of a fault until the broker of a control plane has all its mirrors again. Measured: up to 14 s. */
-const CONTROLLER_RETURN_MS = seconds(30);
+/** From the end of a fault until the broker of a control plane has all its mirrors again. Measured: 21 s on a busy host. */
+const CONTROLLER_RETURN_MS = seconds(40);
 
 /** Checks that the broker of a control plane regains full redundancy in time after every fault. */
 export function expectBrokerReturns(report: Report): void {

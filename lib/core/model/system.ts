@@ -43,6 +43,8 @@ export interface Observation {
   readonly isJoining?: true;
   /** Set if the node cannot be asked for its role, so that only another node reports it. */
   readonly isIndirect?: true;
+  /** Set for a primary that is expected to give up its role at any moment. Its `role` is `unknown`. */
+  readonly isSteppingDown?: true;
   /** Set while it sends its whole state to another node. */
   readonly isDonor?: true;
   /**

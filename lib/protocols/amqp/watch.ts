@@ -77,7 +77,9 @@ export function watchNode(machine: string, api: ManagementApi, nodes: number): W
           pauseMs = ms;
         });
       }
-      return now - aloneSince < pauseMs ? { ...found, role: 'unknown' } : found;
+      return now - aloneSince < pauseMs
+        ? { ...found, role: 'unknown', isSteppingDown: true }
+        : found;
     },
     [Symbol.asyncDispose]: async () => undefined,
   };
@@ -126,8 +128,8 @@ function roleOf(
 /**
  * Whether a node leads the rest of a mirrored queue and sees no majority of the nodes. With
  * pause_minority it usually stops soon, and its open channels confirm nothing until then (RabbitMQ's
- * rabbit_node_monitor, pause_partition_guard), so it is not a primary. If it keeps running while
- * the others promote a mirror, it is one.
+ * rabbit_node_monitor, pause_partition_guard), so it is not a primary. It is one if it keeps running,
+ * or if it confirms a message on a new channel.
  */
 export function isIsolatedLeader(
   { role }: Pick<Observation, 'role'>,

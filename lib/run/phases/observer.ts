@@ -238,7 +238,7 @@ function startPolls(
 
 function recordPoll(
   machine: string,
-  { reachable, role, members, answers, holds, isJoining, isIndirect, error, state }: Observation,
+  { reachable, role, members, answers, holds, error, state, ...marks }: Observation,
   { recorder, timeline, system }: ObserverOptions,
 ): void {
   recorder.record({
@@ -251,8 +251,9 @@ function recordPoll(
     members: [...members],
     ...(answers === undefined ? {} : { answers }),
     ...(holds === undefined ? {} : { holds: [...holds] }),
-    ...(isJoining && { joining: true }),
-    ...(isIndirect && { indirect: true }),
+    ...(marks.isJoining && { joining: true }),
+    ...(marks.isIndirect && { indirect: true }),
+    ...(marks.isSteppingDown && { steppingDown: true }),
     ...(error === undefined ? {} : { error }),
     state: { ...state },
   });

@@ -35,6 +35,10 @@ export const observation = z.object({
     .literal(true)
     .optional()
     .describe('The machine cannot be asked for its role, so only another machine reports it.'),
+  steppingDown: z
+    .literal(true)
+    .optional()
+    .describe('It was primary, and is expected to give up that role at any moment.'),
   error: z.string().optional().describe('The error that the status check got, if any.'),
   state: facts.describe("The state in the product's own terms."),
 });

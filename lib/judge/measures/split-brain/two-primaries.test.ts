@@ -134,3 +134,21 @@ test('the result is unknown if no other node could report the role of a node wit
   expect(measure(...primary, reported('replica'))).toMatchObject([{ status: 'known', value: 0 }]);
   expect(measure(...primary, reported('unknown'))).toMatchObject([{ status: 'unknown' }]);
 });
+
+test.each([
+  ['acknowledges a write', 'add', 700],
+  ['only delivers a message', 'receive', 0],
+])('a primary that is stepping down and %s', (_, f, value) => {
+  const steppingDown = (t: number) =>
+    ({ ...asPrimary(t, 'a', ['a']), role: 'unknown', steppingDown: true }) as HistoryEvent;
+  const operation = { workload: 'set', id: 0 };
+  const found = measure(
+    steppingDown(0),
+    { ...operation, t: 400, type: 'invoke', clientIndex: 0, due: 400, f, value: 1 },
+    { ...operation, t: 410, type: 'ok', machine: 'a' },
+    steppingDown(1_000),
+    asPrimary(300, 'b', ['b', 'c']),
+    asPrimary(1_500, 'b', ['b', 'c']),
+  );
+  expect(found).toMatchObject([{ status: 'known', value }]);
+});

@@ -153,7 +153,7 @@ function primaryPeriodsOf(
   return [...machines].flatMap(([machine, polls]) => {
     const periods: PrimaryPeriod[] = [];
     const own = writes.get(machine) ?? [];
-    const all = sinceJoining(polls, own);
+    const all = sinceJoining(polls, own).map(untilSteppedDown(polls, own));
     let previous: Poll | undefined;
     for (const [index, now] of all.entries()) {
       if (now.role === 'primary') {
@@ -179,6 +179,24 @@ function sinceJoining(polls: readonly Poll[], [write]: readonly Probe[]): readon
   const alone = polls.findLast(({ joining, role }) => joining && role === 'primary');
   if (alone === undefined || polls.at(-1)?.joining) return polls;
   return write && write.settledAt <= alone.t ? polls : polls.filter(({ joining }) => !joining);
+}
+
+/** A node that is stepping down has stayed primary if it acknowledged a write between two such polls. */
+function untilSteppedDown(polls: readonly Poll[], writes: readonly Probe[]): (poll: Poll) => Poll {
+  const series: Poll[][] = [];
+  for (const [index, poll] of polls.entries()) {
+    if (!poll.steppingDown) continue;
+    if (polls[index - 1]?.steppingDown) series.at(-1)?.push(poll);
+    else series.push([poll]);
+  }
+  const writing = series.filter((polls) => {
+    const [from = 0, until = 0] = [polls[0]?.t, polls.at(-1)?.t];
+    return writes.some(
+      ({ f, settledAt }) => f !== 'receive' && settledAt > from && settledAt <= until,
+    );
+  });
+  const primary = new Set(writing.flat());
+  return (poll) => (primary.has(poll) ? { ...poll, role: 'primary' } : poll);
 }
 
 /**
