@@ -4,6 +4,7 @@ import { unread } from '../support/outcome.ts';
 import { fails, passes, test } from '../support/scenario-test.ts';
 import {
   rabbitmq4PeersReset,
+  rabbitmq310,
   rabbitmqPlainOtherNode,
   rabbitmqRamNode,
   rabbitmqRamNodeAlone,
@@ -28,6 +29,8 @@ test(
   'a RAM node does not start alone',
   fails(rabbitmqRamNodeAlone, ['failed-steps', 'nodes-down'], { unknown: unread('phantoms') }),
 );
+
+test('a mirror of RabbitMQ 3.10 takes over as predicted', passes(rabbitmq310));
 
 test(
   'a reset between peers breaks the links between the nodes',

@@ -10,6 +10,7 @@ import {
   noPhantoms,
   nothingLost,
   powerCycle,
+  predictRabbitmqKill,
   queue,
   rabbitmq,
   resetPeers,
@@ -101,6 +102,15 @@ export const rabbitmqManyQueues = chaos('rabbitmq-many-queues', {
   workloads: [messages],
   schedule: [at(seconds(1), kill({ downFor: seconds(2) }), named('rabbitmq-3'))],
   expect: [nothingLost, noPhantoms, rto.redundancy.atMost(seconds(90))],
+  timing,
+});
+
+export const rabbitmq310 = chaos('rabbitmq-3-10', {
+  title: 'The leader of a mirrored queue of RabbitMQ 3.10 is killed',
+  topology: rabbitmq({ version: '3.10' }),
+  workloads: [messages],
+  schedule: [at(seconds(1), kill({ downFor: seconds(2) }), role('primary'))],
+  expect: [nothingLost, noPhantoms, rto.all.atMost(predictRabbitmqKill().maxMs)],
   timing,
 });
 
