@@ -32,7 +32,7 @@ const TIMEOUT_MS = 3_000;
  */
 const versions = [
   {
-    version: '3.10',
+    version: '3.13',
     keptPolicy: undefined,
     sent: { type: 'fail', error: { code: 'NO_ROUTE' } },
     received: { type: 'fail', error: { code: 'NOT_FOUND' } },
