@@ -8,11 +8,12 @@ import { firstOf } from '../../../protocols/servers.ts';
 import type { FoundCluster } from '../findings.ts';
 import { bestLogin } from './best-login.ts';
 import type { Group } from './groups.ts';
-import { acceptedLogins, accessTo, logInAt, loginLines, systemAt } from './logins.ts';
+import { acceptsLogin, accessTo, logInAt, loginLines, systemAt } from './logins.ts';
 import type { Listener } from './project.ts';
 import { type RouteOptions, type Routes, reachedFrom, serversBehind } from './routes.ts';
 import { monitorLines, namesOf, portsOf } from './settings.ts';
 import { settingsSearch } from './settings-search.ts';
+import { systemLogins } from './system-logins.ts';
 import { asFront, tlsLines } from './tls.ts';
 import { trySystem } from './try-system.ts';
 
@@ -114,17 +115,17 @@ async function* choicesFor(
   front: Listener | undefined,
   options: ConfigureOptions,
 ): AsyncGenerator<readonly (readonly Line[])[]> {
-  if (nodes.some((one) => options.logins.get(one) === undefined)) return;
-  const servers = [...nodes, ...(front === undefined ? [] : [asFront(front, options)])];
+  const fronts = front === undefined ? [] : [asFront(front, options)];
   const seen = new Set<string>();
-  for await (const login of acceptedLogins(servers, options)) {
+  for await (const { login, accepting } of systemLogins(nodes, options)) {
     const lines = loginLines(login, nodes, options);
     // A server that trusts a user accepts every password.
     const account = JSON.stringify([login.user, login.vhost, login.database, !login.password]);
     if (lines === undefined || seen.has(account)) continue;
+    if (!(await acceptsLogin(fronts, login, options))) continue;
     seen.add(account);
-    const tls = await tlsLines({ nodes, front }, login, options);
-    const all = nodes.map((server) => accessTo(server, login, options));
+    const tls = await tlsLines({ nodes: accepting, front }, login, options);
+    const all = accepting.map((server) => accessTo(server, login, options));
     const ports = options.listeners
       .filter(({ id }) => nodes.some((node) => node.id === id))
       .map((server) => accessTo(server, {}, options));
@@ -164,9 +165,12 @@ async function whyUnusable(
   if (replica !== undefined) return `sends writes to the replica ${replica.id}`;
   if (!entry.hasTls && firstOf(nodes).hasTls && !entry.protocol.followsUrls)
     return 'has no TLS, although the nodes have';
-  if (nodes.some((one) => options.logins.get(one) === undefined)) return undefined;
-  const { done } = await acceptedLogins([...nodes, asFront(entry, options)], options).next();
-  return done === true ? 'has no login in common with the nodes' : undefined;
+  let why: string | undefined;
+  for await (const { login } of systemLogins(nodes, options)) {
+    if (await acceptsLogin([asFront(entry, options)], login, options)) return undefined;
+    why = 'has no login in common with the nodes';
+  }
+  return why;
 }
 
 /** The nodes that follow a primary. Every broker takes writes, and so do servers that replicate from each other. */

@@ -2,8 +2,10 @@ import { aliasesOf, definitionOf } from '../../../core/deployment/plan.ts';
 import { type Line, missingPassword, portLines } from '../../../protocols/line.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import type { Group } from './groups.ts';
-import { acceptedLogins, accessTo, type LoginSearch, loginLines } from './logins.ts';
+import { accessTo, loginLines } from './logins.ts';
 import type { Listener, RunningProject } from './project.ts';
+import type { RouteOptions } from './routes.ts';
+import { systemLogins } from './system-logins.ts';
 
 /** The services or groups of these servers, or the single ones if such a name means others too. */
 export function namesOf(
@@ -29,7 +31,7 @@ export const portsOf = (servers: readonly Listener[]): Parameters<typeof portLin
 
 export async function monitorLines(
   { protocol, nodes, monitors }: Group,
-  search: LoginSearch,
+  search: RouteOptions,
 ): Promise<readonly Line[]> {
   if (protocol.monitors === undefined || monitors.length === 0) return [];
   const { keys, title, usualPort, settings } = protocol.monitors;
@@ -37,12 +39,12 @@ export async function monitorLines(
     { key: keys.services, value: namesOf(monitors, search) },
     ...portLines(keys.port, portsOf(monitors), usualPort),
   ];
-  for await (const login of acceptedLogins(monitors, search)) {
+  for await (const { login, accepting } of systemLogins(monitors, search)) {
     const password = loginLines(login, monitors, search);
     if (password === undefined) continue;
     return [
       ...placed,
-      ...(await settings(accessTo(firstOf(monitors), login, search), nodes)),
+      ...(await settings(accessTo(firstOf(accepting), login, search), nodes)),
       ...password.map(({ value }) => ({ key: keys.password, value })),
     ];
   }
