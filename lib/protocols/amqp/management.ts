@@ -2,6 +2,7 @@ import { type Machine, serviceOf } from '../../core/cluster/machine.ts';
 import { wordsOf } from '../../core/errors/client-errors.ts';
 import { codeOf, messageOf } from '../../core/errors/errors.ts';
 import { parseAnswer } from '../../core/errors/unreadable-answer.ts';
+import type { FormOptions } from '../../core/model/system.ts';
 import { shortLine } from '../../core/text/short-line.ts';
 import { shortList } from '../../core/text/short-list.ts';
 import { type Endpoint, EndpointAgent } from '../endpoint.ts';
@@ -18,6 +19,10 @@ import { execBeside } from './quorum-status.ts';
 export interface Management {
   /** Asks a node for its API, unless that is known already. Never rejects. */
   find(machine: Machine): Promise<void>;
+  /** The same for a node that has just started, whose API may not answer yet. Rejects only if it is aborted. */
+  findAtStart(machine: Machine, waiting: Pick<FormOptions, 'clock' | 'signal'>): Promise<void>;
+  /** Whether the node's last answer may change without a restart. */
+  mayAppear(machine: Machine): boolean;
   /** The node's own API. */
   of(machine: Machine): ManagementApi | undefined;
   /** The APIs of all nodes that have one. Each reports the whole cluster. */
@@ -34,6 +39,16 @@ interface ApiPlace {
   readonly hasTls: boolean;
 }
 
+interface NoApi {
+  readonly missing: string;
+  /** For how long after its start a node may answer like this, and still have a usable API. */
+  readonly startsWithinMs: number;
+}
+
+/** Every start of a node without the plugin waits for `silent`. Only a node with the plugin can be `failing`. */
+const STARTS_WITHIN_MS = { silent: 3_000, failing: 30_000 };
+const ASK_EVERY_MS = 250;
+
 const MANAGEMENT_TLS_PORT = 15671;
 
 /** RabbitMQ closes an idle connection to its API after 5 s. */
@@ -42,7 +57,7 @@ const IDLE_MS = 3_000;
 export function managementOf(members: Members, options: AmqpOptions, account: Account): Management {
   const { name, nodes, endpointOf, changes } = members;
   const found = new Map<string, { readonly machine: Machine; readonly place: ApiPlace }>();
-  const missing = new Map<string, string>();
+  const missing = new Map<string, NoApi>();
   const apiAt = (machine: Machine, { port, hasTls }: ApiPlace): ManagementApi => {
     // Without the option `tls`, no CA is known, and the same login already goes to this node unencrypted.
     const { tls = { rejectUnauthorized: false }, ...endpoint } = endpointOf(
@@ -57,14 +72,26 @@ export function managementOf(members: Members, options: AmqpOptions, account: Ac
     };
   };
   const current = () => nodes.flatMap(({ machine }) => found.get(machine) ?? []);
+  const find = async (machine: Machine): Promise<void> => {
+    const place =
+      found.get(machine.name)?.place ??
+      (await findApi(options, account.user, (one) => apiAt(machine, one)));
+    if ('missing' in place) missing.set(machine.name, place);
+    else found.set(machine.name, { machine, place });
+  };
+  const startsWithinMs = (machine: Machine): number =>
+    found.has(machine.name) ? 0 : (missing.get(machine.name)?.startsWithinMs ?? 0);
   return {
-    find: async (machine) => {
-      const place =
-        found.get(machine.name)?.place ??
-        (await findApi(options, account.user, (one) => apiAt(machine, one)));
-      if ('missing' in place) missing.set(machine.name, place.missing);
-      else found.set(machine.name, { machine, place });
+    find,
+    findAtStart: async (machine, { clock, signal }) => {
+      const beganAt = clock.now();
+      await find(machine);
+      while (clock.now() - beganAt < startsWithinMs(machine)) {
+        await clock.sleep(ASK_EVERY_MS, signal);
+        await find(machine);
+      }
     },
+    mayAppear: (machine) => startsWithinMs(machine) > 0,
     of: (machine) => {
       const own = found.get(machine.name);
       return own && apiAt(machine, own.place);
@@ -74,7 +101,7 @@ export function managementOf(members: Members, options: AmqpOptions, account: Ac
     notes: () => {
       const lacking = nodes.map(({ machine }) => machine).filter((one) => !found.has(one));
       if (lacking.length === 0) return [];
-      const reasons = new Set(lacking.flatMap((one) => missing.get(one) ?? []));
+      const reasons = new Set(lacking.flatMap((one) => missing.get(one)?.missing ?? []));
       const why = [...reasons].join('; and ') || 'it has not been asked yet';
       const others = current().map(({ machine }) => machine.name);
       return [
@@ -86,16 +113,16 @@ export function managementOf(members: Members, options: AmqpOptions, account: Ac
   };
 }
 
-/** The plugin starts before the AMQP listeners do, so a port that refuses now has no API. */
 async function findApi(
   { managementPort }: AmqpOptions,
   user: string,
   apiAt: (place: ApiPlace) => ManagementApi,
-): Promise<ApiPlace | { readonly missing: string }> {
+): Promise<ApiPlace | NoApi> {
   const places = [
     { port: managementPort ?? MANAGEMENT_PORT, hasTls: false },
     { port: managementPort ?? MANAGEMENT_TLS_PORT, hasTls: true },
   ];
+  let failing: NoApi | undefined;
   for (const place of places) {
     const failure = await apiAt(place)
       .get('nodes?columns=name')
@@ -107,15 +134,21 @@ async function findApi(
     if (/certificate/.test(messageOf(failure)))
       return {
         missing: `TLS to the management API at port ${place.port} fails: ${wordsOf(failure)}`,
+        startsWithinMs: 0,
       };
     if (codeOf(failure) === 'HTTP_401')
       return {
         missing: `${user} may not use the management API; run rabbitmqctl set_user_tags ${user} monitoring`,
+        startsWithinMs: 0,
       };
+    if (codeOf(failure).startsWith('HTTP_5'))
+      failing ??= { missing: messageOf(failure), startsWithinMs: STARTS_WITHIN_MS.failing };
   }
+  if (failing !== undefined) return failing;
   const ports = [...new Set(places.map(({ port }) => port))].join(' or ');
   return {
     missing: `no management API answers at port ${ports}; enable the plugin rabbitmq_management, or set \`managementPort\``,
+    startsWithinMs: STARTS_WITHIN_MS.silent,
   };
 }
 

@@ -67,8 +67,12 @@ export function amqpSystem(members: Members, options: AmqpOptions): ProtocolSyst
       });
       await amqp.close();
     },
-    inspect: async (machines) => {
-      await Promise.all(machines.map(management.find));
+    inspect: async (machines, waiting) => {
+      await Promise.all(
+        machines.map((one) =>
+          waiting ? management.findAtStart(one, waiting) : management.find(one),
+        ),
+      );
     },
     keySettings: async (machine) => queueKeySettings(apiOf(machine), account.queue),
     product: async (machine) => {

@@ -2,7 +2,9 @@ import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
+import { monotonicClock } from '../../core/async/clock.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
+import type { StartupWaitOptions } from '../../core/model/forming.ts';
 import type { Members } from '../members.ts';
 import type { Server as Node } from '../servers.ts';
 import { amqp } from '../testing/scripted-servers.ts';
@@ -24,7 +26,7 @@ async function portOf(server: Server): Promise<number> {
 
 /** Three nodes, of which `b` leads the queue. */
 async function cluster(withApi: string) {
-  const state = { withApi: [withApi], running: NAMES };
+  const state = { withApi: [withApi], running: NAMES, failing: [] as string[] };
   const answerTo = (path: string): unknown => {
     if (path.startsWith('/api/nodes'))
       return NAMES.map((one) => ({ name: nodeOf(one), running: state.running.includes(one) }));
@@ -43,7 +45,9 @@ async function cluster(withApi: string) {
       portOf(
         createHttpServer(({ url = '' }, response) =>
           state.withApi.includes(name)
-            ? response.end(JSON.stringify(answerTo(url)))
+            ? response
+                .writeHead(state.failing.includes(name) ? 500 : 200)
+                .end(JSON.stringify(answerTo(url)))
             : response.destroy(),
         ),
       ),
@@ -71,7 +75,18 @@ async function cluster(withApi: string) {
     const roles = seen.map(([, { reachable, role }]) => (reachable ? role : 'down')).join(' ');
     return { roles, ...system.redundancy(new Map(seen)) };
   };
-  return { state, system, polled: () => expect.poll(poll, { timeout: 10_000 }) };
+  /** Inspects the nodes as a start does, on a clock that only its sleeps advance. */
+  const start = async (afterSleep: (nowMs: number) => void): Promise<number> => {
+    let nowMs = 0;
+    const sleep = async (ms: number): Promise<void> => {
+      nowMs += ms;
+      afterSleep(nowMs);
+    };
+    const clock = { ...monotonicClock, now: () => nowMs, sleep };
+    await system.inspect?.(machines, { clock } as StartupWaitOptions);
+    return nowMs;
+  };
+  return { state, system, start, polled: () => expect.poll(poll, { timeout: 10_000 }) };
 }
 
 const HEALTHY = {
@@ -110,6 +125,40 @@ test('a node that the API does not see has an unknown role', async () => {
 test('an API that was not up at first is found when its node is polled', async () => {
   const { state, system, polled } = await cluster('none');
   expect(system.hasRoles?.()).toBe(false);
+  state.withApi = NAMES;
+  await polled().toEqual(HEALTHY);
+  expect(system.notes?.()).toEqual([]);
+});
+
+test.for([
+  ['is silent', 1_000, { withApi: ['a', 'c'] }],
+  ['fails', 10_000, { withApi: NAMES, failing: ['b'] }],
+] as const)('a start waits for an API that %s for %i ms', async ([, forMs, atFirst]) => {
+  const { state, system, start } = await cluster('a');
+  Object.assign(state, atFirst);
+  await start((nowMs) => {
+    if (nowMs >= forMs) Object.assign(state, { withApi: NAMES, failing: [] });
+  });
+  expect(system.notes?.()).toEqual([]);
+});
+
+test('a start waits only briefly for nodes without the plugin', async () => {
+  const { start } = await cluster('a');
+  expect(await start(() => undefined)).toBeLessThan(4_000);
+});
+
+test('an API that keeps failing is not reported as a missing plugin', async () => {
+  const { state, system, start } = await cluster('a');
+  Object.assign(state, { withApi: NAMES, failing: ['b'] });
+  await start(() => undefined);
+  expect(system.notes?.()).toEqual([
+    expect.stringContaining('on b, the management API answers with status 500'),
+  ]);
+});
+
+test('an API that starts after the first polls of its node is found', async () => {
+  const { state, system, polled } = await cluster('none');
+  await polled().toMatchObject({ roles: 'unknown unknown unknown' });
   state.withApi = NAMES;
   await polled().toEqual(HEALTHY);
   expect(system.notes?.()).toEqual([]);

@@ -13,10 +13,12 @@ interface AnyNodeOptions {
 
 /** A search that takes longer goes on in the background. */
 const FIND_WITHIN_MS = 500;
+const FIND_EVERY_MS = 2_000;
 
 /**
  * Polls a node of a user's cluster. Without a management API of its own, it is polled over AMQP, and another node
  * reports its role. It is asked for an API again whenever it returns, because it may be new or have other plugins.
+ * While it is up, it is asked in the background, because an API may answer later than AMQP.
  */
 export function watchAnyNode(
   machine: Machine,
@@ -25,6 +27,12 @@ export function watchAnyNode(
 ): Watcher {
   let own: Watcher | undefined;
   let wasUp = false;
+  let nextFindAt = 0;
+  const find = async (): Promise<void> => {
+    nextFindAt = Number.POSITIVE_INFINITY;
+    await management.find(machine);
+    nextFindAt = monotonicClock.now() + FIND_EVERY_MS;
+  };
   const throughPeer = watchThroughPeer(machine.name, management, nodes);
   const ownWatcher = (): Watcher | undefined => {
     const api = own ? undefined : management.of(machine);
@@ -37,7 +45,9 @@ export function watchAnyNode(
     const seen = await overAmqp.observe();
     const hasReturned = seen.reachable && !wasUp;
     wasUp = seen.reachable;
-    if (hasReturned) await within(monotonicClock, FIND_WITHIN_MS, management.find(machine));
+    if (hasReturned) await within(monotonicClock, FIND_WITHIN_MS, find());
+    else if (wasUp && management.mayAppear(machine) && monotonicClock.now() >= nextFindAt)
+      void find();
     if (ownWatcher()) {
       await overAmqp[Symbol.asyncDispose]();
       return observe();
