@@ -88,10 +88,11 @@ export const rabbitmqRouting = chaos('rabbitmq-routing', {
   timing,
 });
 
+/** Expected to fail. RabbitMQ 3.10 routes past a queue whose node is down. Later versions nack the message. */
 export const rabbitmqRoutingPlain = chaos('rabbitmq-routing-plain', {
   ...rabbitmqRouting,
   title: 'Exchanges route to queues without mirrors while the node of one queue is down',
-  topology: rabbitmq({ queue: 'plain' }),
+  topology: rabbitmq({ queue: 'plain', version: '3.10' }),
   schedule: [at(seconds(1), kill({ downFor: seconds(5) }), named('rabbitmq-2'))],
   expect: [nothingLost, noMisrouted],
 });

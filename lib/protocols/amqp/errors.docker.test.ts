@@ -26,16 +26,22 @@ const mirrored: MirrorPolicy = { haMode: 'all' };
 const TIMEOUT_MS = 3_000;
 
 /**
- * The errors that clients get for a queue whose node is down. Version 4 nacks a message instead of
+ * The errors that clients get for a queue whose node is down. From 3.13, a node nacks a message instead of
  * returning it, and does not respond to consumers. In version 4 the queue also has a policy left
  * over from an upgrade, which must make no difference.
  */
 const versions = [
   {
-    version: '3.13',
+    version: '3.10',
     keptPolicy: undefined,
     sent: { type: 'fail', error: { code: 'NO_ROUTE' } },
     received: { type: 'fail', error: { code: 'NOT_FOUND' } },
+  },
+  {
+    version: '3.13',
+    keptPolicy: undefined,
+    sent: { type: 'info', error: { code: 'NACK' } },
+    received: { type: 'info', error: { code: 'NO_ANSWER' } },
   },
   {
     version: '4',
