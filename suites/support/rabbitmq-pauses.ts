@@ -33,6 +33,7 @@ export const aPausingNodeConfirmed: Variation = ({ history: { header, events } }
     failsBy: [],
     mayFail: [
       { measure: 'lost-writes', workload, atMost: confirmed.length },
+      { measure: 'rpo', workload, atMost: 2 * AROUND_PAUSE_MS },
       { measure: 'two-primaries', atMost: 2 * AROUND_PAUSE_MS },
     ],
   };
