@@ -8,6 +8,9 @@ const place = { image: 'rabbitmq', home: '/etc/rabbitmq' };
 
 const LIBRARIES = '/usr/lib/rabbitmq/lib/rabbitmq_server-*/plugins';
 
+/** The files that images/rabbitmq/rabbitmq-node uses, and RabbitMQ does not read. */
+const OF_START_SCRIPT = /\/(vm\.args|after-start\.erl|before-first-start)$/;
+
 /**
  * The first step of a node's start (rabbit_prelaunch_conf): cuttlefish checks *.conf against the
  * schemas, and Erlang parses *.config.
@@ -45,7 +48,10 @@ export const rabbitmqChecker: SyntaxChecker = {
     ),
     ...standInFolders(files),
     ...wordsIn(files, /^[ \t]*\S*dir[ \t]*=[ \t]*(\/\S+)/gm).map(makeFolder),
-    `ERL_LIBS=$(echo ${LIBRARIES}) erl +S 1:1 +sbwt none -noshell -eval ${shellQuote(CHECK)} -extra ${files.mains.map(shellQuote).join(' ')}`,
+    `ERL_LIBS=$(echo ${LIBRARIES}) erl +S 1:1 +sbwt none -noshell -eval ${shellQuote(CHECK)} -extra ${files.mains
+      .filter((path) => !OF_START_SCRIPT.test(path))
+      .map(shellQuote)
+      .join(' ')}`,
   ],
   errors: (output) => errorsIn(output, /^error: (.+)$/gm),
   // The image has only the plugins that runs use.
