@@ -20,6 +20,11 @@ interface FindingBase {
   readonly note: string;
   /** Why nothing else could have been found. An assertion on such a finding can't fail, and is not counted. */
   readonly notApplicable?: string;
+  /**
+   * Why the run's obligation is kept, although the value is above 0 or unknown. An assertion on the measure
+   * ignores it.
+   */
+  readonly harmless?: string;
   /** Set if its value also counts for another fault, which is the likelier cause. Reports name that one. */
   readonly hasLikelierCause?: true;
   /** For the recovery time of clients: the outages after the fault, in order. */
