@@ -71,7 +71,7 @@ export function projectFileFor(
       : []),
     ...topologyOf(clusters),
     '',
-    ...gateLines([SHARED, ...accept]),
+    ...gateLines(accept),
     '',
     'scenarios:',
     ...indented(scenarioLines(clusters, { targetsOf, hasOthers, topologyOf })),
@@ -94,11 +94,6 @@ export function projectFileFor(
     ],
   };
 }
-
-const SHARED: ProposedPatterns = {
-  about: 'what no commit changes, such as ignored files and the image behind a tag',
-  patterns: ['shared'],
-};
 
 const gateLines = (accept: readonly ProposedPatterns[]): readonly string[] => [
   'gate:',
