@@ -61,3 +61,9 @@ export const placeOfResult = ({ machine, service }: StepResult): string =>
 
 export const anyFailed = (results: readonly StepResult[] = []): boolean =>
   results.some(({ failure }) => failure !== undefined);
+
+/** A mount as results store it: `/data of redis-1`. */
+export const mountName = (mount: { readonly target: string; readonly service: string }): string =>
+  `${mount.target} of ${mount.service}`;
+
+export const serviceOfMount = (name: string): string => name.slice(name.lastIndexOf(' ') + 1);

@@ -1,6 +1,7 @@
 import { ALIASES } from '../../../core/aliases.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { formatMs } from '../../../core/text/duration.ts';
+import type { Measure } from '../../../core/verdict/measure.ts';
 
 /**
  * How much slower a candidate may be without counting as a regression. The larger of `share` and
@@ -25,6 +26,10 @@ export const defaultMargin: Margin = { share: 0.25, ms: 1_000 };
 /** A baseline time plus the margin. Any longer time is a regression. */
 export const withMargin = ({ share, ms }: Margin, time: number): number =>
   time === Number.POSITIVE_INFINITY ? time : time + Math.max(share * time, ms);
+
+/** The margin for amounts in a unit. Its time does not apply to counts. */
+export const marginIn = (unit: Measure['unit'], margin: Margin): Margin =>
+  unit === 'ms' ? margin : { ...margin, ms: 0 };
 
 /**
  * Parses `10%`, `500ms`, `1s`, or a share and a time (`10%,500ms`), optionally with `noise`. An

@@ -39,7 +39,7 @@ export async function* beforeSamples(options: BeforeSamplesOptions): AsyncGenera
 /** Takes the runs that the rehearsals still need, as long as they are wanted. */
 export async function* rehearse(
   {
-    plan: { rollouts = [], seed },
+    plan: { rollouts = [], seed, margin },
     run,
     onRollout = () => {},
   }: Omit<BeforeSamplesOptions, 'provision'>,
@@ -49,7 +49,7 @@ export async function* rehearse(
   const trials = [...earlier];
   for (const planned of rollouts) {
     for (;;) {
-      const next = nextRun(planned, trials);
+      const next = nextRun(planned, trials, margin);
       if (next === undefined || !isWanted(next)) break;
       const { isUrgent: _, ...how } = next;
       const { name: scenario } = planned;

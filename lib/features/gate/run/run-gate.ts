@@ -81,7 +81,10 @@ export async function runGate(options: RunGateOptions): Promise<GateResult> {
   if (gate.cannotPass) return gate.result('pairs');
   gate.beginSampling();
   const { plan } = options;
-  if (plan.sampling.length > 1 && plan.rollouts?.some((one) => nextRun(one, gate.trials))) {
+  if (
+    plan.sampling.length > 1 &&
+    plan.rollouts?.some((one) => nextRun(one, gate.trials, plan.margin))
+  ) {
     // The quickest scenario may decide sooner than more rehearsals. It gets a second pair only if it looks worse.
     const quickest = { ...plan, sampling: plan.sampling.slice(0, 1) };
     const mayFailSoon = ({ scenario, isUrgent }: Need): boolean =>

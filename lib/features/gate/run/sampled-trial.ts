@@ -9,10 +9,10 @@ import {
   type AssertionResult,
   aboutFault,
   filterResults,
+  isLoss,
   type Results,
   type Sample,
 } from '../verdict/outcome.ts';
-import { isLoss } from '../verdict/regressions.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import { LIVE_MEASURES } from './sample-report.ts';
 import { gateTrialOf } from './trial.ts';

@@ -12,7 +12,18 @@ export function subjectPrefix({ subject }: { readonly subject: Subject }): strin
 }
 
 /** Whether two results have the same measure and subject. */
-export const isSame = (one: About, other: About): boolean => labelOf(one) === labelOf(other);
+export const isSame = (one: About, other: About): boolean => figureOf(one) === figureOf(other);
+
+/** A key that identifies a measure and its subject. */
+export const figureOf = ({ measure, subject }: About): string =>
+  [
+    measure.name,
+    subject.workload,
+    subject.system,
+    subject.machine,
+    subject.faultIndex,
+    subject.step,
+  ].join('\n');
 
 /** `rto.all of set, fault 1`. */
 export const labelOf = ({ measure, subject }: About): string =>
@@ -26,4 +37,4 @@ export const assertionIn = (
 
 /** A key that identifies an assertion. */
 export const keyOf = (assertion: AssertionResult): string =>
-  `${labelOf(assertion)} ${assertion.atMost}`;
+  `${figureOf(assertion)}\n${assertion.atMost}`;

@@ -2,8 +2,7 @@
 import type { PlannedScenario } from '../plan/plan.ts';
 import { isSame } from './assertions.ts';
 import type { Series, Value } from './groups.ts';
-import { filterResults } from './outcome.ts';
-import { isLoss } from './regressions.ts';
+import { filterResults, isLoss } from './outcome.ts';
 import type { GateTrial } from './trial.ts';
 
 /** The runs, with only those results that can be compared with the other runs of their scenario. */

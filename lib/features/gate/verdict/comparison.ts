@@ -2,7 +2,7 @@ import { median } from '../../../core/lists.ts';
 import { amountOf } from '../../../core/verdict/measure.ts';
 import type { Span } from '../../../judge/statistics/sample.ts';
 import type { Arm } from '../diff/arms.ts';
-import { type Margin, withMargin } from '../plan/margin.ts';
+import { type Margin, marginIn, withMargin } from '../plan/margin.ts';
 import { estimateOf, intervalOf } from './difference.ts';
 import type { Series, Value } from './groups.ts';
 import { spansOf } from './groups.ts';
@@ -44,8 +44,7 @@ export interface Comparison extends Series {
 /** Compares one figure of the candidate with the baseline's. It may be called after every sample. */
 export function compare(series: Series, given: TestOptions): Comparison {
   const { measure, of } = series;
-  // The margin in ms does not apply to counts.
-  const margin = measure.unit === 'ms' ? given.margin : { ...given.margin, ms: 0 };
+  const margin = marginIn(measure.unit, given.margin);
   const spans = { baseline: spansOf(of.baseline), candidate: spansOf(of.candidate) };
   const all = pairsOf(of.baseline, of.candidate);
   const isWorse = (one: Pair): boolean =>

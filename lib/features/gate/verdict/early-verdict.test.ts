@@ -195,16 +195,16 @@ describe('a loss without an assertion', () => {
     );
   });
 
-  test('fails if it is more than ten times the largest of the baseline, in four runs', () => {
+  test('fails if it is beyond the margin of the baseline’s largest, in four runs', () => {
     expect(fewRuns(runs([1, 2, 1, 1], [1_077, 23, 77, 80]))?.because).toContain(
-      'a-fault: set: more than 20 acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 1,077 in the first',
+      'a-fault: set: more than 2 acknowledged writes are lost in 4 of 4 runs of the candidate, and in 0 of 4 of the baseline: 1,077 in the first',
     );
     expect(fewRuns(runs([1, 2], [77, 23]))).toBeUndefined();
-    expect(fewRuns(runs([1, 8, 1, 1], [77, 80, 77, 80]))).toBeUndefined();
+    expect(fewRuns(runs([1, 64, 1, 1], [77, 80, 77, 80]))).toBeUndefined();
   });
 
-  test('does not fail if the baseline lost some as well, or its data was not read', () => {
-    expect(fewRuns(runs([0, 0, 0, 1], [3, 3, 3, 3]))).toBeUndefined();
+  test('does not fail if the baseline once lost as much, or its data was not read', () => {
+    expect(fewRuns(runs([0, 0, 0, 3], [3, 3, 3, 3]))).toBeUndefined();
     expect(fewRuns(fourPairs({ findings: [lost(3)] }))).toBeUndefined();
   });
 });

@@ -14,10 +14,10 @@ import { type UsingRuns, withUnusedParts } from './exercised/unused.ts';
 import { type Group, groupsOf, nameOf, paired } from './groups.ts';
 import type { GateJudgement } from './judgement.ts';
 import { missingEvidenceIn } from './missing-evidence.ts';
-import type { Sample } from './outcome.ts';
+import { isLoss, type Sample } from './outcome.ts';
 import { rateOf } from './rate.ts';
 import type { Need } from './regressions.ts';
-import { isLoss, regressionsIn, takesOf } from './regressions.ts';
+import { regressionsIn, takesOf } from './regressions.ts';
 import { isRollout, rolloutResults, withRollouts } from './rehearsal/results.ts';
 import { allowingRunGaps } from './run-gap.ts';
 import { comparedSeries, countedSeries, uncomparedRedundancy } from './series.ts';
@@ -100,7 +100,7 @@ function findingsOf(groups: readonly Group[], plan: GatePlan, trials: readonly G
       const comparisons = sharesOf(group, ofFaults) * series.length;
       return series.map((one) => compare(one, { ...plan, comparisons, planned: plan.pairs }));
     }),
-    regressions: groups.flatMap((group) => regressionsIn(group, plan.retired)),
+    regressions: groups.flatMap((group) => regressionsIn(group, plan)),
     rates: counted.map((one) => rateOf(one, counted.length)),
     unshown: groups.flatMap((group) =>
       missingEvidenceIn(

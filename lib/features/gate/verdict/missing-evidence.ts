@@ -43,9 +43,12 @@ export function missingEvidenceIn(
         ),
       ];
     const why = whyRunsFallShort(runs, group.planned);
-    return why === undefined
-      ? []
-      : [unshown(why, why === NO_ASSERTION ? 'nothing' : 'new cluster')];
+    if (why !== undefined) return [unshown(why, 'new cluster')];
+    const samples = runs.flatMap((run) => run.samples);
+    const isEmpty = [...runs, ...samples].every(({ assertions }) => assertions.length === 0);
+    return isEmpty && samples.length > 0
+      ? [unshown('has no assertion that could be checked', 'nothing')]
+      : [];
   }
   const taken = ofArm(paired(group.outcomes), 'candidate');
   const proven = taken.filter(({ isProven }) => isProven);
@@ -83,8 +86,6 @@ export function missingEvidenceIn(
   });
 }
 
-const NO_ASSERTION = 'has no assertion that could be checked';
-
 function whyRunsFallShort(
   runs: readonly GateTrial[],
   { faults }: PlannedScenario,
@@ -93,11 +94,7 @@ function whyRunsFallShort(
   if (unrecovered !== undefined) return `may be worse: ${unrecovered.words}`;
   const gaps = ofArm(runs, 'candidate').map(({ loadGap }) => loadGap);
   if (gaps.length > 0 && !gaps.includes(undefined)) return `is inconclusive: ${gaps[0]}`;
-  const samples = runs.flatMap((run) => run.samples);
-  if (faults.length > 0) {
-    const isEmpty = [...runs, ...samples].every(({ assertions }) => assertions.length === 0);
-    return isEmpty && samples.length > 0 ? NO_ASSERTION : undefined;
-  }
+  if (faults.length > 0) return undefined;
   const passed = ofArm(runs, 'candidate').filter(({ verdict }) => verdict === 'pass').length;
   return passed < MIN_SAMPLES
     ? `passed ${passed} times, but at least ${MIN_SAMPLES} passes are needed`

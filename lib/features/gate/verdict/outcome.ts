@@ -54,6 +54,8 @@ export interface AssertionResult {
 
 export type Results = Pick<Outcome, 'assertions' | 'findings'>;
 
+export const isLoss = ({ measure }: TrialFinding): boolean => measure.name === 'lost-writes';
+
 /** The assertions of a report, and the findings that a gate compares. */
 export function resultsIn(report: Report): Results {
   const { history, verdict, measurements } = report;

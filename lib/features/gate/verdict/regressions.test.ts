@@ -42,7 +42,7 @@ describe('a loss', () => {
       candidate: [204, 82, 1_077, 23],
     });
     expect(kind).toBe('fail');
-    expect(because).toContain('more than 20 acknowledged writes are lost in 4 of 4 samples');
+    expect(because).toContain('more than 2 acknowledged writes are lost in 4 of 4 samples');
   });
 
   test('fails if it is always twice the baseline’s', async () => {
@@ -52,8 +52,14 @@ describe('a loss', () => {
     });
     expect([kind, because]).toEqual([
       'fail',
-      expect.stringContaining('rises from 50 (baseline) to 100 (candidate)'),
+      expect.stringContaining('more than 62 acknowledged writes are lost'),
     ]);
+  });
+
+  test('does not pass if it is as rare as the baseline’s, but twice as large', async () => {
+    const baseline = [50, 0, 0, 50, 0, 0, 50, 0, 0, 0, 50, 0];
+    const candidate = baseline.map((writes) => 2 * writes);
+    expect((await losing({ baseline, candidate })).kind).toBe('unknown');
   });
 
   test.each([

@@ -1,9 +1,18 @@
 import { isExcepted } from '../../../core/cluster/health-check.ts';
-import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
-import { isSame, keyOf, labelOf, subjectPrefix } from './assertions.ts';
-import { type Group, nameOf, ofArm, paired } from './groups.ts';
-import type { Outcome, Sample } from './outcome.ts';
-import { isMoreFrequent, mayBeRandom, type Tally, tallyOf } from './significance.ts';
+import { type Margin, marginIn } from '../plan/margin.ts';
+import type { GatePlan } from '../plan/plan.ts';
+import { keyOf, subjectPrefix } from './assertions.ts';
+import { type Group, nameOf, paired, spansOf } from './groups.ts';
+import { isLoss, type Outcome, type Sample } from './outcome.ts';
+import { seriesOf } from './series.ts';
+import {
+  excusedAmount,
+  isMoreFrequent,
+  mayBeRandom,
+  OUTLIERS,
+  type Tally,
+  tallyOf,
+} from './significance.ts';
 import type { GateTrial } from './trial.ts';
 import { failedUnder, hasFailed, violationsOfBaseline } from './violations.ts';
 
@@ -38,13 +47,13 @@ interface Problem extends Pick<Regression, 'about' | 'takes'> {
 
 /** The regressions in one group, losses first. */
 export function regressionsIn(
-  group: Group,
-  retired: readonly string[] = [],
+  given: Group,
+  { retired = [], margin }: Pick<GatePlan, 'retired' | 'margin'>,
 ): readonly Regression[] {
-  const { scenario, fault } = group;
   // The baseline may be ahead, but the test's error rate assumes the same number of outcomes in
   // each arm.
-  const outcomes = fault === undefined ? group.outcomes : paired(group.outcomes);
+  const group = given.fault === undefined ? given : { ...given, outcomes: paired(given.outcomes) };
+  const { scenario, fault } = group;
   const others =
     group.fault === undefined
       ? [
@@ -52,8 +61,8 @@ export function regressionsIn(
           notSteady(group.outcomes),
           ...neverHealthy(group.outcomes, retired),
         ]
-      : [notRecovered(paired(group.outcomes))];
-  return [...losses(outcomes), ...others, ...assertions(outcomes)]
+      : [notRecovered(group.outcomes)];
+  return [...losses(group, margin), ...others, ...assertions(group.outcomes)]
     .filter(({ tally }) => isMoreFrequent(tally))
     .map(({ about, takes, tally, what, detail }) => {
       const { baseline, candidate } = tally;
@@ -74,37 +83,31 @@ export function regressionsIn(
 /** The cluster started, and did not form in time. */
 export const isUnformed = ({ error }: GateTrial): boolean => error?.code === 'TIMEOUT';
 
-export const isLoss = ({ measure }: TrialFinding): boolean => measure.name === 'lost-writes';
-
-/**
- * A loss this many times the baseline's largest has a different cause: all unflushed writes, not
- * just one write in flight.
- */
-const FAR_MORE = 10;
-
-/** Lost writes count whether or not the scenario has an assertion about them. */
-function losses(outcomes: readonly (GateTrial | Sample)[]): readonly Problem[] {
-  const found = outcomes.flatMap(({ findings }) => findings.filter(isLoss));
-  const subjects = new Map(found.map((one) => [labelOf(one), one]));
-  return [...subjects.values()].flatMap((subject) => {
-    const lossIn = ({ findings }: Outcome) => findings.find((one) => isSame(one, subject));
+/** Lost writes count whether or not the scenario has an assertion about them, and so does their number. */
+function losses(group: Group, margin: Margin): readonly Problem[] {
+  return seriesOf(group, isLoss).flatMap((series) => {
+    const { measure, of } = series;
+    const foundIn = ({ arm, pair }: Outcome) => of[arm].find((one) => one.pair === pair);
     const above = (writes: number, what: string): Problem => {
-      const tally = tallyOf(outcomes, (outcome) => {
-        const span = lossIn(outcome)?.span;
+      const tally = tallyOf<GateTrial | Sample>(group.outcomes, (outcome) => {
+        const span = foundIn(outcome)?.span;
         return span && span.atLeast > writes;
       });
-      const [first] = tally.outcomes.map(lossIn);
+      const [first] = tally.outcomes.map(foundIn);
       const note = first?.finding.note ? ` (${first.finding.note})` : '';
       return {
         about: 'lost-writes',
         takes: 'final read',
         tally,
-        what: `${subjectPrefix(subject)}${what}`,
+        what: `${subjectPrefix(series)}${what}`,
         detail: `${(first?.span?.atLeast ?? 0).toLocaleString('en')} in the first${note}`,
       };
     };
-    const usual = ofArm(outcomes, 'baseline').map((one) => lossIn(one)?.span?.atMost ?? 0);
-    const limit = FAR_MORE * Math.max(0, ...usual);
+    const amounts = {
+      baseline: spansOf(of.baseline).map(({ atMost }) => atMost),
+      candidate: spansOf(of.candidate).map(({ atLeast }) => atLeast),
+    };
+    const limit = Math.floor(excusedAmount(amounts, marginIn(measure.unit, margin)));
     const any = above(0, 'acknowledged writes are lost');
     if (limit === 0) return [any];
     return [
@@ -163,12 +166,9 @@ function notRecovered(samples: readonly Sample[]): Problem {
 }
 
 /**
- * If the candidate exceeds a time limit in at most this share of its samples, the comparison of
- * times decides.
+ * The comparison of times decides about outliers above a time limit. If the baseline exceeds that limit too, a few
+ * more failures do not rule out a pass either.
  */
-const OUTLIERS = 1 / 5;
-
-/** If the baseline exceeds a time limit too, the times are compared, and a few more failures do not rule out a pass. */
 function assertions(outcomes: readonly (GateTrial | Sample)[]): readonly Problem[] {
   const ofBaseline = violationsOfBaseline(outcomes).map(({ assertion }) => keyOf(assertion));
   return failedUnder('candidate', outcomes).flatMap(({ assertion, words }): readonly Problem[] => {

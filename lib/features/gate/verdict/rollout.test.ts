@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { defaultMargin } from '../plan/margin.ts';
 import type { GatePlan, PlannedRollout } from '../plan/plan.ts';
 import {
   GOOD,
@@ -76,7 +77,8 @@ test('a rehearsal whose data could not be judged is run once more', () => {
     verdict: 'unknown',
     rehearsal: { ...rehearsed(), unread: { db: 'a sync' } },
   };
-  const next = (...runs: LiteralRun[]) => nextRun(planned, trialsOf([], runs, 'rollout'))?.arm;
+  const next = (...runs: LiteralRun[]) =>
+    nextRun(planned, trialsOf([], runs, 'rollout'), defaultMargin)?.arm;
   expect([next(spoilt), next(spoilt, spoilt)]).toEqual(['candidate', undefined]);
   expect([gate([spoilt, spoilt]).kind, gate([spoilt, {}]).kind]).toEqual(['unknown', 'pass']);
 });

@@ -1,6 +1,7 @@
 import { distinct } from '../../../core/lists.ts';
+import type { TrialFinding } from '../../../judge/statistics/trial-findings.ts';
 import { comparedTimes } from '../plan/repetition.ts';
-import { isSame, labelOf } from './assertions.ts';
+import { figureOf, isSame } from './assertions.ts';
 import { atEqualStakes } from './comparable.ts';
 import { type Group, ofArm, type Series } from './groups.ts';
 import { failedUnder, violationsOfBaseline } from './violations.ts';
@@ -52,23 +53,27 @@ export const countedSeries = (group: Group): readonly Series[] =>
       kind === 'safety' && name !== 'rpo' && !hasAssertion,
   );
 
-function seriesOf({ scenario, fault, outcomes }: Group): readonly Series[] {
-  const asserted = new Set(outcomes.flatMap(({ assertions }) => assertions).map(labelOf));
+/** One series for each measure and subject among the wanted findings of a group. */
+export function seriesOf(
+  { scenario, fault, outcomes }: Group,
+  isWanted: (finding: TrialFinding) => boolean = () => true,
+): readonly Series[] {
+  const asserted = new Set(outcomes.flatMap(({ assertions }) => assertions).map(figureOf));
   const values = outcomes.flatMap((outcome) =>
-    outcome.findings.map((found) => ({
+    outcome.findings.filter(isWanted).map((found) => ({
       ...found,
       arm: outcome.arm,
       pair: outcome.pair,
       isFirst: !('isFirst' in outcome) || outcome.isFirst,
     })),
   );
-  return [...Map.groupBy(values, labelOf)].flatMap(([label, all]) =>
+  return [...Map.groupBy(values, figureOf)].flatMap(([figure, all]) =>
     all.slice(0, 1).map(({ measure, subject }) => ({
       scenario,
       fault,
       measure,
       subject,
-      hasAssertion: asserted.has(label),
+      hasAssertion: asserted.has(figure),
       of: atEqualStakes({ baseline: ofArm(all, 'baseline'), candidate: ofArm(all, 'candidate') }),
     })),
   );

@@ -1,5 +1,6 @@
 import { type Counted, fisher } from '../../../judge/statistics/fisher.ts';
 import type { Arm } from '../diff/arms.ts';
+import { type Margin, withMargin } from '../plan/margin.ts';
 import { AMPLE_PAIRS } from '../plan/plan.ts';
 import type { Outcome } from './outcome.ts';
 
@@ -37,6 +38,27 @@ const levelAfter = (outcomes: number): number =>
 /** Whether the problem occurred in a larger share of the candidate's runs, significantly or not. */
 export const isMoreFrequent = ({ baseline, candidate }: Tally): boolean =>
   candidate.events / candidate.n > baseline.events / Math.max(1, baseline.n);
+
+/** At most this share of the candidate's outcomes counts as outliers. */
+export const OUTLIERS = 1 / 5;
+
+/** An outlier of more than this many times the baseline's largest amount has another cause. */
+const FAR_MORE = 3;
+
+/**
+ * How much of a problem the baseline excuses: the largest amount that it has shown itself, plus the margin. It is 0
+ * if the baseline has never shown the problem. Amounts vary, so a rare outlier may be somewhat larger.
+ */
+export function excusedAmount(
+  { baseline, candidate }: Readonly<Record<Arm, readonly number[]>>,
+  margin: Margin,
+): number {
+  const largest = Math.max(0, ...baseline);
+  if (largest === 0) return 0;
+  const usual = withMargin(margin, largest);
+  const isRare = candidate.filter((one) => one > usual).length <= OUTLIERS * candidate.length;
+  return isRare ? Math.max(usual, FAR_MORE * largest) : usual;
+}
 
 /** @param wentWrong undefined for an outcome that could not show it */
 export function tallyOf<T extends Outcome>(

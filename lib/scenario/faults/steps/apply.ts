@@ -3,6 +3,7 @@ import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { hasPower } from '../../../core/cluster/machine.ts';
 import type { Applied, ApplyRevision, MountOf } from '../../../core/cluster/revision.ts';
 import type { Service } from '../../../core/cluster/service.ts';
+import { mountName } from '../../../core/history/step-result.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { formatMs } from '../../../core/text/duration.ts';
@@ -148,7 +149,7 @@ async function applyToContainers(
     const own = (all: readonly Service[]): string[] =>
       all.filter((one) => one.machine === machine).map(({ name }) => name);
     const mounts = (all: readonly MountOf[]): string[] =>
-      all.filter((one) => one.machine === machine).map((one) => `${one.target} of ${one.service}`);
+      all.filter((one) => one.machine === machine).map(mountName);
     return {
       machine,
       restarted: own(restarted),

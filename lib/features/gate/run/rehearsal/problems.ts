@@ -1,6 +1,10 @@
 import { isExcepted } from '../../../../core/cluster/health-check.ts';
 import type { History } from '../../../../core/history/events.ts';
-import { placeOfResult, type StepResult } from '../../../../core/history/step-result.ts';
+import {
+  placeOfResult,
+  type StepResult,
+  serviceOfMount,
+} from '../../../../core/history/step-result.ts';
 import { shortList } from '../../../../core/text/short-list.ts';
 import { downNodesIn, howDown, nameOf } from '../../../../core/verdict/down-nodes.ts';
 import { busyHostIn } from '../../../../core/verdict/host-overload.ts';
@@ -104,6 +108,7 @@ function lostWrites(report: Report): readonly Problem[] {
           return {
             kind: 'writes',
             of: systemOf(one, history),
+            group: workload,
             at,
             words: `${when}, ${workload} lost ${amount.toLocaleString('en')} of its acknowledged writes${newStorageIn(history)}`,
             amount,
@@ -117,7 +122,7 @@ function lostWrites(report: Report): readonly Problem[] {
 const unnamedVolumes = (history: History): readonly Problem[] =>
   resultsOf(history, 0)
     .flatMap(({ machine, unnamedStorage = [] }) =>
-      unnamedStorage.filter((mount) => groupOf(`${machine}/${mount.split(' ').at(-1)}`, history)),
+      unnamedStorage.filter((mount) => groupOf(`${machine}/${serviceOfMount(mount)}`, history)),
     )
     .map((of) => ({
       kind: 'storage',

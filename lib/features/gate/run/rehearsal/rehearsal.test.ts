@@ -196,9 +196,9 @@ test.for<readonly [string, Case, RegExp]>([
     /^RC fail: .*in the release, set lost 1 of/,
   ],
   [
-    'a small loss of the baseline excuses no large one',
-    { apply: (on) => on.loseWrites(on.isChange ? 50 : 1) },
-    /^RCss(RC){3} fail: .*set lost 50 of/,
+    'a loss of the baseline excuses no larger one',
+    { apply: (on) => on.loseWrites(on.isChange ? 50 : 10) },
+    /^RCss(RC){3} fail: .*set lost 50 of.*at most 10 there/,
   ],
   [
     'a restart of all nodes is reported',

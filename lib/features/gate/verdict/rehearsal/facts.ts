@@ -38,7 +38,7 @@ export interface Problem {
   readonly kind: 'step' | 'old data' | 'writes' | 'storage' | 'health' | 'outage';
   /** A system for data, a workload for an outage, or the name of a service or a check. */
   readonly of: string;
-  /** Replaces `of` in comparisons. A race may hit another node of a system each time. */
+  /** Replaces `of` in comparisons. A race may hit another node each time, and each workload has its own losses. */
   readonly group?: string | undefined;
   /** The position of the entry after which it appeared. Old data has 0, because any entry may have lost it. */
   readonly at: number;
@@ -48,5 +48,7 @@ export interface Problem {
   /** Whether no race and no slow host can explain it, so that one run and its control decide. */
   readonly isCertain: boolean;
 }
+
+export const unitOf = ({ kind }: Problem): 'ms' | 'count' => (kind === 'outage' ? 'ms' : 'count');
 
 export const isDataLoss = ({ kind }: Problem): boolean => kind === 'old data' || kind === 'writes';

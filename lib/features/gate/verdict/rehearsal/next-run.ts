@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Margin } from '../../plan/margin.ts';
 import { PAIRS_WITH_OUTLIER, type PlannedRollout } from '../../plan/plan.ts';
 import { isHarnessError } from '../early-verdict.ts';
 import { ofArm } from '../groups.ts';
@@ -21,9 +22,11 @@ export function currentRuns(name: string, trials: readonly GateTrial[]): readonl
 
 /** Undefined if no further run would change the result. */
 export function nextRun(
-  { name, canRun, filledByGate = [], hasRunbook }: PlannedRollout,
+  planned: PlannedRollout,
   trials: readonly GateTrial[],
+  margin: Margin,
 ): NextRun | undefined {
+  const { name, canRun, filledByGate = [], hasRunbook } = planned;
   const runs = currentRuns(name, trials);
   const [own, controls] = [ofArm(runs, 'candidate'), ofArm(runs, 'baseline')];
   const last = own.at(-1);
@@ -40,7 +43,7 @@ export function nextRun(
     return { ...again, variant: { ...variant, unfilled }, isUrgent: true };
   }
 
-  const blamed = blame(runs);
+  const blamed = blame(runs, planned, margin);
   if (blamed.some(({ cause }) => cause === 'change')) return undefined;
   const open = blamed.filter(({ cause }) => cause === 'open');
   if (open.length > 0 && !controls.some(({ pair }) => pair >= last.pair)) {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { defaultMargin } from '../../plan/margin.ts';
 import type { PlannedRollout } from '../../plan/plan.ts';
 import { type LiteralRun, planOf, times, trialsOf } from '../../testing/literal-samples.ts';
 import { rehearsed } from '../../testing/simulated-gate.ts';
@@ -22,6 +23,7 @@ const race = bad({ isCertain: false });
 const lost = (amount: number) => bad({ amount });
 const outage = (amount: number) => bad({ kind: 'outage', amount });
 const health = { kind: 'health', isCertain: false } as const;
+const down = (...nodes: string[]) => bad(...nodes.map((of) => ({ ...health, of, group: 'db' })));
 const unread = { unread: { db: 'a sync' } };
 const oldData = bad({ kind: 'old data' });
 const totalLosses = [{ workload: 'set', system: 'db' }];
@@ -49,10 +51,23 @@ test.for<[string, string, rehearsals: Runs, controls: Runs, Partial<PlannedRollo
   ['a race that went wrong once', 'unknown', [race, ...times(5, good)], times(6, good)],
   ['a loss that did not recur', 'unknown baseline', [loss, good], [good]],
   ['a problem of only the control', 'pass', [good], [loss]],
-  ['ten times the loss', 'pass', [lost(20)], [lost(2)]],
-  ['a still larger loss', 'unknown candidate', [lost(21)], [lost(2)]],
-  ['three times the outage', 'pass', [outage(6)], [outage(2)]],
-  ['a still longer outage', 'unknown candidate', [outage(7)], [outage(2)]],
+  ['a loss within the margin', 'pass', [lost(25)], [lost(20)]],
+  ['a loss beyond it', 'unknown candidate', [lost(26)], [lost(20)]],
+  ['always twice the loss', 'fail', times(4, lost(4)), times(4, lost(2))],
+  ['a loss that a later control has too', 'pass', times(2, lost(4)), [lost(2), lost(4)]],
+  ['a larger loss in a later run', 'unknown candidate', [lost(2), lost(4)], times(2, lost(2))],
+  ['one outlier in five runs', 'pass', [lost(6), ...times(4, lost(2))], times(5, lost(2))],
+  ['a far larger one', 'unknown', [lost(7), ...times(5, lost(2))], times(6, lost(2))],
+  ['a cache that loses more', 'pass', [lost(90)], [lost(20)], { caches: ['db'] }],
+  [
+    'a longer run of a store that keeps nothing',
+    'unknown',
+    [{ ...lost(90), totalLosses }],
+    [emptied],
+  ],
+  ['an outage within the margin', 'pass', [outage(3_000)], [outage(2_000)]],
+  ['always twice the outage', 'fail', times(4, outage(4_000)), times(4, outage(2_000))],
+  ['more nodes down than in the control', 'unknown candidate', [down('a', 'b')], [down('c')]],
   ['a control that ended early', 'unknown candidate', [bad({ at: 2 })], [good]],
   ['a control without facts', 'unknown candidate', [loss], [{}]],
   ['two unread controls', 'unknown', [oldData, oldData], times(2, having(unread))],
@@ -61,7 +76,7 @@ test.for<[string, string, rehearsals: Runs, controls: Runs, Partial<PlannedRollo
   ['old data that both lose', 'unknown', [oldData], [oldData]],
   ['the same in a cache', 'pass', [oldData], [oldData], { caches: ['db'] }],
   ['a store that keeps nothing', 'unknown', [emptied], [emptied]],
-  ['a store that keeps only old data', 'pass', [{ ...loss, totalLosses }], [loss]],
+  ['a store that keeps only old data', 'unknown', [{ ...loss, totalLosses }], [loss]],
   ['unchecked new storage', 'unknown', [orphaned], [], { unchecked: { lb: 'a', web: 'b' } }],
   ['checked new storage', 'pass', [orphaned], [], { unchecked: { lb: 'a' } }],
   ['an inconclusive run', 'unknown', [doubtful], []],
@@ -111,7 +126,7 @@ test.for<[string, string, rehearsals: Runs, controls: Runs, Partial<PlannedRollo
   const planned = { ...usual, ...changes };
   const trials = trialsOf(controls, rehearsals);
   const [result] = rolloutResults({ ...planOf({}), rollouts: [planned] }, trials);
-  const next = nextRun(planned, trials);
+  const next = nextRun(planned, trials, defaultMargin);
   const words = [
     result?.kind,
     next?.arm,

@@ -1,6 +1,8 @@
 import { isExcepted } from '../../../../core/cluster/health-check.ts';
+import { serviceOfMount } from '../../../../core/history/step-result.ts';
 import { formatMs } from '../../../../core/text/duration.ts';
 import { shortList } from '../../../../core/text/short-list.ts';
+import { formatValue } from '../../../../core/verdict/format-value.ts';
 import type { GatePlan, PlannedRollout } from '../../plan/plan.ts';
 import { bugHintOf, isHarnessError } from '../early-verdict.ts';
 import { ofArm } from '../groups.ts';
@@ -8,6 +10,7 @@ import type { Conclusion, GateJudgement } from '../judgement.ts';
 import { howToRetire } from '../regressions.ts';
 import type { GateTrial } from '../trial.ts';
 import { type Blamed, blame } from './blame.ts';
+import { unitOf } from './facts.ts';
 import { currentRuns, nextRun } from './next-run.ts';
 
 /** What a rehearsal has shown. Its evidence is the run that decides it, if it had one. */
@@ -20,11 +23,11 @@ export const isRollout = ({ scenario }: GateTrial, { rollouts = [] }: GatePlan):
   rollouts.some(({ name }) => name === scenario);
 
 export const rolloutResults = (
-  { rollouts = [], retired = [] }: GatePlan,
+  plan: GatePlan,
   trials: readonly GateTrial[],
 ): readonly RolloutResult[] =>
-  rollouts.map((planned) => {
-    const { trial, ...result } = resultOf(planned, trials, retired);
+  (plan.rollouts ?? []).map((planned) => {
+    const { trial, ...result } = resultOf(planned, trials, plan);
     return { planned, evidence: trial ? [{ trial, words: result.because }] : [], ...result };
   });
 
@@ -37,7 +40,7 @@ const INSPECT = 'Inspect that run, or repeat it with its command.';
 function resultOf(
   planned: PlannedRollout,
   trials: readonly GateTrial[],
-  retired: readonly string[],
+  { retired = [], margin }: GatePlan,
 ): Result {
   const { name, gap } = planned;
   const runs = currentRuns(name, trials);
@@ -50,12 +53,12 @@ function resultOf(
     const next = bugHintOf(broken) ?? INSPECT;
     return { kind: 'error', because: broken.because, next, trial: broken };
   }
-  const blamed = blame(runs);
+  const blamed = blame(runs, planned, margin);
   const by = (cause: Blamed['cause']) => blamed.filter((one) => one.cause === cause);
   const [[caused], [open], shared] = [by('change'), by('open'), by('baseline')];
   if (caused !== undefined) return { kind: 'fail', ...describeBlamed(caused) };
   const unknown = { kind: 'unknown', trial, next: INSPECT } as const;
-  const unfinished = nextRun(planned, trials) && { next: NEXT_MORE_RUNS };
+  const unfinished = nextRun(planned, trials, margin) && { next: NEXT_MORE_RUNS };
   if (open !== undefined) return { ...unknown, ...describeBlamed(open), ...unfinished };
   const unseen = gap ?? uncheckedStorage(trial, planned);
   if (unseen !== undefined) return { ...unknown, ...unseen };
@@ -83,7 +86,7 @@ function uncheckedStorage(
   { unchecked = {} }: PlannedRollout,
 ): PlannedRollout['gap'] {
   for (const [service, setting] of Object.entries(unchecked)) {
-    const mount = rehearsal?.orphaned.find((one) => one.endsWith(` of ${service}`));
+    const mount = rehearsal?.orphaned.find((one) => serviceOfMount(one) === service);
     if (mount === undefined) continue;
     return {
       because: `${mount} does not keep its files, and no workload checks that data`,
@@ -101,22 +104,26 @@ function doubtOf(
   if (samples.length === 0) return `the baseline was not ready for it: ${because}`;
   if (verdict === 'pass') return undefined;
   if (rehearsal === undefined) return because;
-  const { problems, doubt, unread, kept } = rehearsal;
+  const { problems, doubt, unread } = rehearsal;
   const ofData = [
     ...problems
       .filter(({ kind }) => kind === 'old data')
       .map(({ of }) => [of, `the baseline does not keep the old data of ${of} either`] as const),
-    ...totalLosses
-      .filter(({ system }) => !kept.includes(system))
-      .map(({ system }) => [system, `the baseline keeps nothing in ${system} either`] as const),
+    ...totalLosses.map(
+      ({ system }) => [system, `the baseline keeps no new writes in ${system} either`] as const,
+    ),
     ...Object.entries(unread),
   ].find(([system]) => !caches.includes(system));
   return doubt ?? ofData?.[1];
 }
 
-function describeBlamed({ problem, tally, cause }: Blamed): Omit<Result, 'kind'> {
+function describeBlamed({ problem, tally, ofControls, cause }: Blamed): Omit<Result, 'kind'> {
   const { baseline, candidate, outcomes } = tally;
-  const counts = `That happened in ${candidate.events} of ${candidate.n} runs with the change, and in 0 of ${baseline.n} without it`;
+  const less =
+    ofControls === 0
+      ? ''
+      : ` (at most ${formatValue({ unit: unitOf(problem) }, ofControls)} there)`;
+  const counts = `That happened in ${candidate.events} of ${candidate.n} runs with the change, and in 0 of ${baseline.n} without it${less}`;
   const compared =
     baseline.n === 0
       ? 'No control has shown what the baseline does in the same steps'
