@@ -5,6 +5,7 @@ import { differences } from '../../suites/support/outcome.ts';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { judgeFile } from '../run/store/judge-file.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
+import { shortenBlackout } from './testing/init-project.ts';
 import { yamlExamples } from './testing/manual-examples.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 
@@ -18,10 +19,11 @@ function project(name: string): string {
   return join(top, name);
 }
 
-/** Runs `init`, and then its power cut of all machines, without editing the file. */
+/** Runs `init`, and then its first power cut of all machines. */
 async function blackout(cwd: string) {
   const init = await runInProcess(['init'], { cwd });
   expect(init.status, init.stderr).toBe(0);
+  shortenBlackout(cwd);
   const { status, stdout, stderr } = await runInProcess(['run', 'blackout', '--verbose'], { cwd });
   expect(status, stdout + stderr).toBeLessThan(3);
   const { verdict } = await judgeFile(join(cwd, 'reports', 'latest', 'history.jsonl'));

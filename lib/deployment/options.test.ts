@@ -29,7 +29,7 @@ test.for(['kafka', 'sqs', undefined])('the protocol %s points to the own client'
 
 test('a key of another protocol is answered with the keys of this one', () => {
   expect(problemWith({ protocol: 'client', client: 'load', port: 1 })).toBe(
-    "expected a known key, found 'port'; there are: protocol, nodes, data, client, environment, roles",
+    "expected a known key, found 'port'; there are: protocol, nodes, data, cache, client, environment, roles",
   );
 });
 

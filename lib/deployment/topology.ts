@@ -110,6 +110,7 @@ function topologyOf(planned: Deployed): Topology {
       traffic: trafficOf(members),
       ...rest,
       ...('preloadMiB' in own && { preloadMiB: own.preloadMiB }),
+      ...(own.cache && { isCache: true }),
       healthChecks: healthChecksOf({ members, system }),
       name: members.name,
       mask: members.mask,
@@ -158,6 +159,7 @@ const describe = (options: PlannedProject['systems'][number]['options']): string
     `${options.protocol} on ${options.nodes.join(', ')}`,
     ...('through' in options ? [`through ${options.through}`] : []),
     ...('preloadMiB' in options ? [`filled with ${options.preloadMiB} MiB`] : []),
+    ...(options.cache ? ['as a cache'] : []),
     ...('tls' in options ? ['with TLS'] : []),
   ].join(', ');
 

@@ -30,8 +30,10 @@ export interface Discovery {
     nodes: readonly Access[],
     ports: readonly Access[],
   ): Promise<readonly (readonly Line[])[]>;
-  /** Replaces the search for a login and a place. Resolves to the reason if no load is served. */
-  findLoad?(search: LoadSearch): Promise<FoundLoad | string>;
+  /** The settings that show that a server is meant as a cache. Undefined for a store, and if it does not tell. */
+  whyCache?(node: Access): Promise<string | undefined>;
+  /** Replaces the search for a login and a place. */
+  findLoad?(search: LoadSearch): Promise<FoundLoad | NoLoad>;
   /** Replaces every login before the systems are known, and the search for the login and for `tls`. */
   findSettings?(search: SettingsSearch): Promise<FoundSettings>;
 }
@@ -69,6 +71,13 @@ export interface FoundLoad {
   readonly lines: readonly Line[];
 }
 
+/** Why no load is served. */
+export interface NoLoad {
+  readonly problem: string;
+  /** Set if the servers work, and only the request does not suit them. */
+  readonly lacksRequest: boolean;
+}
+
 export interface LoadSearch extends Pick<FormOptions, 'clock' | 'signal'> {
   /** The proxy, or else the first node. */
   readonly front: Access;
@@ -83,7 +92,7 @@ export interface SettingsSearch extends Pick<Members, 'credential'> {
   readonly files: RunFiles;
   /** The logins in the project that this node accepts. */
   logins(): AsyncIterable<readonly Line[]>;
-  /** The first certificate authority of the project that is accepted, or else `insecure`. */
+  /** The first certificate authority of the project that is accepted, or else a marked line. */
   tlsLine(isAccepted: (tls: TlsOptions) => Promise<boolean>): Promise<Line>;
   /** Forms the system with these settings, and sends an operation. Resolves to the problem, if there is one. */
   attempt(lines: readonly Line[], workload?: string): Promise<string | undefined>;

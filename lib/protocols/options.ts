@@ -59,6 +59,12 @@ export const commonOptions = {
     .describe(
       'Folders of the nodes to put on the machine’s disk, if no volume covers their data. Default: no folders.',
     ),
+  cache: z
+    .boolean()
+    .exactOptional()
+    .describe(
+      'Set it if the system may lose its data (docs/data.md). Default: false, so it is a store, whatever its servers are set to.',
+    ),
 };
 
 export const wireOptions = {

@@ -13,6 +13,8 @@ export interface Protocol<Options extends SystemOptions = SystemOptions> {
   readonly usualPorts: { readonly plain: number; readonly tls: number };
   /** Whether acknowledged writes must survive a fault. */
   readonly storesData: boolean;
+  /** Set if no setting makes a primary wait for its replicas, so that one which is cut off always loses writes. */
+  readonly isAsynchronous?: true;
   /** Set if a machine may have several of its nodes. */
   readonly sharesMachines?: true;
   /** The built-in images of its gateways. */

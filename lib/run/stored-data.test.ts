@@ -148,10 +148,14 @@ describe('old data', () => {
       'through toy-1 and toy-2',
     ],
     [
-      'the store evicts',
-      { bulk: () => ({ evicts: async () => 'allkeys-lru' }), damage: loseAll },
+      'it is declared as a cache',
+      {
+        system: (toy) => ({ ...toy, isCache: true }),
+        expect: [rto.all.atMost(9_000)],
+        damage: loseAll,
+      },
       'pass',
-      'not checked for losses, because it may evict data: allkeys-lru',
+      'not checked for losses, because it is a cache',
     ],
     [
       'it was lost, but may not have been old',

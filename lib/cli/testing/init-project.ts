@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { parse } from 'yaml';
@@ -28,4 +28,11 @@ export async function initIn(cwd: string, ...args: readonly string[]): Promise<W
   const scenarios = readScenarios(path).map(({ name }) => name);
   const topology = parse(text.replaceAll(/^ +preloadMiB: .*$/gm, '')).topology.compose;
   return { output: stderr + stdout, text, scenarios, topology };
+}
+
+/** Leaves only the first power cut of the `blackout` that `init` has written, and no long watch. That saves 90 s. */
+export function shortenBlackout(cwd: string): void {
+  const path = join(cwd, 'blackstart.yaml');
+  const slow = /^ +(timing: \{ watchMs|- \{ at: after recovery, .*target: all \}).*\n/gm;
+  writeFileSync(path, readFileSync(path, 'utf8').replaceAll(slow, ''));
 }

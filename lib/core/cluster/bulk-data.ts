@@ -31,9 +31,7 @@ export interface BulkData {
   readonly age?: (machine: Machine) => Promise<void>;
   /** Lets a node drop the log that it would drop within minutes by its own settings, as a checkpoint does. */
   readonly trimLog?: (machine: Machine) => Promise<void>;
-  /** Why this node may drop records by design, such as `maxmemory-policy is allkeys-lru`. */
-  readonly evicts?: (machine: Machine) => Promise<string | undefined>;
-  /** Why `evicts` cannot be determined. A loss is then unknown. */
+  /** Why a policy may have dropped the records without any fault, as a queue's TTL does. A loss is then unknown. */
   readonly mayEvict?: (machine: Machine) => Promise<string | undefined>;
   /** Set if the manual offers the records to a user's steps. It matches a command that changes them on purpose. */
   readonly editedBy?: RegExp;

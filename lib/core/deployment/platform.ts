@@ -77,6 +77,8 @@ export interface PlatformInit {
   owns?(paths: readonly string[], flags: OwnOptions): boolean;
   /** Set if only running machines show the services, so nothing can be guessed: the option that lists them. */
   readonly servicesKey?: string;
+  /** The limit that `init` proposes for the downtime after a blackout, if the usual one is too short. */
+  readonly blackoutSeconds?: number;
   propose(paths: readonly string[], flags: OwnOptions): Proposal;
   /** Matches the text of a script that acts on running services. */
   readonly script?: RegExp;

@@ -241,6 +241,8 @@ export interface System {
   readonly bulk?: BulkData;
   /** How much is written through `bulk` before the load starts. */
   readonly preloadMiB?: number;
+  /** Set if the user has declared that it may lose its data. No setting of a server implies that. */
+  readonly isCache?: true;
   /** Stops every service cleanly, in the order that lets `form` start them again. */
   stop(machines: readonly Machine[], options: FormOptions): Promise<void>;
   /**

@@ -21,6 +21,8 @@ export interface FoundCluster extends Guess, Pick<FoundSettings, 'furtherLoads' 
   readonly weakness?: string | undefined;
   /** Why it did not work when it was tried. */
   readonly problem?: string | undefined;
+  /** Set if that problem is only the lack of a request that suits it. */
+  readonly lacksRequest?: boolean;
 }
 
 /** What `init` knows about a project, from its files or from the running containers. */
@@ -40,12 +42,16 @@ export interface Findings {
 /** The size that `init` proposes. It shows a quota that has lost some zeros, and costs only seconds. */
 export const PROPOSED_MIB = 16;
 
+/** Whether its acknowledged writes must survive. */
+export const isStore = (one: FoundCluster): boolean =>
+  one.protocol.storesData && valuesOf(one, 'cache').length === 0;
+
 /** Blackstart cannot fill a system through the user's own client, or through an API before its database. */
-export const canBeFilled = ({ protocol, lines }: FoundCluster): boolean =>
-  protocol.storesData &&
-  'servers' in protocol &&
-  protocol.servers !== 'on-database' &&
-  !isActivePassive({ lines });
+export const canBeFilled = (one: FoundCluster): boolean =>
+  isStore(one) &&
+  'servers' in one.protocol &&
+  one.protocol.servers !== 'on-database' &&
+  !isActivePassive(one);
 
 export const isActivePassive = (one: Pick<FoundCluster, 'lines'>): boolean =>
   valuesOf(one, 'activePassive').length > 0;

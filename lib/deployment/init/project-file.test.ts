@@ -4,15 +4,23 @@ import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import { composeDeployment } from '../../platforms/compose/deployment/index.ts';
 import { proposalFor } from '../../platforms/compose/deployment/init.ts';
 import { literalProject, literalRead } from '../../platforms/compose/testing/literal-project.ts';
+import type { Line } from '../../protocols/line.ts';
 import { systemsSchema } from '../options.ts';
 import { findInFiles } from './files/clusters.ts';
 import { projectFileFor } from './project-file.ts';
+import { tlsLine } from './running/certificates.ts';
 
-function init(services: Parameters<typeof literalProject>[0], folder = '/srv/shop') {
+function init(
+  services: Parameters<typeof literalProject>[0],
+  folder = '/srv/shop',
+  lines: readonly Line[] = [],
+) {
   const proposal = proposalFor(literalRead(literalProject(services), folder));
+  const findings = findInFiles(proposal.project);
+  const clusters = findings.clusters.map((one) => ({ ...one, lines: [...one.lines, ...lines] }));
   const { text, found } = projectFileFor(
     { ...proposal, platform: composeDeployment },
-    findInFiles(proposal.project),
+    { ...findings, clusters },
   );
   const { topology, scenarios } = parse(text.replaceAll(/^ +preloadMiB: .*$/gm, ''));
   return {
@@ -104,7 +112,7 @@ test('a product that is not known gets a system for the own client', () => {
   expect(text).toMatch(/client: client +# TODO/);
 });
 
-test('one warning names all services without a restart policy, and an operator starts them', () => {
+test('one warning names all services without a restart policy, and an operator is only offered', () => {
   const { found, text } = init({
     a: { image: 'redis', restart: 'always' },
     b: { image: 'redis' },
@@ -113,11 +121,46 @@ test('one warning names all services without a restart policy, and an operator s
   });
   expect(found).toEqual([
     'guessed kv (redis): a, b',
+    expect.stringMatching(/^kv is proposed as a store/),
     expect.stringMatching(/^left out app, job: the files do not show/),
     expect.stringMatching(/^warning: .* no restart policy.*: b, app$/),
     expect.stringContaining('restart: always'),
   ]);
-  expect(text).toContain('operatorStarts: [b, app]');
+  expect(text).toContain('# operatorStarts: [b, app]');
+  expect(parse(text).topology.compose).not.toHaveProperty('operatorStarts');
+});
+
+test('a certificate that nothing verifies is marked, and to accept it is only offered', async () => {
+  const { project } = proposalFor(literalRead(literalProject({}), '/srv/shop'));
+  const line = await tlsLine(project, {}, async ({ insecure }) => insecure === true);
+  const { systems, text } = init({ a: { image: 'redis' } }, undefined, [line]);
+  expect(systems['kv']).toHaveProperty('tls', {});
+  expect(text).toMatch(/tls: \{\} +# TODO.*\n +# tls: \{ insecure: true \}/);
+});
+
+test('a cache is not filled, and may lose writes', () => {
+  const redis = { image: 'redis', deploy: { replicas: 2 } };
+  const { systems, text } = init({ redis }, undefined, [{ key: 'cache', value: true }]);
+  expect(systems['kv']).toHaveProperty('cache', true);
+  expect(text).not.toMatch(/preloadMiB|nothing-lost|catch-up|partition/);
+});
+
+test.for([
+  ['redis', 'with-others'],
+  ['postgres', undefined],
+] as const)('in a partition of %s, the clients are on the side %s', ([image, clients]) => {
+  const { scenarios } = init({ node: { image, deploy: { replicas: 2 } } });
+  expect(scenarios[1].schedule[1].fault).toEqual({ partition: { lasts: '60s', clients } });
+});
+
+test('the blackout cuts the power three times, limits the downtime, and is watched for more than a minute', () => {
+  const { scenarios } = init({ a: { image: 'postgres' }, b: { image: 'memcached' } });
+  expect(scenarios[0]).toMatchObject({
+    timing: { watchMs: '75s' },
+    workloads: { length: 2 },
+    schedule: Array(3).fill({ fault: { 'power-cycle': {} }, target: 'all' }),
+    expect: [{ measure: 'rto.all', atMost: '60s' }, 'nothing-lost'],
+  });
 });
 
 test('a single server gets short faults, and every limit is marked as a proposal', () => {
@@ -129,9 +172,7 @@ test('a single server gets short faults, and every limit is marked as a proposal
       { fault: { 'power-cycle': { offFor: '3s' } } },
     ],
   });
-  expect(text.match(/(atMost|nothing-lost).*/g)).toEqual(
-    Array(7).fill(expect.stringContaining('a proposal')),
-  );
+  expect(text.match(/rto\.all.*/g)).toEqual(Array(3).fill(expect.stringContaining('a proposal')));
   expect(text).toMatch(/# password: \$PASSWORD +# TODO/);
 });
 
@@ -191,7 +232,6 @@ test('the faults hit the node that serves until clients are served again, and ea
       name: 'kv-sentinel',
       schedule: [{ target: { named: ['123'] } }, { target: { named: ['true'] } }],
     },
-    { name: 'stays-up' },
   ]);
 });
 
@@ -254,7 +294,7 @@ test('an object store and a cluster for the own client get different names', () 
   expect(Object.values(systems).map(({ protocol }) => protocol)).toEqual(['s3', 'client']);
 });
 
-test('stores are filled, a replicated one misses a write, and all are watched for more than a minute', () => {
+test('stores are filled, and a replicated one misses a write', () => {
   const { text, scenarios } = init({
     a: { image: 'postgres' },
     b: { image: 'postgres' },
@@ -273,5 +313,4 @@ test('stores are filled, a replicated one misses a write, and all are watched fo
       },
     ],
   );
-  expect(scenarios.at(-1)).toMatchObject({ timing: { watchMs: '75s' }, workloads: { length: 3 } });
 });

@@ -9,6 +9,7 @@ import {
   canBeFilled,
   type Findings,
   type FoundCluster,
+  isStore,
   monitorsOf,
   PROPOSED_MIB,
   type Proposed,
@@ -23,6 +24,7 @@ export function projectFileFor(
 ): { readonly text: string; readonly found: readonly string[] } {
   const { clusters, jobs, seen = [] } = findings;
   const { hints, project: title } = platform.wording;
+  const { blackoutSeconds = 60 } = platform.init;
   const named = clusters.flatMap((one) => [
     ...one.nodes,
     ...one.proxies,
@@ -47,12 +49,13 @@ export function projectFileFor(
   const operatorStarts: Line = {
     key: 'operatorStarts',
     value: manual,
+    isExample: true,
     comment:
-      'they have no restart policy; without this line they stay down after a power cut or a crash',
+      'they have no restart policy; enable this line only if an operator starts them after every crash and power cut',
   };
   const settings = [
     ...sourceLines,
-    ...[...findings.lines, ...(manual.length > 0 ? [operatorStarts] : [])].map(formatLine),
+    ...[...findings.lines, ...(manual.length > 0 ? [operatorStarts] : [])].flatMap(formatLines),
     ...machineLines,
     ...describeApart(clusters).map((line) => `# ${line}`),
   ];
@@ -73,17 +76,19 @@ export function projectFileFor(
     '',
     ...gateLines(accept),
     '',
+    ...waiverLines(clusters),
     'scenarios:',
-    ...indented(scenarioLines(clusters, { targetsOf, hasOthers, topologyOf })),
+    ...indented(scenarioLines(clusters, { targetsOf, hasOthers, blackoutSeconds, topologyOf })),
   ];
   const warning = [
-    `warning: these services have no restart policy, so they would stay down after a power cut: ${manual.join(', ')}`,
-    `  With \`operatorStarts\`, runs start them as an operator would. ${hints.downAfterBoot}`,
+    `warning: these services have no restart policy, so they stay down after a power cut, and fail the run: ${manual.join(', ')}`,
+    `  ${hints.downAfterBoot} If an operator starts them, enable the line \`operatorStarts\`.`,
   ];
   return {
     text: `${lines.join('\n').trimEnd()}\n`,
     found: [
       ...clusters.map((one) => describeCluster(one, findings)),
+      ...clusters.flatMap(describeKind),
       ...describeApart(clusters),
       ...clusters.flatMap(({ name, weakness }) =>
         weakness ? `warning: no run passes while ${name} lacks full redundancy: ${weakness}` : [],
@@ -107,17 +112,43 @@ const gateLines = (accept: readonly ProposedPatterns[]): readonly string[] => [
 ];
 
 function describeCluster(cluster: FoundCluster, { isFromFiles }: Findings): string {
-  const { name, protocol, nodes, problem } = cluster;
+  const { name, protocol, nodes, lines, problem } = cluster;
   const others = [protocol.monitors?.keys.services ?? [], 'through'].flat().flatMap((key) => {
     const values = valuesOf(cluster, key);
     return values.length === 0 ? [] : `${key} ${values.join(', ')}`;
   });
+  const weakened = lines.flatMap(({ weaker }) => (weaker ? `, but only if ${weaker.effect}` : []));
   const isGuess = isFromFiles || protocol === ownClient;
   const result = isGuess
     ? []
-    : [problem === undefined ? 'a test operation succeeded' : 'it does not work yet'];
+    : [
+        problem === undefined
+          ? `a test operation succeeded${weakened.join('')}`
+          : 'it does not work yet',
+      ];
   return `${isGuess ? 'guessed' : 'found'} ${name} (${protocol.name}): ${[nodes.join(', '), ...others, ...result].join('; ')}`;
 }
+
+function describeKind(cluster: FoundCluster): readonly string[] {
+  const { name, protocol, lines } = cluster;
+  if (isStore(cluster)) return [`${name} is proposed as a store: it must keep all its data`];
+  const why = lines.find(({ key }) => key === 'cache')?.comment;
+  return protocol.storesData
+    ? [`${name} is proposed as a cache, which may lose its data: ${why}`]
+    : [];
+}
+
+/** An example for the first store. */
+const waiverLines = (clusters: readonly FoundCluster[]): readonly string[] =>
+  clusters
+    .filter(isStore)
+    .slice(0, 1)
+    .flatMap(({ name }) => [
+      '# Only you can accept a failure, such as the loss of asynchronous replication. A failed run prints the lines for that.',
+      '# waivers:',
+      `#   - { measure: lost-writes, on: ${name}, atMost: 50, reason: Replication is asynchronous. }`,
+      '',
+    ]);
 
 const describeApart = (clusters: readonly FoundCluster[]): readonly string[] =>
   protocols.flatMap((protocol) => {
@@ -148,22 +179,37 @@ const indented = (lines: readonly string[]): readonly string[] =>
 const PRELOAD: Line = {
   key: 'preloadMiB',
   value: PROPOSED_MIB,
-  comment: 'a proposal: old data that must survive every fault; remove it for a cache',
+  comment: 'a proposal: old data that must survive every fault',
+};
+
+const AS_CACHE: Line = {
+  key: 'cache',
+  value: true,
+  isExample: true,
+  comment: 'it is proposed as a store; enable this line only if it may lose all its data',
 };
 
 const systemLines = (cluster: FoundCluster): readonly string[] => [
   `${cluster.name}:`,
   ...indented([
     `protocol: ${cluster.protocol.name}`,
-    formatLine({ key: 'nodes', value: cluster.nodes, todo: cluster.problem }),
-    ...cluster.lines.map(formatLine),
-    ...(canBeFilled(cluster) ? [formatLine(PRELOAD)] : []),
+    ...[
+      { key: 'nodes', value: cluster.nodes, todo: cluster.problem },
+      ...cluster.lines,
+      ...(isStore(cluster) ? [AS_CACHE] : []),
+      ...(canBeFilled(cluster) ? [PRELOAD] : []),
+    ].flatMap(formatLines),
   ]),
 ];
 
-function formatLine({ key, value, todo, comment, isExample }: Line): string {
+function formatLines({ key, value, todo, comment, isExample, weaker }: Line): readonly string[] {
   const after = todo === undefined ? comment : `${MARK}: ${todo}`;
   // It may quote a server, or the name of a file.
   const plain = after?.replaceAll(/\p{Cc}/gu, ' ');
-  return `${isExample ? '# ' : ''}${key}: ${inline(value)}${plain === undefined ? '' : `   # ${plain}`}`;
+  return [
+    `${isExample ? '# ' : ''}${key}: ${inline(value)}${plain === undefined ? '' : `   # ${plain}`}`,
+    ...(weaker
+      ? [`# ${key}: ${inline(weaker.value)}   # with this line instead, ${weaker.effect}`]
+      : []),
+  ];
 }

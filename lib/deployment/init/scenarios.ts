@@ -5,6 +5,7 @@ import {
   canBeFilled,
   type FoundCluster,
   isActivePassive,
+  isStore,
   monitorsOf,
   PROPOSED_MIB,
   throughHost,
@@ -17,6 +18,8 @@ interface ProjectLines {
   readonly targetsOf: TargetsOf;
   /** Whether a service is in no system. Only then does the system `project` exist. */
   readonly hasOthers: boolean;
+  /** The limit on the downtime after a blackout. */
+  readonly blackoutSeconds: number;
   /** The topology with these systems, as lines of YAML. */
   readonly topologyOf: (clusters: readonly FoundCluster[]) => readonly string[];
 }
@@ -24,9 +27,9 @@ interface ProjectLines {
 /** The scenarios that `init` writes, as lines of YAML. The power cut of all machines is first, because it tests all stored data. */
 export const scenarioLines = (
   clusters: readonly FoundCluster[],
-  { targetsOf, hasOthers, topologyOf }: ProjectLines,
+  { targetsOf, hasOthers, blackoutSeconds, topologyOf }: ProjectLines,
 ): readonly string[] => [
-  ...blackoutLines(clusters),
+  ...blackoutLines(clusters, blackoutSeconds),
   ...clusters.flatMap((one, index) => {
     const [first = '', other] = targetsOf(one.nodes);
     const crashed = clusters.slice(0, index).flatMap(({ proxies }) => proxies);
@@ -43,7 +46,6 @@ export const scenarioLines = (
       ...monitorLines(one, targetsOf),
     ];
   }),
-  ...staysUpLines(clusters),
 ];
 
 const workloadLines = ({
@@ -64,7 +66,7 @@ const furtherLimits = ({ furtherLoads = [] }: FoundCluster): readonly string[] =
 const limitLine = (seconds: number): string =>
   `    - { measure: rto.all, atMost: ${seconds}s }   # a proposal: write the downtime that you can accept`;
 
-const NOTHING_LOST = '    - nothing-lost   # a proposal: a cache, for example, may lose writes';
+const NOTHING_LOST = '    - nothing-lost';
 
 /** A single server has no failover. The questions are whether it keeps its data, and when it is back. */
 const restartLines = (cluster: FoundCluster, target: string): readonly string[] =>
@@ -87,14 +89,20 @@ function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly st
   const serving = hasShards ? owners : `{ role: serving, of: ${name} }`;
   // A leader carries all writes, whichever nodes the clients are connected to.
   const busiest = hasLeader ? `{ role: primary, of: ${name} }` : serving;
-  // A cache has no peers to lose.
-  const clients = owners && !hasShards ? ', clients: with-others' : '';
+  // A memcached server has no peers to lose. An asynchronous primary that clients reach loses writes with any
+  // settings, so the test is whether it stops being primary before another one starts.
+  const { isAsynchronous } = cluster.protocol;
+  const clients = (owners && !hasShards) || isAsynchronous ? ', clients: with-others' : '';
+  // That is all that a partition adds to a power cut, and a cache has nothing to lose in a split brain.
+  const isPartitioned = !isAsynchronous || isStore(cluster);
   return scenario(cluster, {
     name: `${name}-failover`,
-    title: `${owners ? 'Each node that serves a part of' : 'The node that serves'} ${name} is killed, ${owners && !hasShards ? 'and one ' : ''}is partitioned, and loses power${hasVirtualIp ? '; then the owner of the virtual IP loses power' : ''}`,
+    title: `${owners ? 'Each node that serves a part of' : 'The node that serves'} ${name} is killed, ${owners && !hasShards ? 'and one ' : ''}${isPartitioned ? 'is partitioned, ' : ''}and loses power${hasVirtualIp ? '; then the owner of the virtual IP loses power' : ''}`,
     faults: [
       `{ kill: { downFor: 60s } }, until: served, target: ${owners ?? serving}`,
-      `{ partition: { lasts: 60s${clients} } }, until: served, target: ${busiest}`,
+      ...(isPartitioned
+        ? [`{ partition: { lasts: 60s${clients} } }, until: served, target: ${busiest}`]
+        : []),
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
       ...(hasVirtualIp ? [cutVirtualIp] : []),
     ],
@@ -220,39 +228,26 @@ function scenario(
     ...(lastEntry === undefined ? [] : [`    - ${lastEntry}`]),
     '  expect:',
     limitLine(limitSeconds),
-    ...(cluster.protocol.storesData ? [NOTHING_LOST] : []),
+    ...(isStore(cluster) ? [NOTHING_LOST] : []),
     ...furtherLimits(cluster),
     '',
   ];
 }
 
-function blackoutLines(clusters: readonly FoundCluster[]): readonly string[] {
-  const hasStore = clusters.some(({ protocol }) => protocol.storesData);
-  return [
-    '- name: blackout',
-    '  title: All machines lose power at once',
-    '  workloads:',
-    ...clusters.flatMap(workloadLines),
-    '  schedule:',
-    '    - { at: 3s, fault: { power-cycle: { offFor: 3s } }, target: all }',
-    '  expect:   # a service that stays down fails every scenario',
-    hasStore ? NOTHING_LOST : limitLine(60),
-    ...clusters.flatMap(furtherLimits),
-    '',
-  ];
-}
-
-/** It has no fault, so that it shows only what time does. */
-const staysUpLines = (clusters: readonly FoundCluster[]): readonly string[] => [
-  '- name: stays-up',
-  '  title: All services keep running under load',
-  '  timing: { watchMs: 75s }   # long enough to see a service that crashes once a minute',
+/** A loss may need a write at the right moment, so one power cut shows too little. */
+const blackoutLines = (clusters: readonly FoundCluster[], seconds: number): readonly string[] => [
+  '- name: blackout',
+  '  title: All machines lose power at once, three times',
+  '  timing: { watchMs: 75s }   # long enough to see a service that fails a minute after its start',
   '  workloads:',
   ...clusters.flatMap(workloadLines),
   '  schedule:',
-  '    - { at: 1s, fault: { none: { lasts: 1s } }, target: all }',
-  '  expect:',
-  limitLine(20),
-  ...(clusters.some(({ protocol }) => protocol.storesData) ? [NOTHING_LOST] : []),
+  ...['3s', 'after recovery', 'after recovery'].map(
+    (at) => `    - { at: ${at}, fault: { power-cycle: { offFor: 3s } }, target: all }`,
+  ),
+  '  expect:   # a service that stays down fails every scenario',
+  limitLine(seconds),
+  ...(clusters.some(isStore) ? [NOTHING_LOST] : []),
   ...clusters.flatMap(furtherLimits),
+  '',
 ];

@@ -50,25 +50,21 @@ export function withBulkQueue(system: ProtocolSystem, options: BulkQueueOptions)
     remedyFor: (error) =>
       /ACCESS.REFUSED - .*access to/.test(messageOf(error)) ? remedy : undefined,
   });
-  const policiesOn = (machine: Machine) =>
-    Promise.all(
+  const otherPolicyOn = async (machine: Machine): Promise<string | undefined> => {
+    const [own, workload] = await Promise.all(
       [name, queue].map(async (one) => (await fetchQueueSettings(apiOf(machine), one)).policy),
     );
-  const lacksMirrors = async (machine: Machine): Promise<string | undefined> => {
-    const [own, workload] = await policiesOn(machine);
-    if (own === undefined || own['ha-mode'] || !workload?.['ha-mode']) return undefined;
-    return `the policy that mirrors ${queue} does not match ${name}`;
+    if (own !== undefined && !own['ha-mode'] && workload?.['ha-mode'])
+      return `the policy that mirrors ${queue} does not match ${name}`;
+    return (own ?? workload) === undefined && (await mayDropMessages(apiOf(machine)))
+      ? 'a policy may have dropped them, and the management API does not report the policy of the queue'
+      : undefined;
   };
   return {
     ...system,
     bulk: {
       ...bulk,
-      mayEvict: async (machine) =>
-        (await policiesOn(machine)).every((one) => one === undefined) &&
-        (await mayDropMessages(apiOf(machine)))
-          ? 'a policy may have dropped them, and the management API does not report the policy of the queue'
-          : undefined,
-      evicts: async (machine) => (await bulk.evicts?.(machine)) ?? lacksMirrors(machine),
+      mayEvict: async (machine) => (await bulk.mayEvict?.(machine)) ?? otherPolicyOn(machine),
     },
     watch: (machine, all, hosts) => {
       const [watcher, api] = [system.watch(machine, all, hosts), apiOf(machine)];

@@ -50,7 +50,7 @@ export function amqpBulk({ queues, reader, apiOf, ...sink }: AmqpBulkAccess): Bu
         lent,
       });
     },
-    evicts: async (machine) => {
+    mayEvict: async (machine) => {
       const policy = (await policyOf(machine)) ?? {};
       const ageMs = monotonicClock.now() - (firstWriteAt ?? Number.NEGATIVE_INFINITY);
       const [limit] =

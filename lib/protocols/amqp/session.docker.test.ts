@@ -73,12 +73,12 @@ async function bulkDataOutlastsItsReads(system: System, machines: readonly Machi
   await using writer = await bulk.open(machines);
   await writer.write([{ id: 1, value: 'other' }, ...recordsFrom(2, 190, bulk.recordBytes)]);
   expect(await bulk.compare(first)).toEqual(DAMAGED);
-  expect(await bulk.evicts?.(first)).toBeUndefined();
+  expect(await bulk.mayEvict?.(first)).toBeUndefined();
   await put(first, 'policies/%2f/limit', {
     pattern: '^preloaded',
     definition: { 'max-length': 9 },
   });
-  await expect.poll(() => bulk.evicts?.(first), { timeout: WITHIN_MS }).toContain('max-length');
+  await expect.poll(() => bulk.mayEvict?.(first), { timeout: WITHIN_MS }).toContain('max-length');
 }
 
 async function lagIsFound(system: System, machines: readonly Machine[]) {

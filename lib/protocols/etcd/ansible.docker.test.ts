@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { differences } from '../../../suites/support/outcome.ts';
+import { shortenBlackout } from '../../cli/testing/init-project.ts';
 import { runIn } from '../../cli/testing/protocol-project.ts';
 import { runInProcess } from '../../cli/testing/run-in-process.ts';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
@@ -34,6 +35,7 @@ test('a playbook for etcd goes from init to a pass in a power cut', async () => 
   expect(stdout + stderr).toContain(
     'found coordination (etcd): locks/etcd; a test operation succeeded',
   );
+  shortenBlackout(cwd);
   const { verdict, output } = await runIn(cwd, 'blackout');
   expect(differences(verdict, { failsBy: [] }), output).toEqual([]);
   expect(verdict.judgements.map(({ measure }) => measure.name)).toContain('lost-writes');

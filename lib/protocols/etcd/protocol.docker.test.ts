@@ -2,7 +2,7 @@ import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { differences } from '../../../suites/support/outcome.ts';
-import { initIn } from '../../cli/testing/init-project.ts';
+import { initIn, shortenBlackout } from '../../cli/testing/init-project.ts';
 import {
   protocolProject,
   runIn,
@@ -54,6 +54,7 @@ test('a cluster with client certificates, a password and a proxy goes from init 
 test('a server with --unsafe-no-fsync loses acknowledged writes in a power cut', async () => {
   const cwd = await protocolProject('etcd');
   await initIn(cwd, 'no-fsync.yaml', '--no-start');
+  shortenBlackout(cwd);
   const { verdict, output } = await runIn(cwd, 'blackout');
   expect(differences(verdict, { failsBy: ['lost-writes'] }), output).toEqual([]);
 });

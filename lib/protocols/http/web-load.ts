@@ -1,5 +1,12 @@
 import { monotonicClock } from '../../core/async/clock.ts';
-import { type Access, exchange, type FoundLoad, type LoadSearch, PADDING } from '../discovery.ts';
+import {
+  type Access,
+  exchange,
+  type FoundLoad,
+  type LoadSearch,
+  type NoLoad,
+  PADDING,
+} from '../discovery.ts';
 import type { Line } from '../line.ts';
 import { firstOf } from '../servers.ts';
 
@@ -12,20 +19,21 @@ const RECOVERS_WITHIN_MS = 11_000;
 
 /**
  * Finds a request that succeeds, that no cache answers, and that is served at twice the proposed rate.
- * Otherwise a run would measure its own load. Resolves to the reason if there is none.
+ * Otherwise a run would measure its own load.
  */
-export async function findWebLoad(search: LoadSearch): Promise<FoundLoad | string> {
+export async function findWebLoad(search: LoadSearch): Promise<FoundLoad | NoLoad> {
   const { clock, signal, front, healthCheck, reachesNodes } = search;
   const { login: known, server } = front;
   // An application may refuse other names than the one by which its owner reaches it.
   const hosts = known.vhost === undefined ? [known, { vhost: 'localhost' }] : [known];
   const paths = new Set([/https?:\/\/[^/\s]+(\/[\w./-]*)/.exec(healthCheck)?.[1] ?? '/', '/']);
   let problem = '';
+  let lacksRequest = true;
   for (const [attempt, ratePerSecond] of [firstOf(RATES), ...RATES].entries()) {
     await clock.sleep(attempt === 0 ? 0 : RECOVERS_WITHIN_MS, signal);
     for (const request of [...paths].flatMap((path) => hosts.map((host) => ({ ...host, path })))) {
       const { path, vhost } = request;
-      const { failure, status } = await tryLoad(
+      const { failure, status, isServerError } = await tryLoad(
         { ...front, login: request },
         2 * ratePerSecond,
         search,
@@ -36,9 +44,11 @@ export async function findWebLoad(search: LoadSearch): Promise<FoundLoad | strin
           lines: [...(vhost ? [{ key: 'vhost', value: vhost }] : []), requestLine(path, status)],
         };
       problem = `GET ${path} at ${server.id} ${failure ?? 'is answered without asking the nodes'}`;
+      lacksRequest = !isServerError;
     }
   }
-  return `${problem}; set \`request\` to one that the nodes serve (docs/protocols/http.md)`;
+  const advice = 'set `request` to one that the nodes serve (docs/protocols/http.md)';
+  return { problem: `${problem}; ${advice}`, lacksRequest };
 }
 
 /** A server gives a redirect or a list of versions without doing its work. */
@@ -50,12 +60,20 @@ function requestLine(path: string, status: number): Line {
     : { ...line, todo: `GET ${path} gets only status ${status}; ${advice}` };
 }
 
-/** Resolves to the first failure, and the highest status of a success. */
+interface TriedLoad {
+  /** The first one. */
+  readonly failure: string | undefined;
+  /** The highest one of a success. */
+  readonly status: number;
+  readonly isServerError: boolean;
+}
+
 async function tryLoad(
   access: Access,
   ratePerSecond: number,
   { clock, signal }: LoadSearch,
-): Promise<{ readonly failure: string | undefined; readonly status: number }> {
+): Promise<TriedLoad> {
+  let isServerError = false;
   let highest = 0;
   let failure: string | undefined;
   const sent: Promise<void>[] = [];
@@ -65,12 +83,13 @@ async function tryLoad(
         const [, status] = answer.split(/\s/);
         if (Number(status) < 400) highest = Math.max(highest, Number(status));
         else failure ??= status ? `gets status ${status}` : 'gets no answer';
+        isServerError ||= Number(status) >= 500;
       }),
     );
     await clock.sleep(1_000 / ratePerSecond, signal);
   }
   await Promise.all(sent);
-  return { failure, status: highest };
+  return { failure, status: highest, isServerError };
 }
 
 export function largeRequest({ server, login }: Access): string {

@@ -55,3 +55,11 @@ test('init falls back to the internal endpoints, and proposes only the workloads
     warnings: ['the scenarios lack the workload servers: ERROR'],
   });
 });
+
+test('public endpoints that a run reaches stay in use, although they fail', async () => {
+  const problem = 'a login at http://10.0.0.100/ fails: 503';
+  const found = await find({}, async (lines) =>
+    lines.some(({ key }) => key === 'interface') ? undefined : problem,
+  );
+  expect(found).toMatchObject({ lines: [{ key: 'password' }], problem });
+});

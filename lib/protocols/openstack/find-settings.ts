@@ -87,7 +87,7 @@ async function tokenFor(
   return account.logIn([await keystoneAt(node.server, node.inRun)]);
 }
 
-/** The public endpoints are often outside the inventory, or have a certificate that the project does not contain. */
+/** No run can reach public endpoints that are outside the inventory. Those that it reaches stay in use, even if they fail. */
 async function withEndpoints(
   login: readonly Line[],
   { attempt, tlsLine }: SettingsSearch,
@@ -99,7 +99,7 @@ async function withEndpoints(
     return { lines: [...lines, tls], problem: await attempt([...lines, tls]) };
   };
   const usual = await tried(login);
-  if (!/catalogue|a login at http/.test(usual.problem ?? '')) return usual;
+  if (!/catalogue/.test(usual.problem ?? '')) return usual;
   const comment = `without this line: ${usual.problem}`;
   const internal = await tried([...login, { key: 'interface', value: 'internal', comment }]);
   return internal.problem === undefined ? internal : usual;

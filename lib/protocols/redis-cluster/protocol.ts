@@ -17,6 +17,7 @@ export const redisCluster = {
   options,
   usualPorts: redis.usualPorts,
   storesData: true,
+  isAsynchronous: true,
   systemName: 'shards',
   workload: 'set',
   system: clusterSystem,
@@ -27,5 +28,9 @@ export const redisCluster = {
     guess: (files) => ({ ...redis.hints.guess(files), hasShards: true }),
     requiredText: /^[ \t]*cluster-enabled yes|--cluster-enabled\W+yes|\b(REDIS|VALKEY)_NODES\b/m,
   },
-  discovery: { hello: redis.discovery.hello, sendLarge: redis.discovery.sendLarge },
+  discovery: {
+    hello: redis.discovery.hello,
+    sendLarge: redis.discovery.sendLarge,
+    whyCache: redis.discovery.whyCache,
+  },
 } satisfies WireProtocol<z.output<typeof options>>;

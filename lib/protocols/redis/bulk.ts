@@ -2,13 +2,11 @@ import type { BulkData } from '../../core/cluster/bulk-data.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import { readEach } from '../bulk/pages.ts';
-import { responseOn } from '../bulk/requests.ts';
 import { bulkOver } from '../bulk/store.ts';
 import { CONNECT_WITHIN_MS } from '../members.ts';
 import { awaitCaughtUp } from './caught-up.ts';
 import { type Connection, text } from './connection.ts';
 import { isForbidden } from './errors.ts';
-import { parseInfo } from './info.ts';
 import { digestDatabases } from './inventory.ts';
 import { persistAsConfigured } from './persistence.ts';
 import type { RedisAccess } from './session.ts';
@@ -54,13 +52,6 @@ export function redisBulk(
     inventory: onNode(async (machine, connection) => {
       await awaitCaughtUp(machine, connection, access);
       return digestDatabases(connection);
-    }),
-    evicts: onNode(async (_, connection) => {
-      const { maxmemory, maxmemory_policy: policy } = parseInfo(
-        text(await responseOn(connection, connection.call('INFO', 'memory'))),
-      );
-      const evicts = Number(maxmemory) > 0 && policy?.startsWith('allkeys');
-      return evicts ? `maxmemory-policy is ${policy}` : undefined;
     }),
   };
 }

@@ -41,7 +41,7 @@ export function redisDriver(members: Members, account: Account): Driver<Connecti
 /** Runs one command for `init`, on a new connection. */
 export const askRedis = (
   { server, login, members, inRun }: Access,
-  ...command: readonly [string, string]
+  ...command: readonly [string, ...string[]]
 ): Promise<unknown> =>
   connectorOf(members, redisDriver(members, login)).use(server, inRun, (connection) =>
     inTime(server, CONNECT_WITHIN_MS, connection.call(...command)),

@@ -172,14 +172,6 @@ test('bulk data is read from each server itself, and is saved only if the server
   expect(await unsavedWith('3600 1')).toBe(0);
   await bulk.age?.(primary);
   expect((await infoOf(primary))['aof_rewrite_in_progress']).toBe('0');
-  expect(await bulk.evicts?.(primary)).toBeUndefined();
-  const cache = {
-    maxmemory: ['1gb', '0'],
-    'maxmemory-policy': ['allkeys-lru', 'noeviction'],
-  } as const;
-  expect(await configured(primary, cache, async () => bulk.evicts?.(primary))).toContain(
-    'allkeys-lru',
-  );
 
   await send(primary, 'RPUSH', 'elements', ...Array.from({ length: PAGE_ELEMENTS + 1 }, () => '0'));
   expect(await redisSet(redisAccess('direct')).readAll?.(replica)).toHaveLength(PAGE_ELEMENTS + 1);

@@ -11,6 +11,7 @@ import {
 import type { Line } from '../line.ts';
 import type { Monitors, WireProtocol } from '../protocol.ts';
 import { serverAt } from '../servers.ts';
+import { whyCache } from './cache-settings.ts';
 import { askRedis } from './driver.ts';
 import { isForbidden } from './errors.ts';
 import { type RedisOptions, redisOptions } from './options.ts';
@@ -46,6 +47,7 @@ export const redis = {
   options: redisOptions,
   usualPorts: { plain: REDIS_PORT, tls: REDIS_PORT },
   storesData: true,
+  isAsynchronous: true,
   systemName: 'kv',
   workload: 'set',
   monitors: sentinel,
@@ -78,6 +80,7 @@ export const redis = {
         (error: unknown) => (isForbidden(error) ? Promise.reject(error) : undefined),
       );
     },
+    whyCache: (access) => whyCache((...command) => askRedis(access, ...command)),
     sendLarge: (access, number) => askRedis(access, 'GET', `${number}${PADDING}`),
   },
 } satisfies WireProtocol<RedisOptions>;

@@ -45,6 +45,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
   const { configuration, ownSettings = [], predicted = [] } = options;
   const { name, title, topology, workloads, setup = [], schedule, expect, timing, file } = scenario;
   const notApplicable = workloads.flatMap((workload) => notApplicableTo(workload, topology));
+  const caches = topology.systems.filter(({ isCache }) => isCache).map((one) => one.name);
   return {
     type: 'header',
     format: 'blackstart-history',
@@ -73,6 +74,7 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     observeEveryMs: timing?.observeEveryMs ?? defaultTiming.observeEveryMs,
     expect: [...expect],
     ...(scenario.mayStayUnhealthy && { mayStayUnhealthy: [...scenario.mayStayUnhealthy] }),
+    ...(caches.length > 0 && { caches }),
     ...(notApplicable.length === 0 ? {} : { notApplicable }),
     ...(topology.platform?.startsServices && { finalRestart: false as const }),
     replay:

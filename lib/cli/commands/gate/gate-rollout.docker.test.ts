@@ -34,7 +34,7 @@ test('the limit of the rollout is the baseline’s smallest, whatever the candid
     {
       name: 'rehearsal',
       filledByGate: ['db'],
-      caches: ['db'],
+      caches: [],
       canRun: true,
       limits: [{ workload: 'db', atMostMs: 20_000 }],
     },

@@ -45,6 +45,7 @@ services:
     <<: *redis
     environment: { EXTRA_FLAGS: --user default on >third-secret-3 allkeys +@all }
     command: [sh, -c, 'exec redis-server $$EXTRA_FLAGS']
+  sessions: { <<: *redis, command: --maxmemory 64mb --maxmemory-policy allkeys-lru }
   locked: { <<: *redis, command: [sh, -c, 'exec redis-server --requirepass $$(date +%N)'] }
   job: { <<: *redis, restart: "no", command: ["true"] }
 secrets: { one: { file: one.txt }, two: { file: two.txt } }`,
@@ -66,8 +67,9 @@ secrets: { one: { file: one.txt }, two: { file: two.txt } }`,
       nodes: ['mysql'],
       password: { file: 'compose.yaml', after: 'user default on' },
     },
+    'kv-sessions': { protocol: 'redis', nodes: ['sessions'], cache: true },
   });
-  expect(output.match(/a test operation succeeded/g), output).toHaveLength(2);
+  expect(output.match(/a test operation succeeded/g), output).toHaveLength(3);
   expect(output).toMatch(/TODO: locked accepts no login that the project contains: NOAUTH/);
   expect(output).toContain('left out job: a job that has finished');
   expect(output + text).not.toMatch(/-secret-\d/);
@@ -81,7 +83,8 @@ secrets: { one: { file: one.txt }, two: { file: two.txt } }`,
     'kv-locked-crash',
     'kv-mysql-restart',
     'kv-mysql-crash',
-    'stays-up',
+    'kv-sessions-restart',
+    'kv-sessions-crash',
   ]);
 });
 
@@ -174,7 +177,7 @@ services:
     },
   });
   expect(output).toContain('left out state: a health check at port 9200: lb polls it');
-  expect(topology['operatorStarts']).toEqual(['lb', 'two']);
+  expect(topology).not.toHaveProperty('operatorStarts');
   expect(output.match(/no restart policy.*/g)).toEqual([expect.stringMatching(/: lb, two$/)]);
   expect(output).not.toContain('TODO');
 });

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import type { Ready } from '../../../platforms/docker/setup/set-up.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
-import { built, initIn } from '../../testing/init-project.ts';
+import { built, initIn, shortenBlackout } from '../../testing/init-project.ts';
 import { leftBehind } from '../../testing/left-behind.ts';
 import { runInProcess } from '../../testing/run-in-process.ts';
 
@@ -33,7 +33,7 @@ schedule: [{ at: 1s, fault: { pause: { lasts: 1s } }, target: { role: replica, o
 expect: [nothing-lost]
 ${rest}`;
 
-test('a single server without a restart policy passes, and what depends on it starts when it is healthy', async () => {
+test('a single server that an operator starts passes, and what depends on it starts when it is healthy', async () => {
   const cwd = temporaryFolder({
     'compose.yaml': `
 services:
@@ -46,7 +46,10 @@ services:
     command: [sh, -ec, 'redis-cli -h store ping; exec sleep infinity']
     depends_on: { store: { condition: service_healthy } }`,
   });
-  expect((await initIn(cwd)).scenarios).toEqual(['blackout', 'kv-restart', 'kv-crash', 'stays-up']);
+  expect((await initIn(cwd)).scenarios).toEqual(['blackout', 'kv-restart', 'kv-crash']);
+  shortenBlackout(cwd);
+  const file = join(cwd, 'blackstart.yaml');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('# operatorStarts', 'operatorStarts'));
   const { status, output } = await blackstart(cwd, 'run', 'blackout', 'kv-restart');
   expect(status, output).toBe(0);
   const note = /starts these services as an operator would.*?: app, store/;

@@ -102,6 +102,10 @@ export const headerSchema = z.object({
     .array(z.string())
     .optional()
     .describe('What need not be as healthy at the end as before the first fault.'),
+  caches: z
+    .array(z.string())
+    .optional()
+    .describe('The systems that the scenario declares as caches. They may lose their data.'),
   notApplicable: z
     .array(z.object({ workload: z.string(), measure: z.string(), because: z.string() }))
     .optional()

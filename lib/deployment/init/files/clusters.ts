@@ -4,7 +4,7 @@ import type { UserProject } from '../../../core/deployment/project.ts';
 import { sum } from '../../../core/lists.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { protocols } from '../../../protocols/index.ts';
-import type { Line } from '../../../protocols/line.ts';
+import { type Line, unverifiedTls } from '../../../protocols/line.ts';
 import type { WireProtocol } from '../../../protocols/protocol.ts';
 import { ownClient } from '../../client/protocol.ts';
 import { type Findings, type FoundCluster, throughHost } from '../findings.ts';
@@ -84,11 +84,7 @@ function tlsLine({ files, folder }: UserProject): Line {
     (file) => /(^|[/_.-])ca[^/]*$/i.test(file.path) && textOf(file)?.includes('BEGIN CERTIFICATE'),
   );
   return authority === undefined
-    ? {
-        key: 'tls',
-        value: { insecure: true },
-        todo: 'give `ca` instead, so that clients check the certificate',
-      }
+    ? unverifiedTls()
     : { key: 'tls', value: { ca: relative(folder, authority.path) } };
 }
 

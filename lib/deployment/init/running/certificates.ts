@@ -2,7 +2,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { relative } from 'node:path';
 import type { UserProject } from '../../../core/deployment/project.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
-import type { Line } from '../../../protocols/line.ts';
+import { type Line, unverifiedTls } from '../../../protocols/line.ts';
 import type { TlsOptions } from '../../../protocols/options.ts';
 
 /** The certificate with which a client proves who it is. Empty if the server asks for none. */
@@ -34,17 +34,15 @@ export async function tlsLine(
   isAccepted: (tls: TlsOptions) => Promise<boolean>,
   names: readonly string[] = [],
 ): Promise<Line> {
+  // Without `ca`, clients trust the public authorities.
+  const authorities = [...pemFiles(read, 'BEGIN CERTIFICATE').map(({ path: ca }) => ({ ca })), {}];
   for (const named of [{}, ...names.map((serverName) => ({ serverName }))]) {
-    for (const { path: ca } of pemFiles(read, 'BEGIN CERTIFICATE')) {
-      const value = { ca, ...named, ...known };
+    for (const authority of authorities) {
+      const value = { ...authority, ...named, ...known };
       if (await isAccepted(value)) return { key: 'tls', value };
     }
   }
-  return {
-    key: 'tls',
-    value: { insecure: true, ...known },
-    comment: 'with `ca` and `serverName` instead, clients check the certificate',
-  };
+  return unverifiedTls(known);
 }
 
 /** A name from each of the project's certificates. That of a proxy usually has a public name. */

@@ -22,7 +22,7 @@ const NODES = {
 type Kind = keyof typeof NODES;
 
 /** The protocol is not a real one, so the attempt with the settings fails, and they are returned as they are. */
-function configured(kinds: readonly Kind[]) {
+function configured(kinds: readonly Kind[], behindProxy: readonly (readonly Kind[])[] = []) {
   const logIn = async (kind: Kind, login: Login): Promise<void> => {
     const { accepts } = NODES[kind];
     if (accepts === undefined) throw new Error('ECONNREFUSED');
@@ -33,12 +33,19 @@ function configured(kinds: readonly Kind[]) {
     hints: {},
     usualPorts: { plain: 1 },
     discovery: {
+      primary: 'only-writer',
       places: async (all: readonly { server: { id: Kind }; login: Login }[]) => {
         for (const { server, login } of all) await logIn(server.id, login);
         return [[]];
       },
     },
-    system: (_: unknown, login: Login) => ({ logIn: ({ id }: { id: Kind }) => logIn(id, login) }),
+    system: (_: unknown, login: Login) => ({
+      logIn: ({ id }: { id: Kind }) => logIn(id, login),
+      watch: ({ name }: { name: Kind }) => ({
+        observe: async () => ({ role: name === kinds[0] ? 'primary' : 'replica' }),
+        [Symbol.asyncDispose]: async () => undefined,
+      }),
+    }),
   };
   const signature = { logins: () => [{}, ...loginsOf(['root'], ['wrong', ROOT.password])] };
   const nodes = kinds.map(
@@ -46,6 +53,7 @@ function configured(kinds: readonly Kind[]) {
       ({
         id,
         service: id,
+        machine: id,
         address: ADDRESS,
         host: id,
         port: 1,
@@ -53,17 +61,25 @@ function configured(kinds: readonly Kind[]) {
         signature,
       }) as unknown as Listener,
   );
+  const routes = new Map(
+    behindProxy.map((ids, index) => [
+      { ...nodes[0], port: 100 + index },
+      nodes.filter(({ id }) => ids.includes(id as Kind)),
+    ]),
+  );
   const password = [{ reference: '$PASSWORD', value: ROOT.password }];
   const options = {
     clock: monotonicClock,
-    machines: [{ address: ADDRESS }],
+    machines: kinds.map((name) => ({ name, address: ADDRESS })),
+    routes,
+    reasons: new Map(),
     plan: { containers: [], reachable: [ADDRESS], mask: String },
     read: { services: [], variable: () => ROOT.password },
     candidates: { user: [], password, vhost: [], database: [] },
     listeners: nodes,
     logins: new Map(nodes.map((one) => [one, NODES[one.id as Kind].first])),
   } as unknown as ConfigureOptions;
-  const group = { protocol, nodes, monitors: [], entries: [] } as unknown as Group;
+  const group = { protocol, nodes, monitors: [], entries: [...routes.keys()] } as unknown as Group;
   return configure('db', group, options);
 }
 
@@ -93,3 +109,12 @@ test.for<readonly Kind[]>([['refusing'], ['arbiter', 'refusing']])(
     expect(problem).toBe('refusing accepts no login that the project contains: denied');
   },
 );
+
+test.for<readonly [string, readonly (readonly Kind[])[], string | undefined]>([
+  ['the port that leads only to the primary', [['open', 'arbiter'], ['open']], 'open:101'],
+  ['the only port, although it leads to a replica too', [['open', 'arbiter']], 'open:100'],
+  ['no port that leads only to replicas', [['arbiter']], undefined],
+])('clients use %s', async ([, behindProxy, through]) => {
+  const { lines } = await configured(['open', 'arbiter'], behindProxy);
+  expect(lines.find(({ key }) => key === 'through')?.value).toBe(through);
+});

@@ -2,7 +2,7 @@ import { machineNamed } from '../../../core/cluster/machine.ts';
 import { definitionOf } from '../../../core/deployment/plan.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
-import type { LoadSearch, Login } from '../../../protocols/discovery.ts';
+import type { Access, Discovery, LoadSearch, Login } from '../../../protocols/discovery.ts';
 import { type Line, missingPassword, portLines } from '../../../protocols/line.ts';
 import { firstOf } from '../../../protocols/servers.ts';
 import type { FoundCluster } from '../findings.ts';
@@ -56,7 +56,7 @@ export async function configure(
   const tls = await tlsLines({ nodes, front }, undefined, options);
   if (findLoad !== undefined) {
     const found = await findLoad(loadSearchFor(firstOf(nodes), entry, options));
-    if (typeof found === 'string') return { ...named, lines: [...placed, ...tls], problem: found };
+    if ('problem' in found) return { ...named, ...found, lines: [...placed, ...tls] };
     const tried = { ...named, load: found.load, lines: [...placed, ...tls, ...found.lines] };
     return { ...tried, problem: (await trySystem(tried, options)).problem };
   }
@@ -129,10 +129,21 @@ async function* choicesFor(
     const ports = options.listeners
       .filter(({ id }) => nodes.some((node) => node.id === id))
       .map((server) => accessTo(server, {}, options));
+    const cache = await cacheLines(all, protocol.discovery);
     yield ((await protocol.discovery.places?.(all, ports)) ?? [[]]).map((place) => [
-      ...new Map([...tls, ...lines, ...place].map((one) => [one.key, one])).values(),
+      ...new Map([...tls, ...lines, ...place, ...cache].map((one) => [one.key, one])).values(),
     ]);
   }
+}
+
+/** A system is a store unless every node is set up as a cache. */
+async function cacheLines(
+  nodes: readonly Access[],
+  { whyCache }: Discovery,
+): Promise<readonly Line[]> {
+  const [why, ...others] = await Promise.all(nodes.map(async (one) => whyCache?.(one)));
+  if (why === undefined || others.includes(undefined)) return [];
+  return [{ key: 'cache', value: true, comment: why }];
 }
 
 async function whyNoLogin(nodes: readonly Listener[], options: ConfigureOptions): Promise<string> {
@@ -142,10 +153,18 @@ async function whyNoLogin(nodes: readonly Listener[], options: ConfigureOptions)
   return `${refusing.id} accepts no login that the project contains: ${shortLine(refusal)}`;
 }
 
-/** The first port of a proxy through which the workload can write. */
+/**
+ * The first port of a proxy that is meant for writes. One that leads to replicas too comes last. It is not left out,
+ * because it may be the only way of the clients, and wrong.
+ */
 async function entryOf(group: Group, options: ConfigureOptions): Promise<Listener | undefined> {
   const replicas = group.entries.length === 0 ? [] : await replicasIn(group, options);
-  for (const entry of group.entries) {
+  const reachesReplica = (entry: Listener): number =>
+    Number(serversBehind(entry, options.routes).some((one) => replicas.includes(one)));
+  const ranked = group.entries.toSorted(
+    (one, other) => reachesReplica(one) - reachesReplica(other),
+  );
+  for (const entry of ranked) {
     const why = await whyUnusable(entry, { nodes: group.nodes, replicas }, options);
     if (why === undefined) return entry;
     options.reasons.set(
@@ -161,8 +180,8 @@ async function whyUnusable(
   { nodes, replicas }: Readonly<Record<'nodes' | 'replicas', readonly Listener[]>>,
   options: ConfigureOptions,
 ): Promise<string | undefined> {
-  const replica = serversBehind(entry, options.routes).find((one) => replicas.includes(one));
-  if (replica !== undefined) return `sends writes to the replica ${replica.id}`;
+  if (serversBehind(entry, options.routes).every((one) => replicas.includes(one)))
+    return 'leads only to replicas';
   if (!entry.hasTls && firstOf(nodes).hasTls && !entry.protocol.followsUrls)
     return 'has no TLS, although the nodes have';
   let why: string | undefined;

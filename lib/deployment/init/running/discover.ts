@@ -167,7 +167,7 @@ async function configureAll(
   const clusters: FoundCluster[] = [];
   for (const [index, group] of groups.entries()) {
     const found = together[index] ?? (await configured(group));
-    if (!isStateless(group) || found.problem === undefined || clusters.length === 0)
+    if (!found.lacksRequest || found.problem === undefined || clusters.length === 0)
       clusters.push(found);
     else
       for (const { service } of [...group.nodes, ...group.entries])

@@ -65,17 +65,20 @@ export function groupsOf(
       ]),
     };
   };
-  const areOneSite = (one: Listener, other: Listener): boolean =>
-    one.service === other.service ||
-    (one.port === other.port && (one.virtualIp ?? other.virtualIp) !== undefined) ||
+  const shareProxy = (one: Listener, other: Listener): boolean =>
     proxies.some((proxy) =>
       [one, other].every((server) => serversBehind(proxy, routes).includes(server)),
     );
+  const areOneSite = (one: Listener, other: Listener): boolean =>
+    one.service === other.service ||
+    (one.port === other.port && (one.virtualIp ?? other.virtualIp) !== undefined) ||
+    shareProxy(one, other);
   return protocols.flatMap((protocol) => {
     const servers = serversOf(protocol.name, Object.values(protocol.usualPorts));
+    // Clients take the servers behind one port for one cluster, even if they have failed to join each other.
     const groups =
       protocol.servers === 'replicating'
-        ? linkedGroups(servers, links)
+        ? linkedGroups(servers, links, shareProxy)
         : groupsBy(servers, protocol.servers === 'stateless' ? areOneSite : () => true);
     return groups.map((nodes) => groupOf(protocol, nodes));
   });

@@ -216,10 +216,11 @@ function linksIn(now: readonly ContainerView[], before: readonly ContainerView[]
   );
 }
 
-/** Divides servers of one protocol into those that keep connections to each other. */
+/** Divides servers of one protocol into those that keep connections to each other, or that belong together anyway. */
 export function linkedGroups(
   servers: readonly Listener[],
   links: readonly Link[],
+  belongTogether: (one: Listener, other: Listener) => boolean = () => false,
 ): readonly (readonly Listener[])[] {
   const connects = (one: Listener, other: Listener) =>
     links.some(
@@ -230,7 +231,11 @@ export function linkedGroups(
     );
   return groupsBy(
     servers,
-    (one, other) => one.id === other.id || connects(one, other) || connects(other, one),
+    (one, other) =>
+      one.id === other.id ||
+      connects(one, other) ||
+      connects(other, one) ||
+      belongTogether(one, other),
   );
 }
 

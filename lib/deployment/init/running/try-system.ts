@@ -37,7 +37,9 @@ export async function trySystem(
   project: RunningProject,
   { needsRoles = false }: { readonly needsRoles?: boolean } = {},
 ): Promise<Attempt> {
-  const settings = lines.flatMap(({ key, value, isExample }) => (isExample ? [] : [[key, value]]));
+  const settings = lines.flatMap(({ key, value, weaker, isExample }) =>
+    isExample ? [] : [[key, weaker?.value ?? value]],
+  );
   const reached = { hasRoles: false };
   const { reachable } = project.plan;
   let hasFormed = false;

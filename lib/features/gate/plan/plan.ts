@@ -55,7 +55,7 @@ export interface PlannedRollout {
   readonly stores?: readonly string[];
   /** Those of them for which only the gate asks for old data. */
   readonly filledByGate?: readonly string[];
-  /** Those of them whose data no scenario of the baseline expects to survive. */
+  /** The systems that the baseline declares as caches. */
   readonly caches?: readonly string[];
   /** The services whose data is not checked, each with the setting that accepts its loss. */
   readonly unchecked?: Readonly<Record<string, string>>;

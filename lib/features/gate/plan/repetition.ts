@@ -1,7 +1,9 @@
 // Which faults of a scenario can be repeated on one cluster, and which assertions belong to each of them.
+import { isDeepStrictEqual } from 'node:util';
 import type { Assertion } from '../../../core/history/format/assertion.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { isStep } from '../../../core/model/step.ts';
+import { MIN_SAMPLES } from './plan.ts';
 
 /** Recovery times that are compared between the arms. */
 export const comparedTimes: readonly string[] = [
@@ -42,9 +44,18 @@ export function canRepeat({ schedule, expect, timing }: Scenario): boolean {
   return schedule.length > 0 && isOneByOne && isUndone && expect.every(holdsForAnyLength);
 }
 
-/** Whether a scenario only lets time pass. It has no failover whose time would vary from sample to sample. */
+/**
+ * Whether one run of a scenario with a long watch is enough: it has no fault, or it repeats each fault as often as the
+ * gate would.
+ */
 export const isSoakTest = ({ schedule, timing }: Scenario): boolean =>
-  timing?.watchMs !== undefined && schedule.every(({ fault }) => fault.kind === 'none');
+  timing?.watchMs !== undefined &&
+  schedule.every(
+    ({ fault, target }) =>
+      fault.kind === 'none' ||
+      schedule.filter((one) => isDeepStrictEqual([one.fault, one.target], [fault, target]))
+        .length >= MIN_SAMPLES,
+  );
 
 /** The assertions about one fault, by its position. */
 export const limitsOf = ({ expect }: Scenario, index: number): readonly Assertion[] =>

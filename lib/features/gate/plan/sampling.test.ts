@@ -72,6 +72,7 @@ test('a failover that no file predicts is not expected to last until its fault e
 test.each([
   ['a watch without a fault', [at(0, none({ lasts: 1 }), all())], [1]],
   ['a watch after a fault', [killed], [4]],
+  ['a watch after three such faults', [killed, killed, killed], [1, 1, 1]],
 ])('%s needs this many samples', (_, schedule, samples) => {
   const more = { expect: [rto.all.atMost(9)], timing: { watchMs: seconds(75) } };
   const [planned] = planOf(scenario('a', schedule, more)).sampling;

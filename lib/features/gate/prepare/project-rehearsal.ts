@@ -88,14 +88,15 @@ interface OneRehearsal extends RehearsalOptions {
 function rehearsalOf(pair: ScenarioArms, options: OneRehearsal): Rehearsal {
   const { name, tests, fileOf, retired } = options;
   const blackout = blackoutOf(pair, options);
-  // A plain `up` restarts all changed nodes at once, whatever the change is.
   const hasProcedure = isProvisioned(pair.baseline) || 'rollout' in optionsOf(pair.baseline);
-  const limited = hasProcedure ? blackout.workloads : [];
-  const limits = limited
-    .map((one) => ({ workload: one.name, atMostMs: limitOf(one.system, tests) }))
+  const limits = blackout.workloads
+    .map(({ name: workload, system }) => ({
+      workload,
+      atMostMs: (hasProcedure ? limitOf : limitOfPlainUp)(system, tests),
+    }))
     .filter(({ atMostMs }) => Number.isFinite(atMostMs));
   const { topology: grown, gap: lacking = refusedCut(blackout) } = withNewHosts(pair);
-  const gap = lacking ?? notRetired(pair, retired) ?? lackingLimits(limited, tests);
+  const gap = lacking ?? notRetired(pair, retired) ?? lackingLimit(blackout.workloads, limits);
   const planned: PlannedRollout = {
     name,
     limits,
@@ -136,29 +137,25 @@ function blackoutOf(pair: ScenarioArms, { name, tests, retired }: OneRehearsal):
 
 function dataOf(
   blackout: Scenario,
-  { tests, isAccepted }: OneRehearsal,
+  { isAccepted }: OneRehearsal,
 ): Pick<PlannedRollout, 'stores' | 'filledByGate' | 'caches' | 'unchecked'> {
-  const isDurable = (system: string, { workloads, expect }: Scenario): boolean =>
+  const { topology, workloads, expect } = blackout;
+  const isDurable = (system: string): boolean =>
     workloads.some((one) => one.system === system && expectsDurability(expect, one.name));
-  const stores = blackout.topology.systems.filter(
-    ({ name, bulk }) => bulk ?? isDurable(name, blackout),
+  const stores = topology.systems.filter(
+    ({ name, bulk, isCache }) => !isCache && (bulk ?? isDurable(name)),
   );
-  const empty = stores.filter(({ preloadMiB }) => !preloadMiB);
-  // A system may be meant to survive a failover, and still to start empty after a power cut.
-  const cuts = tests.filter((one) => blackoutIn(one).length > 0);
-  const isCache = (name: string): boolean =>
-    !(cuts.length > 0 ? cuts : tests).some((one) => isDurable(name, one));
-  const nodes = stores
-    .filter(({ name }) => isDurable(name, blackout))
+  const nodes = topology.systems
+    .filter(({ name, isCache }) => isCache ?? isDurable(name))
     .flatMap(({ parts }) => parts?.nodes ?? []);
-  const unchecked = deploymentIn(blackout.topology)
+  const unchecked = deploymentIn(topology)
     .plan.containers.filter((one) => !isProvisioned(blackout) && !nodes.includes(pathOf(one)))
     .map((one) => [serviceNameOf(one), `services.${one.service}.volumes`] as const)
     .filter(([, setting]) => !isAccepted(setting));
   return {
     stores: stores.map(({ name }) => name),
-    filledByGate: empty.flatMap(({ name, bulk }) => (bulk ? name : [])),
-    caches: empty.map(({ name }) => name).filter(isCache),
+    filledByGate: stores.flatMap(({ name, bulk, preloadMiB }) => (bulk && !preloadMiB ? name : [])),
+    caches: topology.systems.flatMap(({ name, isCache }) => (isCache ? name : [])),
     unchecked: Object.fromEntries(unchecked),
   };
 }
@@ -209,11 +206,22 @@ const limitOf = (system: string, tests: readonly Scenario[]): number =>
     ),
   );
 
-function lackingLimits(
+/** For a baseline that does not limit the downtime of a blackout. `init` proposes the same. */
+const PLAIN_UP_MS = 60_000;
+
+/** A plain `up` restarts all changed nodes at once, so it may take as long as a blackout, and longer than a failover. */
+function limitOfPlainUp(system: string, tests: readonly Scenario[]): number {
+  const cuts = tests.filter((one) => blackoutIn(one).length > 0);
+  const ofBlackout = limitOf(system, cuts);
+  if (Number.isFinite(ofBlackout)) return ofBlackout;
+  return Math.max(PLAIN_UP_MS, ...[limitOf(system, tests)].filter(Number.isFinite));
+}
+
+function lackingLimit(
   workloads: readonly Workload[],
-  tests: readonly Scenario[],
+  limits: PlannedRollout['limits'],
 ): PlannedRollout['gap'] {
-  const open = workloads.find(({ system }) => !Number.isFinite(limitOf(system, tests)));
+  const open = workloads.find(({ name }) => !limits.some(({ workload }) => workload === name));
   return (
     open && {
       because: `the baseline has no limit on the downtime of ${open.system}`,

@@ -10,9 +10,7 @@ export const plannedRehearsalLines = ({ rollouts = [] }: GatePlan): readonly str
     if (gap !== undefined) return `${name}: it cannot pass, because ${gap.because}`;
     if (isRollback) return `${name}: the same steps, and then again with the baseline`;
     const each = limits.map(({ workload, atMostMs }) => `${formatMs(atMostMs)} for ${workload}`);
-    const limit =
-      each.length === 0 ? 'is only reported' : `may be at most ${each.join(', ')} at a time`;
-    return `${name}: the candidate is applied to the running baseline, all machines lose power, ${hasRunbook ? 'your recovery runbook runs, ' : ''}and the data is read; the downtime of the release ${limit}`;
+    return `${name}: the candidate is applied to the running baseline, all machines lose power, ${hasRunbook ? 'your recovery runbook runs, ' : ''}and the data is read; the downtime of the release may be at most ${each.join(', ')} at a time`;
   });
 
 /** The rehearsals as gate.json has them. */

@@ -32,13 +32,19 @@ const dataModels: readonly DataModelChecks[] = [
   samples,
 ];
 
-/** Runs a check on each workload whose data model supports it. */
+/** The checks that a system violates by forgetting data. */
+const OF_STORES: readonly CheckName[] = ['lost', 'flicker', 'staleReads', 'vanished'];
+
+/** Runs a check on each workload whose data model supports it. A declared cache may forget its data. */
 export function runCheck(
   question: CheckName,
   history: History,
 ): readonly { readonly workload: WorkloadFacts; readonly count: Count }[] {
   return history.header.workloads.flatMap((workload) => {
     const account = dataModels.find(({ dataModel }) => dataModel === workload.vocabulary);
+    // The checks of the data model `cache` allow for that themselves.
+    const mayForget = account !== cache && history.header.caches?.includes(workload.system);
+    if (mayForget && OF_STORES.includes(question)) return [];
     const count = account?.answer(question, history, workload);
     if (count === undefined) return [];
     return [{ workload, count: question === 'lost' ? withHostSyncs(count, history) : count }];

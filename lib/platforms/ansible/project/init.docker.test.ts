@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ANSIBLE_EXAMPLES } from '../../../cli/testing/ansible-examples.ts';
+import { shortenBlackout } from '../../../cli/testing/init-project.ts';
 import { runInProcess } from '../../../cli/testing/run-in-process.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { playbookOf, webTasks } from '../testing/tiny-project.ts';
@@ -54,6 +55,7 @@ test('init writes a file that run and gate take, for any names and several subne
     limit: '!spare',
     systems: { web: { protocol: 'http', nodes: ['web/web'], port: 8080 } },
   });
+  shortenBlackout(cwd);
   git('add', '.');
   git('commit', '-qm', 'first');
   expect(await blackstart('init', '--ci', 'gitlab')).toContain('wrote .gitlab-ci.yml');

@@ -28,6 +28,8 @@ export const ansibleInit: PlatformInit = {
     (inventory ?? set) !== undefined ||
     paths.some((one) => isPlaybook(one) || isCollectionPlaybook(one)),
   servicesKey: 'units',
+  // Whole machines must boot first.
+  blackoutSeconds: 120,
   propose: (paths, flags) => {
     // Every platform has this setting, so the topology checks it.
     const { bmcs, ...given } = writtenOptions(paths, flags);

@@ -25,6 +25,7 @@ interface CheckOptions extends Pick<Check, 'pass'> {
   readonly machines: readonly Machine[];
   /** Whether a step changes the records on purpose. The nodes must then only agree. */
   readonly isEdited?: boolean;
+  readonly isCache?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Gets the error of a node's read, and a way to repeat that. It ends the check if it rejects. */
   readonly onError?: (
@@ -39,19 +40,17 @@ export async function checkData(
   contents: Contents,
   options: CheckOptions,
 ): Promise<Pick<Check, 'nodes' | 'tallies'>> {
-  const { bulk, machines, pass, signal } = options;
+  const { bulk, machines, pass, isCache, signal } = options;
   const nodes: Check['nodes'] = [];
   const read: NodeData[] = [];
   const shards = new Set<string | undefined>();
-  let evicts: string | undefined;
   let mayEvict: string | undefined;
   for (const machine of machines.filter(({ name }) => bulk.shardOf?.(name) !== null)) {
     let data: Omit<NodeData, 'shard'> | undefined;
     let problem = {};
     try {
       const found = await readNode(machine, contents, options);
-      evicts ??= await bulk.evicts?.(machine);
-      if (pass !== 'first') mayEvict ??= await bulk.mayEvict?.(machine);
+      if (pass !== 'first' && !isCache) mayEvict ??= await bulk.mayEvict?.(machine);
       data = found;
       if (pass === 'first') await bulk.age?.(machine);
     } catch (error) {
@@ -69,7 +68,7 @@ export async function checkData(
   }
   if (pass === 'first' && contents.dump) contents.dump = read;
   const isWhole = read.length > 0 && new Set(read.map(({ shard }) => shard)).size === shards.size;
-  const tallies = talliesOf(contents, { ...options, read, isWhole, evicts });
+  const tallies = talliesOf(contents, { ...options, read, isWhole });
   return { nodes, tallies: tallies.map((tally) => unlessEvicted(tally, mayEvict)) };
 }
 
@@ -95,7 +94,6 @@ interface Reads extends CheckOptions {
   readonly read: readonly NodeData[];
   /** Whether a node of every shard was read. */
   readonly isWhole: boolean;
-  readonly evicts: string | undefined;
 }
 
 const EDITED: Partial<DataTally> = {
@@ -110,13 +108,13 @@ const agree = ([first, ...others]: readonly NodeData[]): boolean =>
 
 function talliesOf(
   { batches, oldBatches, dump }: Contents,
-  { bulk, read, isWhole, evicts, isEdited }: Reads,
+  { bulk, read, isWhole, isCache, isEdited }: Reads,
 ): DataTally[] {
   const limits = {
     ...(!isWhole && { unknown: `no node${read.length > 0 ? ' of one shard' : ''} was read` }),
-    ...(evicts !== undefined && { unchecked: `it may evict data: ${evicts}` }),
+    ...(isCache && { unchecked: 'it is a cache' }),
   };
-  const countsMissing = isWhole && evicts === undefined;
+  const countsMissing = isWhole && !isCache;
   const ofRecords = (of: DataTally['of'], own: readonly Batch[]): DataTally => ({
     of,
     ...tallyRecords(read, { batches: own, perBatch: MIB / bulk.recordBytes, countsMissing }),

@@ -132,7 +132,7 @@ async function write(
 }
 
 async function check(
-  { placed: { machines }, name, bulk, contents }: Store,
+  { placed: { system, machines }, name, bulk, contents }: Store,
   pass: EventOf<'data-check'>['pass'],
   { scenario, clock, timeline, recorder, progress, signal }: Options,
 ): Promise<void> {
@@ -144,6 +144,7 @@ async function check(
     pass,
     signal,
     isEdited,
+    isCache: system.isCache,
     onError: (error, again, machine) =>
       assertReadable(error, again, { clock, signal, system: name, machine }),
   });

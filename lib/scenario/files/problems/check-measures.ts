@@ -53,6 +53,12 @@ export function checkMeasures(scenario: Scenario): void {
     const producers = recipes.filter(({ make }) => subjectsOf(measure, [make({})]).length > 0);
     // Such a measure comes from the polls of the nodes.
     if (producers.length === 0) continue;
+    const cache = matching.find(({ system }) => header.caches?.includes(system));
+    if (cache !== undefined && subjectsOf(measure, [{ ...cache, system: '' }]).length > 0) {
+      throw new UsageError(`${measure.name} is not measured in ${cache.system}, which is a cache`, {
+        hint: 'Remove the assertion, or the line `cache: true`.',
+      });
+    }
     const produced = measures.filter((one) => subjectsOf(one, matching).length > 0);
     const found = matching.length === 0 ? 'none' : namesOf(matching);
     throw new UsageError(

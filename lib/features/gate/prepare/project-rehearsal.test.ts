@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import type { Assertion } from '../../../core/history/format/assertion.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { at } from '../../../core/model/schedule.ts';
+import { all } from '../../../core/model/target.ts';
+import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
+import { deploymentTopology } from '../../../deployment/topology.ts';
+import { nothingLost, rto } from '../../../judge/measures/assertions.ts';
+import { composeDeployment } from '../../../platforms/compose/deployment/index.ts';
+import { userProject } from '../../../platforms/compose/deployment/read.ts';
+import { literalProject, literalRead } from '../../../platforms/compose/testing/literal-project.ts';
+import { refusalOf } from '../../../run/preflight/check-scenario.ts';
+import { powerCycle } from '../../../scenario/faults/power/power-cycle.ts';
+import { kill } from '../../../scenario/faults/process/kill.ts';
+import { set } from '../../../scenario/workloads/set.ts';
+import { planRehearsals } from './project-rehearsal.ts';
+
+function blackoutOf(
+  settings: { readonly cache?: true },
+  limits: readonly Assertion[] = [],
+): Scenario {
+  const folder = temporaryFolder({ 'compose.yaml': '' });
+  const read = () =>
+    userProject(literalRead(literalProject({ a: { image: 'redis' } }), folder), {});
+  const topology = deploymentTopology({ ...composeDeployment, read })({
+    files: [`${folder}/compose.yaml`],
+    systems: { kv: { protocol: 'redis', nodes: ['a'], ...settings } },
+  });
+  const schedule = [at(0, powerCycle({ offFor: 1_000 }), all())];
+  const workloads = [set({ on: 'kv' })];
+  return { name: 'blackout', title: '', topology, workloads, schedule, expect: limits };
+}
+
+const planned = (baseline: Scenario, candidate = baseline) =>
+  planRehearsals(
+    { arms: [{ baseline, candidate }], baselines: [baseline] },
+    { fileOf: () => '', retired: [], isAccepted: () => false },
+  )[0]?.planned;
+
+test('only the baseline’s file makes a system a cache', () => {
+  const [store, cache] = [blackoutOf({}), blackoutOf({ cache: true })];
+  expect(planned(store, cache)).toMatchObject({ caches: [], filledByGate: ['kv'] });
+  expect(planned(cache, store)).toMatchObject({ caches: ['kv'], filledByGate: [] });
+});
+
+test('a cache has no lost writes to assert on', () => {
+  expect(refusalOf(blackoutOf({ cache: true }, [nothingLost]))?.message).toBe(
+    'lost-writes is not measured in kv, which is a cache',
+  );
+});
+
+test('a plain up may take as long as a blackout', () => {
+  const limited = blackoutOf({}, [rto.all.atMost(20_000)]);
+  const failover = { ...limited, schedule: [at(0, kill({ downFor: 1_000 }), all())] };
+  expect([limited, failover, blackoutOf({})].map((one) => planned(one)?.limits)).toEqual(
+    [20_000, 60_000, 60_000].map((atMostMs) => [{ workload: 'set', atMostMs }]),
+  );
+});

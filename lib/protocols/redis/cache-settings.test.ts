@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { whyCache } from './cache-settings.ts';
+
+const USUAL = '3600 1 300 100 60 10000';
+
+test.each([
+  ['allkeys-lru', 0, '', true],
+  ['allkeys-lfu', 0, USUAL, true],
+  ['volatile-lru', 0, '', true],
+  ['volatile-lru', 0, USUAL, false],
+  ['allkeys-lru', 1, '', false],
+  ['noeviction', 0, '', false],
+])(
+  'with %s, aof_enabled %i and save "%s", a server is a cache: %s',
+  async (policy, aof, save, is) => {
+    const info = `maxmemory_policy:${policy}\r\naof_enabled:${aof}\r\n`;
+    const why = await whyCache(async (command) => (command === 'INFO' ? info : ['save', save]));
+    expect(why !== undefined).toBe(is);
+  },
+);
+
+test('a server that does not tell its settings is a store', async () => {
+  expect(await whyCache(() => Promise.reject(new Error('NOPERM')))).toBeUndefined();
+});
