@@ -183,7 +183,3 @@ export { predictRedisLoss, predictRedisLossWindow } from './systems/redis/predic
 export { type RedisSentinelOptions, redisSentinel } from './systems/redis/topology.ts';
 export { swift } from './systems/swift/topology.ts';
 export { twemproxy } from './systems/twemproxy/topology.ts';
-
-// The old names come last, because the API reference describes an export under its first name.
-
-export { type Asking, type Expectation, ofBlow, type Said } from './core/aliases.ts';

@@ -2,10 +2,9 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { yamlExamples } from './cli/testing/manual-examples.ts';
+import { dryRunOf, yamlExamples } from './cli/testing/manual-examples.ts';
 import { runInProcess } from './cli/testing/run-in-process.ts';
-import { fixtureFolder, packageFolder } from './core/package-folder.ts';
-import { temporaryFolder } from './core/testing/temporary-folder.ts';
+import { packageFolder } from './core/package-folder.ts';
 import { controlPlane } from './index.ts';
 import { needsOf } from './platforms/docker/setup/preflight.ts';
 
@@ -13,31 +12,11 @@ const env = { DOCKER_HOST: 'unix:///nonexistent/docker.sock' };
 const examples = yamlExamples();
 const read = (path: string) => readFileSync(join(packageFolder, path), 'utf8');
 
-/** The reader's own files that an example names, by page. */
-const OWN_FILES: Record<string, Record<string, string>> = {
-  'docs/systems/mariadb.md': { 'our-settings/ours.cnf': '[mysqld]\nmax_connections = 500\n' },
-  'docs/systems/pacemaker.md': Object.fromEntries(
-    globSync('*', { cwd: fixtureFolder('pacemaker') }).map((name) => [
-      `today/${name}`,
-      read(`fixtures/pacemaker/${name}`),
-    ]),
-  ),
-  'docs/compare.md': {
-    'flush-2/flush.cnf': '[mysqld]\ninnodb_flush_log_at_trx_commit = 2\n',
-    'deploy/blackstart.yaml': examples.find(({ page }) => page === 'README.md')?.text ?? '',
-  },
-};
-
 // lib/cli/own-project.smoke.test.ts has the examples that need Compose, and read.docker.test.ts those for Ansible.
 test.for(examples.filter(({ kind }) => kind === 'scenario' || kind === 'comparison'))(
   'the example at $place passes a dry run',
-  async ({ page, text, kind }) => {
-    const cwd = temporaryFolder({ ...OWN_FILES[page], 'example.yaml': text });
-    const command = kind === 'scenario' ? 'run' : 'compare';
-    const { status, stderr } = await runInProcess([command, 'example.yaml', '--dry-run'], {
-      cwd,
-      env,
-    });
+  async (example) => {
+    const { status, stderr } = await dryRunOf(example, examples);
     expect(status, stderr).toBe(0);
   },
 );

@@ -299,6 +299,7 @@ test('a product imports no other product', () => {
 
 /** Files outside lib/systems that may name a product, with the reason. */
 const namesProducts: Readonly<Record<string, string>> = {
+  'cli/testing/manual-examples.ts': 'it has the files that the pages name',
   'features/gate/testing/literal-gate.ts': 'it is example data for tests',
 };
 

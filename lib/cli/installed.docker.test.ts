@@ -100,7 +100,7 @@ beforeAll(async () => {
   write('told/told.test.ts', listedRunTest);
   write('told/vitest.config.ts', config);
   await writeResults('stored');
-  cpSync(fixtureFolder('released'), join(project, 'released'), { recursive: true });
+  cpSync(fixtureFolder('released/649d2f8/program'), join(project, 'released'), { recursive: true });
   outputOf(home, `node "${packageFolder}/bin/build.js" dist && npm pack --silent ./dist`);
   outputOf(project, 'npm install ../blackstart-*.tgz vitest');
 });
@@ -176,12 +176,10 @@ test('the types accept correct code and reject wrong code', () => {
   const tsc = `"${process.execPath}" "${packageFolder}/node_modules/typescript/bin/tsc" --noEmit --strict --target es2024 --module nodenext`;
   const { output } = inShell(
     project,
-    `${tsc} misuse.ts night.test.ts suites/mine.ts released/*/program/*.ts`,
+    `${tsc} misuse.ts night.test.ts suites/mine.ts released/*.ts`,
   );
   expect(output.match(/^.*error TS.*/gm), output).toEqual([
     expect.stringMatching(/^misuse.ts\(4,40\): .*'"al"'/),
-    // Its own release rejects that line too: the option is `arbiters`.
-    expect.stringContaining('released/7e07913/program/suite.ts(25,23): error TS2561'),
   ]);
 });
 

@@ -16,20 +16,19 @@ scenarios:
     schedule:
       - { at: 2, fault: { degrade: { lasts: 10, delayMs: 20 } }, target: one }
       - { at: 0, fault: { pause: { lasts: 10ms } }, target: { machine: 2 } }
-    expect: [{ measure: rto.all, atMost: 15 }, { measure: lost-writes, atMost: 3 }]
+    expect: [{ measure: rto.all, atMost: 15000 }, { measure: lost-writes, atMost: 3 }]
 `;
 
-test('a small duration without a unit gets a warning with its place, and the file still works', async () => {
+test('a duration without a unit is refused with its place, unless it is 0 or its key names the unit', async () => {
   const cwd = temporaryFolder({ 'a.yaml': FILE });
-  const { status, stderr } = await runInProcess(['list', 'a.yaml'], { cwd });
-  expect(stderr.match(/(?<=^warning: ).*(?= has no unit)/gm)).toEqual([
-    'a.yaml:3:21: timing.steadyMs: 5',
-    'a.yaml:8:15: scenarios[0].schedule[0].at: 2',
-    'a.yaml:8:45: scenarios[0].schedule[0].fault.degrade.lasts: 10',
-    'a.yaml:10:42: scenarios[0].expect[0].atMost: 15',
+  const { status, stderr } = await runInProcess(['run', 'a.yaml', '--dry-run'], { cwd });
+  expect(stderr.match(/a\.yaml.*(?=: expected a duration with a unit)/g)).toEqual([
+    'a.yaml:8:15: scenarios[0].schedule[0].at',
+    'a.yaml:8:45: scenarios[0].schedule[0].fault.degrade.lasts',
+    'a.yaml:10:42: scenarios[0].expect[0].atMost',
   ]);
-  expect(stderr).toContain('it means 10 ms; write 10s or 10ms');
-  expect(status).toBe(0);
+  expect(stderr).toContain('such as 10s or 10ms, found 10');
+  expect(status).toBe(64);
 });
 
 const needOptions = [...faultsAndSteps.map(({ recipe }) => recipe), ...workloads]
@@ -70,10 +69,10 @@ test.for([
   expect(status).toBe(64);
 });
 
-test('a suite may leave an option undefined, and is warned only of a bare number', async () => {
+test('a suite may leave an option undefined, and gives durations as numbers', async () => {
   const { status, stderr } = await listSuite(
     'workloads: [b.set({ name: undefined })], schedule: [b.at(b.milliseconds(20), b.pause({ lasts: 10 }), b.one())]',
   );
-  expect(stderr).toMatch(/^warning: own.ts:4: pause: lasts: 10 has no unit.*\n$/);
+  expect(stderr).toBe('');
   expect(status).toBe(0);
 });

@@ -1,4 +1,4 @@
-import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -7,6 +7,7 @@ import { runNames } from '../core/stored-names.ts';
 import { reportOf } from '../core/verdict/report.ts';
 import { gateJson } from '../features/gate/report/json.ts';
 import { literalGate } from '../features/gate/testing/literal-gate.ts';
+import { rehearsed } from '../features/gate/testing/simulated-gate.ts';
 import { readStoredRun } from '../features/replay/stored-run.ts';
 import { measures } from '../judge/measures/index.ts';
 import { jsonReport } from '../report/json.ts';
@@ -61,8 +62,28 @@ const corrected = (release: string, results: unknown): string =>
     JSON.stringify(results),
   );
 
+const FAULT_WORDS: Readonly<Record<string, string>> = {
+  f013e36: 'Traffic between',
+  '649d2f8': 'lost power for',
+};
+
 test('every release is tested', () => {
-  expect(releases).toEqual(expect.arrayContaining(['fe39ce9', '60cb6c9', 'f013e36', '7e07913']));
+  expect(releases.toSorted()).toEqual(['60cb6c9', '649d2f8', '7e07913', 'f013e36', 'fe39ce9']);
+});
+
+test('a run whose stored scenario has keys and numbers that a file may no longer have can be repeated', async () => {
+  cpSync(join(released, 'fe39ce9', 'run'), reports, { recursive: true });
+  const file = join(reports, 'scenario.yaml');
+  const stored = readFileSync(file, 'utf8')
+    .replace('ratePerSecond: 200', 'lanes: 3')
+    .replace('at: 2s', 'at: 2000.5')
+    .replace('no-phantoms', '{ measure: rto.all, atMost: 2550.5, ofBlow: 1 }');
+  writeFileSync(file, stored);
+  expect((await readStoredRun(reports)).scenario).toMatchObject({
+    workloads: [{ lanes: 3 }],
+    schedule: [{ when: { atMs: 2000.5 } }],
+    expect: [{}, { atMost: 2550.5, blow: 0 }],
+  });
 });
 
 describe.each(releases)('%s', (name) => {
@@ -89,7 +110,7 @@ describe.each(releases)('%s', (name) => {
     const { run, title, verdict } = readJson(release, 'run', 'results.json');
     const { html, report } = await regenerateReports(folder);
     expect(report?.verdict.kind).toBe(verdict);
-    for (const words of [run, title, name === 'f013e36' ? 'Traffic between' : 'was killed for'])
+    for (const words of [run, title, FAULT_WORDS[name] ?? 'was killed for'])
       expect(readFileSync(html, 'utf8')).toContain(words);
   });
 
@@ -109,7 +130,8 @@ describe.each(releases)('%s', (name) => {
     } = (await planRun(scenario, { env })).header;
     const { header } = await readHistoryFile(join(release, 'run', 'history.jsonl'));
     expect({ topology, workloads, schedule, expect: limits }).toMatchObject({
-      topology: header.topology,
+      // RabbitMQ's default version is 3.13. The changelog has the upgrade step.
+      topology: JSON.parse(JSON.stringify(header.topology).replaceAll('"3.10"', '"3.13"')),
       workloads: header.workloads,
       schedule: header.schedule,
       expect: header.expect,
@@ -135,7 +157,8 @@ describe.each(releases)('%s', (name) => {
   });
 
   test('a program that reads a released gate.json can read the current one', () => {
-    const has = fieldsOf(JSON.parse(JSON.stringify(gateJson(gateWithEveryField()))));
+    const gates = [gateWithEveryField(), passedProjectGate()].map(gateJson);
+    const has = new Map(gates.flatMap((one) => [...fieldsOf(JSON.parse(JSON.stringify(one)))]));
     const gone = [...fieldsOf(readJson(release, 'gate.json'))].filter(
       ([path, type]) => !has.has(path) || !isSame(type, has.get(path)),
     );
@@ -179,6 +202,38 @@ function gateWithEveryField() {
         },
       ],
       evidence: trials.map((trial) => ({ trial, words: '4 acknowledged writes are lost' })),
+    },
+  });
+}
+
+/** The fields that only a pass or the gate of a project has. */
+function passedProjectGate() {
+  const { judgement, plan, trials } = gateWithEveryField();
+  const rehearsal = { name: 'rehearsal', limits: [], canRun: true, stores: ['db'] };
+  const runs = trials.map((trial) => ({
+    ...trial,
+    scenario: rehearsal.name,
+    conditions: 'no load',
+    restarted: ['db/db'],
+    folder: 'reports/a-run',
+    rehearsal: { ...rehearsed(), downtime: [{ workload: 'set', ms: 1 }] },
+  }));
+  return literalGate({
+    trials: runs,
+    plan: {
+      ...plan,
+      isProject: true,
+      retired: [],
+      rollouts: [{ ...rehearsal, filledByGate: [], caches: [], unchecked: {} }],
+      sampling: plan.sampling.map((one) => ({
+        ...one,
+        faults: one.faults.map((fault) => ({ ...fault, isSoak: true })),
+      })),
+    },
+    judgement: {
+      ...judgement,
+      kind: 'pass',
+      rates: judgement.rates.map((one) => ({ ...one, subject: { system: 'db' } })),
     },
   });
 }

@@ -16,12 +16,11 @@ import * as trials from '../judge/statistics/judge-trials.ts';
 import { ansibleDeployment, composeDeployment } from '../platforms/index.ts';
 import * as terminal from '../report/console/run.ts';
 import { isBuiltIn } from '../systems/index.ts';
-import { type DriverOptions, driverFrom } from './released-drivers.ts';
 import * as run from './run-scenario.ts';
 import * as store from './store/judge-file.ts';
 
 /** The options of `runScenario`. */
-export interface RunOptions extends Omit<run.RunOptions, 'watch' | 'driver'>, DriverOptions {
+export interface RunOptions extends Omit<run.RunOptions, 'watch' | 'driver' | 'offer'> {
   /** Gets the header, and then each event as it is recorded. */
   readonly watch?: ((header: Stored<Header>) => { record(event: StoredEvent): void }) | undefined;
 }
@@ -41,9 +40,6 @@ export async function runScenario(
 ): Promise<RunResult> {
   const result = await run.runScenario(scenario, {
     ...options,
-    driver: driverFrom(options),
-    // Only an interactive run needs more capabilities than its schedule does.
-    offer: options.attend && (options.offer ?? new Set()),
     watch:
       watch &&
       ((header) => {

@@ -74,9 +74,11 @@ export let topologies: readonly Recipe<Topology>[] = recipesOf(products);
 
 const ours = new Set(products);
 
-/** Whether a built-in product has this name, and does not yield it to a user's system. */
+/** Whether reports would apply what they know about a built-in product to a user's system of this name. */
 export function isBuiltIn(system: string): boolean {
-  return [...ours].some(({ name, yieldsName }) => name === system && !yieldsName);
+  return [...ours].some(
+    ({ name, topology: _, ...knowledge }) => name === system && Object.keys(knowledge).length > 0,
+  );
 }
 
 /**
@@ -90,13 +92,12 @@ export function addProduct(product: Product): void {
   const namesakes = products.filter(
     ({ name, topology }) => name === product.name || topology.recipe.word === word,
   );
-  const rivals = namesakes.filter(({ yieldsName }) => yieldsName !== true);
-  if (rivals.some((one) => ours.has(one))) {
+  if (namesakes.some((one) => ours.has(one))) {
     throw new UsageError(`expected a unique product name, found '${product.name}'`, {
       hint: `These names are taken: ${[...ours].map(({ name }) => name).join(', ')}.`,
     });
   }
-  const [other] = rivals.filter(({ definedAt }) => definedAt !== product.definedAt);
+  const [other] = namesakes.filter(({ definedAt }) => definedAt !== product.definedAt);
   if (other !== undefined) {
     throw new UsageError(
       `expected a unique product name, found '${product.name}' at ${product.definedAt}: the name is taken by the product at ${other.definedAt}`,

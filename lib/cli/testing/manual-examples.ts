@@ -1,6 +1,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { packageFolder } from '../../core/package-folder.ts';
+import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
+import { runInProcess } from './run-in-process.ts';
 
 /** A block of YAML in a page of the manual. */
 export interface YamlExample {
@@ -32,3 +34,29 @@ function kindOf(text: string): YamlExample['kind'] {
   if (/^topology:[\s{]*ansible:/m.test(text)) return 'playbook';
   return /^topology:[\s{]*compose:/m.test(text) ? 'project' : 'scenario';
 }
+
+/** The dry run of a `scenario` or a `comparison` of a manual, beside the reader's own files that it names. */
+export function dryRunOf(
+  { page, text, kind }: YamlExample,
+  manual: readonly YamlExample[],
+): ReturnType<typeof runInProcess> {
+  const cwd = temporaryFolder({ ...ownFiles(manual)[page], 'example.yaml': text });
+  return runInProcess([kind === 'scenario' ? 'run' : 'compare', 'example.yaml', '--dry-run'], {
+    cwd,
+    env: { DOCKER_HOST: 'unix:///nonexistent/docker.sock' },
+  });
+}
+
+const ownFiles = (manual: readonly YamlExample[]): Record<string, Record<string, string>> => ({
+  'docs/systems/mariadb.md': { 'our-settings/ours.cnf': '[mysqld]\nmax_connections = 500\n' },
+  'docs/systems/pacemaker.md': Object.fromEntries(
+    globSync('*', { cwd: fixtureFolder('pacemaker') }).map((name) => [
+      `today/${name}`,
+      readFileSync(join(fixtureFolder('pacemaker'), name), 'utf8'),
+    ]),
+  ),
+  'docs/compare.md': {
+    'flush-2/flush.cnf': '[mysqld]\ninnodb_flush_log_at_trx_commit = 2\n',
+    'deploy/blackstart.yaml': manual.find(({ page }) => page === 'README.md')?.text ?? '',
+  },
+});

@@ -8,7 +8,6 @@ test.for([
     { line: 'db needed an operator: rebuilt indexes', repair: { action: 'rebuilt indexes' } },
     [[], ['rebuilt indexes'], []],
   ],
-  [{ line: 'db needed an operator: rebuilt b, from a' }, [[], ['rebuilt b, from a'], ['b']]],
   [{ line: 'db did not end cleanly' }, [['db did not end cleanly'], [], []]],
 ] as const)('the problems, repairs and rebuilt machines of %j are %j', ([fields, expected]) => {
   const history = literalHistory([

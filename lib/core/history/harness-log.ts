@@ -19,16 +19,5 @@ export const repairsOf = (history: History): readonly string[] =>
 export const rebuiltMachinesOf = (history: History): readonly string[] =>
   harnessLines(history).flatMap(({ repair }) => repair?.rebuilt ?? []);
 
-const harnessLines = ({ events }: History): readonly Pick<EventOf<'log'>, 'line' | 'repair'>[] =>
-  events
-    .of('log')
-    .filter(({ service }) => service === HARNESS_LOG_SERVICE)
-    .map(({ line, repair }) => ({ line, repair: repair ?? repairInOldLine(line) }));
-
-/** The histories of version 1.0.0 and before have only the line. */
-function repairInOldLine(line: string): Repair | undefined {
-  const [, action] = line.split(' needed an operator: ');
-  return action === undefined
-    ? undefined
-    : { action, rebuilt: /^rebuilt ([^\s,]+)/.exec(action)?.[1] };
-}
+const harnessLines = ({ events }: History): readonly EventOf<'log'>[] =>
+  events.of('log').filter(({ service }) => service === HARNESS_LOG_SERVICE);

@@ -8,9 +8,3 @@ test('the directions that are cut do not depend on the words of the proofs', () 
   const proofs = proofsOfCut(cut, new Set(), new Set());
   expect(cutIn(proofs.map((proof) => ({ ...proof, statement: 'any words' })))).toEqual(cut);
 });
-
-test('an old proof has its direction in its statement', () => {
-  expect(
-    cutIn([{ statement: 'a → b is cut', observedFrom: '', observed: '', holds: true }]),
-  ).toEqual(cut);
-});

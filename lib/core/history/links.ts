@@ -11,12 +11,7 @@ export const directionKey = ({ from, to }: Direction): string => `${from} → ${
 
 /** The directions that a fault has cut. It records one proof for each. */
 export const cutIn = (proofs: readonly Proof[]): readonly Direction[] =>
-  proofs.flatMap(({ cut, statement }) => {
-    if (cut !== undefined) return cut;
-    // The histories of version 1.0.0 and before have only the statement.
-    const [, from, to] = /^(\S+) → (\S+) is cut$/.exec(statement) ?? [];
-    return from === undefined || to === undefined ? [] : { from, to };
-  });
+  proofs.flatMap(({ cut }) => cut ?? []);
 
 /** `between a and (b, c), from c to b`. */
 export function describeLinks(directions: readonly Direction[]): string {

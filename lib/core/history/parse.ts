@@ -5,6 +5,7 @@ import type { History } from './events.ts';
 import { HISTORY_VERSION, headerSchema } from './format/header.ts';
 import { eventSchema, fromStoredEvent, type StoredEventOf } from './history.ts';
 import { withLiveChanges } from './live-changes.ts';
+import { upgradeEvent } from './upgrade.ts';
 
 const hint = 'Use the history.jsonl that `blackstart run` writes to the report folder of a run.';
 
@@ -35,7 +36,9 @@ export class HistoryParser {
       if (value === EMPTY) continue;
       const event = isPlainOperation(value) ? value : eventSchema.safeParse(value).data;
       const complaint =
-        event === undefined ? 'is not a whole event' : this.#events.push(fromStoredEvent(event));
+        event === undefined
+          ? 'is not a whole event'
+          : this.#events.push(upgradeEvent(fromStoredEvent(event)));
       if (complaint === undefined) continue;
       const line = rest.split('\n')[index] ?? '';
       this.#damage = `line ${this.#lines} ${event === undefined ? complaint : `does not fit, ${complaint}`}: ${excerpt(line)}`;

@@ -21,8 +21,6 @@ export interface Product {
   readonly name: string;
   /** For a user-defined product: the file and line that registered it. */
   readonly definedAt?: string | undefined;
-  /** Set if users may have defined a product of this name before it was built in. Theirs replaces it. */
-  readonly yieldsName?: true;
   /** How suites and scenario files create a cluster of it. */
   readonly topology: { readonly recipe: Recipe<Topology> };
   /** Set if it has several versions, for its syntax checkers and the manual. */

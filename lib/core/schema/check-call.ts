@@ -1,10 +1,9 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
 import { UsageError } from '../errors/errors.ts';
 import { userLocationIn } from '../errors/source-location.ts';
 import { packageFolder } from '../package-folder.ts';
-import { isDurationAt, mayMeanSeconds, warnOfBareDuration } from './bare-durations.ts';
+import { isDurationAt } from './duration.ts';
 import { formatPath, isPlain, leavesOf, type Path, valueAt } from './path.ts';
 
 interface Call {
@@ -47,14 +46,6 @@ export function checkCall(given: unknown, { name, callee, schema }: Call): void 
     const message = [place ?? [], name, problems.join('; ')].flat().join(': ');
     throw new UsageError(message, { hint: HINT });
   }
-  for (const [path, ms] of durations) {
-    if (place !== undefined && mayMeanSeconds(path, ms) && isLiteral(place, path, ms))
-      warnOfBareDuration(
-        `${place}: ${name}: ${formatPath(path)}`,
-        ms,
-        `seconds(${ms}) or milliseconds(${ms})`,
-      );
-  }
 }
 
 /** A program may give `undefined` for an option that a file leaves out. */
@@ -83,11 +74,4 @@ function callerOf(callee: Call['callee']): string {
   const trace = { stack: '' };
   Error.captureStackTrace(trace, callee);
   return trace.stack.split('\n')[1] ?? '';
-}
-
-/** Only the source distinguishes `10` from `milliseconds(10)`. `at` and `staggered` take a time without a key. */
-function isLiteral(place: string, path: Path, ms: number): boolean {
-  const file = place.replace(/:\d+$/, '');
-  const literal = new RegExp(String.raw`\b(${path.at(-1)}:|at\(|staggered\(.*,)\s*${ms}\s*[,)}]`);
-  return existsSync(file) && literal.test(readFileSync(file, 'utf8'));
 }

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { sum } from '../lists.ts';
+import { schemasAt } from './keys.ts';
+import type { Path } from './path.ts';
 
 const UNITS_MS = { ms: 1, s: 1_000, m: 60_000, min: 60_000, h: 3_600_000 } as const;
 
@@ -17,6 +19,8 @@ export function parseDuration(written: string | number): number {
   if (typeof written === 'number') return written;
   const sign = written.startsWith('-') ? -1 : 1;
   const amounts = [...written.matchAll(/(\d+(?:\.\d+)?) ?(ms|s|min|m|h)/g)];
+  const [only, ...others] = amounts;
+  if (only?.[2] === 'ms' && others.length === 0) return sign * Number(only[1]);
   const ms = sum(amounts, ([, count, unit]) => Number(count) * unitMs(unit));
   return (sign * Math.round(ms * PER_MS)) / PER_MS;
 }
@@ -27,18 +31,14 @@ function unitMs(unit: string | undefined): number {
   return ms;
 }
 
-/**
- * The exact inverse of `parseDuration`. It uses seconds if that is short, and a plain number if
- * there is no short form.
- */
+/** The exact inverse of `parseDuration`. It uses seconds if that is short. */
 export function writeDuration(ms: number): string | number {
-  if (!Number.isSafeInteger(ms) || ms === 0) return ms;
   const isSeconds = ms % UNITS_MS.s === 0 || (Math.abs(ms) > UNITS_MS.s && ms % 100 === 0);
   const text = isSeconds ? `${ms / UNITS_MS.s}s` : `${ms}ms`;
-  return parseDuration(text) === ms ? text : ms;
+  return ms !== 0 && parseDuration(text) === ms ? text : ms;
 }
 
-const EXPECTED = "expected a duration such as '10s', '250ms' or '1m30s', or a number of ms";
+const EXPECTED = "expected a duration such as '10s', '250ms' or '1m30s'";
 
 const EXPECTED_SIGNED = `${EXPECTED}; '-60s' is one minute back`;
 
@@ -46,12 +46,15 @@ const text = z.string().regex(TEXT, EXPECTED);
 const signedText = z.string().regex(SIGNED_TEXT, EXPECTED_SIGNED);
 
 /** These parts identify a duration in a schema. Its copies, as from `describe`, share them. */
-export const durationTexts: ReadonlySet<z.core.$ZodType> = new Set([text, signedText]);
+const texts: ReadonlySet<z.core.$ZodType> = new Set([text, signedText]);
+
+export const isDurationAt = (schema: z.ZodType, path: Path): boolean =>
+  schemasAt(schema, path).some((one) => texts.has(one));
 
 const codec = (written: z.ZodType<string | number, string | number>) =>
   z.codec(written, z.number(), { decode: parseDuration, encode: writeDuration });
 
-/** A duration: text or a number in files, milliseconds in TypeScript. */
+/** A duration: milliseconds in TypeScript. A file may have a number only if `bareDurations` allows it. */
 export const duration = codec(z.union([z.number().nonnegative(), text], { error: EXPECTED }));
 
 /** A duration that may be negative. */

@@ -1,5 +1,4 @@
 import { type ZodType, z } from 'zod';
-import { withCurrentNames } from '../aliases.ts';
 import { checkCall } from './check-call.ts';
 
 /** Builds a part of a scenario from options that a scenario file can contain. */
@@ -28,8 +27,6 @@ export interface RecipeDefinition<Written, Further, Made extends object> {
   readonly options: ZodType<Written>;
   /** May accept options that files cannot express, such as functions. */
   readonly make: (given: Written & Partial<Further>) => Made;
-  /** Old names of options, each with its current name. */
-  readonly aliases?: Readonly<Record<string, string>>;
 }
 
 interface Origin {
@@ -46,11 +43,9 @@ export function recipe<Written extends object, Made extends object, Further = un
   word,
   options,
   make,
-  aliases = {},
 }: RecipeDefinition<Written, Further, Made>): Builder<Written & Partial<Further>, Made> {
   type Options = Written & Partial<Further>;
-  const build = (written: Options): Made => {
-    const given = withCurrentNames(written, aliases);
+  const build = (given: Options): Made => {
     const made = make(given);
     origins.set(made, { word, options, given });
     return made;

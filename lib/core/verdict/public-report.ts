@@ -1,4 +1,4 @@
-// A report as users' programs see it: with the stored names, which released versions exported.
+// A report as users' programs see it: with the stored names, which the manual shows.
 import { EventLog } from '../history/event-log.ts';
 import type { Events, History, NonOperationType, OperationRecord } from '../history/events.ts';
 import type { Header } from '../history/format/header.ts';

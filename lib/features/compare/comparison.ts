@@ -7,7 +7,7 @@ import { duration } from '../../core/schema/duration.ts';
 import { file, relativeTo } from '../../core/schema/folder.ts';
 import type { Path } from '../../core/schema/path.ts';
 import { documentOf } from '../../scenario/files/document-of.ts';
-import { warnOfBareDurations } from '../../scenario/files/problems/bare-durations.ts';
+import { bareDurations } from '../../scenario/files/problems/bare-durations.ts';
 import { schemaProblems } from '../../scenario/files/problems/from-schema.ts';
 import type { Problem } from '../../scenario/files/problems/problem.ts';
 import { readScenario } from '../../scenario/files/read-scenario.ts';
@@ -108,13 +108,13 @@ export function readComparison(references: readonly string[]): Comparison {
   }
   const path = first === BUILT_IN || more.length > 0 ? builtIn : first;
   const kind = { what: 'a comparison file', hint };
-  const { value, refuse, placeOf } = readYamlFile(path, kind);
+  const { value, refuse } = readYamlFile(path, kind);
   const { workload, faults } = Object(readYamlFile(builtIn, kind).value);
   const given = { title: basename(path), workload, faults, ...Object(value) };
   if (more.length > 0) {
     Object.assign(given, { title: references.join(', '), topologies: ofFiles(references) });
   }
-  const problems: Problem[] = [];
+  const problems: Problem[] = [...bareDurations(comparisonSchema(), given)];
   const comparison = relativeTo(dirname(resolve(path)), () => {
     const { data, error } = comparisonSchema().safeParse(given);
     if (data === undefined) throw refuse(schemaProblems(comparisonSchema(), given, error.issues));
@@ -124,7 +124,6 @@ export function readComparison(references: readonly string[]): Comparison {
     return { title: data.title, candidates };
   });
   if (problems.length > 0) throw refuse(problems);
-  warnOfBareDurations(comparisonSchema(), value, placeOf);
   return comparison;
 }
 

@@ -8,7 +8,7 @@ import { measures } from '../../judge/measures/index.ts';
 import { readHistoryFile } from '../../run/recording/history-file.ts';
 import { namedScenarios } from '../../run/selection/from-arguments.ts';
 import { savedScenarioPath } from '../../run/selection/save.ts';
-import { readScenario } from '../../scenario/files/read-scenario.ts';
+import { readStoredScenario } from '../../scenario/files/read-scenario.ts';
 import { parseReplay, type RunArguments } from './parse-command.ts';
 
 /** A finished run, with everything that is needed to repeat it. */
@@ -55,7 +55,7 @@ async function scenarioOf(
   { scenario: name, suites }: RunArguments,
 ): Promise<Pick<StoredRun, 'scenario' | 'from'>> {
   const kept = savedScenarioPath(folder);
-  if (existsSync(kept)) return { scenario: readScenario(kept), from: 'kept' };
+  if (existsSync(kept)) return { scenario: readStoredScenario(kept), from: 'kept' };
   const isFile = name !== header.scenario;
   try {
     const [scenario] = await namedScenarios([name], suites);

@@ -50,14 +50,13 @@ function whyNoTarget({ t, target }: EventOf<'injection'>, { events }: History): 
 }
 
 function remedyFor(
-  { remedy, alreadyDown, tooSlow, checkFailed, observed }: Proof,
+  { remedy, alreadyDown, tooSlow, checkFailed }: Proof,
   { fault }: EventOf<'injection'>,
 ): string {
   if (alreadyDown)
     return 'The service was already down. Choose another target, or use `at: after recovery`.';
   if (tooSlow)
     return 'The host was too slow to measure it. Repeat the run on a host with idle CPUs.';
-  // The histories of version 1.0.0 and before have only the words.
-  if (checkFailed ?? observed.startsWith('the check failed')) return REPEAT;
+  if (checkFailed) return REPEAT;
   return remedy ?? FAULT_REMEDIES[fault] ?? REPEAT;
 }

@@ -1,4 +1,3 @@
-import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Header } from '../../core/history/format/header.ts';
 import type { Subject } from '../../core/verdict/measure.ts';
@@ -13,8 +12,6 @@ export interface RecoveryOptions {
   readonly workload?: string;
   /** Only this fault of the schedule, numbered from 1 as in reports. */
   readonly fault?: number;
-  /** @deprecated The old name of `fault`. */
-  readonly blow?: number;
 }
 
 /**
@@ -23,9 +20,8 @@ export interface RecoveryOptions {
  */
 export function subjectFilter(
   { workloads, schedule }: Header,
-  options: RecoveryOptions,
+  { workload: name, fault }: RecoveryOptions,
 ): (subject: Subject) => boolean {
-  const { workload: name, fault } = withCurrentNames(options, ALIASES.matcher);
   const workload = workloads.find((candidate) => candidate.name === name);
   if (name !== undefined && workload === undefined) {
     throw new UsageError(`expected the name of a workload, found '${name}'`, {

@@ -47,7 +47,7 @@ test.each([
   const check = () => checkFinalReads(scenario(one));
   expect(check).toThrow(UsageError);
   expect(check).toThrow(
-    `${name} of set cannot be measured: it needs a final read of each node, and toy has no vocabularies.set.readAll`,
+    `${name} of set cannot be measured: it needs a final read of each node, and toy has no dataModels.set.readAll`,
   );
 });
 

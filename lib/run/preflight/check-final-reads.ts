@@ -23,7 +23,7 @@ export function checkFinalReads(scenario: Scenario): void {
     const measure = facts && measureOfReads(facts, header);
     if (measure === undefined) continue;
     throw new UsageError(
-      `${measure.name} of ${name} cannot be measured: it needs a final read of each node, and ${system} has no vocabularies.${dataModel}.readAll`,
+      `${measure.name} of ${name} cannot be measured: it needs a final read of each node, and ${system} has no dataModels.${dataModel}.readAll`,
       {
         hint: `Add readAll to the definition of ${system}, or remove the assertion on ${measure.name} for ${name}.`,
       },

@@ -1,4 +1,3 @@
-import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { packageFolder } from '../../core/package-folder.ts';
@@ -43,9 +42,7 @@ export function changedScenario(
   const after: WrittenDocument = {
     ...before,
     topology: withOptions(before.topology, topology),
-    workloads: before.workloads.map((one) =>
-      withOptions(one, withCurrentNames(workloads[chosenName(one)] ?? {}, ALIASES.workload)),
-    ),
+    workloads: before.workloads.map((one) => withOptions(one, workloads[chosenName(one)] ?? {})),
   };
   return { before: yamlOf(before), after: yamlOf(after) };
 }

@@ -80,7 +80,7 @@ test('every measure can have a limit', () => {
 const assertionsOfSuites = readFileSync(
   join(packageFolder, 'lib', 'judge', 'measures', 'assertions.ts'),
   'utf8',
-).matchAll(/^export const (\w+): Expectation/gm);
+).matchAll(/^export const (\w+): Assertion/gm);
 
 test.each([...assertionsOfSuites].map(([, name = '']) => name))(
   'files have a name for %s',

@@ -45,7 +45,7 @@ expect:
   - nothing-lost
   - two-primaries.never
   - { measure: rto.all, atMost: 9.5s, ofFault: 2, ofWorkload: set, ofSystem: galera }
-  - { measure: latency.after, atMost: 20 }
+  - { measure: latency.after, atMost: 20ms }
   - { measure: unavailability, atMost: 0.5 }
 timing: { stabilityMs: 2s }
 `;
@@ -202,7 +202,7 @@ test.each<[string, string, string]>([
   [
     'an invalid duration',
     injection('{ kill: { downFor: ten } }', 'one'),
-    "7:31: schedule[0].fault.kill.downFor: expected a duration such as '10s', '250ms' or '1m30s', or a number of ms, found 'ten'",
+    "7:31: schedule[0].fault.kill.downFor: expected a duration such as '10s', '250ms' or '1m30s', found 'ten'",
   ],
   [
     'a negative duration',

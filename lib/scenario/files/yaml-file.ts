@@ -1,7 +1,7 @@
 import { dirname } from 'node:path';
 import { readText } from '../../configuration/text/read.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
-import { formatPath, type Path } from '../../core/schema/path.ts';
+import { formatPath } from '../../core/schema/path.ts';
 import { invisibleCharacters } from '../../core/text/invisible-characters.ts';
 import { ownProductsHint } from './problems/own-products-hint.ts';
 import type { Problem } from './problems/problem.ts';
@@ -15,8 +15,6 @@ export interface KindOfFile {
 
 export interface YamlFile {
   readonly value: unknown;
-  /** Such as `a.yaml:3:9: timing.steadyMs`. */
-  readonly placeOf: (path: Path) => string;
   /** The error for problems of the value, each with its line in the file. */
   readonly refuse: (problems: readonly Problem[], hint?: string) => UsageError;
 }
@@ -31,10 +29,6 @@ export function readYamlFile(path: string, kind: KindOfFile): YamlFile {
   }
   return {
     value: parsed.value,
-    placeOf: (where) => {
-      const { line, column } = parsed.placeOf({ path: where });
-      return `${path}:${line}:${column}: ${formatPath(where)}`;
-    },
     refuse: (problems, hint = kind.hint) => refused(path, problems, parsed, text, hint),
   };
 }

@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { seededRandom } from '../../core/async/random.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import { duration } from '../../core/schema/duration.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   accounts: z.int().exactOptional().describe('How many accounts there are. Default: 8.'),
@@ -35,7 +36,7 @@ const optionsSchema = loadOptions.extend({
  * By default there are eight accounts, so that transfers often conflict, and every fourth operation
  * is a read.
  */
-export const bank = workloadRecipe({ word: 'bank', options: optionsSchema, make: transfers });
+export const bank = recipe({ word: 'bank', options: optionsSchema, make: transfers });
 
 function transfers({
   accounts = 8,

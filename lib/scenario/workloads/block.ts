@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Operation } from '../../core/model/system.ts';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 import { objects } from './objects.ts';
 
 const BLOCKS_PER_MIB = 256;
@@ -38,7 +39,7 @@ const optionsSchema = loadOptions.extend({
  *
  * By default each of 20 blocks is in its own RBD object (4 MiB), and every write is flushed.
  */
-export const block = workloadRecipe({ word: 'block', options: optionsSchema, make: wholeBlocks });
+export const block = recipe({ word: 'block', options: optionsSchema, make: wholeBlocks });
 
 function wholeBlocks({
   blocks = 20,

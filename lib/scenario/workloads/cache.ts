@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import { seededRandom } from '../../core/async/random.ts';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   keys: z.int().exactOptional().describe('How many entries there are. Default: 25.'),
@@ -16,7 +17,7 @@ const optionsSchema = loadOptions.extend({
  * Operations cycle through the keys, so the time between two operations on one key is known. The
  * default 25 keys and 6 clients have no common factor, so every client uses every key.
  */
-export const cache = workloadRecipe({ word: 'cache', options: optionsSchema, make: entries });
+export const cache = recipe({ word: 'cache', options: optionsSchema, make: entries });
 
 function entries({
   keys = 25,

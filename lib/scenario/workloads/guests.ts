@@ -1,12 +1,13 @@
 import { z } from 'zod';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 /**
  * Checks a guest on each compute host twice a second. A check is good if every guest runs on some
  * host.
  */
-export const guests = workloadRecipe({
+export const guests = recipe({
   word: 'guests',
   options: loadOptions.extend({
     disk: z

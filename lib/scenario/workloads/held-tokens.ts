@@ -1,9 +1,10 @@
 import type { Workload } from '../../core/model/workload.ts';
 import { duration } from '../../core/schema/duration.ts';
-import { KEYSTONE_TIMEOUT_MS, load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { KEYSTONE_TIMEOUT_MS, load, loadOptions } from './load.ts';
 
 /** Gets a token, and uses one that it got earlier, as a long upload or a migration does. */
-export const heldTokens = workloadRecipe({
+export const heldTokens = recipe({
   word: 'held-tokens',
   options: loadOptions.extend({
     heldFor: duration

@@ -19,10 +19,10 @@ test.each([
 );
 
 test('they accept the common load options', () => {
-  const options = { name: 'mine', on: 'elsewhere', ratePerSecond: 7, lanes: 2, deadlineMs: 300 };
+  const options = { name: 'mine', on: 'elsewhere', ratePerSecond: 7, clients: 2, deadlineMs: 300 };
   for (const workload of [projects(options), tokens(options), logins(options)]) {
-    const { on, ...others } = options;
-    expect(workload).toMatchObject({ ...others, system: on });
+    const { on, clients, ...others } = options;
+    expect(workload).toMatchObject({ ...others, system: on, lanes: clients });
   }
   expect(tokens({ timeoutMs: 800 })).toMatchObject({ timeoutMs: 800 });
 });

@@ -1,8 +1,9 @@
 import type { Workload } from '../../core/model/workload.ts';
-import { type LoadOptions, load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { type LoadOptions, load, loadOptions } from './load.ts';
 
 /** A guest asks for its DHCP lease once a second. The result is the address of the server that granted it. */
-export const leases = workloadRecipe({
+export const leases = recipe({
   word: 'leases',
   options: loadOptions,
   make: (options: LoadOptions): Workload =>

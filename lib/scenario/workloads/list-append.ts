@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { seededRandom } from '../../core/async/random.ts';
 import type { Workload } from '../../core/model/workload.ts';
+import { recipe } from '../../core/schema/recipe.ts';
 import { isolationLevels } from '../../core/verdict/isolation-level.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   isolation: z
@@ -30,7 +31,7 @@ const LONGEST = 4;
  * By default eight lists are used for 2.5 s. A read returns a whole list, which grows to about 40
  * numbers.
  */
-export const listAppend = workloadRecipe({
+export const listAppend = recipe({
   word: 'list-append',
   options: optionsSchema,
   make: transactions,

@@ -1,9 +1,7 @@
 import { z } from 'zod';
-import { ALIASES, deprecated } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { MAX_LOAD, type Workload } from '../../core/model/workload.ts';
 import { duration } from '../../core/schema/duration.ts';
-import { recipe } from '../../core/schema/recipe.ts';
 
 /** The options that every workload accepts. */
 export const loadOptions = z.strictObject({
@@ -33,7 +31,6 @@ export const loadOptions = z.strictObject({
     .positive()
     .exactOptional()
     .describe('How many clients share the rate. Default: 6 for most workloads.'),
-  lanes: z.int().positive().exactOptional().meta(deprecated(ALIASES.workload.lanes)),
   deadlineMs: duration
     .exactOptional()
     .describe(
@@ -45,10 +42,6 @@ export const loadOptions = z.strictObject({
 });
 
 export type LoadOptions = z.output<typeof loadOptions>;
-
-/** Defines a workload for suites and scenario files. It also accepts the old names of options. */
-export const workloadRecipe: typeof recipe = (definition) =>
-  recipe({ ...definition, aliases: ALIASES.workload });
 
 /**
  * How long a Keystone client waits for a response. A response after the deadline still counts as

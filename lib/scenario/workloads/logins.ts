@@ -1,12 +1,13 @@
 import type { Workload } from '../../core/model/workload.ts';
-import { KEYSTONE_TIMEOUT_MS, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { KEYSTONE_TIMEOUT_MS, loadOptions } from './load.ts';
 import { requests } from './requests.ts';
 
 /**
  * Logs in with a password. Each login costs Keystone 0.2 s of CPU (bcrypt), so there is only one
  * per second, and recovery times have that resolution.
  */
-export const logins = workloadRecipe({
+export const logins = recipe({
   word: 'logins',
   options: loadOptions,
   make: (options): Workload =>

@@ -1,7 +1,8 @@
 import type { z } from 'zod';
 import type { Workload } from '../../core/model/workload.ts';
 import { duration } from '../../core/schema/duration.ts';
-import { type LoadOptions, load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { type LoadOptions, load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   lastsMs: duration
@@ -12,14 +13,14 @@ const optionsSchema = loadOptions.extend({
 });
 
 /** Raises one alert a second. Each must be notified once. It is good if that takes at most 6 s. */
-export const alerts = workloadRecipe({
+export const alerts = recipe({
   word: 'alerts',
   options: optionsSchema,
   make: series('alerts', 30_000, { ratePerSecond: 1, deadlineMs: 6_000, timeoutMs: 45_000 }),
 });
 
 /** Shows two new series a second to the scrapers. At least one server must keep each. */
-export const samples = workloadRecipe({
+export const samples = recipe({
   word: 'samples',
   options: optionsSchema,
   make: series('samples', 2_000, { ratePerSecond: 2, deadlineMs: 3_000 }),

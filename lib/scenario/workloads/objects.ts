@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { seededRandom } from '../../core/async/random.ts';
 import type { Operation } from '../../core/model/system.ts';
 import { USUAL_OBJECTS, type Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 /** It shares no factor with the number of names, so that each name still has its turns. */
 const NEW_OBJECT_EVERY = 11;
@@ -35,7 +36,7 @@ const optionsSchema = loadOptions.extend({
  * overlap. A later write would hide a loss, so every eleventh write creates an object that is never
  * overwritten.
  */
-export const objects = workloadRecipe({
+export const objects = recipe({
   word: 'objects',
   options: optionsSchema,
   make: wholeObjects,

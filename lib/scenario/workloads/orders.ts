@@ -1,29 +1,30 @@
 import type { Workload } from '../../core/model/workload.ts';
-import { type LoadOptions, load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { type LoadOptions, load, loadOptions } from './load.ts';
 
 /** Starts servers. An operation is good when its server is ACTIVE. */
-export const servers = workloadRecipe({
+export const servers = recipe({
   word: 'servers',
   options: loadOptions,
   make: orders('servers', 'nova-api'),
 });
 
 /** Creates volumes. An operation is good when its volume is available. */
-export const volumes = workloadRecipe({
+export const volumes = recipe({
   word: 'volumes',
   options: loadOptions,
   make: orders('volumes', 'cinder-api'),
 });
 
 /** Creates network ports. */
-export const ports = workloadRecipe({
+export const ports = recipe({
   word: 'ports',
   options: loadOptions,
   make: orders('ports', 'neutron-api'),
 });
 
 /** Uploads images. An operation is good when its image was read back byte for byte. */
-export const images = workloadRecipe({
+export const images = recipe({
   word: 'images',
   options: loadOptions,
   make: orders('images', 'glance-api'),
@@ -33,7 +34,7 @@ export const images = workloadRecipe({
  * Uploads an image to Glance, clones a volume and a server's disk from it, takes a snapshot, backs the
  * volume up and restores it. An operation is good when all of them have the right content.
  */
-export const backups = workloadRecipe({
+export const backups = recipe({
   word: 'backups',
   options: loadOptions,
   make: (options: LoadOptions): Workload =>

@@ -1,5 +1,6 @@
 import type { Workload } from '../../core/model/workload.ts';
-import { KEYSTONE_TIMEOUT_MS, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { KEYSTONE_TIMEOUT_MS } from './load.ts';
 import { set, setOptions } from './set.ts';
 
 /**
@@ -9,7 +10,7 @@ import { set, setOptions } from './set.ts';
  * A request costs Keystone 15 to 60 ms of CPU, so the rate is low, and projects are listed only at
  * the end.
  */
-export const projects = workloadRecipe({
+export const projects = recipe({
   word: 'projects',
   options: setOptions,
   make: (options): Workload =>

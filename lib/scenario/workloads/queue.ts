@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   receiveEvery: z
@@ -23,7 +24,7 @@ const optionsSchema = loadOptions.extend({
  * up, and catch up after an outage. Four of the six clients send and two receive, so that ordering
  * can be checked per producer and consumer.
  */
-export const queue = workloadRecipe({ word: 'queue', options: optionsSchema, make: messages });
+export const queue = recipe({ word: 'queue', options: optionsSchema, make: messages });
 
 function messages({ receiveEvery = 3, kib, ...options }: z.output<typeof optionsSchema>): Workload {
   const receives = (id: number) => id % receiveEvery === receiveEvery - 1;

@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { seededRandom } from '../../core/async/random.ts';
 import type { Operation } from '../../core/model/system.ts';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   keys: z.int().exactOptional().describe('How many registers are in use at one time. Default: 5.'),
@@ -22,7 +23,7 @@ const optionsSchema = loadOptions.extend({
  * registers are used for 5 s, because the check may take time exponential in the operations on one
  * register.
  */
-export const register = workloadRecipe({
+export const register = recipe({
   word: 'register',
   options: optionsSchema,
   make: registers,

@@ -2,7 +2,8 @@ import { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../../core/cluster/attached-project.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Workload } from '../../core/model/workload.ts';
-import { cautiousRate, load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { cautiousRate, load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   path: z
@@ -37,7 +38,7 @@ const optionsSchema = loadOptions.extend({
  * Sends the same HTTP request repeatedly, through a proxy, to a virtual IP or to a URL. It stores
  * no data.
  */
-export const requests = workloadRecipe({ word: 'requests', options: optionsSchema, make: gets });
+export const requests = recipe({ word: 'requests', options: optionsSchema, make: gets });
 
 function gets({
   path = null,

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 const EXCHANGE_TYPES = ['direct', 'fanout', 'topic', 'headers'] as const;
 
@@ -79,7 +80,7 @@ const optionsSchema = loadOptions.extend({
  * Publishes numbered messages to exchanges. A confirmed message must be in every queue that its
  * bindings select, and no message may be in any other.
  */
-export const routing = workloadRecipe({ word: 'routing', options: optionsSchema, make: routed });
+export const routing = recipe({ word: 'routing', options: optionsSchema, make: routed });
 
 function routed({
   exchanges: types = EXCHANGE_TYPES,

@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import type { Operation } from '../../core/model/system.ts';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   castEvery: z
@@ -27,7 +28,7 @@ const optionsSchema = loadOptions.extend({
  * By default there are three callers for each of two servers, and each caller sends all three
  * kinds.
  */
-export const rpc = workloadRecipe({ word: 'rpc', options: optionsSchema, make: procedures });
+export const rpc = recipe({ word: 'rpc', options: optionsSchema, make: procedures });
 
 function procedures({
   castEvery = 5,

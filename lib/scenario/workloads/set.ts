@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Workload } from '../../core/model/workload.ts';
-import { load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { load, loadOptions } from './load.ts';
 
 export const setOptions = loadOptions.extend({
   readEvery: z
@@ -17,7 +18,7 @@ export const setOptions = loadOptions.extend({
  *
  * By default there is one read every 5 s, because a read returns the whole set.
  */
-export const set = workloadRecipe({ word: 'set', options: setOptions, make: adds });
+export const set = recipe({ word: 'set', options: setOptions, make: adds });
 
 function adds({ readEvery = 499, ...options }: z.output<typeof setOptions>): Workload {
   const reads = (id: number) => readEvery > 0 && id % readEvery === readEvery - 1;

@@ -2,7 +2,8 @@ import type { z } from 'zod';
 import { ATTACHED_SYSTEM } from '../../core/cluster/attached-project.ts';
 import type { Workload } from '../../core/model/workload.ts';
 import { addressLike } from '../../core/schema/address.ts';
-import { cautiousRate, load, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { cautiousRate, load, loadOptions } from './load.ts';
 
 const optionsSchema = loadOptions.extend({
   port: addressLike(/^[^\s:]+:\d{1,5}$/, 'expected a service and a port, such as web:80').describe(
@@ -11,7 +12,7 @@ const optionsSchema = loadOptions.extend({
 });
 
 /** Connects to one port and disconnects. It sends and stores no data. */
-export const tcp = workloadRecipe({ word: 'tcp', options: optionsSchema, make: connects });
+export const tcp = recipe({ word: 'tcp', options: optionsSchema, make: connects });
 
 function connects({ port, ...options }: z.output<typeof optionsSchema>): Workload {
   return load(

@@ -1,12 +1,13 @@
 import type { Workload } from '../../core/model/workload.ts';
-import { KEYSTONE_TIMEOUT_MS, loadOptions, workloadRecipe } from './load.ts';
+import { recipe } from '../../core/schema/recipe.ts';
+import { KEYSTONE_TIMEOUT_MS, loadOptions } from './load.ts';
 import { requests } from './requests.ts';
 
 /**
  * Validates a token with Keystone, as every OpenStack service does for each request. This tests the
  * read path, including the cache. It stores no data.
  */
-export const tokens = workloadRecipe({
+export const tokens = recipe({
   word: 'tokens',
   options: loadOptions,
   make: (options): Workload =>

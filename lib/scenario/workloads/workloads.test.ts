@@ -63,11 +63,14 @@ test.each(all)('%s accepts the common load options', (_, make) => {
   const options = {
     name: 'mine',
     ratePerSecond: 7,
-    lanes: 2,
     deadlineMs: 300,
     timeoutMs: 400,
   };
-  expect(make({ ...options, on: 'elsewhere' })).toMatchObject({ ...options, system: 'elsewhere' });
+  expect(make({ ...options, clients: 2, on: 'elsewhere' })).toMatchObject({
+    ...options,
+    lanes: 2,
+    system: 'elsewhere',
+  });
   expect(make({ deadlineMs: 300 })).toMatchObject({ timeoutMs: 300 });
 });
 

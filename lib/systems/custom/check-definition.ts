@@ -7,7 +7,7 @@ import { packageFolder } from '../../core/package-folder.ts';
 import { keysAt } from '../../core/schema/keys.ts';
 import { nearest } from '../../core/text/suggest.ts';
 import { dataModels } from '../../scenario/workloads/data-models.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 
 const functionSchema = z.custom<unknown>((value) => typeof value === 'function', {
   error: ({ input }) =>
@@ -86,7 +86,7 @@ const schema = z.strictObject({
  * Validates the argument of `defineProduct`, because the command line loads TypeScript without type
  * checking. Reports all errors at once.
  */
-export function checkDefinition(definition: Definition): void {
+export function checkDefinition(definition: ProductDefinition): void {
   const { success, error } = schema.safeParse(definition);
   if (success) return;
   const problems = error.issues.map((issue) => {

@@ -15,7 +15,7 @@ import { parseTopology } from '../../scenario/files/parse-parts.ts';
 import { register } from '../../scenario/workloads/register.ts';
 import { forgetOwnProducts } from '../index.ts';
 import { defineProduct } from './define-product.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { defaultRedundancy, duringStartup, watchNode } from './watch.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'blackstart-own-'));
@@ -26,7 +26,7 @@ afterAll(() => {
 writeFileSync(join(folder, 'mine.conf'), '# seconds\nelection = "2"\n');
 writeFileSync(join(folder, 'Dockerfile'), 'ARG BASE\nFROM $BASE\n');
 
-const least: Definition = {
+const least: ProductDefinition = {
   name: 'mine',
   image: folder,
   port: 1,
@@ -55,7 +55,7 @@ test('all errors in a definition are reported at once, before anything is starte
     data: ['var/lib/mine'],
     survives: { expect: [] },
   };
-  const define = () => defineProduct(wrong as unknown as Definition);
+  const define = () => defineProduct(wrong as unknown as ProductDefinition);
   for (const words of [
     'image: expected a folder with a Dockerfile, found none in /nowhere',
     'port: ',
@@ -74,7 +74,7 @@ test('all errors in a definition are reported at once, before anything is starte
 test('an unknown field is reported with a suggestion', () => {
   const asking = { execute: async () => ({ type: 'ok' }), readall: async () => [] };
   const misspelt = { ...least, dta: ['/var/lib/mine'], dataModels: { set: asking } };
-  const define = () => defineProduct(misspelt as unknown as Definition);
+  const define = () => defineProduct(misspelt as unknown as ProductDefinition);
   expect(define).toThrow('"dta"; did you mean data?');
   expect(define).toThrow('dataModels.set: Unrecognized key: "readall"; did you mean readAll?');
 });
@@ -140,7 +140,7 @@ test('files are rejected for a product without config', () => {
 
 test('a node that throws, or takes too long, is unreachable', async () => {
   const node = { name: 'mine-1', address: '127.0.0.1' } as Machine;
-  const polls: Definition['poll'][] = [
+  const polls: ProductDefinition['poll'][] = [
     async () => {
       throw new Error('refused');
     },
@@ -220,9 +220,4 @@ test.each([
   ['nodes without roles', seen('none', 'none', 'none'), true],
 ])('redundancy with %s', (_, observations, full) => {
   expect(defaultRedundancy(observations).full).toBe(full);
-});
-
-test('a name that was free in a release stays free, although it is built in now', () => {
-  defineProduct({ ...least, name: 'mongodb', nodes: 1 });
-  expect(parseTopology('mongodb').machines).toHaveLength(1);
 });

@@ -1,6 +1,5 @@
 import { relative } from 'node:path';
 import { z } from 'zod';
-import { ALIASES, withCurrentNames } from '../../core/aliases.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import { userLocationOf } from '../../core/errors/source-location.ts';
 import type { ServicePlan, Topology } from '../../core/model/topology.ts';
@@ -8,7 +7,7 @@ import { folder, folders } from '../../core/schema/folder.ts';
 import { type Builder, recipe } from '../../core/schema/recipe.ts';
 import { addProduct } from '../index.ts';
 import { checkDefinition, pathOf } from './check-definition.ts';
-import type { Definition, ProductDefinition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { withErrorContext } from './error-context.ts';
 import { promiseOf } from './guarantees.ts';
 import { lineBasedFiles } from './parse.ts';
@@ -38,9 +37,8 @@ export interface OwnOptions {
  * @throws UsageError if the definition is invalid (all errors are listed), or if its name is taken
  */
 export function defineProduct(given: ProductDefinition): Builder<OwnOptions, Topology> {
-  const current = withCurrentNames(given, ALIASES.product) as Definition;
-  checkDefinition(current);
-  const definition = withErrorContext(current);
+  checkDefinition(given);
+  const definition = withErrorContext(given);
   const { name, config, failover, survives } = definition;
   const topology = recipe({
     word: name,
@@ -64,7 +62,7 @@ const lacksSurvives = (name: string): string =>
   `the definition of ${name} has no 'survives'. It defines the load on ${name} while a search injects faults into one machine after another (workloads), and the assertions that must still hold (expect)`;
 
 function topologyOf(
-  definition: Definition,
+  definition: ProductDefinition,
   { nodes = definition.nodes ?? 3, config, overlays = [] }: OwnOptions,
 ): Topology {
   const { name } = definition;
@@ -91,7 +89,7 @@ function topologyOf(
 }
 
 function planOf(
-  definition: Definition,
+  definition: ProductDefinition,
   folderOfFiles: string | undefined,
   overlays: readonly string[],
 ): ServicePlan {

@@ -1,4 +1,3 @@
-import type { OrOldName } from '../../core/aliases.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import type { Assertion } from '../../core/history/format/assertion.ts';
 import type { DataModelClient, NodeStatus } from '../../core/model/custom-product.ts';
@@ -34,7 +33,7 @@ export interface Survival {
 }
 
 /** A custom product: what Blackstart needs to start it, send it load and poll its status. */
-export interface Definition {
+export interface ProductDefinition {
   /**
    * Its name in topologies, workloads and reports. Its machines have this name followed by a
    * number.
@@ -97,8 +96,3 @@ export interface Definition {
    */
   readonly survives?: Survival;
 }
-
-/** The argument of `defineProduct`: a `Definition`, whose keys may have their old names. */
-export type ProductDefinition = Omit<Definition, 'poll' | 'dataModels'> &
-  OrOldName<Definition, 'look', 'poll'> &
-  OrOldName<Definition, 'vocabularies', 'dataModels'>;

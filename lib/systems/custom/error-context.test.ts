@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import { HarnessError, UsageError } from '../../core/errors/errors.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { withErrorContext } from './error-context.ts';
 import { reasonOf } from './error-reason.ts';
 
@@ -29,7 +29,7 @@ const node = { name: 'theirs-1', address: '127.0.0.1' };
 const { signal } = new AbortController();
 const operation = { f: 'read', value: null };
 
-const definition = (changed: Partial<Definition>): Definition =>
+const definition = (changed: Partial<ProductDefinition>): ProductDefinition =>
   withErrorContext({
     name: 'theirs',
     image: folder,

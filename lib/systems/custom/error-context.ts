@@ -2,7 +2,7 @@ import type { ZodType } from 'zod';
 import { HarnessError } from '../../core/errors/errors.ts';
 import { userLocationOf } from '../../core/errors/source-location.ts';
 import type { DataModelClient } from '../../core/model/custom-product.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { reasonOf } from './error-reason.ts';
 import {
   type DefinitionFunction,
@@ -17,7 +17,7 @@ import { isMisreading } from './startup-checks.ts';
  * Wraps a definition's functions, so that their errors name the product, the function and the
  * location in the user's file.
  */
-export function withErrorContext(definition: Definition): Definition {
+export function withErrorContext(definition: ProductDefinition): ProductDefinition {
   const { name: product, poll, redundancy, failover, dataModels } = definition;
   const definedAt = userLocationOf(new Error(product));
   const part = (name: string): DefinitionFunction => ({ product, name, definedAt });
@@ -91,7 +91,7 @@ const wrapRemote =
 
 /** Checks that the reported members are machine names, because they are compared between nodes. */
 const checkingMembers =
-  (part: DefinitionFunction, poll: Definition['poll']): Definition['poll'] =>
+  (part: DefinitionFunction, poll: ProductDefinition['poll']): ProductDefinition['poll'] =>
   async (node, all, signal) => {
     const reported = await poll(node, all, signal);
     const names = all.map(({ name }) => name);

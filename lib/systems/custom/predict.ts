@@ -1,12 +1,12 @@
 import { configTexts } from '../../configuration/text/read.ts';
 import { type Costs, costOfLeader } from '../../core/product/loss.ts';
 import { lastOf } from '../../core/product/parsed-setting.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { readLines } from './parse.ts';
 
 /** Predicts the outage after the loss of the primary. A graceful shutdown may cause none. */
 export const costOfPrimary =
-  (failover: NonNullable<Definition['failover']>): Costs['of'] =>
+  (failover: NonNullable<ProductDefinition['failover']>): Costs['of'] =>
   (loss, { topology, layers }) => {
     if (loss.role === 'replica') return undefined;
     const hasFiles = topology.machines.some(({ services }) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { HarnessError } from '../../core/errors/errors.ts';
 import { virtualClock } from '../../platforms/simulated/virtual-clock.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { withStartupChecks } from './startup-checks.ts';
 
 const node = { name: 'mine-1', address: '127.0.0.1' };
@@ -12,7 +12,7 @@ const readsWrongly = async () => {
 };
 
 /** Polls every 100 ms for this long, and continues after errors. */
-async function pollFor(ms: number, poll: Definition['poll']) {
+async function pollFor(ms: number, poll: ProductDefinition['poll']) {
   const clock = virtualClock();
   const reported: string[] = [];
   const progress = (line: string) => reported.push(line);
@@ -31,11 +31,14 @@ async function pollFor(ms: number, poll: Definition['poll']) {
 }
 
 test('a TypeError in `poll` is reported at once, and aborts startup if it persists', async () => {
-  const soon = await pollFor(200, readsWrongly as Definition['poll']);
+  const soon = await pollFor(200, readsWrongly as ProductDefinition['poll']);
   const words = /^mine: its poll failed.*: Cannot read properties of undefined \(reading 'id'\)$/;
   expect(soon).toMatchObject({ reported: [expect.stringMatching(words)], full: false });
   expect(soon.thrown).not.toBeInstanceOf(HarnessError);
-  const { reported, thrown, after } = await pollFor(60_000, readsWrongly as Definition['poll']);
+  const { reported, thrown, after } = await pollFor(
+    60_000,
+    readsWrongly as ProductDefinition['poll'],
+  );
   expect(reported).toHaveLength(1);
   expect(thrown).toMatchObject({ code: 'USAGE', message: expect.stringMatching(words) });
   expect(after).toBeLessThan(11_000);

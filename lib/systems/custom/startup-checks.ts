@@ -1,6 +1,6 @@
 import type { Clock } from '../../core/async/clock.ts';
 import type { FormOptions, System } from '../../core/model/system.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { definitionError } from './errors.ts';
 
 /**
@@ -22,10 +22,10 @@ const MISREADS_FOR_MS = 10_000;
  * returns for the node without a status.
  */
 export function withStartupChecks(
-  { name, poll }: Pick<Definition, 'name' | 'poll'>,
+  { name, poll }: Pick<ProductDefinition, 'name' | 'poll'>,
   redundancy: System['redundancy'],
   { clock, progress }: { readonly clock: Pick<Clock, 'now'> } & Pick<FormOptions, 'progress'>,
-): Pick<Definition, 'poll'> & Pick<System, 'redundancy'> {
+): Pick<ProductDefinition, 'poll'> & Pick<System, 'redundancy'> {
   const misread = new Map<string, { readonly since: number; readonly message: string }>();
   return {
     poll: async (node, all, signal) => {

@@ -10,7 +10,7 @@ import {
 } from '../../core/model/forming.ts';
 import type { FormOptions, System } from '../../core/model/system.ts';
 import { customDataModel } from './client.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { untilPortAccepts } from './port.ts';
 import { withStartupChecks } from './startup-checks.ts';
 import { defaultRedundancy, duringStartup, watchNode, withReason } from './watch.ts';
@@ -19,7 +19,7 @@ const FORM_WITHIN_MS = 60_000;
 const STOP_WITHIN_MS = 20_000;
 
 /** The system of a custom product: how its nodes form a cluster, and how clients use them. */
-export function systemOf(definition: Definition): System {
+export function systemOf(definition: ProductDefinition): System {
   const { name, poll, dataModels } = definition;
   const redundancy = definition.redundancy ? withReason(definition.redundancy) : defaultRedundancy;
   const servicesOn = (machines: readonly Machine[]) => servicesOf(machines, name, [name]);

@@ -1,7 +1,7 @@
 import type { Host, Machine } from '../../core/cluster/machine.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Observation, Redundancy, System, Watcher } from '../../core/model/system.ts';
-import type { Definition } from './definition.ts';
+import type { ProductDefinition } from './definition.ts';
 import { failureOf, reasonOf } from './error-reason.ts';
 
 /** A slower response counts as no response. */
@@ -29,7 +29,7 @@ export function duringStartup(error: unknown): Observation {
 
 /** Watches one node by polling it with the definition's function. */
 export const watchNode =
-  (poll: Definition['poll'], otherwise = silent) =>
+  (poll: ProductDefinition['poll'], otherwise = silent) =>
   (machine: Machine, all: readonly Host[]): Watcher => ({
     observe: async () => {
       try {

@@ -5,5 +5,4 @@ import { mariadb } from './topology.ts';
 export const mariadbProduct: Product = {
   name: MARIADB,
   topology: mariadb,
-  yieldsName: true,
 };

@@ -5,5 +5,4 @@ import { mongodb } from './topology.ts';
 export const mongodbProduct: Product = {
   name: MONGODB,
   topology: mongodb,
-  yieldsName: true,
 };

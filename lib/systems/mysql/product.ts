@@ -5,5 +5,4 @@ import { mysql } from './topology.ts';
 export const mysqlProduct: Product = {
   name: MYSQL,
   topology: mysql,
-  yieldsName: true,
 };

@@ -5,5 +5,4 @@ import { neutron } from './topology.ts';
 export const neutronProduct: Product = {
   name: NEUTRON,
   topology: neutron,
-  yieldsName: true,
 };

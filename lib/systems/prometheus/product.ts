@@ -5,5 +5,4 @@ import { prometheus } from './topology.ts';
 export const prometheusProduct: Product = {
   name: PROMETHEUS,
   topology: prometheus,
-  yieldsName: true,
 };

@@ -5,5 +5,4 @@ import { swift } from './topology.ts';
 export const swiftProduct: Product = {
   name: SWIFT,
   topology: swift,
-  yieldsName: true,
 };

@@ -5,5 +5,4 @@ import { twemproxy } from './topology.ts';
 export const twemproxyProduct: Product = {
   name: TWEMPROXY,
   topology: twemproxy,
-  yieldsName: true,
 };

@@ -2,7 +2,6 @@ import { writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { assertConfigurable } from '../../../configuration/text/with-config.ts';
-import { ALIASES, withCurrentNames } from '../../../core/aliases.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
 import { fullScenario } from '../../../features/replay/current-set-up.ts';
@@ -45,7 +44,6 @@ export function sweepCommand(exit: (code: number) => void): Command {
       'which fault of the scenario to inject; the others are left out',
       atLeastOne,
     )
-    .addOption(new Option('--blow <number>').argParser(atLeastOne).hideHelp())
     .option(
       '--timer <name>',
       'the timer whose period is swept (default: one that affects the fault)',
@@ -68,7 +66,7 @@ export function sweepCommand(exit: (code: number) => void): Command {
     .option('--json', 'print the results as JSON')
     .addHelpText('after', EXAMPLES)
     .action(async (name: string, flags: SweepFlags) => {
-      const plan = await planned(name, withCurrentNames(flags, ALIASES.sweep));
+      const plan = await planned(name, flags);
       if (flags.json !== true) console.log(planConsole(plan));
       else if (flags.dryRun) console.log(JSON.stringify(planJson(plan), null, 2));
       if (flags.dryRun) return;

@@ -1,4 +1,3 @@
-import { ALIASES } from '../../../core/aliases.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
@@ -37,7 +36,7 @@ export const marginIn = (unit: Measure['unit'], margin: Margin): Margin =>
  */
 export function parseMargin(text: string): Margin {
   const words = text.split(',').map((part) => part.trim());
-  const parts = words.filter((word) => word !== 'noise' && !Object.hasOwn(ALIASES.margin, word));
+  const parts = words.filter((word) => word !== 'noise');
   const read = parts.map((part) => /^(\d+(?:\.\d+)?)\s*(%|ms|s)$/.exec(part));
   const units = read.map((match) => (match?.[2] === '%' ? '%' : 'ms'));
   if (read.some((match) => match === null) || new Set(units).size < units.length) {

@@ -103,7 +103,7 @@ test('a product that the suites define is known when the folders are read', asyn
     'suites/late.ts',
     `import { defineProduct } from '${entryPoint}';
 export const late = defineProduct({
-  ...{ name: 'late', image: '${folder}/image', port: 1, vocabularies: {}, look: async () => ({}) },
+  ...{ name: 'late', image: '${folder}/image', port: 1, dataModels: {}, poll: async () => ({}) },
   config: { folder: '${folder}/config', target: '/etc/late' },
 });
 export const none = { name: 'x', topology: late(), schedule: [] };

@@ -17,7 +17,7 @@ type Read = EventOf<'final-read'>;
 
 /** All nodes are equal at the end, because `b` was rebuilt before the given pass. */
 function afterRebuild(beforeRebuild: Read['beforeRebuild'], pass: Read['pass'] = 'live') {
-  const line = 'db needed an operator: rebuilt b from a dump of a';
+  const logged = { line: '', repair: { action: 'rebuilt b from a dump of a', rebuilt: 'b' } };
   const all = [0, 1, 2];
   const reads = finalReadEvents({ a: all, b: all, c: all }).map(
     (event): HistoryEvent =>
@@ -25,7 +25,7 @@ function afterRebuild(beforeRebuild: Read['beforeRebuild'], pass: Read['pass'] =
         ? { ...event, beforeRebuild }
         : event,
   );
-  const repair = { t: 1_000, type: 'log', machine: 'a', service: 'blackstart', line } as const;
+  const repair = { t: 1_000, type: 'log', machine: 'a', service: 'blackstart', ...logged } as const;
   const history = literalHistory([...probes, repair, ...reads]);
   return [lostWrites, phantoms, divergence].flatMap((measure) => measure.of(history));
 }

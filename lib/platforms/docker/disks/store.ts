@@ -1,6 +1,5 @@
 import type Docker from 'dockerode';
 import { z } from 'zod';
-import { ALIASES, withCurrentNames } from '../../../core/aliases.ts';
 import type { CacheLoss, CacheLossPolicy } from '../../../core/cluster/disk.ts';
 import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { Topology } from '../../../core/model/topology.ts';
@@ -32,7 +31,7 @@ export type DiskStoreMedium = 'memory' | 'disk';
 
 /** Reads BLACKSTART_DISK_STORE. The default is memory. */
 export function diskStoreMedium(env: Environment): DiskStoreMedium {
-  const wanted = withCurrentNames(env, ALIASES.environment)['BLACKSTART_DISK_STORE'] || 'memory';
+  const wanted = env['BLACKSTART_DISK_STORE'] || 'memory';
   if (wanted === 'memory' || wanted === 'disk') return wanted;
   throw new UsageError(`BLACKSTART_DISK_STORE: expected memory or disk, found '${wanted}'`, {
     hint: 'It sets where the disks of the machines are stored: `memory` is faster, `disk` uses no memory.',

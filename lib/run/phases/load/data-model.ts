@@ -33,6 +33,6 @@ export function dataModelOf(
   const known = Object.keys(system.dataModels);
   throw new UsageError(
     `workload ${name}: ${on} does not support the data model '${dataModel}' (supported: ${known.join(', ') || 'none'})`,
-    { hint: `A product of your own needs vocabularies.${dataModel} in its definition for that.` },
+    { hint: `A product of your own needs dataModels.${dataModel} in its definition for that.` },
   );
 }

@@ -1,22 +1,22 @@
 import type { z } from 'zod';
-import {
-  isDurationAt,
-  mayMeanSeconds,
-  warnOfBareDuration,
-} from '../../../core/schema/bare-durations.ts';
+import { isDurationAt } from '../../../core/schema/duration.ts';
 import { leavesOf, type Path, valueAt } from '../../../core/schema/path.ts';
 import { isDuration } from '../syntax/assertion.ts';
+import type { Problem } from './problem.ts';
 
-/** Warns of each small number that a valid document has for a duration, or for a limit on one. */
-export function warnOfBareDurations(
-  schema: z.ZodType,
-  document: unknown,
-  placeOf: (path: Path) => string,
-): void {
+/**
+ * The durations of a document, and the limits on durations, that have no unit: `lasts: 30` would be
+ * 30 ms. Zero needs none, and a key such as `delayMs` names it.
+ */
+export function bareDurations(schema: z.ZodType, document: unknown): readonly Problem[] {
   const isTimeLimit = (path: Path): boolean =>
     path.at(-1) === 'atMost' && isDuration(String(valueAt(document, path.with(-1, 'measure'))));
-  for (const [path, value] of leavesOf(document)) {
-    if (mayMeanSeconds(path, value) && (isDurationAt(schema, path) || isTimeLimit(path)))
-      warnOfBareDuration(placeOf(path), value, `${value}s or ${value}ms`);
-  }
+  return leavesOf(document)
+    .filter(([, value]) => typeof value === 'number' && value !== 0)
+    .filter(([path]) => !String(path.at(-1)).endsWith('Ms'))
+    .filter(([path]) => isDurationAt(schema, path) || isTimeLimit(path))
+    .map(([path, value]) => ({
+      path,
+      message: `expected a duration with a unit, such as ${value}s or ${value}ms, found ${value}`,
+    }));
 }

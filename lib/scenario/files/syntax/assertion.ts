@@ -1,6 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { ALIASES, deprecated, withCurrentNames } from '../../../core/aliases.ts';
 import {
   type Assertion,
   assertionSchema as assertionDataSchema,
@@ -72,7 +71,6 @@ export const assertionSchema = z.union(
         .min(1)
         .optional()
         .describe('Applies only to this fault of the schedule, counted from 1.'),
-      ofBlow: z.int().min(1).optional().meta(deprecated(ALIASES.assertion.ofBlow)),
       ofWorkload: z.string().optional().describe('Applies only to this workload.'),
       ofSystem: z.string().optional().describe('Applies only to this system.'),
       violatedInAtMost: z
@@ -103,10 +101,7 @@ export function assertionOf(entry: AssertionEntry): Assertion | string {
   if (typeof entry === 'string') {
     return namedAssertions.get(entry) ?? `there is no assertion named '${entry}'`;
   }
-  const { measure, ofFault, ofWorkload, ofSystem, violatedInAtMost, confidence } = withCurrentNames(
-    entry,
-    ALIASES.assertion,
-  );
+  const { measure, ofFault, ofWorkload, ofSystem, violatedInAtMost, confidence } = entry;
   const atMost = limitOf(entry);
   if (typeof atMost === 'string') return atMost;
   if (violatedInAtMost === undefined && confidence !== undefined)
@@ -133,9 +128,7 @@ function limitOf({ measure, atMost }: Exclude<AssertionEntry, string>): number |
   const unit = measures.find(({ name }) => name === measure)?.unit;
   if (unit !== 'ms') return `expected a number (${measure} is a ${unit}), found '${atMost}'`;
   const read = duration.safeParse(atMost);
-  return read.success
-    ? read.data
-    : `expected a duration such as '10s' or a number of ms, found '${atMost}'`;
+  return read.success ? read.data : `expected a duration such as '10s', found '${atMost}'`;
 }
 
 /** Converts an assertion to scenario file syntax. */

@@ -179,7 +179,7 @@ function rowsOf(
   prefix: string,
 ): readonly Row[] {
   return Object.entries(properties).flatMap(([key, property]) => {
-    if (typeof property === 'boolean' || property.deprecated) return [];
+    if (typeof property === 'boolean') return [];
     const name = `${prefix}${key}`;
     const { description = '' } = property;
     const isRequired = required.includes(key);
