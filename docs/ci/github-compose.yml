@@ -42,10 +42,9 @@ jobs:
           esac
           npm install --prefix "$RUNNER_TEMP/blackstart" --allow-git=all --allow-remote=all "$BLACKSTART_SOURCE"
           echo "$RUNNER_TEMP/blackstart/node_modules/.bin" >> "$GITHUB_PATH"
-      # Every verdict except `pass` fails the job. A change that leaves the project as it is passes without a run.
-      # `--accept shared` says that the change cannot alter pulled images or ignored files. Remove it if this job makes any.
+      # Every verdict except `pass` fails the job. A change of documentation passes without a run.
       - if: github.event_name == 'pull_request' || github.event_name == 'merge_group'
-        run: cd "$PROJECT" && env -u PROJECT blackstart gate --baseline "$BLACKSTART_BASELINE" --accept shared --budget 40m --reports "$GITHUB_WORKSPACE/reports"
+        run: cd "$PROJECT" && env -u PROJECT blackstart gate --baseline "$BLACKSTART_BASELINE" --budget 40m --reports "$GITHUB_WORKSPACE/reports"
       - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
         run: cd "$PROJECT" && env -u PROJECT blackstart run --reports "$GITHUB_WORKSPACE/reports"
       - uses: actions/upload-artifact@v7

@@ -41,9 +41,8 @@ blackstart-gate:
     # GitLab checks out the source branch without the target's newer commits. Merge them in, locally.
     - git fetch origin "$CI_MERGE_REQUEST_TARGET_BRANCH_NAME"
     - git -c user.name=ci -c user.email=ci@localhost merge --no-edit FETCH_HEAD
-    # Every verdict except `pass` fails the job. A change that leaves the project as it is passes without a run.
-    # `--accept shared` says that the change cannot alter pulled images or ignored files. Remove it if this job makes any.
-    - cd "$PROJECT" && env -u PROJECT blackstart gate --baseline FETCH_HEAD --accept shared --budget 40m --reports "$CI_PROJECT_DIR/reports"
+    # Every verdict except `pass` fails the job. A change of documentation passes without a run.
+    - cd "$PROJECT" && env -u PROJECT blackstart gate --baseline FETCH_HEAD --budget 40m --reports "$CI_PROJECT_DIR/reports"
 
 blackstart-run:
   extends: .blackstart

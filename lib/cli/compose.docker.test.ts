@@ -429,9 +429,9 @@ test('the gate passes only an identical project without a run, and shows no secr
     writeFileSync(join(cwd, name), change(readFileSync(join(cwd, name), 'utf8')));
   edit('README.md', () => 'new');
   edit('compose.yaml', (text) => `# a comment\n${text}`);
-  expect(await gate('--accept', 'shared')).toMatchObject({
+  expect(await gate()).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/^pass: .* are identical; accepted without a run: \.env/m),
+    stdout: expect.stringMatching(/^pass: no run is needed.*README\.md; not compared.*: \.env/m),
   });
 
   edit('start.sh', (text) => `# a comment\n${text}`);

@@ -86,12 +86,12 @@ test('a cluster keeps its images while the project is changed and built again', 
 });
 
 test('the gate starts no run for equal builds', async () => {
-  const gate = `${await project('equal')}; echo Hello > README; blackstart gate --baseline HEAD`;
+  const gate = `${await project('equal')}; blackstart gate --baseline HEAD`;
   expect(await engine.run(gate)).toEqual({
     code: 2,
     output: expect.stringContaining('no run would differ'),
   });
-  expect(await must(`${gate} --accept shared`)).toContain('its images are identical');
+  expect(await must(`${gate} --accept shared`)).toContain('is identical');
 });
 
 test('the gate fails a build that no longer flushes, and lists only that image', async () => {

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {
   copyFileSync,
@@ -18,6 +17,7 @@ import { monotonicClock } from '../core/async/clock.ts';
 import type { DeploymentPlatform } from '../core/deployment/platform.ts';
 import type { Checkout } from '../core/deployment/versions.ts';
 import { UsageError } from '../core/errors/errors.ts';
+import { commitOf, git, gitPaths } from './git.ts';
 import { addUnrecorded, unrecordedIn } from './unrecorded.ts';
 
 /** A checkout holds the project's secrets, so it is not kept among the reports, which CI uploads. */
@@ -37,13 +37,7 @@ export function checkOut(
   folder: string,
   { sharesUnrecorded }: Pick<DeploymentPlatform, 'sharesUnrecorded'> = {},
 ): Checkout {
-  const commit = git(folder, [
-    'rev-parse',
-    '--verify',
-    '--quiet',
-    '--end-of-options',
-    `${revision}^{commit}`,
-  ])?.trim();
+  const commit = commitOf(folder, revision);
   const top = git(folder, ['rev-parse', '--show-toplevel'])?.trim();
   if (commit === undefined || top === undefined) {
     throw new UsageError(`--baseline: expected a folder or a git revision, found '${revision}'`, {
@@ -86,7 +80,21 @@ export function checkOut(
   }
   keepOnlyRecent(place);
   const copy = copyIn(place);
-  return { folder: join(copy, relative(top, realpathSync(folder))), top, copy, borrowed, absent };
+  const own = join(copy, relative(top, realpathSync(folder)));
+  return { folder: own, commit, top, copy, borrowed, absent };
+}
+
+/** Those of these paths in the work tree that a checkout gets from it, or would get if they existed. */
+export function wouldBeBorrowed(paths: readonly string[], { top }: Checkout): readonly string[] {
+  if (paths.length === 0) return [];
+  const input = paths.join('\0');
+  const ignored = new Set(
+    gitPaths(top, ['check-ignore', '-z', '--stdin', '--no-index'], { input }),
+  );
+  const tracked = new Set(gitPaths(top, ['ls-files', '-z']).map((name) => join(top, name)));
+  return paths.filter(
+    (path) => (ignored.has(path) || basename(path) === '.env') && !tracked.has(path),
+  );
 }
 
 /** A commit of the repository, or of one of its submodules. */
@@ -135,8 +143,8 @@ function write({ path, commit, gitFolder }: Tree, copy: string): boolean {
   if (gitFolder === undefined) return true;
   const env = { GIT_DIR: gitFolder, GIT_WORK_TREE: folder, GIT_INDEX_FILE: `${copy}.index` };
   return (
-    git(folder, ['read-tree', commit], env) !== undefined &&
-    git(folder, ['checkout-index', '--all'], env) !== undefined
+    git(folder, ['read-tree', commit], { env }) !== undefined &&
+    git(folder, ['checkout-index', '--all'], { env }) !== undefined
   );
 }
 
@@ -144,14 +152,13 @@ function write({ path, commit, gitFolder }: Tree, copy: string): boolean {
 function untrackedIn(top: string): readonly string[] {
   if (!existsSync(join(top, '.git'))) return [];
   const list = (...words: string[]) =>
-    git(top, ['ls-files', '-z', '--others', '--exclude-standard', ...words])?.split('\0') ?? [];
+    gitPaths(top, ['ls-files', '-z', '--others', '--exclude-standard', ...words]);
   const all = [...list('--ignored', '--directory'), ...list('--', ':(glob)**/.env')];
-  return all.filter((path) => path !== '' && existsSync(join(top, path)));
+  return all.filter((path) => existsSync(join(top, path)));
 }
 
 const untrackedFolders = (top: string, tree: string): readonly string[] =>
-  (git(join(top, tree), ['ls-files', '-z', '--others', '--exclude-standard', '--directory']) ?? '')
-    .split('\0')
+  gitPaths(join(top, tree), ['ls-files', '-z', '--others', '--exclude-standard', '--directory'])
     .filter((path) => path.endsWith('/'))
     .map((path) => join(tree, path));
 
@@ -170,18 +177,4 @@ function keepOnlyRecent(used: string): void {
     const usedAt = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? now;
     if (now - usedAt > KEPT_MS) rmSync(path, { recursive: true, force: true });
   }
-}
-
-/** The output of git; undefined if it fails. */
-function git(
-  folder: string,
-  words: readonly string[],
-  env: Readonly<Record<string, string>> = {},
-): string | undefined {
-  const { status, stdout } = spawnSync('git', ['-C', folder, ...words], {
-    env: { ...process.env, ...env },
-    encoding: 'utf8',
-    maxBuffer: 2 ** 26,
-  });
-  return status === 0 ? stdout : undefined;
 }

@@ -15,9 +15,6 @@ topology:
         user: app
         password: $app_password
 
-gate:
-  accept: [shared, '*.md']
-
 scenarios:
   - name: db-failover
     title: The machine that serves db loses power

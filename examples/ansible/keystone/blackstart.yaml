@@ -20,9 +20,6 @@ topology:
         through: 10.0.0.100:5000
         loginFile: generated/clouds.yaml   # the playbook writes it
 
-gate:
-  accept: [shared, '*.md']
-
 scenarios:
   - name: controller-power
     title: The controller with the virtual IP loses power

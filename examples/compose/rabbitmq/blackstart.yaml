@@ -13,9 +13,6 @@ topology:
         password: $APP_PASSWORD
         queue: orders
 
-gate:
-  accept: [shared]
-
 scenarios:
   - name: mq-failover
     title: The primary of mq loses power

@@ -12,9 +12,6 @@ topology:
         master: mymaster
         password: $REDIS_PASSWORD
 
-gate:
-  accept: [shared]
-
 scenarios:
   - name: kv-failover
     title: The node that serves kv loses power

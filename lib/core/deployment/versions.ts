@@ -23,6 +23,10 @@ export interface Inputs {
   readonly secretFiles: readonly string[];
   /** What it fetches: the images that it does not build, and remote repositories. */
   readonly remote: readonly string[];
+  /** The patterns by which it takes images from this host, each with its test of a tag. */
+  readonly imagePatterns?: ReadonlyMap<string, (tag: string) => boolean>;
+  /** What it takes from this shell, by its name in reports, such as `$TAG`. A value may be unset, or a secret. */
+  readonly fromShell?: ReadonlyMap<string, string | undefined>;
 }
 
 export interface Version<Plan> {
@@ -67,6 +71,7 @@ export interface NewMachines {
 export interface Checkout {
   /** The counterpart of the given folder. */
   readonly folder: string;
+  readonly commit: string;
   /** The top of the work tree, and its counterpart. */
   readonly top: string;
   readonly copy: string;

@@ -1,6 +1,6 @@
 /**
  * How a difference is judged. Only `not judged` keeps a gate from passing. A `shared` input of a
- * deployment may hide a difference, and keeps it from passing without a run.
+ * deployment has no record, and so may hide a difference. It prevents a pass if nothing else differs.
  */
 export type DifferenceStatus =
   | 'same meaning'

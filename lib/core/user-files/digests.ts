@@ -56,6 +56,6 @@ const isInput = ([name, { path, stats }]: InputFile): boolean =>
   !stats.isDirectory() && !isLocal(name, path);
 
 /** What two checkouts of one commit never share: git's own files, caches, and Blackstart's reports. */
-const isLocal = (name: string, path: string): boolean =>
+export const isLocal = (name: string, path: string): boolean =>
   /(^|\/)(\.git|__pycache__|([\w-]+-)?\d{8}-\d{6}-[a-z\d]{6}(-[^/]+)?)(\/|$)/.test(name) ||
   (/(^|\/)reports(\/|$)/.test(name) && `${path}${sep}`.startsWith(`${resolve('reports')}${sep}`));

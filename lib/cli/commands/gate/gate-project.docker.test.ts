@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
 import { setUpCompose } from '../../testing/compose-examples.ts';
@@ -171,7 +171,60 @@ describe('each arm is made from its own files', () => {
     expect(await gate('--accept', '.env', '*.key', outside)).toMatchObject({ status: 2 });
     expect(await gate('--accept', 'shared')).toMatchObject(IDENTICAL);
     edit('compose.yaml', /^/, '# a comment\n');
-    expect(await gate()).toMatchObject({ status: 0, scenarios: ['blackout', 'failover'] });
+    expect(await gate()).toMatchObject({ status: 0, scenarios: undefined });
+  });
+
+  test('init records the .env, the shell and the image behind a tag, and the gate names each change', async () => {
+    const tag = `blackstart-test/moved:${process.pid}`;
+    const { docker } = await setUpCompose();
+    await docker.getImage(base).tag({ repo: 'blackstart-test/moved', tag: `${process.pid}` });
+    onTestFinished(() => docker.getImage(tag).remove());
+    const cwd = temporaryFolder({
+      '.env': 'PERSIST=yes',
+      'README.md': 'old',
+      'compose.yaml': `services: { kv: { image: "${tag}", command: [redis-server, $PERSIST, $FSYNC], environment: [PASSED, SET=1] } }`,
+      '.gitignore': '.env',
+    });
+    const env = { XDG_CACHE_HOME: temporaryFolder(), FSYNC: 'always', SET: '1' };
+    const gate = async (more = {}) => {
+      const words = ['gate', '--baseline', 'HEAD', '--dry-run', '--json'];
+      const { status, stdout, stderr } = await runInProcess(words, {
+        cwd,
+        env: { ...env, ...more },
+      });
+      expect(stdout, stderr).not.toBe('');
+      const { differences } = JSON.parse(stdout);
+      return [status, ...differences.map((one: Difference) => `${one.status}: ${one.file}`)];
+    };
+    await runInProcess(['init', '--no-start'], { cwd, env });
+    commit(cwd);
+    expect(await gate({ SET: '2' })).toEqual([0]);
+    writeFileSync(join(cwd, '.env'), 'PERSIST=no');
+    const other = await docker.createContainer({ Image: base, Cmd: ['true'] });
+    await other.commit({
+      repo: 'blackstart-test/moved',
+      tag: `${process.pid}`,
+      changes: 'ENV A=1',
+    });
+    await other.remove();
+    expect(await gate({ FSYNC: 'no', PASSED: 'x' })).toEqual([
+      2,
+      ...['.env', tag, '$FSYNC', '$PASSED'].map((name) => `not judged: ${name}`),
+    ]);
+  });
+
+  test('a file that .dockerignore keeps out of the image is read by no run', async () => {
+    const { write, gate } = project({
+      'compose.yaml': composeWith('build: .'),
+      Dockerfile: `FROM ${base}\nCOPY . /app\n`,
+      '.dockerignore': '*\n!conf/x\n',
+      'conf/compose.j2': 'old',
+    });
+    write('conf/compose.j2', 'new');
+    expect(await gate()).toMatchObject({
+      status: 2,
+      lines: ['not judged: conf/compose.j2', `shared: ${base}`],
+    });
   });
 });
 
@@ -218,6 +271,21 @@ describe('what no run starts is not judged', () => {
     });
     write('.env', 'PASSWORD=new-77e0b2\n');
     expect(await gate()).toMatchObject({ status: 0, lines: ['exercised: services.a.environment'] });
+  });
+
+  test('whose digest no report shows', async () => {
+    const { cwd, write } = project({
+      'compose.yaml': composeWith('secrets: [s]', 'secrets: { s: { environment: PASSWORD } }'),
+      '.env': 'PASSWORD=old-4f1c9a\n',
+    });
+    write('.env', 'PASSWORD=new-77e0b2\n');
+    const env = { XDG_CACHE_HOME: temporaryFolder() };
+    const { stdout } = await runInProcess(['gate', '--baseline', 'HEAD', '--dry-run'], {
+      cwd,
+      env,
+    });
+    expect(stdout).toContain('secrets.s.environment');
+    expect(stdout).not.toContain('sha256 ');
   });
 
   test('and it rules out a pass of the runs', async () => {

@@ -5,10 +5,8 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { VerdictWithoutRuns } from '../../../features/gate/diff/verdict-without-runs.ts';
 import { projectArms } from '../../../features/gate/prepare/project-arms.ts';
-import {
-  NEXT_NOT_JUDGED,
-  prepareProjectGate,
-} from '../../../features/gate/prepare/project-gate.ts';
+import { NEXT_NOT_JUDGED } from '../../../features/gate/prepare/project-differences.ts';
+import { prepareProjectGate } from '../../../features/gate/prepare/project-gate.ts';
 import { gateExitCodes } from '../../../features/gate/report/json.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import {

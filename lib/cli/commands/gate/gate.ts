@@ -31,7 +31,7 @@ export function gateCommand(exit: (code: number) => void): Command {
     )
     .option(
       '--accept <glob|setting...>',
-      'accept changes to these files or settings even though no run tests them. For your own project, `shared` accepts the inputs that both versions use',
+      'accept changes to these files or settings even though no run tests them. For your own project, `shared` accepts the inputs that both versions use, and of which this host has no record',
     )
     .option('--rollback', 'for your own project: also test that the change can be rolled back')
     .option(

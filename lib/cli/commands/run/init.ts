@@ -10,6 +10,8 @@ import { PROJECT_FILE, SCHEMA_FILE } from '../../../core/user-files/project-file
 import { findInFiles } from '../../../deployment/init/files/clusters.ts';
 import type { Findings, Proposed } from '../../../deployment/init/findings.ts';
 import { projectFileFor } from '../../../deployment/init/project-file.ts';
+import { projectScenariosIn } from '../../../features/gate/prepare/project-arms.ts';
+import { recordInputs } from '../../../features/gate/prepare/record-inputs.ts';
 import { deploymentPlatforms } from '../../../platforms/index.ts';
 import { type InspectOptions, inspectProject } from '../../../run/inspect-project.ts';
 import { editorSchemaText } from '../../../scenario/files/syntax/editor-schema.ts';
@@ -78,6 +80,7 @@ async function init(given: readonly string[], flags: InitFlags): Promise<void> {
     writeFileSync(path, text);
   }
   if (own !== undefined) writeFileSync(SCHEMA_FILE, `${editorSchemaText()}\n`);
+  if (own !== undefined) await recordInputs(() => projectScenariosIn('.'));
   const marked = files.flatMap(({ path, text }) =>
     text
       .split('\n')

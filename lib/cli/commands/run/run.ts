@@ -4,6 +4,7 @@ import { assertConfigurable } from '../../../configuration/text/with-config.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import type { Report } from '../../../core/verdict/report.ts';
+import { recordInputs } from '../../../features/gate/prepare/record-inputs.ts';
 import { runShardTrials, type ShardTrial } from '../../../features/shards/commands/run.ts';
 import { scenarioParts } from '../../../features/shards/inputs/scenarios.ts';
 import { jobOf } from '../../../features/shards/job.ts';
@@ -78,7 +79,11 @@ export function runCommand(exit: (code: number) => void): Command {
       using runner = trialRunner(flags);
       const trials = trialsOf(chosen, flags.trials);
       const { shard } = flags;
-      if (shard === undefined) return exit(await runAll(trials, runner, flags));
+      if (shard === undefined) {
+        const code = await runAll(trials, runner, flags);
+        await recordInputs(() => chosen);
+        return exit(code);
+      }
       const job = jobOf({
         ...(await scenarioParts(
           chosen.map((one) => configured(one, { ...flags, versions })),

@@ -1,10 +1,14 @@
 import { matchesPattern } from '../../../configuration/changes/difference.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
+import { isDocumentation } from '../../../core/user-files/documentation.ts';
 import { namesFile } from '../../../core/user-files/names-file.ts';
 
 /** A pattern of `--accept`, or of `gate.accept` in the baseline's blackstart.yaml. */
-export type AcceptPattern = string | { readonly ofBaseline: string };
+export type AcceptPattern = string | { readonly ofBaseline: string } | typeof ALL_DOCUMENTATION;
+
+/** The gate of a deployment accepts it by itself. */
+export const ALL_DOCUMENTATION: { readonly isBuiltIn: true } = { isBuiltIn: true };
 
 /**
  * Accepts a `not judged` difference or a `shared` input if a pattern matches it. The
@@ -19,6 +23,10 @@ export function withAccepted(
   if ((status !== 'not judged' && status !== 'shared') || difference.next !== undefined)
     return difference;
   for (const one of patterns) {
+    if (typeof one !== 'string' && 'isBuiltIn' in one) {
+      if (setting !== undefined || !isDocumentation(file)) continue;
+      return { ...difference, status: 'accepted', reason: 'it is documentation' };
+    }
     const [pattern, origin] =
       typeof one === 'string' ? [one, '--accept'] : [one.ofBaseline, "the baseline's gate.accept"];
     const isShared = status === 'shared' && pattern === status;

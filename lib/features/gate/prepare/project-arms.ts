@@ -11,7 +11,7 @@ import { deploymentTopology } from '../../../deployment/topology.ts';
 import { deploymentIn, deploymentOf } from '../../../platforms/index.ts';
 import { withTopologyOptions } from '../../../scenario/files/changed-scenario.ts';
 import { readScenarios } from '../../../scenario/files/read-scenario.ts';
-import type { AcceptPattern } from '../diff/accept.ts';
+import { type AcceptPattern, ALL_DOCUMENTATION } from '../diff/accept.ts';
 import {
   addedGateSettings,
   editOfProjectFile,
@@ -117,7 +117,11 @@ export function projectArms(
   return {
     folders,
     retired,
-    accept: [...accept, ...(before.accept ?? []).map((one) => ({ ofBaseline: one }))],
+    accept: [
+      ...accept,
+      ...(before.accept ?? []).map((one) => ({ ofBaseline: one })),
+      ALL_DOCUMENTATION,
+    ],
     baselines: [
       ...(own.length > 0 ? own : candidates.flatMap((one) => onBaseline(one, arms))),
       ...apart.map((one) => one.baseline),

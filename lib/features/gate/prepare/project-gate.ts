@@ -2,21 +2,17 @@ import { mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { distinct } from '../../../core/lists.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
-import { shortList } from '../../../core/text/short-list.ts';
-import type { Difference } from '../../../core/user-files/difference.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { withAccepted } from '../diff/accept.ts';
 import {
-  exercised,
   type ProjectArm,
   type ProjectDifferences,
   projectDifferences,
 } from '../diff/project/differences.ts';
 import { neverStarted } from '../diff/project/held-back.ts';
-import { SHARED } from '../diff/project/shared-inputs.ts';
-import { describeAccepted, describeNotJudged, inOrder } from '../diff/summary.ts';
+import { describeNotJudged } from '../diff/summary.ts';
 import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import { planSampling } from '../plan/sampling.ts';
 import type { TrialRunOptions } from '../run/trial-runner.ts';
@@ -28,6 +24,7 @@ import {
 } from './prepared-gate.ts';
 import { ofBaseline, type ProjectArms } from './project-arms.ts';
 import { withBaselineBmcs } from './project-bmcs.ts';
+import { allDifferences, withoutRuns } from './project-differences.ts';
 import { grownSystems } from './project-hosts.ts';
 import { planChangedParts } from './project-parts.ts';
 import { prepareVersion, provisionerOf } from './project-platform.ts';
@@ -50,24 +47,14 @@ export async function prepareProjectGate(
   options: ProjectGateOptions,
 ): Promise<PreparedGate | VerdictWithoutRuns> {
   const project = withBaselineBmcs(given);
-  const { accept } = project;
   const compared = await compare(project, options.run);
   if (compared instanceof VerdictWithoutRuns) return compared;
-  const { changes, changesRuns, edited, files, hasSideFiles, ...found } = compared;
-  const listed = [...project.differences, ...found.differences].map((one) =>
-    withAccepted(one, accept),
-  );
-  const notJudged = describeNotJudged(listed);
-  const isExercised = changesRuns || listed.some(({ status }) => status === 'exercised');
-  // An edit without an effect, such as a comment, is run if the project cannot be called identical.
-  const rerun =
-    isExercised || notJudged !== undefined || sharedIn(listed).length === 0 ? [] : edited;
-  const differences = inOrder([
-    ...listed,
-    ...rerun.map((file) => exercised({ file, change: 'changed' })),
-  ]);
-  const isKnown = hasSideFiles || project.differences.some(({ status }) => status === 'harmless');
-  if (!isExercised && rerun.length === 0) return withoutRuns(differences, { isKnown });
+  const { changes, changesRuns, files } = compared;
+  const all = await allDifferences(project, compared);
+  const { differences } = all;
+  if (!changesRuns && !differences.some(({ status }) => status === 'exercised'))
+    return withoutRuns(all);
+  const notJudged = describeNotJudged(differences);
   return createGate(options, (folder) =>
     partsOf(project, { changes, differences, files, notJudged }, { ...options, folder }),
   );
@@ -140,42 +127,6 @@ function partsOf(
   };
 }
 
-const sharedIn = (differences: readonly Difference[]): readonly string[] =>
-  differences.filter(({ status }) => status === 'shared').map(({ file }) => file);
-
-/**
- * The verdict if both arms would run the same. Such runs could not fail because of the change. If the change
- * `isKnown` to be a title or an accepted file, a shared input prevents a pass as little as it does after runs.
- */
-function withoutRuns(
-  differences: readonly Difference[],
-  { isKnown }: { readonly isKnown: boolean },
-): VerdictWithoutRuns {
-  const notJudged = describeNotJudged(differences);
-  if (notJudged !== undefined)
-    return new VerdictWithoutRuns('unknown', notJudged, differences, NEXT_NOT_JUDGED);
-  const shared = sharedIn(differences);
-  if (shared.length > 0 && !isKnown) {
-    const because = `no run would differ, but a change may be in what both versions share: ${shortList(shared)}`;
-    return new VerdictWithoutRuns('unknown', because, differences, NEXT_SHARED);
-  }
-  const differs = differences.some(
-    ({ status, change }) => status === 'accepted' && change !== SHARED,
-  );
-  const because =
-    isKnown || differs
-      ? 'no run is needed for these differences'
-      : 'the resolved project, its mounted files and its images are identical';
-  return new VerdictWithoutRuns('pass', `${because}${describeAccepted(differences)}`, differences);
-}
-
-/** The next step for a difference that no run of a deployment can show. */
-export const NEXT_NOT_JUDGED =
-  'Review what is not judged, and add --accept. docs/gate-project.md says what a run leaves out.';
-
-const NEXT_SHARED =
-  'If none of these has changed, add --accept shared, or `shared` to gate.accept. Otherwise give each version its own: commit the file, or pin the image by its digest.';
-
 /** Scenarios usually share their topology, which is then prepared and compared once. */
 const distinctArms = (arms: readonly ScenarioArms[]): readonly ScenarioArms[] =>
   distinct(arms, (one) => JSON.stringify([one.baseline, one.candidate].map(optionsOf)));
@@ -211,8 +162,8 @@ async function compare(
     ],
     changes: [...new Map(changes.map((one) => [JSON.stringify(one), one])).values()],
     changesRuns,
-    hasSideFiles: all.some((one) => one.hasSideFiles),
     files: all.flatMap((one) => one.files),
-    edited: all.flatMap((one) => one.edited),
+    isEdited: all.some((one) => one.isEdited),
+    inputs: all.flatMap((one) => one.inputs),
   };
 }

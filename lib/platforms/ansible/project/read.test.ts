@@ -236,6 +236,17 @@ test('the shards compare the images that the machines can pull', async () => {
   expect(parts['image r.test/*']).toBe('r.test/db:1');
 });
 
+test('both versions share those images', () => {
+  const arm = {
+    ...deploymentIn(topologyWith({ containerImages: ['r.test/*'] })),
+    images: new Map(),
+  };
+  const folders = { baseline: arm.plan.folder, candidate: arm.plan.folder };
+  expect(projectDifferences(arm, arm, folders).differences).toMatchObject([
+    { file: 'r.test/*', status: 'shared' },
+  ]);
+});
+
 test.for([
   ['a new empty folder', 'files/new', mkdirSync],
   ['the mode of a folder', 'files', (path: string) => chmodSync(path, 0o700)],

@@ -7,6 +7,7 @@ import type { Difference } from '../../../core/user-files/difference.ts';
 import { fileParts } from '../../../core/user-files/digests.ts';
 import { textOf } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
+import { takenFromShell } from '../controller/shell-inputs.ts';
 import { isImageOf } from '../surroundings/sources.ts';
 import { copiedFiles, notableFolders } from './copy.ts';
 import type { ProjectPlan } from './read.ts';
@@ -65,6 +66,10 @@ export const inputsOf = (plan: ProjectPlan): Inputs => ({
     .filter(([, file]) => textOf(file)?.trimStart().startsWith('$ANSIBLE_VAULT'))
     .map(([, { path }]) => path),
   remote: ownImagesOf(plan),
+  imagePatterns: new Map(
+    plan.provisioner.containerImages.map((one) => [one, (tag) => isImageOf(one, tag)]),
+  ),
+  fromShell: takenFromShell(plan.provisioner),
 });
 
 /** How the options and the machines of two versions differ. */

@@ -1,4 +1,5 @@
 // The files that lie beside playbooks and roles, and are meant for people or for other tools.
+import { DOCUMENTATION } from '../../../core/user-files/documentation.ts';
 
 export interface SideKind {
   readonly about: string;
@@ -12,17 +13,16 @@ const words = (text: string): readonly string[] => text.split(/\s+/);
 
 export const SIDE_KINDS: readonly SideKind[] = [
   {
-    about: 'documentation',
-    common: words('*.md LICENSE*'),
-    rare: words(`*.rst *.adoc README README.txt CHANGELOG COPYING NOTICE AUTHORS CONTRIBUTORS CODEOWNERS
-      docs/ doc/ changelogs/ releasenotes/ mkdocs.yml .readthedocs.y*ml`),
+    about: 'the rest of the documentation',
+    common: [],
+    rare: words('docs/ doc/ changelogs/ releasenotes/ mkdocs.yml .readthedocs.y*ml'),
   },
   {
     about: 'CI, linters and other tools',
-    common: words('.github/ .gitignore .*lint*'),
+    common: words('.github/ .*lint*'),
     rare: words(`.gitattributes .gitreview .gitlab-ci.yml .gitlab/ .travis.yml .circleci/ .drone.yml .zuul.yaml
-      zuul.d/ Jenkinsfile .pre-commit-config.yaml .editorconfig .flake8 .prettier* .devcontainer/
-      renovate.json* tox.ini Makefile pyproject.toml poetry.lock uv.lock Pipfile* *requirements*.txt *requirements*.in`),
+      zuul.d/ Jenkinsfile .pre-commit-config.yaml .flake8 .prettier* .devcontainer/
+      renovate.json* tox.ini`),
   },
   {
     about: 'tests',
@@ -31,18 +31,24 @@ export const SIDE_KINDS: readonly SideKind[] = [
   },
 ];
 
-export const SIDE_PATTERNS: readonly string[] = SIDE_KINDS.flatMap(({ common, rare }) => [
-  ...common,
-  ...rare,
-]);
+/** A virtual environment or a generated file may come from one of these, so `init` proposes none. */
+const OF_BUILDS = words(
+  'Makefile pyproject.toml poetry.lock uv.lock Pipfile* *requirements*.txt *requirements*.in',
+);
+
+export const SIDE_PATTERNS: readonly string[] = [
+  ...DOCUMENTATION,
+  ...OF_BUILDS,
+  ...SIDE_KINDS.flatMap(({ common, rare }) => [...common, ...rare]),
+];
 
 /** Those that configure no server, even if a program copies them to one. */
-export const INERT_PATTERNS: readonly string[] = words(
-  `*.md *.rst *.adoc *.png *.jpg *.svg README* LICENSE* CHANGELOG COPYING NOTICE AUTHORS CONTRIBUTORS CODEOWNERS
-  changelogs/ releasenotes/ mkdocs.yml .readthedocs.y*ml .github/ .gitignore .gitattributes .gitreview .gitlab-ci.yml
+export const INERT_PATTERNS: readonly string[] = [
+  ...DOCUMENTATION,
+  ...words(`README* changelogs/ releasenotes/ mkdocs.yml .readthedocs.y*ml .github/ .gitattributes .gitreview .gitlab-ci.yml
   .gitlab/ .travis.yml .circleci/ .drone.yml .zuul.yaml zuul.d/ Jenkinsfile .*lint* .pre-commit-config.yaml
-  .editorconfig .flake8 .prettier* .devcontainer/ renovate.json* molecule/ Vagrantfile .kitchen.yml`,
-);
+  .flake8 .prettier* .devcontainer/ renovate.json* molecule/ Vagrantfile .kitchen.yml`),
+];
 
 export const ROLE_META = /(^|\/)meta\/main\.ya?ml$/;
 

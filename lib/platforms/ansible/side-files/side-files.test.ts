@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { contentsDigest } from '../../../core/user-files/mounted-files.ts';
 import { deploymentTopology } from '../../../deployment/topology.ts';
-import type { AcceptPattern } from '../../../features/gate/diff/accept.ts';
+import { type AcceptPattern, ALL_DOCUMENTATION } from '../../../features/gate/diff/accept.ts';
 import { projectDifferences } from '../../../features/gate/diff/project/differences.ts';
 import { deploymentIn } from '../../index.ts';
 import { copiedFiles } from '../project/copy.ts';
@@ -47,7 +47,10 @@ const read = (options: ProjectOptions) =>
 function needsRuns(
   change: Files,
   files: Files = {},
-  accept: readonly AcceptPattern[] = proposedFor(files).map((ofBaseline) => ({ ofBaseline })),
+  accept: readonly AcceptPattern[] = [
+    ...proposedFor(files).map((ofBaseline) => ({ ofBaseline })),
+    ALL_DOCUMENTATION,
+  ],
 ): boolean {
   const build = deploymentTopology({ ...ansibleDeployment, read });
   const armOf = (own: Files) => ({
@@ -166,6 +169,10 @@ test('only the baseline’s file can declare another kind of file as unused', ()
   const change = { 'terraform/main.tf': 'new' };
   expect(needsRuns(change, {}, ['*'])).toBe(true);
   expect(needsRuns(change, {}, [{ ofBaseline: 'terraform/' }])).toBe(false);
+});
+
+test.for(['Makefile', 'requirements.txt', 'uv.lock'])('init does not accept %s', (name) => {
+  expect(needsRuns({ [name]: 'new' }, { [name]: 'old' })).toBe(true);
 });
 
 test('init proposes neither a role nor the files of the machines’ own system', () => {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { globSync, readdirSync, statSync } from 'node:fs';
+import { type Dirent, globSync, readdirSync } from 'node:fs';
 import { isAbsolute, join, relative, resolve } from 'node:path';
 import { fullName } from '../../../core/cluster/image-name.ts';
 import { type DockerfileInputs, inputsOfDockerfile } from '../../docker/images/dockerfile.ts';
@@ -164,14 +164,24 @@ export function pathsOfBuild(build: BuildSettings): readonly string[] {
   ];
 }
 
-/**
- * A source, or those of its entries that .dockerignore does not name. An input may be left in, but
- * none is left out: a file with exceptions is not applied.
- */
+/** A source, or those of its parts that .dockerignore lets through. */
 function withoutIgnored(source: string, context: string, rules: IgnoreRules): readonly string[] {
-  const isFolder = statSync(source, { throwIfNoEntry: false })?.isDirectory() === true;
-  if (!isFolder || rules.hasExceptions) return [source];
-  const entries = readdirSync(source).map((name) => join(source, name));
-  const used = entries.filter((path) => !rules.ignores(relative(context, path)));
-  return used.length === entries.length ? [source] : used;
+  const visit = (path: string, isFolder: boolean): readonly string[] => {
+    const isIgnored = rules.ignores(relative(context, path));
+    if (isIgnored && !rules.hasExceptions) return [];
+    const entries = isFolder ? entriesIn(path) : [];
+    if (entries.length === 0) return isIgnored ? [] : [path];
+    const parts = entries.flatMap((entry) => visit(join(path, entry.name), entry.isDirectory()));
+    return entries.every(({ name }, index) => parts[index] === join(path, name)) ? [path] : parts;
+  };
+  return visit(source, true);
+}
+
+/** Empty for a file, and for a folder that this user may not read. */
+function entriesIn(folder: string): readonly Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch {
+    return [];
+  }
 }

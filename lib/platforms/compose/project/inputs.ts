@@ -1,14 +1,15 @@
 import { existsSync } from 'node:fs';
-import { isAbsolute } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Inputs } from '../../../core/deployment/versions.ts';
-import { buildsOf, pathsOfBuild } from './builds.ts';
+import { buildsOf, dockerfilePath, pathsOfBuild } from './builds.ts';
 import { hostPathsOf } from './host-access.ts';
 import { type ComposePlan, scriptPathsOf } from './plan.ts';
 import { type ComposeService, imageUsersOf, type Project, unescaped } from './project.ts';
 import { referredFiles } from './referred-files.ts';
 import { interpolated, resolveIfValid } from './resolve.ts';
 import { envFilesOf, unlistedFiles } from './unlisted-files.ts';
+import { shellVariables } from './variables.ts';
 
 export function inputsOf(
   plan: Pick<ComposePlan, 'source' | 'project' | 'afterUp' | 'rollout'>,
@@ -32,7 +33,7 @@ export function inputsOf(
     ...unlistedFiles(source),
     ...scriptPathsOf(plan),
     ...Object.values(project.services).flatMap((service) => hostPathsOf(service, project)),
-    ...builds.flatMap(({ build }) => pathsOfBuild(build)),
+    ...builds.flatMap(({ build }) => [...pathsOfBuild(build), ...ignoreFilesOf(build)]),
     ...buildSecrets.map(unescaped),
   ];
   const remote = [
@@ -44,8 +45,19 @@ export function inputsOf(
     ),
   ];
   const secretFiles = Object.values(project.secrets).map(({ file = '' }) => unescaped(file));
-  return { definitions, secretFiles, paths: [...new Set(paths)], remote: [...new Set(remote)] };
+  return {
+    definitions,
+    secretFiles,
+    paths: [...new Set(paths)],
+    remote: [...new Set(remote)],
+    fromShell: shellVariables(source, project),
+  };
 }
+
+const ignoreFilesOf = (build: NonNullable<ComposeService['build']>): readonly string[] =>
+  [`${dockerfilePath(build)}.dockerignore`, join(unescaped(build.context), '.dockerignore')].filter(
+    (path) => existsSync(path),
+  );
 
 /** The files and folders that a service mounts, or that its image is built from. */
 export const pathsOfService = (service: ComposeService, project: Project): readonly string[] => [

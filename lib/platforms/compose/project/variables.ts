@@ -1,10 +1,12 @@
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
+import { printProject } from './config/print.ts';
 import type { ComposeSource } from './plan.ts';
 import { projectFolder } from './program.ts';
-import { type Project, unescaped } from './project.ts';
+import { type Project, projectSchema, unescaped } from './project.ts';
 import { referredFiles, textAt } from './referred-files.ts';
 import { variablesOf } from './resolve.ts';
+import { envFilesOf } from './unlisted-files.ts';
 
 export type Variable = readonly [name: string, value: string];
 
@@ -35,6 +37,50 @@ export function outsideVariables(
       ? []
       : [...variablesOf(source, own.flatMap(namesWithSyntax)), ...undeclared(project, written)]),
   ].filter((variable): variable is [string, string] => variable[1] !== undefined);
+}
+
+/**
+ * The variables that Compose takes from the shell if it has them, as `$NAME`: those that a file refers to, and those
+ * that the project passes on by their name. Each version has its own `PWD`.
+ */
+export function shellVariables(
+  source: ComposeSource,
+  project: Project,
+): ReadonlyMap<string, string | undefined> {
+  const { texts, envFiles } = referredFiles(source);
+  const text = [...texts.values(), ...[...envFilesOf(source), ...envFiles].map(textAt)]
+    .join('\n')
+    .replaceAll(/^\s*#.*|\$\$/gm, '');
+  const { configs, secrets } = project;
+  const names = [
+    ...(text.match(/(?<=\$\{?)[a-z_]\w*/gi) ?? []),
+    ...passedOn(source, project),
+    ...[...Object.values(configs), ...Object.values(secrets)].flatMap(
+      (one) => one.environment ?? [],
+    ),
+    'COMPOSE_PROFILES',
+  ];
+  return new Map(
+    names.flatMap((name) => (name === 'PWD' ? [] : [[`$${name}`, process.env[name]]])),
+  );
+}
+
+/** A service may also set a variable to the value that the shell happens to have. So Compose is given another one. */
+function passedOn(source: ComposeSource, project: Project): readonly string[] {
+  const valuesIn = ({ services }: Project) =>
+    Object.values(services).flatMap(({ environment, build }) =>
+      Object.entries({ ...build?.args, ...environment }).map(
+        ([name, value]) => [name, value === null ? undefined : unescaped(value)] as const,
+      ),
+    );
+  const alike = valuesIn(project).filter(([name, value]) => value === process.env[name]);
+  if (alike.length === 0) return [];
+  // With a slash, PATH and HOME still work for Compose itself.
+  const variables = Object.fromEntries(alike.map(([name, value = '']) => [name, `${value}/`]));
+  const { data } = projectSchema.safeParse(printProject(source, { variables }).document);
+  const followed =
+    data && valuesIn(data).filter(([name, value]) => value && value === variables[name]);
+  return (followed ?? alike).map(([name]) => name);
 }
 
 /** The defaults that the Compose files give to variables, as in `${NAME:-value}`. */

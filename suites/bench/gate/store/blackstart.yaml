@@ -5,9 +5,6 @@ topology:
     systems:
       db: { protocol: redis, nodes: [kv/redis-server] }
 
-gate:
-  accept: ['*.md']
-
 scenarios:
   - name: blackout
     title: All machines lose power at once

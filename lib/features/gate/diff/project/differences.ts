@@ -1,8 +1,8 @@
-import { relative } from 'node:path';
 import { stringify } from 'yaml';
 import {
   counterpart,
   type Fingerprint,
+  type Inputs,
   type ProjectFolders,
 } from '../../../../core/deployment/versions.ts';
 import { changedTree } from '../../../../core/user-files/changed-tree.ts';
@@ -14,6 +14,7 @@ import {
   textOf,
 } from '../../../../core/user-files/mounted-files.ts';
 import type { Deployment } from '../../../../platforms/index.ts';
+import type { Arm } from '../arms.ts';
 import { type Change, patchWriter } from '../patches.ts';
 import { sharedInputs } from './shared-inputs.ts';
 import { type Acceptance, acceptedSideFiles, type ChangedFile } from './side-files.ts';
@@ -29,12 +30,12 @@ export interface ProjectDifferences {
   readonly changes: readonly Change[];
   /** Whether the runs of the two arms get anything different. */
   readonly changesRuns: boolean;
-  /** Whether a copied file differs that is accepted, and that no run uses. */
-  readonly hasSideFiles: boolean;
-  /** The other mounted or copied files that differ. */
+  /** The mounted or copied files that differ, without the accepted ones that no run uses. */
   readonly files: readonly string[];
-  /** The files with definitions or variables whose text differs, whatever its effect. */
-  readonly edited: readonly string[];
+  /** Whether the text of a file with definitions or variables differs, whatever its effect. */
+  readonly isEdited: boolean;
+  /** Of each topology. */
+  readonly inputs: readonly Readonly<Record<Arm, Inputs>>[];
 }
 
 /**
@@ -97,11 +98,12 @@ export function projectDifferences(
       ...sharedInputs(inputs, folders),
     ],
     changesRuns: inProject.changesRuns || images.length + files.length > 0,
-    hasSideFiles: accepted.length > 0,
     files: files.map(({ path }) => path),
-    edited: inputs.candidate.definitions
-      .flatMap((path) => changedTree(counterpart(path, folders.candidate, folders.baseline), path))
-      .map(({ path }) => relative(folders.candidate, path)),
+    isEdited: inputs.candidate.definitions.some(
+      (path) =>
+        changedTree(counterpart(path, folders.candidate, folders.baseline), path).length > 0,
+    ),
+    inputs: [inputs],
     changes: [
       ...(inProject.differences.length === 0
         ? []
@@ -121,13 +123,13 @@ export const exercised = (
   reason: 'the runs start the project as it is',
 });
 
-/** Each value is on one line, so that a secret is masked as a whole. */
+/** Each value is on one line, so that a secret is masked as a whole. The digest of a secret would allow a guess at it. */
 const yamlOf = ({ project }: Fingerprint): string =>
   stringify(project, {
     lineWidth: 0,
     blockQuote: false,
     doubleQuotedMinMultiLineLength: Number.MAX_SAFE_INTEGER,
-  });
+  }).replaceAll(/, sha256 [\da-f]{12}\b/g, '');
 
 /** A part of a diff may lack the first line of a key, by which it would be masked. */
 const isKey = (file: MountedFile): boolean => /PRIVATE KEY-----/.test(textOf(file) ?? '');

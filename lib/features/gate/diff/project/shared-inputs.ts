@@ -24,7 +24,7 @@ interface Places {
 }
 
 /**
- * The inputs that an arm does not have for itself. No comparison and no run shows a change of one
+ * The inputs that an arm does not have for itself. Only a record shows a change of one
  * that is shared. A file that an arm takes from the other one, although its own differs, is not judged.
  */
 export function sharedInputs(
@@ -49,21 +49,31 @@ export function sharedInputs(
     ...ofOtherArm('baseline', 'candidate', places),
     ...ofOtherArm('candidate', 'baseline', places),
     ...notCheckedOut(places),
-    ...borrowed(places).map((path) => shared(places.near(path), 'git does not track it')),
-    ...ofNeither(places).map((path) => shared(path, 'it lies outside both versions')),
+    ...borrowed(places).map((path) => sharedInput(places.near(path), 'git does not track it')),
+    ...ofNeither(places).map((path) => sharedInput(path, 'it lies outside both versions')),
     ...inputs.candidate.remote
       .filter((one) => !/@sha256:|^sha256:|#[0-9a-f]{40}\b/.test(one))
       .filter((one) => inputs.baseline.remote.map(fullName).includes(fullName(one)))
       // The address of a repository may have a token.
-      .map((one) => shared(one.replace(/\/\/[^/]*@/, '//'), 'the project does not build it')),
+      .map((one) => sharedInput(one.replace(/\/\/[^/]*@/, '//'), 'the project does not build it')),
+    ...inBoth(inputs, 'imagePatterns').map((one) =>
+      sharedInput(one, 'the project does not build it'),
+    ),
+    ...inBoth(inputs, 'fromShell').map((one) => sharedInput(one, 'it comes from this shell')),
   ];
 }
 
-const shared = (file: string, why: string): Difference => ({
+const inBoth = (
+  { baseline, candidate }: ByArm<Inputs>,
+  kind: 'imagePatterns' | 'fromShell',
+): readonly string[] =>
+  [...(candidate[kind]?.keys() ?? [])].filter((name) => baseline[kind]?.has(name));
+
+export const sharedInput = (file: string, why: string): Difference => ({
   file,
   change: SHARED,
   status: 'shared',
-  reason: `${why}, so the gate cannot see whether it has changed`,
+  reason: `${why}, and this host has no record of what the baseline had`,
 });
 
 /** One version's folder may lie in the other's. */
@@ -81,7 +91,7 @@ function ofOtherArm(arm: Arm, other: Arm, places: Places): readonly Difference[]
     .flatMap((path) => {
       const inTree = (of: Arm) => join(trees[of], relative(trees[other], path));
       const isLinked = folders.checkout === undefined && realPlace(inTree(arm)) === path;
-      if (isLinked) return shared(near(inTree('candidate')), 'one version links to the other');
+      if (isLinked) return sharedInput(near(inTree('candidate')), 'one version links to the other');
       return changedTree(inTree('baseline'), inTree('candidate')).map(
         (one): Difference => ({
           file: near(one.path),
@@ -130,9 +140,11 @@ function borrowed({ folders: { checkout }, paths }: Places): readonly string[] {
 }
 
 function ofNeither(places: Places): readonly string[] {
-  const { baseline, candidate } = places.paths;
-  return candidate
-    .flatMap((path) => overlaps(path, baseline))
+  const outside = (arm: Arm) =>
+    places.paths[arm].filter((path) => ownerOf(path, places) === undefined);
+  const ofBaseline = outside('baseline');
+  return outside('candidate')
+    .flatMap((path) => overlaps(path, ofBaseline))
     .filter((path) => ownerOf(path, places) === undefined && existsSync(path));
 }
 

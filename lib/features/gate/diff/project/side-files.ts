@@ -25,7 +25,9 @@ export function acceptedSideFiles(
   const { sideFiles } = candidate.platform;
   if (sideFiles === undefined || accept.length === 0 || files.length === 0) return [];
   // `--accept '*'` is no statement that a file is unused.
-  const patterns = accept.flatMap((one) => (typeof one === 'string' ? [] : one.ofBaseline));
+  const patterns = accept.flatMap((one) =>
+    typeof one !== 'string' && 'ofBaseline' in one ? one.ofBaseline : [],
+  );
   const unusedIn = ({ plan }: Deployment) =>
     new Set(sideFiles.unused(plan, { patterns, texts: steps }));
   const [before, after] = [unusedIn(baseline), unusedIn(candidate)];

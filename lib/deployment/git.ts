@@ -1,0 +1,36 @@
+// Questions to git. Outside a repository, nothing is tracked, ignored or committed.
+import { spawnSync } from 'node:child_process';
+
+interface GitOptions {
+  readonly env?: Readonly<Record<string, string>>;
+  readonly input?: string;
+}
+
+/** The output of git; undefined if it fails. */
+export function git(
+  folder: string,
+  words: readonly string[],
+  { env = {}, input = '' }: GitOptions = {},
+): string | undefined {
+  const { status, stdout } = spawnSync('git', ['-C', folder, ...words], {
+    env: { ...process.env, ...env },
+    input,
+    encoding: 'utf8',
+    maxBuffer: 2 ** 26,
+  });
+  return status === 0 ? stdout : undefined;
+}
+
+/** The paths that git prints with `-z`. */
+export const gitPaths = (...question: Parameters<typeof git>): readonly string[] =>
+  (git(...question) ?? '').split('\0').filter((path) => path !== '');
+
+/** Undefined if the revision is no commit. */
+export const commitOf = (folder: string, revision: string): string | undefined =>
+  git(folder, [
+    'rev-parse',
+    '--verify',
+    '--quiet',
+    '--end-of-options',
+    `${revision}^{commit}`,
+  ])?.trim();

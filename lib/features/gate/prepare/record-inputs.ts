@@ -1,0 +1,34 @@
+import { basename, dirname, resolve } from 'node:path';
+import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { distinct } from '../../../core/lists.ts';
+import type { Scenario } from '../../../core/model/scenario.ts';
+import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
+import { commitOf, git } from '../../../deployment/git.ts';
+import { inputRecord } from '../../../deployment/input-record.ts';
+import { sightingsOf } from '../../../deployment/sightings.ts';
+import { deploymentIn, deploymentOf } from '../../../platforms/index.ts';
+import { optionsOf } from './project-scenarios.ts';
+
+/**
+ * Lets `init` and `run` start the record of a project's inputs. Once blackstart.yaml is committed, only a gate changes
+ * that record: a run of a new password from nothing does not show that the old data survives it.
+ */
+export async function recordInputs(scenarios: () => readonly Scenario[]): Promise<void> {
+  try {
+    const own = scenarios().filter(
+      ({ file = '', topology }) => basename(file) === PROJECT_FILE && deploymentOf(topology),
+    );
+    for (const [folder, some] of Map.groupBy(own, ({ file = '' }) => dirname(resolve(file)))) {
+      const record = inputRecord({ folder, version: commitOf(folder, 'HEAD') ?? null });
+      const isCommitted = git(folder, ['cat-file', '-e', `HEAD:./${PROJECT_FILE}`]) !== undefined;
+      if (isCommitted && !record.isEmpty) continue;
+      const inputs = distinct(some, (one) => JSON.stringify(optionsOf(one)))
+        .map(({ topology }) => deploymentIn(topology))
+        .map(({ platform, plan }) => platform.inputs(plan));
+      record.update(await sightingsOf(inputs, record.keys));
+    }
+  } catch (error) {
+    // The file of `init` may still need an edit. A gate names each input that has no record.
+    if (!(error instanceof UsageError || error instanceof HarnessError)) throw error;
+  }
+}
