@@ -356,6 +356,67 @@ test('suites import only the public entry point of lib', () => {
   expect(wrong).toEqual([]);
 });
 
+/** Files that write by themselves, by where they write. All others use run/store/report-file.ts, which masks secrets. */
+const writers: Readonly<Record<string, readonly string[]>> = {
+  'reports and bundles, and only what is masked': [
+    'features/replay/tar-file.ts',
+    'features/shards/link-runs.ts',
+    'run/recording/appended-file.ts',
+    'run/store/replace-file.ts',
+    'run/store/report-file.ts',
+  ],
+  "reports, and only Blackstart's own examples": ['features/gate/mutations/example.ts'],
+  'files that the user asks for': [
+    'cli/commands/cluster/capture.ts',
+    'cli/commands/run/init.ts',
+    'cli/terminal/screen.ts',
+    'features/by-hand/save-scenario.ts',
+    'platforms/ansible/controller/propose.ts',
+    'platforms/docker/images/archive.ts',
+    'run/store/announce.ts',
+  ],
+  'the cache, and the state of this host': [
+    'configuration/apply/cache.ts',
+    'core/user-files/unmasked-copies.ts',
+    'deployment/revision.ts',
+    'features/by-hand/bring-up.ts',
+    'features/by-hand/clusters.ts',
+    'features/gate/prepare/project-bmcs.ts',
+    'platforms/ansible/project/answers.ts',
+    'platforms/ansible/provisioning/cache.ts',
+    'platforms/ansible/provisioning/entry.ts',
+    'platforms/docker/setup/install-docker.ts',
+    'run/recording/journal-file.ts',
+  ],
+  'temporary folders': [
+    'features/advice/savings.ts',
+    'features/shards/remote/remote-job.ts',
+    'platforms/compose/cluster/images.ts',
+    'platforms/docker/beside/container.ts',
+    'platforms/docker/beside/copy.ts',
+    'platforms/docker/host/disk-latency.ts',
+    'platforms/docker/images/build-files.ts',
+    'platforms/docker/images/build.ts',
+    'platforms/docker/images/package-copy.ts',
+    'platforms/docker/images/runner.ts',
+  ],
+};
+
+/** An import of a function that fills a file, or of all of node:fs. */
+const WRITES = new RegExp(
+  [
+    String.raw`^import \{[^}]*\b(?:(?:write|writev|writeFile|appendFile|copyFile|cp|link)(?:Sync)?|createWriteStream|open|promises)\b[^}]*\} from 'node:fs`,
+    String.raw`^import [^{;]* from 'node:fs|import\('node:fs`,
+    String.raw`\bopenSync\((?![^)]*'r'\))|\b(?:replaceFile|openAppendedFile)\(`,
+  ].join('|'),
+  'm',
+);
+
+test('only the masking writer puts files into the reports', () => {
+  const writing = sources.filter((file) => !file.includes('/testing/') && WRITES.test(read(file)));
+  expect(writing).toEqual(Object.values(writers).flat().toSorted());
+});
+
 test('time and randomness have one source each', () => {
   const wrong = sources.filter(
     (file) =>

@@ -70,7 +70,7 @@ export async function runOnOtherHosts(
     );
     return 0;
   }
-  const job = await openRemoteJob({ words, count }, { input, reports });
+  using job = await openRemoteJob({ words, count }, { input, reports });
   try {
     using interruption = onInterruption();
     using activity = showActivity();

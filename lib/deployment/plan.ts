@@ -4,13 +4,14 @@ import type { Machine } from '../core/cluster/machine.ts';
 import {
   type DeploymentPlan,
   definitionOf,
+  pathOf,
   replicasNamed,
   type Wording,
 } from '../core/deployment/plan.ts';
 import type { UserProject } from '../core/deployment/project.ts';
 import { planScript } from '../core/deployment/script.ts';
 import { UsageError } from '../core/errors/errors.ts';
-import { maskInUnexpectedErrors } from '../core/text/describe-error.ts';
+import { addSecrets } from '../core/text/known-secrets.ts';
 import { maskerOf } from '../core/text/masker.ts';
 import type { Members } from '../protocols/members.ts';
 import type { Reference, SystemOptions } from '../protocols/options.ts';
@@ -98,7 +99,7 @@ export function planProject(
     ...systems.flatMap((system) => system.secrets),
     ...bmcs.map(({ password }) => password),
   ]);
-  maskInUnexpectedErrors(secrets);
+  addSecrets(secrets, [folder, ...Object.keys(options.systems), ...placed.map(pathOf)]);
   const plan = read.complete({
     folder,
     wording,

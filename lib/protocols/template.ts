@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { UsageError } from '../core/errors/errors.ts';
 import { maskable } from '../core/text/masker.ts';
-import { MASK, SECRET_NAME, secretsIn } from '../core/text/secrets.ts';
+import { assignedSecretsIn, MASK, SECRET_NAME } from '../core/text/secrets.ts';
 import { type Reference, reference } from './options.ts';
 
 /** A text with variables in it, a reference, or a list of both that is joined. */
@@ -36,7 +36,7 @@ export function referencesIn(name: string, given: Template): readonly Reference[
   const needsOne = SECRET_NAME.test(name) || /authorization$/i.test(name);
   const hasSecret =
     (needsOne && found.length === 0 && maskable([rest]).length > 0) ||
-    secretsIn(rest).length > 0 ||
+    assignedSecretsIn(rest).length > 0 ||
     /\/\/[^/\s:@]*:[^/\s*]+@/.test(rest);
   if (!hasSecret) return found;
   throw new UsageError(

@@ -5,9 +5,10 @@ import type { Configs } from '../configuration/text/with-config.ts';
 import { overlayWarnings } from '../configuration/warnings/host-specific-overlays.ts';
 import type { Progress } from '../core/async/progress.ts';
 import type { Capability } from '../core/cluster/capability.ts';
-import { HarnessError } from '../core/errors/errors.ts';
+import { HarnessError, UsageError } from '../core/errors/errors.ts';
 import type { Scenario } from '../core/model/scenario.ts';
 import type { Topology } from '../core/model/topology.ts';
+import { isMasked, unmaskedPath } from '../core/user-files/unmasked-copies.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
 import { removeAbandonedRuns } from '../platforms/docker/cleanup/leftovers.ts';
 import { type DiskStoreMedium, diskStoreMedium } from '../platforms/docker/disks/store.ts';
@@ -104,6 +105,7 @@ export async function prepareRun(
     continues,
   }: PrepareOptions = {},
 ): Promise<PreparedRun> {
+  assertHasSecrets(wanted);
   const scenario = withAppliedRevisions(configured(wanted, { config, profile, versions }));
   for (const line of translatedIn(scenario.topology.settings)) note(line);
   for (const warning of [...overlayWarnings(wanted), ...unappliedSettings(scenario.topology)])
@@ -145,6 +147,14 @@ export async function prepareRun(
     skipped,
     platform,
   };
+}
+
+/** A step with `***` in place of its password would fail, and blame the product. */
+function assertHasSecrets({ file = '' }: Scenario): void {
+  if (!isMasked(unmaskedPath(file))) return;
+  throw new UsageError(`${file}: expected a scenario with its secrets, found them masked`, {
+    hint: 'Run the original scenario. Or replace each *** in this file, and delete its first line.',
+  });
 }
 
 /** A scenario with the versions, the profile and the user's configuration applied. */

@@ -22,6 +22,7 @@ import { configurationOf } from './recording/configuration.ts';
 import { createHistoryFile } from './recording/history-file.ts';
 import { journalFolder, openJournal } from './recording/journal-file.ts';
 import { withLogFiles } from './recording/log-files.ts';
+import { addSecretsOf } from './recording/scenario-secrets.ts';
 import { setupVersions } from './recording/setup-versions.ts';
 import { watchSettings } from './recording/watch-settings.ts';
 import { newRunId, newSeed } from './run-id.ts';
@@ -86,6 +87,7 @@ export async function recordRun(
   const run = newRunId(now);
   const folder = resolve(reports, `${run}-${scenario.name}`);
   makeFolder(folder);
+  addSecretsOf(scenario);
   saveScenario(savedScenarioPath(folder), wanted, [
     `The scenario of run ${run}, as it was requested.`,
   ]);

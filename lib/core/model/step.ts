@@ -1,5 +1,5 @@
 import type { Fact } from '../history/format/values.ts';
-import { MASK, withoutSecrets } from '../text/secrets.ts';
+import { withoutCommandSecrets } from '../text/secrets.ts';
 import { shellQuote } from '../text/shell-quote.ts';
 import type { FaultSpec } from './fault.ts';
 import type { Target } from './target.ts';
@@ -49,16 +49,20 @@ export function recordedSettings({ kind, settings }: FaultSpec): Record<string, 
   return Object.fromEntries(
     Object.entries(settings).map(([name, value]) => {
       if (typeof value !== 'string') return [name, value];
-      const words = WORD_LISTS.includes(name) ? (JSON.parse(value) as string[]) : undefined;
-      const command = words?.map(shellQuote).join(' ') ?? value;
-      const { text } = withoutSecrets(command.replaceAll(LOGIN, `$1${MASK}`));
+      const { text } = withoutCommandSecrets(asText(name, value));
       return [name === 'argv' ? 'command' : name, text];
     }),
   );
 }
 
-/** In a log, this word is followed by a message and not by a password. */
-const LOGIN = /((?:\b|\\n)AUTH[ \t]+['"]?)[^\n\\'"|;]+/g;
+/** The texts of a step, each as a shell would get it. */
+export const commandsOf = ({ kind, settings }: FaultSpec): readonly string[] =>
+  Object.entries(isStep(kind) ? settings : {}).flatMap(([name, value]) =>
+    typeof value === 'string' ? asText(name, value) : [],
+  );
+
+const asText = (setting: string, value: string): string =>
+  WORD_LISTS.includes(setting) ? (JSON.parse(value) as string[]).map(shellQuote).join(' ') : value;
 
 /** Settings are scalars, so these lists are stored as JSON. */
 const WORD_LISTS: readonly string[] = ['argv', 'arguments', 'environment'];

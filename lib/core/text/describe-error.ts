@@ -1,5 +1,5 @@
 import { HarnessError, messageOf } from '../errors/errors.ts';
-import { maskerOf } from './masker.ts';
+import { withoutAnySecret as mask } from './known-secrets.ts';
 import { shellQuote } from './shell-quote.ts';
 import { shortLines } from './short-line.ts';
 
@@ -15,9 +15,6 @@ export interface ErrorDescription {
 const BUG = 'This is a bug in Blackstart; please report it (see docs/errors.md).';
 const MAX_STACK_LINE_LENGTH = 1_000;
 
-/** These belong to the process, because an uncaught exception does not say which project it came from. */
-const projectSecrets = new Set<string>();
-
 /**
  * Describes anything that was thrown. All but a HarnessError is a bug, and keeps its masked stack.
  * Without a run to record that stack, it is a part of the hint, which every process passes on.
@@ -27,7 +24,6 @@ const projectSecrets = new Set<string>();
 export function describeError(thrown: unknown, runFolder?: string): ErrorDescription {
   if (thrown instanceof HarnessError)
     return { code: thrown.code, message: messageOf(thrown), hint: thrown.hint };
-  const mask = maskerOf([...projectSecrets]);
   const stack = stacksOf(thrown)
     .map(({ label, text }) => label + shortLines(mask(text), MAX_STACK_LINE_LENGTH))
     .join('\n');
@@ -35,11 +31,6 @@ export function describeError(thrown: unknown, runFolder?: string): ErrorDescrip
   if (runFolder === undefined) return { ...bug, hint: `${BUG} Include this stack:\n${stack}` };
   const command = `blackstart bundle ${shellQuote(runFolder)}`;
   return { ...bug, hint: `${BUG} Attach the archive that \`${command}\` writes.`, stack };
-}
-
-/** Masks these values in every later unexpected error, besides those that look like secrets. */
-export function maskInUnexpectedErrors(secrets: readonly string[]): void {
-  for (const secret of secrets) projectSecrets.add(secret);
 }
 
 /** The last error in the output of a Blackstart process, with its hint and its stack. */

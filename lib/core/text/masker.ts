@@ -1,20 +1,44 @@
+import { unescape as percentDecoded } from 'node:querystring';
 import { isDistinctive, MASK, SECRET_NAME, secretsIn, withoutSecrets } from './secrets.ts';
 
-/** A function that masks these values, also in the forms that they have in URLs, JSON, YAML and Compose's output. */
+/** A function that masks these values, and all that looks like a secret. */
 export function maskerOf(secrets: readonly string[]): (text: string) => string {
-  const forms = secrets
-    .flatMap((one) => [one, one.replaceAll('$', () => '$$')])
-    .flatMap((one) => [
-      one,
-      encodeURIComponent(one.toWellFormed()),
-      JSON.stringify(one).slice(1, -1),
-      one.replaceAll("'", "''"),
-    ]);
-  const alternatives = [...new Set(forms)]
-    .toSorted((one, other) => other.length - one.length)
-    .map((one) => (isDistinctive(one) ? RegExp.escape(one) : asWord(RegExp.escape(one))));
-  const any = alternatives.length === 0 ? undefined : new RegExp(alternatives.join('|'), 'g');
+  const any = patternOf(secrets);
   return (text) => withoutSecrets(any === undefined ? text : text.replace(any, MASK)).text;
+}
+
+/** A global pattern for these values, however their punctuation is escaped, and in base64. Undefined if there are none. */
+export function patternOf(secrets: readonly string[]): RegExp | undefined {
+  const encoded = secrets
+    .filter(isDistinctive)
+    .map((one) => Buffer.from(one).toString('base64').replace(/=+$/, ''));
+  const alternatives = [...new Set([...secrets, ...encoded])]
+    .toSorted((one, other) => other.length - one.length)
+    .map((one) => {
+      const pattern = one.replaceAll(/[^a-zA-Z\d]/gu, spellingsOf);
+      return isDistinctive(one) ? pattern : asWord(pattern);
+    });
+  return alternatives.length === 0 ? undefined : new RegExp(alternatives.join('|'), 'g');
+}
+
+/** What HTML, XML, YAML, the shell, Compose and forms write in place of a character. */
+const REPLACEMENTS: Readonly<Record<string, readonly string[]>> = {
+  '&': ['&amp;'],
+  '<': ['&lt;', '\\u003c'],
+  '>': ['&gt;'],
+  '"': ['&quot;'],
+  "'": ["'\\''", "''", '&#39;', '&apos;'],
+  $: ['$$'],
+  ' ': ['+'],
+};
+
+/** JSON, Markdown and the shell put a backslash before a character, and one may quote another. */
+function spellingsOf(character: string): string {
+  const inUrl = Buffer.from(character).toString('hex').replaceAll(/../g, '%$&');
+  const inJson = JSON.stringify(character).slice(1, -1);
+  const all = [...(REPLACEMENTS[character] ?? []), inUrl, inUrl.toUpperCase(), inJson, character];
+  const alternatives = [...new Set(all)].map((one) => RegExp.escape(one));
+  return String.raw`(?:\\{0,3}(?:${alternatives.join('|')}))`;
 }
 
 /** A word also begins after a short option, an escaped line break, or the `-` of a line in a diff. */
@@ -27,7 +51,7 @@ const SWITCH = /^(yes|no|true|false|on|off)$/i;
 /** Masking a shorter text would destroy the logs. */
 const SHORTEST_SECRET = 3;
 
-/** Logs are masked line by line, and a program may print the password of a URL alone. */
+/** Logs are masked line by line, and a program may print the password of a URL alone, and decoded. */
 export const maskable = (values: readonly string[]): readonly string[] =>
   [...new Set(values)]
     .flatMap((value) => [
@@ -36,6 +60,7 @@ export const maskable = (values: readonly string[]): readonly string[] =>
       ...(/\/\/[^/\s:@]*:([^/\s]+)@/.exec(value)?.slice(1) ?? []),
       ...secretsIn(value),
     ])
+    .flatMap((one) => [...new Set([one, percentDecoded(one)])])
     .map((one) => one.trim())
     .filter((one) => one.length >= SHORTEST_SECRET && !SWITCH.test(one));
 
@@ -44,3 +69,13 @@ export function isSecretName(name: string): boolean {
   const plain = name.replace(/(_?\d+|_OLD|_NEW)$/i, '');
   return SECRET_NAME.test(plain) || /_PWD$|(^|_)(PASS|PW|KEY|AUTH|SALT|PIN)$/i.test(plain);
 }
+
+/** The distinctive secrets in variables that nobody has declared as secret. A path only names one. */
+export const secretsInVariables = (
+  variables: readonly (readonly [name: string, value: string])[],
+): readonly string[] =>
+  variables.flatMap(([name, value]) =>
+    isSecretName(name) && isDistinctive(value) && !/^(?:\/[a-z\d_.-]+)+$/.test(value)
+      ? value
+      : secretsIn(value),
+  );

@@ -157,21 +157,19 @@ describe('a JSON value', () => {
     );
   });
 
-  test('is masked by key name, by string content and by known secrets', () => {
+  test('is masked by key name and by string content', () => {
     const given = {
       adminPassword: 'x',
       'sentinel auth-pas': 'x',
       lines: ['a = 1', 'password = y'],
-      note: 'seen hunter2hunter2 there',
     };
-    expect(valueWithoutSecrets(given, ['hunter2hunter2'])).toEqual({
+    expect(valueWithoutSecrets(given)).toEqual({
       value: {
         adminPassword: MASK,
         'sentinel auth-pas': MASK,
         lines: ['a = 1', `password = ${MASK}`],
-        note: `seen ${MASK} there`,
       },
-      found: ['a password', 'a password', 'a password', 'a secret of the configuration'],
+      found: ['a password', 'a password', 'a password'],
     });
   });
 });

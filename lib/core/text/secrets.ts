@@ -144,6 +144,10 @@ const patterns: readonly Pattern[] = [
       'g',
     ),
   },
+  {
+    what: 'a password',
+    find: /((?<![^\s'"])--(?:[\w-]{1,40}-)?(?:password|requirepass|masterauth|primaryauth)[ \t]+)(?!-|\*\*\*)(?:"[^"\n]*"|'[^'\n]*'|[^\s"']+)()/g,
+  },
   // Commands that set a password, in steps and in the logs of their servers.
   {
     what: 'a password',
@@ -204,18 +208,24 @@ export interface Masked {
 
 /**
  * Masks probable secrets: passwords and tokens by the name of their setting, and keys by their
- * format. It cannot find a secret that has neither. `known` lists secrets that were found
- * elsewhere.
+ * format. It cannot find a secret that has neither.
  */
-export function withoutSecrets(text: string, known: readonly string[] = []): Masked {
+export function withoutSecrets(text: string): Masked {
   const found: string[] = [];
-  let left = maskAroundNonSecrets(text, found);
-  for (const secret of known) {
-    const parts = left.split(secret);
-    found.push(...parts.slice(1).map(() => 'a secret of the configuration'));
-    left = parts.join(MASK);
-  }
-  return { text: left, found };
+  return { text: maskAroundNonSecrets(text, patterns, (what) => found.push(what)), found };
+}
+
+/** In a log, this word is followed by a message and not by a password. */
+const login: Pattern = {
+  what: 'a password',
+  find: /((?:\b|\\n)AUTH[ \t]+['"]?)[^\n\\'"|;]+()/g,
+};
+
+/** The same for a command. */
+export function withoutCommandSecrets(command: string): Masked {
+  const found: string[] = [];
+  const text = maskAroundNonSecrets(command, [login, ...patterns], (what) => found.push(what));
+  return { text, found };
 }
 
 /** Servers' sentences and switches that look like a setting with its secret. They have no part that could be one. */
@@ -235,54 +245,58 @@ const STAND_IN = /\uE000(\d+)\uE001/g;
 /** It has only the names of variables and filters. A literal, as in `default('x')`, may be the secret. */
 const REFERENCE = /^\$|^\{\{-? *[a-z_](?:[\w.]|\['\w+'\])*(?: *\| *\w+)* *-?\}\}$/i;
 
+/** `$DB_PASSWORD`, `$db_password`, `$$PASSWORD` in Compose, `$(cat file)`. A password may begin with `$` too. */
+const VARIABLE = new RegExp(
+  String.raw`\$\$?(?:(?:[A-Z]+\d?(?:_[A-Z\d]+)*|[a-z\d_.]*(?:${NAMES}|pw))(?!\w)|\((?:cat\b|<)[^)]*\)?)`,
+  'g',
+);
+
 /** After these, a value starts with the name of a user or of a primary. */
 const BEFORE_NAME = /(?:\/\/|sst_auth\W*|sentinel +auth-pass +)$/;
+
+type OnSecret = (what: string, secret: string) => void;
 
 /**
  * The patterns see a stand-in of one word for each phrase and expression. So they mask an expression whole, and not at
  * all if it only refers to the secret.
  */
-function maskAroundNonSecrets(text: string, found: string[]): string {
+function maskAroundNonSecrets(text: string, some: readonly Pattern[], onSecret: OnSecret): string {
   const aside: { readonly part: string; readonly isPhrase: boolean }[] = [];
   const short = text.replace(
     SET_ASIDE,
     (part, phrase) => `\uE000${aside.push({ part, isPhrase: phrase !== undefined }) - 1}\uE001`,
   );
-  const masked = maskPatterns(short, found, (value, before) => {
-    const secret = BEFORE_NAME.test(before) ? value.replace(/^["']?[\w.-]+[: ]/, '') : value;
-    const rest = secret.replace(STAND_IN, (whole, at) =>
-      REFERENCE.test(aside[at]?.part ?? '') ? '' : whole,
-    );
+  const isReference = (secret: string): boolean => {
+    const rest = secret
+      .replace(STAND_IN, (whole, at) => (REFERENCE.test(aside[at]?.part ?? '') ? '' : whole))
+      .replace(VARIABLE, '');
     return rest !== secret && /^["':\s]*$/.test(rest);
-  });
-  return masked.replace(STAND_IN, (_, at) => {
+  };
+  const maskPatterns = (given: string): string =>
+    some.reduce(
+      (left, { what, find }) =>
+        left.replace(find, (whole, before: string, after: string) => {
+          const value = whole.slice(before.length, whole.length - after.length);
+          const secret = BEFORE_NAME.test(before)
+            ? value.replace(/^(?:["']?[\w.-]+[: ]|:)/, '')
+            : value;
+          if (isReference(secret)) return whole;
+          onSecret(what, secret);
+          return `${before}${MASK}${after}`;
+        }),
+      given,
+    );
+  return maskPatterns(short).replace(STAND_IN, (_, at) => {
     const { part = '', isPhrase } = aside[at] ?? {};
-    return isPhrase ? part : maskPatterns(part, found);
+    return isPhrase ? part : maskPatterns(part);
   });
-}
-
-function maskPatterns(
-  text: string,
-  found: string[],
-  isReference?: (value: string, before: string) => boolean,
-): string {
-  let left = text;
-  for (const { what, find } of patterns) {
-    left = left.replace(find, (whole, before: string, after: string) => {
-      if (isReference?.(whole.slice(before.length, whole.length - after.length), before))
-        return whole;
-      found.push(what);
-      return `${before}${MASK}${after}`;
-    });
-  }
-  return left;
 }
 
 /** Masks the secrets in a JSON value, by key name and inside strings. */
-export function valueWithoutSecrets<T>(
-  value: T,
-  known: readonly string[] = [],
-): { readonly value: T; readonly found: readonly string[] } {
+export function valueWithoutSecrets<T>(value: T): {
+  readonly value: T;
+  readonly found: readonly string[];
+} {
   const found: string[] = [];
   const walk = (one: unknown, key: string): unknown => {
     if (typeof one === 'string') {
@@ -290,7 +304,7 @@ export function valueWithoutSecrets<T>(
         found.push('a password');
         return MASK;
       }
-      const masked = withoutSecrets(one, known);
+      const masked = withoutSecrets(one);
       found.push(...masked.found);
       return masked.text;
     }
@@ -308,12 +322,24 @@ export function valueWithoutSecrets<T>(
  * skipped: if a password is the name of a product, that name stays readable everywhere else.
  */
 export function secretsIn(text: string): readonly string[] {
-  const values = [...text.matchAll(assigned.find)].map(([whole, before = '']) =>
-    whole.slice(before.length),
-  );
-  return [...new Set(values.filter(isDistinctive))];
+  return valuesOf(text.length > LONGEST_SETTINGS ? [assigned] : patterns, text);
+}
+
+/** The same, only for assignments such as `password=secret`. */
+export const assignedSecretsIn = (text: string): readonly string[] => valuesOf([assigned], text);
+
+/** A longer text is data, for which all patterns would take seconds. */
+const LONGEST_SETTINGS = 2 ** 18;
+
+function valuesOf(some: readonly Pattern[], text: string): readonly string[] {
+  const values: string[] = [];
+  maskAroundNonSecrets(text, some, (what, secret) => {
+    if (what !== 'program arguments')
+      values.push(...secret.replace(/^["']|["']$/g, '').split('\n'));
+  });
+  return [...new Set(values)].filter((one) => isDistinctive(one) && !/\uE000|\*\*\*/.test(one));
 }
 
 /** Whether a secret differs enough from ordinary words to be searched for elsewhere. */
 export const isDistinctive = (secret: string): boolean =>
-  secret.length >= 8 && !/^[a-z]+$/i.test(secret);
+  secret.length >= 8 && !/^(?:[A-Z]?[a-z]{1,15}|[A-Z]{1,15})$/.test(secret);

@@ -5,12 +5,12 @@ import { expect, test } from 'vitest';
 import { withOperatorsFiles } from '../../configuration/apply/user-files.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { fixtureFolder, packageFolder } from '../../core/package-folder.ts';
+import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import { chooseScenarios, loadScenarios } from '../../run/selection/suites.ts';
 import { readScenario } from '../../scenario/files/read-scenario.ts';
 import { advise } from './advise.ts';
 import { adviceTable } from './testing/docs-table.ts';
 import { writeAdvice } from './write-advice.ts';
-import { writeFiles } from './write-files.ts';
 
 const scenarios = await loadScenarios();
 
@@ -93,10 +93,11 @@ test('there is no advice if no setting shortens the outage, or if there was no o
 const own = (path: string) => readFileSync(fixtureFolder(path), 'utf8');
 
 function adviceWith(scenario: string, seconds: number, files: Record<string, string>) {
-  using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
-  writeFiles(folder.path, new Map(Object.entries(files)));
   const [system = ''] = scenario.split('-');
-  return adviceFor(withOperatorsFiles(named(scenario), { [system]: folder.path }), seconds);
+  return adviceFor(
+    withOperatorsFiles(named(scenario), { [system]: temporaryFolder(files) }),
+    seconds,
+  );
 }
 
 test('two settings that help only together are one piece of advice', () => {

@@ -1,6 +1,6 @@
-import { mkdtempDisposableSync } from 'node:fs';
+import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { predictOutage } from '../../configuration/predict/predict-outage.ts';
 import { singleLossOf } from '../../configuration/predict/single-loss.ts';
 import { type LayersOf, ownLayers } from '../../configuration/predict/system-predictions.ts';
@@ -9,7 +9,6 @@ import type { ConfigTexts } from '../../core/product/parsed-setting.ts';
 import type { DurationRange } from '../../core/product/prediction.ts';
 import type { Change } from './changes.ts';
 import type { MeasuredOutage } from './outages.ts';
-import { writeFiles } from './write-files.ts';
 
 /** The predicted effect of a change on one outage. */
 export interface Saving extends MeasuredOutage {
@@ -45,7 +44,10 @@ export function savingsOf(
   outages: readonly MeasuredOutage[],
 ): readonly Saving[] {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'blackstart-advice-'));
-  writeFiles(folder.path, changed.texts);
+  for (const [name, text] of changed.texts) {
+    mkdirSync(dirname(join(folder.path, name)), { recursive: true });
+    writeFileSync(join(folder.path, name), text);
+  }
   const today: LayersOf = (system) => ownLayers(scenario.topology, system);
   const then: LayersOf = (system) => (system === changed.system ? folder.path : today(system));
   const all = outages.flatMap((outage) => {

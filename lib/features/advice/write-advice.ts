@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { createTwoFilesPatch, FILE_HEADERS_ONLY } from 'diff';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
+import { writeConfigFolder, writeReportFile } from '../../run/store/report-file.ts';
 import { changedScenario } from '../../scenario/files/changed-scenario.ts';
 import type { Advice } from './advise.ts';
-import { writeFiles } from './write-files.ts';
 
 /** The result of testing one piece of advice with the gate. */
 export interface AdviceTestResult {
@@ -34,8 +34,11 @@ export function writeAdvice(
   return all.map((advice, index) => {
     const folder = join(below, `${index + 1}`);
     const files = filesOf(advice, scenario, folder);
-    writeFiles(folder, files.after);
-    return { ...advice, ...files, folder, patch: patchOf(files) };
+    const written = { ...advice, ...files, folder, patch: patchOf(files) };
+    if (advice.options === undefined)
+      return { ...written, folder: writeConfigFolder(folder, files.after) };
+    for (const [name, text] of files.after) writeReportFile(join(folder, name), text);
+    return written;
   });
 }
 

@@ -6,6 +6,8 @@ import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { History } from '../../core/history/events.ts';
 import { chaos } from '../../core/model/chaos.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { MASKED_YAML } from '../../core/text/mask-file.ts';
+import { MASK } from '../../core/text/secrets.ts';
 import { shellQuote } from '../../core/text/shell-quote.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
 import { readHistoryFile } from '../../run/recording/history-file.ts';
@@ -65,7 +67,9 @@ export async function saveScenario({
   const document = documentOf(scenario);
   if ('because' in document) throw new RangeError(document.because.join('; '));
   const file = `${name}.yaml`;
-  writeNew(file, yamlOf(encodeDocument(document, dirname(resolve(file)))));
+  const text = yamlOf(encodeDocument(document, dirname(resolve(file))));
+  // The history has no secrets.
+  writeNew(file, text.includes(MASK) ? MASKED_YAML + text : text);
   const options = extraRunOptions(history, asked);
   return { file, faultCount: scenario.schedule.length, options };
 }

@@ -1,7 +1,7 @@
-import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Topology } from '../../core/model/topology.ts';
 import { relativeTo } from '../../core/schema/folder.ts';
+import { writeReportFile } from '../../run/store/report-file.ts';
 import { parseScenario } from '../../scenario/files/parse-parts.ts';
 import { encodeDocument, yamlOf } from '../../scenario/files/write-scenario.ts';
 import { attachedSession } from './attach/session.ts';
@@ -26,7 +26,7 @@ function startedSession({ document, clock }: ClusterSpec): ManualSession {
     offer,
     withheld: (lacking) => missingCapabilities(offer, lacking),
     store: (folder) =>
-      writeFileSync(join(folder, BROUGHT_UP), yamlOf(encodeDocument(parse().document, folder))),
+      writeReportFile(join(folder, BROUGHT_UP), yamlOf(encodeDocument(parse().document, folder))),
     replay: (folder) => `blackstart scenario save <name> --from ${relative(process.cwd(), folder)}`,
   };
 }

@@ -1,16 +1,14 @@
-import { readFileSync, realpathSync, statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { imageName } from '../../core/cluster/image-name.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
-import { configFiles } from '../../core/model/copied-files.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
-import { secretsIn, valueWithoutSecrets } from '../../core/text/secrets.ts';
 import { plannedServices } from '../../run/preflight/planned-services.ts';
 import { readHistoryFile } from '../../run/recording/history-file.ts';
-import { bundleEntries, countsIn, type MaskedFile } from './bundle-entries.ts';
+import { bundleEntries, type MaskedFile } from './bundle-entries.ts';
 import { currentSetUp, fullScenario } from './current-set-up.ts';
 import { readStoredRun } from './stored-run.ts';
-import { type TarEntry, writeTarFile } from './tar-file.ts';
+import { writeTarFile } from './tar-file.ts';
 
 export interface Bundle {
   readonly run: string;
@@ -32,19 +30,17 @@ export interface Bundle {
 export async function bundleRun(folder: string, path: string): Promise<Bundle> {
   const { header } = await readHistoryFile(join(folder, 'history.jsonl'));
   const services = await servicesOf(folder);
-  const { entries, masked, captures, leftOut } = bundleEntries(folder, services.secrets);
+  const { entries, masked, captures, leftOut } = bundleEntries(folder, services.files);
   const without = [
     ...services.without,
     ...leftOut.map((name) => `${name}: not a file that a run produces`),
   ];
-  const all = [...entries, ...services.entries];
-  const maskedToo = [...masked, ...services.masked];
-  const about = { run: header.run, masked: maskedToo, unmasked: captures, without };
+  const about = { run: header.run, masked, unmasked: captures, without };
   const name = basename(realpathSync(folder));
   const files = [
     { name: 'README.txt', contents: Buffer.from(README) },
     { name: 'bundle.json', contents: Buffer.from(`${JSON.stringify(about, null, 2)}\n`) },
-    ...all,
+    ...entries,
   ];
   try {
     await writeTarFile(
@@ -63,50 +59,35 @@ export async function bundleRun(folder: string, path: string): Promise<Bundle> {
     path,
     bytes: statSync(path).size,
     files: files.map((entry) => entry.name),
-    masked: maskedToo,
+    masked,
     captures,
     without,
   };
 }
 
 interface Services {
-  readonly entries: readonly TarEntry[];
-  readonly secrets: readonly string[];
-  readonly masked: readonly MaskedFile[];
+  readonly files: Readonly<Record<string, string>>;
   readonly without: readonly string[];
 }
 
 const FILE = 'services.json';
 
 /**
- * The services' environment and arguments, if they can be rebuilt. A history stores only a digest.
+ * The services' environment and arguments, if they can be rebuilt. A history stores only a digest. Reading the
+ * scenario also makes its secrets known.
  */
 async function servicesOf(folder: string): Promise<Services> {
   const none = (why: string): Services => ({
-    entries: [],
-    secrets: [],
-    masked: [],
+    files: {},
     without: [`${FILE}, the environment and arguments of the services: ${why}`],
   });
   try {
     const stored = await readStoredRun(folder);
     const { versions } = stored.report.history.header;
-    const scenario = fullScenario(stored);
-    const planned = servicesAsPlanned(scenario);
-    const variables = planned.flatMap(({ environment }) =>
-      Object.entries(environment).map(([name, value]) => `${name}=${value}`),
-    );
-    const secrets = secretsIn([...variables, ...configurationTexts(scenario)].join('\n'));
-    if (versions['configuration'] !== currentSetUp(stored).versions['configuration']) {
-      return { ...none('the scenario or its configuration has changed since the run'), secrets };
-    }
-    const { value, found } = valueWithoutSecrets(planned);
-    return {
-      entries: [{ name: FILE, contents: Buffer.from(`${JSON.stringify(value, null, 2)}\n`) }],
-      secrets,
-      masked: countsIn(FILE, found),
-      without: [],
-    };
+    if (versions['configuration'] !== currentSetUp(stored).versions['configuration'])
+      return none('the scenario or its configuration has changed since the run');
+    const planned = servicesAsPlanned(fullScenario(stored));
+    return { files: { [FILE]: `${JSON.stringify(planned, null, 2)}\n` }, without: [] };
   } catch (error) {
     if (error instanceof UsageError) return none(error.message);
     throw error;
@@ -145,12 +126,3 @@ const servicesAsPlanned = ({ topology }: Scenario): readonly PlannedService[] =>
     environment: service.environment(self, hosts),
     arguments: service.arguments(self, hosts),
   }));
-
-/** The content of every configuration file that the services read. */
-const configurationTexts = ({ topology: { machines } }: Scenario): readonly string[] => [
-  ...new Set(
-    machines
-      .flatMap(({ services }) => services.flatMap(({ config }) => configFiles(config)))
-      .map(({ source }) => readFileSync(source, 'utf8')),
-  ),
-];

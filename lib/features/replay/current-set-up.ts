@@ -1,8 +1,10 @@
 import { withOperatorsFiles } from '../../configuration/apply/user-files.ts';
 import { withProfile } from '../../configuration/text/profiles.ts';
 import type { Scenario } from '../../core/model/scenario.ts';
+import { maskValue } from '../../core/text/mask-file.ts';
 import { headerOf } from '../../run/phases/header.ts';
 import { configurationOf } from '../../run/recording/configuration.ts';
+import { addSecretsOf } from '../../run/recording/scenario-secrets.ts';
 import { setupVersions } from '../../run/recording/setup-versions.ts';
 import type { SetUp } from './differences.ts';
 import type { StoredRun } from './stored-run.ts';
@@ -20,11 +22,14 @@ export function fullScenario({ scenario, asked }: Pick<StoredRun, 'scenario' | '
 export function currentSetUp(stored: Pick<StoredRun, 'scenario' | 'asked' | 'seed'>): SetUp {
   const scenario = fullScenario(stored);
   const { configuration, versions } = configurationOf(scenario.topology);
-  return headerOf(scenario, {
+  const header = headerOf(scenario, {
     run: '',
     seed: stored.seed,
     startedAt: 0,
     configuration,
     versions: { ...setupVersions(scenario), ...versions },
   });
+  // It is compared with a stored header.
+  addSecretsOf(scenario);
+  return maskValue(header);
 }

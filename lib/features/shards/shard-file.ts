@@ -6,7 +6,8 @@ import { messageOf } from '../../core/errors/errors.ts';
 import { MAX_SHARDS } from '../../core/model/shard.ts';
 import { gateNames, runNames } from '../../core/stored-names.ts';
 import { digest } from '../../core/text/digest.ts';
-import { replaceFile } from '../../run/store/replace-file.ts';
+import { maskValue } from '../../core/text/mask-file.ts';
+import { writeReportFile } from '../../run/store/report-file.ts';
 
 export const SHARD_FILE = 'shard.json';
 
@@ -73,9 +74,9 @@ export function writeShard(folder: string, file: ShardFile): void {
         : value,
     ),
   );
-  replaceFile(
+  writeReportFile(
     join(folder, SHARD_FILE),
-    `${JSON.stringify({ ...plain, digest: digest([plain.results]) })}\n`,
+    `${JSON.stringify({ ...plain, digest: digest([maskValue(plain.results)]) })}\n`,
   );
 }
 

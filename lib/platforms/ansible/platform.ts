@@ -3,6 +3,7 @@ import { OWN_IMAGE } from '../../core/cluster/image-name.ts';
 import type { PlatformPlan } from '../../core/cluster/platform-plan.ts';
 import { codeOf } from '../../core/errors/errors.ts';
 import type { Topology } from '../../core/model/topology.ts';
+import { addSecrets } from '../../core/text/known-secrets.ts';
 import { maskerOf } from '../../core/text/masker.ts';
 import type { Environment } from '../docker/api/endpoint.ts';
 import { type BuildCluster, dockerPlatform } from '../docker/docker-platform.ts';
@@ -113,6 +114,7 @@ const clusterFrom =
 
 /** A server may log a password that provisioning has generated. */
 function withSecrets(plan: AnsiblePlan, learned: readonly string[]): AnsiblePlan {
+  addSecrets(learned);
   const secrets = [...plan.secrets, ...learned];
   return { ...plan, secrets, mask: maskerOf(secrets) };
 }

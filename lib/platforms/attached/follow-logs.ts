@@ -2,6 +2,10 @@ import type Docker from 'dockerode';
 import { monotonicClock } from '../../core/async/clock.ts';
 import type { AttachedService } from '../../core/cluster/attached-project.ts';
 import { messageOf } from '../../core/errors/errors.ts';
+import { addSecrets } from '../../core/text/known-secrets.ts';
+import { secretsInVariables } from '../../core/text/masker.ts';
+import { secretsIn } from '../../core/text/secrets.ts';
+import { shellQuote } from '../../core/text/shell-quote.ts';
 import { type Following, followLogs } from '../docker/api/service-logs.ts';
 
 /** Follows a container's log from now on, across restarts. */
@@ -21,8 +25,9 @@ export function followAcrossRestarts(
       },
     );
   return {
-    seen: ({ State: state }) => {
+    seen: ({ State: state, Config: config }) => {
       if (!state.Running || following !== undefined) return;
+      addSecrets(secretsOf(config));
       following = follow();
       void following.then(async (one) => {
         await one?.ended;
@@ -33,3 +38,10 @@ export function followAcrossRestarts(
     },
   };
 }
+
+const secretsOf = ({ Env, Cmd }: Docker.ContainerInspectInfo['Config']): readonly string[] => [
+  ...secretsInVariables(
+    (Env ?? []).map((one) => [one.replace(/=.*/s, ''), one.slice(one.indexOf('=') + 1)]),
+  ),
+  ...secretsIn((Cmd ?? []).map(shellQuote).join(' ')),
+];

@@ -5,6 +5,7 @@ import { configFiles } from '../../core/model/copied-files.ts';
 import { configuredAs, type ServicePlan, type Topology } from '../../core/model/topology.ts';
 import { isFixture } from '../../core/package-folder.ts';
 import { withoutSecrets } from '../../core/text/secrets.ts';
+import { SETTINGS_FILE } from '../store/report-file.ts';
 
 /** A longer file is probably data, so only its line count is recorded. */
 const LINES = 400;
@@ -68,9 +69,6 @@ function withBuiltInFiles(service: ServicePlan): readonly ServicePlan[] {
     { ...service, config: { ...config, overlays: config.overlays?.filter(isFixture) ?? [] } },
   ];
 }
-
-/** Other files may be keys, which masking cannot recognise. */
-const SETTINGS_FILE = /\.(?:conf|config|cnf|cfg|ini|ya?ml|xml|crm)$/;
 
 function linesBeyond(builtIn: readonly ConfigFile[], files: readonly ConfigFile[]): string[] {
   const plain = (some: readonly ConfigFile[]): ReadonlySet<string> =>

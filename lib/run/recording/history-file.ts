@@ -5,7 +5,7 @@ import type { Header } from '../../core/history/format/header.ts';
 import type { HistoryEvent, Recorder } from '../../core/history/history.ts';
 import { storedLine } from '../../core/history/history.ts';
 import { HistoryParser } from '../../core/history/parse.ts';
-import { openAppendedFile } from './appended-file.ts';
+import { openReportFile } from '../store/report-file.ts';
 import { withBufferedWrites } from './buffered-writes.ts';
 
 /** A recorder that writes to a file. An event is buffered for at most 100 ms. */
@@ -16,7 +16,7 @@ const synced: ReadonlySet<HistoryEvent['type']> = new Set(['phase', 'injected', 
 
 /** Creates a history file. If the harness is killed, only the last few events are lost. */
 export function createHistoryFile(path: string, header: Header): HistoryFile {
-  const opened = openAppendedFile(path, { flags: 'wx' });
+  const opened = openReportFile(path, { flags: 'wx' });
   opened.append(lineOf(header));
   const file = withBufferedWrites(opened);
   const syncing = new Set<Promise<void>>();

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { logName } from '../../core/cluster/service-startup.ts';
 import type { Recorder } from '../../core/history/history.ts';
 import type { Topology } from '../../core/model/topology.ts';
-import { type AppendedFile, openAppendedFile } from './appended-file.ts';
+import { openReportFile } from '../store/report-file.ts';
+import type { AppendedFile } from './appended-file.ts';
 import { withBufferedWrites } from './buffered-writes.ts';
 
 /** A recorder that also writes each service's log to a plain file next to the history. */
@@ -16,7 +17,7 @@ export function withLogFiles(
   const fileOf = (name: string): AppendedFile => {
     const open = files.get(name);
     if (open !== undefined) return open;
-    const made = kept.use(withBufferedWrites(openAppendedFile(join(folder, name), { flags: 'a' })));
+    const made = kept.use(withBufferedWrites(openReportFile(join(folder, name), { flags: 'a' })));
     files.set(name, made);
     return made;
   };

@@ -1,8 +1,9 @@
-import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Scenario } from '../../core/model/scenario.ts';
 import { documentOf } from '../../scenario/files/document-of.ts';
 import { encodeDocument, yamlOf } from '../../scenario/files/write-scenario.ts';
+import { addSecretsOf } from '../recording/scenario-secrets.ts';
+import { writeReportFile } from '../store/report-file.ts';
 
 /** The path at which a run's folder stores its scenario, if a file can express it. */
 export const savedScenarioPath = (folder: string): string => join(folder, 'scenario.yaml');
@@ -17,9 +18,10 @@ export function saveScenario(
   scenario: Scenario,
   remarks: readonly string[] = [],
 ): boolean {
+  addSecretsOf(scenario);
   const document = documentOf(scenario);
   if ('because' in document) return false;
   const head = remarks.map((remark) => `# ${remark}\n`).join('');
-  writeFileSync(path, `${head}${yamlOf(encodeDocument(document, dirname(path)))}`);
+  writeReportFile(path, `${head}${yamlOf(encodeDocument(document, dirname(path)))}`);
   return true;
 }

@@ -1,9 +1,10 @@
-import { readdirSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { pageWithoutHistory } from '../../report/html/without-history.ts';
 import { judgeFile } from './judge-file.ts';
+import { writeReportFile } from './report-file.ts';
 import { writeReportFiles } from './write.ts';
 
 /**
@@ -35,7 +36,7 @@ export async function regenerateReports(folder: string): Promise<RegeneratedRepo
     const because = messageOf(error);
     const html = join(folder, 'report.html');
     const run = basename(resolve(folder));
-    writeFileSync(html, pageWithoutHistory({ run, because, files }));
+    writeReportFile(html, pageWithoutHistory({ run, because, files }));
     return { html, report: undefined, because };
   }
 }

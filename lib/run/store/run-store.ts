@@ -1,5 +1,4 @@
 import {
-  appendFileSync,
   closeSync,
   existsSync,
   fstatSync,
@@ -9,13 +8,13 @@ import {
   readSync,
   renameSync,
   rmSync,
-  writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { messageOf } from '../../core/errors/errors.ts';
 import { runsToRead } from '../../report/trend/nights.ts';
 import { parseStoreLine } from '../../report/trend/parse-store.ts';
 import type { StoredRun } from '../../report/trend/stored-run.ts';
+import { appendToReportFile, writeReportFile } from './report-file.ts';
 import { LINE_FEED, openStore, readIndex, removeIndex, type StoreIndex } from './store-index.ts';
 
 /**
@@ -54,14 +53,14 @@ export function readStore(reports: string): Store {
  */
 export function rebuildStore(reports: string): Store {
   const path = storePath(reports);
-  const made = `${path}.${process.pid}`;
+  const made = join(reports, `runs.${process.pid}.jsonl`);
   using cleanUp = new DisposableStack();
   cleanUp.defer(() => rmSync(made, { force: true }));
-  writeFileSync(made, '');
+  writeReportFile(made, '');
   removeIndex(path);
   const gone = readIndex(path).entries.filter(({ folder }) => !hasResults(reports, folder));
   const old = gone.length === 0 ? undefined : cleanUp.use(openStore(path));
-  for (const place of gone) appendFileSync(made, `${old?.read(place).toString().trimEnd()}\n`);
+  for (const place of gone) appendToReportFile(made, `${old?.read(place).toString().trimEnd()}\n`);
   const { added, unreadable } = addFolders(reports, { known: new Set(), to: made });
   renameSync(made, path);
   removeIndex(path);
@@ -128,7 +127,7 @@ function lineOf(folder: string): string {
  * There is no fsync, because a lost line is rebuilt from the run's folder.
  */
 function append(path: string, line: string): void {
-  appendFileSync(path, `${endsMidLine(path) ? '\n' : ''}${line}\n`);
+  appendToReportFile(path, `${endsMidLine(path) ? '\n' : ''}${line}\n`);
 }
 
 /** Whether a file ends in the middle of a line. */

@@ -1,14 +1,7 @@
-import {
-  appendFileSync,
-  closeSync,
-  existsSync,
-  openSync,
-  readFileSync,
-  readSync,
-  rmSync,
-} from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, readSync, rmSync } from 'node:fs';
 import { entryOf, type RunEntry } from '../../report/trend/nights.ts';
 import { parseStoreLine } from '../../report/trend/parse-store.ts';
+import { appendToReportFile } from './report-file.ts';
 
 /** The bytes of one line of a store, with its line feed. */
 export interface Place {
@@ -64,7 +57,7 @@ export function readIndex(store: string): StoreIndex {
     // Another process may still be writing a line without its end.
     if (bytes.at(-1) === LINE_FEED) text += `${JSON.stringify(row)},\n`;
   }
-  if (text !== '') appendFileSync(indexPath(store), text);
+  if (text !== '') appendToReportFile(indexPath(store), text);
   return indexOf(rows);
 }
 

@@ -4,7 +4,7 @@ import type { Progress } from '../../core/async/progress.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import { trendPage } from '../../report/trend/page.ts';
 import { type Trend, trendOf } from '../../report/trend/trend.ts';
-import { replaceFile } from './replace-file.ts';
+import { writeReportFile } from './report-file.ts';
 import { readStore, type Store, storeRun } from './run-store.ts';
 
 /** The trend page and the data that it shows. */
@@ -19,7 +19,7 @@ export function writeTrend(reports: string, { runs, entries, damage }: Store): W
   const trend = trendOf(runs, entries);
   const html = join(reports, 'index.html');
   const hasPage = (folder: string) => existsSync(join(reports, folder, 'report.html'));
-  replaceFile(html, trendPage(trend, { damage, hasPage }));
+  writeReportFile(html, trendPage(trend, { damage, hasPage }));
   return { trend, html };
 }
 

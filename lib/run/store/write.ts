@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, lstatSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Report } from '../../core/verdict/report.ts';
 import { htmlReport } from '../../report/html/index.ts';
@@ -6,6 +6,7 @@ import { jsonReport } from '../../report/json.ts';
 import { junitReport } from '../../report/junit.ts';
 import { markdownReport } from '../../report/markdown.ts';
 import { openMetricsReport } from '../../report/metrics/openmetrics.ts';
+import { writeReportFile } from './report-file.ts';
 
 export interface ReportFiles {
   readonly html: string;
@@ -27,7 +28,7 @@ export function writeReportFiles(report: Report, folder: string): ReportFiles {
   const texts = reportTexts(report);
   const written = Object.entries(names).map(([kind, name]) => {
     const path = join(folder, name);
-    writeFileSync(path, texts[name] ?? '');
+    writeReportFile(path, texts[name] ?? '');
     return [kind, path];
   });
   return Object.fromEntries(written);

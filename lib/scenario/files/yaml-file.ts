@@ -3,6 +3,7 @@ import { readText } from '../../configuration/text/read.ts';
 import { messageOf, UsageError } from '../../core/errors/errors.ts';
 import { formatPath } from '../../core/schema/path.ts';
 import { invisibleCharacters } from '../../core/text/invisible-characters.ts';
+import { unmaskedPath } from '../../core/user-files/unmasked-copies.ts';
 import { ownProductsHint } from './problems/own-products-hint.ts';
 import type { Problem } from './problems/problem.ts';
 import { type ParsedYaml, parseYaml } from './problems/yaml-positions.ts';
@@ -36,7 +37,7 @@ export function readYamlFile(path: string, kind: KindOfFile): YamlFile {
 function read(path: string, { what, hint }: KindOfFile): string {
   try {
     // Some editors end lines with CR alone. YAML allows that, but the parser does not.
-    return readText(path).replaceAll('\r', '\n');
+    return readText(unmaskedPath(path)).replaceAll('\r', '\n');
   } catch (cause) {
     throw new UsageError(`${path}: expected ${what}: ${messageOf(cause)}`, {
       hint,

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command, Option } from 'commander';
 import { withProfile } from '../../../configuration/text/profiles.ts';
@@ -31,6 +30,7 @@ import { scenarioParts } from '../../../features/shards/inputs/scenarios.ts';
 import { jobOf } from '../../../features/shards/job.ts';
 import { openShard } from '../../../features/shards/open-shard.ts';
 import { newSeed } from '../../../run/run-id.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { onInterruption } from '../../interruption.ts';
 import { configOption, profileOption } from '../../options/config.ts';
 import { wholeNumber } from '../../options/numbers.ts';
@@ -83,7 +83,7 @@ export function exploreCommand(exit: (code: number) => void): Command {
       const report = await exploration({ name, promise }, flags, {
         folder: searchFolder('explore', flags.reports),
       });
-      writeFileSync(
+      writeReportFile(
         join(report.folder, 'explore.json'),
         `${JSON.stringify(exploreJson(report), null, 2)}\n`,
       );

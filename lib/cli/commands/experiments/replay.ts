@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command } from 'commander';
 import { exitCodes } from '../../../core/verdict/verdict.ts';
@@ -15,6 +14,7 @@ import {
 import { replayJson } from '../../../features/replay/report/json.ts';
 import { readStoredRun, type StoredRun } from '../../../features/replay/stored-run.ts';
 import { runScenario } from '../../../run/run-scenario.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { onInterruption } from '../../interruption.ts';
 import { showTrial } from '../../terminal/show-trial.ts';
 
@@ -106,6 +106,9 @@ async function replay(
     differences: differencesOf(stored.report.history.header, header),
     comparison: compareRuns(stored.report, report),
   };
-  writeFileSync(join(folder, 'replay.json'), `${JSON.stringify(replayJson(compared), null, 2)}\n`);
+  writeReportFile(
+    join(folder, 'replay.json'),
+    `${JSON.stringify(replayJson(compared), null, 2)}\n`,
+  );
   return { report: compared, code: exitCodes[report.verdict.kind] };
 }

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command, Option } from 'commander';
 import { assertConfigurable, type Configs } from '../../../configuration/text/with-config.ts';
@@ -18,6 +17,7 @@ import { violationIn } from '../../../features/search/violation.ts';
 import { headerOf } from '../../../run/phases/header.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { onInterruption } from '../../interruption.ts';
 import { configOption, profileOption } from '../../options/config.ts';
@@ -58,7 +58,7 @@ export function shrinkCommand(exit: (code: number) => void): Command {
     .addHelpText('after', EXAMPLES)
     .action(async (wanted: string, flags: ShrinkFlags) => {
       const report = await shrunk(await subjectOf(wanted, flags), flags);
-      writeFileSync(
+      writeReportFile(
         join(report.folder, 'shrink.json'),
         `${JSON.stringify(shrinkJson(report), null, 2)}\n`,
       );

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { assertConfigurable } from '../../../configuration/text/with-config.ts';
@@ -15,6 +14,7 @@ import { runSweep } from '../../../features/sweep/run.ts';
 import { makeFolder } from '../../../run/record-run.ts';
 import { newRunId, newSeed } from '../../../run/run-id.ts';
 import { namedScenarios } from '../../../run/selection/from-arguments.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { onInterruption } from '../../interruption.ts';
 import { configOption, profileOption } from '../../options/config.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
@@ -73,8 +73,8 @@ export function sweepCommand(exit: (code: number) => void): Command {
       const folder = resolve(flags.reports, `sweep-${newRunId(new Date())}`);
       const report = await runAndReport(plan, folder, flags);
       const [json, page] = [JSON.stringify(sweepJson(report), null, 2), join(folder, 'sweep.html')];
-      writeFileSync(join(folder, 'sweep.json'), `${json}\n`);
-      writeFileSync(page, sweepHtml(report, folder));
+      writeReportFile(join(folder, 'sweep.json'), `${json}\n`);
+      writeReportFile(page, sweepHtml(report, folder));
       console.log(
         flags.json ? json : `${sweepConsole(report)}\n  page: ${relative(process.cwd(), page)}`,
       );

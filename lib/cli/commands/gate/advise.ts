@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { Command } from 'commander';
 import { UsageError } from '../../../core/errors/errors.ts';
@@ -13,6 +12,7 @@ import { fullScenario } from '../../../features/replay/current-set-up.ts';
 import { findRun } from '../../../features/replay/find-run.ts';
 import { readStoredRun, type StoredRun } from '../../../features/replay/stored-run.ts';
 import { configurationOf } from '../../../run/recording/configuration.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { onInterruption } from '../../interruption.ts';
 import { atLeastOne } from '../../options/numbers.ts';
 import { showActivity } from '../../terminal/activity.ts';
@@ -59,7 +59,7 @@ export function adviseCommand(): Command {
         advice,
       };
       const page = join(stored.folder, 'advice.html');
-      writeFileSync(page, adviceHtml(report, stored.folder));
+      writeReportFile(page, adviceHtml(report, stored.folder));
       if (flags.json === true) console.log(JSON.stringify(adviceJson(report), null, 2));
       else console.log(`${adviceConsole(report)}\n\n  page: ${relative(process.cwd(), page)}`);
     });

@@ -5,7 +5,6 @@ import { formatMs } from '../../../core/text/duration.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
 import { formatSubject } from '../../../core/verdict/format-subject.ts';
 import type { AdviceTestResult, WrittenAdvice } from '../../../features/advice/write-advice.ts';
-import { writeFiles } from '../../../features/advice/write-files.ts';
 import {
   type CompareOptions,
   compareConfigurations,
@@ -18,6 +17,7 @@ import type { GateJudgement } from '../../../features/gate/verdict/judgement.ts'
 import type { Outcome } from '../../../features/gate/verdict/outcome.ts';
 import { fullScenario } from '../../../features/replay/current-set-up.ts';
 import type { StoredRun } from '../../../features/replay/stored-run.ts';
+import { writeConfigFolder } from '../../../run/store/report-file.ts';
 
 export interface ProveOptions extends CompareOptions {
   readonly pairs: number;
@@ -69,9 +69,7 @@ export async function proveAdvice(
 function baselineOf(stored: StoredRun, below: string): Baseline {
   const { config, profile } = stored.asked;
   if (Object.keys(config).length === 0) return readBaseline(profile);
-  const folder = join(below, 'today');
-  writeFiles(folder, ownFiles(fullScenario(stored)));
-  return readBaseline(folder);
+  return readBaseline(writeConfigFolder(join(below, 'today'), ownFiles(fullScenario(stored))));
 }
 
 /**

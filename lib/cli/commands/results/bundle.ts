@@ -33,7 +33,7 @@ Examples:
 
 The archive holds the history, logs, configuration, versions, packet captures and reports.
 Passwords, tokens and keys that are recognised by name or format are replaced with ***.
-The masked values are listed in the output and in bundle.json. Check the archive before you send it.`;
+What the run had not masked yet is listed in the output and in bundle.json. Check the archive before you send it.`;
 
 /** The real name of a run's folder: `latest` is only a link. */
 const nameOf = (folder: string): string => basename(realpathSync(folder));
@@ -42,11 +42,11 @@ function bundleReport({ path, bytes, files, masked, captures, without }: Bundle)
   const size = `${(bytes / 1_000).toFixed(0)} kB`;
   return [
     `${relative(process.cwd(), path)}: ${files.length} files, ${size}`,
-    masked.length === 0 ? 'masked: nothing; no secret was recognised by name or format' : 'masked:',
+    masked.length === 0 ? 'masked: nothing that the run had not masked' : 'masked:',
     ...masked.map(
       ({ file, what, times }) => `  ${file}: ${what}${times > 1 ? `, ${times} times` : ''}`,
     ),
-    ...captures.map((name) => `not masked: ${name}: raw packets`),
+    ...captures.map((name) => `only known secrets are masked: ${name}: raw packets`),
     ...without.map((why) => `left out: ${why}`),
   ].join('\n');
 }

@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { silent } from '../../../core/async/progress.ts';
 import { hostNames } from '../../../core/stored-names.ts';
+import { removeUnmasked } from '../../../core/user-files/unmasked-copies.ts';
 import { cleanUpDead } from '../../../features/by-hand/clean-up-dead.ts';
 import { findLeftovers } from '../../../platforms/docker/cleanup/leftovers.ts';
 import { removeAbandonedBases } from '../../../platforms/docker/images/local-base.ts';
@@ -13,7 +14,7 @@ const ERROR = 3;
 /** `blackstart clean`: removes what earlier runs left behind, and nothing else. */
 export function cleanCommand(exit: (code: number) => void): Command {
   return new Command('clean')
-    .option('--cache', 'also remove the cached disks of provisioned machines')
+    .option('--cache', 'also remove the cached disks of provisioned machines, and unmasked files')
     .option('--json', 'print what was removed as JSON')
     .addHelpText(
       'after',
@@ -29,6 +30,7 @@ export function cleanCommand(exit: (code: number) => void): Command {
       });
       for (const platform of platforms)
         (await platform.load()).clean?.(process.env, { cache: cache ? 'clear' : 'keep' });
+      removeUnmasked(cache ? 'all' : 'orphans');
       const left = await findLeftovers(docker);
       exit(allHealed(healed) ? 0 : ERROR);
       if (json === true) {

@@ -1,6 +1,6 @@
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { VerdictKind } from '../../../core/verdict/verdict.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import type { ComparisonResults } from '../results.ts';
 import { comparisonHtml } from './html.ts';
 import { comparisonMarkdown } from './text.ts';
@@ -12,8 +12,8 @@ export function writeComparison(
 ): { readonly json: string; readonly page: string } {
   const json = JSON.stringify({ verdict, ...results }, null, 2);
   const page = join(folder, 'compare.html');
-  writeFileSync(join(folder, 'compare.json'), `${json}\n`);
-  writeFileSync(join(folder, 'compare.md'), comparisonMarkdown(results));
-  writeFileSync(page, comparisonHtml(results));
+  writeReportFile(join(folder, 'compare.json'), `${json}\n`);
+  writeReportFile(join(folder, 'compare.md'), comparisonMarkdown(results));
+  writeReportFile(page, comparisonHtml(results));
   return { json, page };
 }

@@ -1,8 +1,9 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { mutationNames } from '../../../core/stored-names.ts';
 import { tryParseJson } from '../../../core/text/json.ts';
+import { appendToReportFile } from '../../../run/store/report-file.ts';
 import { type MutationResult, mutationResultSchema } from './result.ts';
 
 /** The stored results, one line for each gate, oldest first. Empty if the file does not exist. */
@@ -26,5 +27,8 @@ export function readResults(path: string): readonly MutationResult[] {
 export function addResult(path: string, result: MutationResult): void {
   mkdirSync(dirname(path), { recursive: true });
   const isTorn = existsSync(path) && /[^\n]$/.test(readFileSync(path, 'utf8'));
-  appendFileSync(path, `${isTorn ? '\n' : ''}${JSON.stringify(mutationNames.toStored(result))}\n`);
+  appendToReportFile(
+    path,
+    `${isTorn ? '\n' : ''}${JSON.stringify(mutationNames.toStored(result))}\n`,
+  );
 }

@@ -1,9 +1,9 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { join, relative } from 'node:path';
 import { filesOf, systemsOf } from '../../../configuration/files.ts';
 import type { FolderOf } from '../../../configuration/predict/predict-fault.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
+import { writeConfigFolder } from '../../../run/store/report-file.ts';
 import type { Arm, Arms } from '../diff/arms.ts';
 import { type DurabilityChange, losesMore, needsPartition } from '../diff/durability-changes.ts';
 import { type AddedFault, addedFault, MAX_LIMIT_MS, singleFaultScenario } from './added-fault.ts';
@@ -50,7 +50,6 @@ export function writeAddedFault(
 /** Saves a scenario, and returns it with that file. Undefined if no file can express it. */
 export function asFileIn(folder: string, scenario: Scenario): Scenario | undefined {
   const path = join(folder, `${scenario.name}.yaml`);
-  mkdirSync(folder, { recursive: true });
   return saveScenario(path, scenario)
     ? { ...scenario, file: relative(process.cwd(), path) }
     : undefined;
@@ -85,14 +84,13 @@ export function writeArms(
 ): Readonly<Record<Arm, FolderOf>> {
   const write = (arm: Arm): FolderOf => {
     const folderOf: FolderOf = (system) => join(folder, scenario.name, arm, system);
-    for (const system of systemsOf(files[arm])) {
-      for (const [name, text] of filesOf(files[arm], system)) {
-        const path = join(folderOf(system), name);
-        mkdirSync(dirname(path), { recursive: true });
-        writeFileSync(path, text);
-      }
-    }
-    return folderOf;
+    const written = new Map(
+      systemsOf(files[arm]).map((system) => [
+        system,
+        writeConfigFolder(folderOf(system), filesOf(files[arm], system)),
+      ]),
+    );
+    return (system) => written.get(system) ?? folderOf(system);
   };
   return { baseline: write('baseline'), candidate: write('candidate') };
 }

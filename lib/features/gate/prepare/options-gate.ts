@@ -1,6 +1,6 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { changedScenario, type OptionChanges } from '../../../scenario/files/changed-scenario.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { describeBaseline } from '../diff/baseline.ts';
@@ -32,9 +32,8 @@ function partsOf(options: OptionsGate, folder: string): GateParts {
   const { scenarios, settings, profile, config = {}, candidate } = options;
   const arms = scenarios.map((scenario) => {
     const path = join(folder, scenario.name, 'candidate.yaml');
-    mkdirSync(join(path, '..'), { recursive: true });
     const { before, after } = changedScenario(scenario, settings, join(path, '..'));
-    writeFileSync(path, after);
+    writeReportFile(path, after);
     const change = changeOf(scenario, before, after);
     return { baseline: scenario, candidate: readScenario(relative(process.cwd(), path)), change };
   });

@@ -1,8 +1,9 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { differenceLine } from '../../../configuration/changes/difference.ts';
 import { documentOf } from '../../../report/html/document.ts';
 import { html } from '../../../report/html/markup.ts';
 import { escapeMarkdown } from '../../../report/text/escape-markdown.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { RUN_IT_AS_IT_IS } from '../diff/summary.ts';
 import { type SyntaxCheck, syntaxLines } from '../diff/syntax/result.ts';
 import type { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
@@ -78,9 +79,8 @@ const BY_FILES = 'decided from the files, without a run';
  */
 export function writeFilesVerdict(reports: FilesVerdict, folder: string): Omit<GateFiles, 'patch'> {
   const files = gateFiles(folder);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(files.html, reports.html);
-  writeFileSync(files.json, `${reports.json}\n`);
-  writeFileSync(files.summary, `${reports.markdown}\n`);
+  writeReportFile(files.html, reports.html);
+  writeReportFile(files.json, `${reports.json}\n`);
+  writeReportFile(files.summary, `${reports.markdown}\n`);
   return files;
 }

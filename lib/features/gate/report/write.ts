@@ -1,5 +1,5 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { gateHtml } from './html.ts';
 import { gateJson } from './json.ts';
 import { gateMarkdown } from './markdown.ts';
@@ -15,11 +15,10 @@ export interface GateFiles {
 /** Writes a gate's reports into its folder. */
 export function writeGateReports(report: GateReport, folder: string): GateFiles {
   const files = gateFiles(folder);
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(files.html, gateHtml(report));
-  writeFileSync(files.json, `${JSON.stringify(gateJson(report), null, 2)}\n`);
-  writeFileSync(files.summary, gateMarkdown(report));
-  writeFileSync(files.patch, `${report.changes.map(({ patch }) => patch).join('\n')}\n`);
+  writeReportFile(files.html, gateHtml(report));
+  writeReportFile(files.json, `${JSON.stringify(gateJson(report), null, 2)}\n`);
+  writeReportFile(files.summary, gateMarkdown(report));
+  writeReportFile(files.patch, `${report.changes.map(({ patch }) => patch).join('\n')}\n`);
   return files;
 }
 

@@ -1,11 +1,12 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { readFileSync, rmSync, statSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Header } from '../../../core/history/format/header.ts';
 import { gateNames } from '../../../core/stored-names.ts';
-import { replaceFile } from '../../../run/store/replace-file.ts';
+import { maskValue } from '../../../core/text/mask-file.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import type { Sample } from '../verdict/outcome.ts';
 
 /**
@@ -31,9 +32,8 @@ export function baselineStore(folder: string): BaselineStore {
     },
     write: (setUp, samples) => {
       if (samples.length === 0) return rmSync(pathOf(setUp), { force: true });
-      const json = JSON.stringify(gateNames.toStored(samples));
-      mkdirSync(folder, { recursive: true });
-      replaceFile(pathOf(setUp), `${JSON.stringify(digestOf(json))}\n${json}\n`);
+      const json = JSON.stringify(maskValue(gateNames.toStored(samples)));
+      writeReportFile(pathOf(setUp), `${JSON.stringify(digestOf(json))}\n${json}\n`);
     },
   };
 }

@@ -1,8 +1,8 @@
-import { writeFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import type { SurvivalPromise } from '../../../core/product/survival-promise.ts';
 import { exitCodes, type VerdictKind, worst } from '../../../core/verdict/verdict.ts';
 import { html } from '../../../report/html/markup.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { coverageOf, type Tried } from '../../search/coverage.ts';
 import type { Explored } from '../../search/explore.ts';
 import {
@@ -55,7 +55,10 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
     ),
     tookMs: Math.max(...shards.map(({ durationMs }) => durationMs)),
   };
-  writeFileSync(join(folder, 'explore.json'), `${JSON.stringify(exploreJson(report), null, 2)}\n`);
+  writeReportFile(
+    join(folder, 'explore.json'),
+    `${JSON.stringify(exploreJson(report), null, 2)}\n`,
+  );
   const because =
     report.violation?.because ??
     (verdict === 'pass'

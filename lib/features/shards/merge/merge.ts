@@ -1,8 +1,8 @@
-import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { type VerdictKind, worst } from '../../../core/verdict/verdict.ts';
 import { makeFolder } from '../../../run/record-run.ts';
 import { newRunId } from '../../../run/run-id.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { readStore } from '../../../run/store/run-store.ts';
 import { writeTrend } from '../../../run/store/write-trend.ts';
 import type { Combine, Conclusion } from '../commands/combined.ts';
@@ -58,9 +58,9 @@ export function mergeShards(folders: readonly string[], reports: string): Merged
     json: join(folder, 'merge.json'),
     summary: join(folder, 'merge.md'),
   };
-  writeFileSync(files.html, mergeHtml(report));
-  writeFileSync(files.json, `${JSON.stringify(mergeJson(report), null, 2)}\n`);
-  writeFileSync(files.summary, mergeMarkdown(report));
+  writeReportFile(files.html, mergeHtml(report));
+  writeReportFile(files.json, `${JSON.stringify(mergeJson(report), null, 2)}\n`);
+  writeReportFile(files.summary, mergeMarkdown(report));
   return { report, folder, files };
 }
 

@@ -151,9 +151,18 @@ const inPod = (pod: Pod, script: string, options: KubectlOptions = {}): Promise<
     },
   );
 
-async function send({ folder }: RemoteJob, index: number, pod: Pod): Promise<void> {
-  using archive = archiveOf(folder, pod);
-  await runProgram('tar', ['-czf', archive.path, '-C', folder, ...SENT, `shards/${index}`]);
+async function send({ folder, outbox }: RemoteJob, index: number, pod: Pod): Promise<void> {
+  using archive = archiveOf(outbox, pod);
+  await runProgram('tar', [
+    '-czf',
+    archive.path,
+    '-C',
+    outbox,
+    ...SENT,
+    '-C',
+    folder,
+    `shards/${index}`,
+  ]);
   await inPod(
     pod,
     `{ test -e shard || { tar -xzf - && echo ${index} > next && mv next shard; }; }`,
@@ -161,8 +170,8 @@ async function send({ folder }: RemoteJob, index: number, pod: Pod): Promise<voi
   );
 }
 
-async function fetchResults({ folder }: RemoteJob, index: number, pod: Pod): Promise<void> {
-  using archive = archiveOf(folder, pod);
+async function fetchResults({ folder, outbox }: RemoteJob, index: number, pod: Pod): Promise<void> {
+  using archive = archiveOf(outbox, pod);
   await inPod(pod, `tar -czf - -C shards/${index} .`, { outputFile: archive.path });
   await runProgram('tar', [
     '-xzf',

@@ -1,4 +1,13 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import type { Progress } from '../../../core/async/progress.ts';
 import { printedErrorIn } from '../../../core/text/describe-error.ts';
@@ -12,12 +21,15 @@ import { isFinal, isRecent, readShard, shardFoldersIn } from '../shard-file.ts';
 import type { Input } from './input.ts';
 
 /**
- * A command whose shards run on other hosts. Its folder has `shard.sh`, `input.tar`, and `shards/<index>`. A host gets
- * these three, runs the script, and sends the last one back. A second attempt therefore has the verdicts of the first.
+ * A command whose shards run on other hosts. A host gets `shard.sh`, `input.tar`, and `shards/<index>`,
+ * runs the script, and sends the last one back. A second attempt therefore has the verdicts of the first.
  */
-export interface RemoteJob {
+export interface RemoteJob extends Disposable {
   readonly name: string;
+  /** In the reports, with the folder `shards`. */
   readonly folder: string;
+  /** Has the files `SENT`. They have the project's secrets, so it is private and temporary. */
+  readonly outbox: string;
   readonly count: number;
   /** The indexes of the shards that still lack a verdict. */
   readonly pending: readonly number[];
@@ -60,15 +72,19 @@ export async function openRemoteJob(
     for (const name of ['attempts', 'exit-code'])
       rmSync(join(folder, 'shards', `${index}`, name), { force: true });
   }
-  writeFileSync(join(folder, 'shard.sh'), scriptOf({ words, count }));
+  const { path: outbox, remove } = mkdtempDisposableSync(join(tmpdir(), 'blackstart-job-'));
+  using onFailure = new DisposableStack();
+  onFailure.defer(remove);
+  writeFileSync(join(outbox, 'shard.sh'), scriptOf({ words, count }));
   await runProgram(
     'tar',
-    ['-cf', join(folder, 'input.tar'), '--no-recursion', '--null', '-T', '-'],
+    ['-cf', join(outbox, 'input.tar'), '--no-recursion', '--null', '-T', '-'],
     {
       input: input.files.map((path) => `./${path}\0`).join(''),
     },
   );
-  return { name: basename(folder), folder, count, pending };
+  onFailure.move();
+  return { name: basename(folder), folder, outbox, count, pending, [Symbol.dispose]: remove };
 }
 
 /** Exits with 0 unless another attempt should follow. The link lets the user's own files import `blackstart`. */

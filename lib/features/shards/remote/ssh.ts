@@ -1,8 +1,8 @@
-import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { runProgram } from '../../../platforms/docker/host/run-program.ts';
+import { writeReportFile } from '../../../run/store/report-file.ts';
 import { ATTEMPTS, exitCodeOf, type RemoteJob, type RemoteOptions, SENT } from './remote-job.ts';
 
 export interface SshOptions extends RemoteOptions {
@@ -41,7 +41,11 @@ export async function runOverSsh(job: RemoteJob, options: SshOptions): Promise<v
       workdir,
       '--retries',
       `${hosts.length + ATTEMPTS}`,
-      ...[...SENT, 'shards/{}/'].flatMap((path) => ['--transferfile', path]),
+      // What follows `/./` is the path on the host.
+      ...[...SENT.map((name) => `${job.outbox}/./${name}`), 'shards/{}/'].flatMap((path) => [
+        '--transferfile',
+        path,
+      ]),
       '--return',
       'shards/{}/',
       'sh shard.sh {}',
@@ -113,7 +117,7 @@ async function parallel(
   args: readonly string[],
 ): Promise<{ readonly stdout: string; readonly stderr: string }> {
   // `1/` is the number of CPUs that parallel assumes. Two runs on one host would distort each other's times.
-  writeFileSync(join(folder, 'hosts'), hosts.map((host) => `1/${host}\n`).join(''));
+  writeReportFile(join(folder, 'hosts'), hosts.map((host) => `1/${host}\n`).join(''));
   const ssh = [
     process.env['PARALLEL_SSH'] || 'ssh',
     ...SSH_OPTIONS.map((option) => `-o ${option}`),

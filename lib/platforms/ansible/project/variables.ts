@@ -1,4 +1,5 @@
 import { isSecretName, maskable } from '../../../core/text/masker.ts';
+import { secretsIn } from '../../../core/text/secrets.ts';
 import type { Inventory, InventoryHost } from './inventory.ts';
 
 export type Variable = readonly [path: string, value: string];
@@ -44,7 +45,13 @@ export interface MaybeSecret {
 }
 
 export const secretsAmong = ({ vaulted, variables = [] }: MaybeSecret): readonly string[] =>
-  maskable([...vaulted, ...variables.filter(isPassword).map(([, value]) => value)]);
+  maskable([
+    ...vaulted,
+    ...variables.flatMap((one) => (isPassword(one) ? one[1] : inText(one[1]))),
+  ]);
+
+/** Such as the password in a URL. Every host has the same thousands of variables, so most are skipped quickly. */
+const inText = (value: string): readonly string[] => (/[@=]/.test(value) ? secretsIn(value) : []);
 
 const variablesIn = ({ hosts }: Inventory): readonly Variable[] =>
   hosts.flatMap(({ variables }) => Object.entries(variables));

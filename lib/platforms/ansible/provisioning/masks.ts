@@ -1,3 +1,4 @@
+import { addSecrets } from '../../../core/text/known-secrets.ts';
 import { maskerOf } from '../../../core/text/masker.ts';
 import type { Provisioner } from '../plan.ts';
 import { type MaybeSecret, secretsAmong } from '../project/variables.ts';
@@ -25,6 +26,7 @@ export function masksOf(known: readonly string[], provisioner: Provisioner): Mas
     learn: (values) => {
       const added = secretsAmong(values).filter((one) => !secrets.has(one));
       for (const one of added) secrets.add(one);
+      addSecrets(added);
       if (added.length > 0) current = make();
     },
   };

@@ -28,6 +28,7 @@ export function secretsOf(read: ReadProject, credentials: readonly string[]): re
       isSecretName(name) ? value : [],
     ),
     ...secretVariables(source, project),
+    ...textsIn(project.services).flatMap((text) => secretsIn(unescaped(text))),
     ...variablesOf(
       source,
       secrets.flatMap(({ environment }) => environment ?? []),

@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { configFiles } from '../../core/model/copied-files.ts';
+import type { Scenario } from '../../core/model/scenario.ts';
+import { commandsOf } from '../../core/model/step.ts';
+import { addSecrets } from '../../core/text/known-secrets.ts';
+import { secretsInVariables } from '../../core/text/masker.ts';
+import { secretsIn } from '../../core/text/secrets.ts';
+import { shellQuote } from '../../core/text/shell-quote.ts';
+import { plannedServices } from '../preflight/planned-services.ts';
+
+/**
+ * Has the secrets of a scenario masked wherever they appear: those in its steps, and in the files, variables and
+ * arguments of its services. A user's project adds its own when it is read.
+ */
+export function addSecretsOf({ name, topology, workloads, setup = [], schedule }: Scenario): void {
+  const services = plannedServices(topology);
+  const files = services.flatMap(({ service }) => configFiles(service.config));
+  const texts = [
+    ...[...new Set(files.map(({ source }) => source))].map((path) => readFileSync(path, 'utf8')),
+    ...services.map(({ service, self, hosts }) =>
+      service.arguments(self, hosts).map(shellQuote).join(' '),
+    ),
+    ...[...setup.map(({ step }) => step), ...schedule.map(({ fault }) => fault)].flatMap(
+      commandsOf,
+    ),
+  ];
+  const variables = services.flatMap(({ service, self, hosts }) =>
+    Object.entries(service.environment(self, hosts)),
+  );
+  addSecrets(
+    [...texts.flatMap(secretsIn), ...secretsInVariables(variables)],
+    [
+      name,
+      ...[...topology.systems, ...workloads].map((one) => one.name),
+      ...services.map(({ self, service }) => `${self.name}/${service.name}`),
+    ],
+  );
+}
