@@ -130,6 +130,15 @@ test('one warning names all services without a restart policy, and an operator i
   expect(parse(text).topology.compose).not.toHaveProperty('operatorStarts');
 });
 
+test('the file waives and accepts nothing, and offers both', () => {
+  const { text } = init({ a: { image: 'redis' } });
+  expect(Object.keys(parse(text))).toEqual(['topology', 'scenarios']);
+  expect(parse(text.replaceAll(/^# (?=gate:|waivers:| {2}\S| {4}-)/gm, ''))).toMatchObject({
+    gate: { accept: ['services.*.container_name'] },
+    waivers: [{ measure: 'lost-writes', on: 'kv' }],
+  });
+});
+
 test('a certificate that nothing verifies is marked, and to accept it is only offered', async () => {
   const { project } = proposalFor(literalRead(literalProject({}), '/srv/shop'));
   const line = await tlsLine(project, {}, async ({ insecure }) => insecure === true);

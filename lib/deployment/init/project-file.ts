@@ -100,16 +100,17 @@ export function projectFileFor(
   };
 }
 
-const gateLines = (accept: readonly ProposedPatterns[]): readonly string[] => [
-  'gate:',
-  '  # These need no test once this file is in the baseline. What the machines get is still run.',
-  '  accept:',
-  ...accept.flatMap(({ about, patterns }) =>
-    patterns.length === 0
-      ? []
-      : [`    # ${about}`, ...patterns.map((one) => `    - ${inline(one)}`)],
-  ),
-];
+const gateLines = (accept: readonly ProposedPatterns[]): readonly string[] =>
+  [
+    'The gate passes no change that it cannot test, unless the baseline accepts it. What the machines get is still run.',
+    'gate:',
+    '  accept:',
+    ...accept.flatMap(({ about, patterns }) =>
+      patterns.length === 0
+        ? []
+        : [`    # ${about}`, ...patterns.map((one) => `    - ${inline(one)}`)],
+    ),
+  ].map((line) => `# ${line}`);
 
 function describeCluster(cluster: FoundCluster, { isFromFiles }: Findings): string {
   const { name, protocol, nodes, lines, problem } = cluster;
