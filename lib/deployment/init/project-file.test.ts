@@ -160,6 +160,7 @@ test.for([
 ] as const)('in a partition of %s, the clients are on the side %s', ([image, clients]) => {
   const { scenarios } = init({ node: { image, deploy: { replicas: 2 } } });
   expect(scenarios[1].schedule[1].fault).toEqual({ partition: { lasts: '60s', clients } });
+  expect(scenarios[1].expect.includes('two-primaries.never')).toBe(clients !== undefined);
 });
 
 test('the blackout cuts the power three times, limits the downtime, and is watched for more than a minute', () => {

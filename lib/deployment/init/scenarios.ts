@@ -68,6 +68,9 @@ const limitLine = (seconds: number): string =>
 
 const NOTHING_LOST = '    - nothing-lost';
 
+const ONE_PRIMARY =
+  'two-primaries.never   # a primary that is cut off must refuse writes before the next one starts';
+
 /** A single server has no failover. The questions are whether it keeps its data, and when it is back. */
 const restartLines = (cluster: FoundCluster, target: string): readonly string[] =>
   scenario(cluster, {
@@ -106,6 +109,7 @@ function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly st
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
       ...(hasVirtualIp ? [cutVirtualIp] : []),
     ],
+    ...(isAsynchronous && isPartitioned && { assertions: [ONE_PRIMARY] }),
     // The next node starts the server only after the fencing.
     ...(isActivePassive(cluster) && { limitSeconds: 45 }),
   });
@@ -200,6 +204,8 @@ interface Faults {
   readonly lastEntry?: string;
   readonly limitSeconds?: number;
   readonly topology?: readonly string[];
+  /** Besides the usual ones. */
+  readonly assertions?: readonly string[];
 }
 
 /** Empty without faults. */
@@ -212,6 +218,7 @@ function scenario(
     lastEntry,
     limitSeconds = cluster.protocol.failoverSeconds ?? 20,
     topology = [],
+    assertions = [],
   }: Faults,
 ): readonly string[] {
   if (faults.length === 0) return [];
@@ -229,6 +236,7 @@ function scenario(
     '  expect:',
     limitLine(limitSeconds),
     ...(isStore(cluster) ? [NOTHING_LOST] : []),
+    ...assertions.map((one) => `    - ${one}`),
     ...furtherLimits(cluster),
     '',
   ];
