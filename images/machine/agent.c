@@ -12,15 +12,19 @@
  *   heard <token>                       returns and clears the datagrams received with this token
  *   clone <from> <to>                   a reflink copy of a file: its snapshot
  *   write <path> <text>                 one write of a line to a file
+ *   addresses                           the IP addresses that answer on a link, each with its device
  * Times are CLOCK_MONOTONIC in nanoseconds. The agent exits when its standard input is closed.
  *
  *   agent [--hear PORT [--past-firewall]]
  */
 #define _GNU_SOURCE
 #include "agent.h"
+#include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <ifaddrs.h>
 #include <linux/fs.h>
+#include <net/if.h>
 #include <nftables/libnftables.h>
 #include <sched.h>
 #include <stdarg.h>
@@ -119,11 +123,38 @@ static void order_write(const struct order *order) {
   ok(order->number, "{\"at\":%lld}", (long long)now_ns());
 }
 
+static const void *address_in(const struct sockaddr *socket) {
+  if (socket == NULL) return NULL;
+  if (socket->sa_family == AF_INET) return &((const struct sockaddr_in *)socket)->sin_addr;
+  return socket->sa_family == AF_INET6 ? &((const struct sockaddr_in6 *)socket)->sin6_addr : NULL;
+}
+
+/* Loopback, dummy devices and tunnels have no ARP. Direct routing puts one address there on every server. */
+static void order_addresses(const struct order *order) {
+  struct ifaddrs *all;
+  if (getifaddrs(&all) != 0) return fail(order->number, "addresses: %s", strerror(errno));
+  printf("%s ok [", order->number);
+  const char *comma = "";
+  for (const struct ifaddrs *one = all; one != NULL; one = one->ifa_next) {
+    const void *address = address_in(one->ifa_addr);
+    if (address == NULL || (one->ifa_flags & (IFF_UP | IFF_LOOPBACK | IFF_NOARP)) != IFF_UP) continue;
+    char text[INET6_ADDRSTRLEN];
+    inet_ntop(one->ifa_addr->sa_family, address, text, sizeof text);
+    /* A label follows the name after a colon. The other two characters would break the JSON. */
+    int length = strcspn(one->ifa_name, ":\"\\");
+    printf("%s{\"device\":\"%.*s\",\"address\":\"%s\"}", comma, length, one->ifa_name, text);
+    comma = ",";
+  }
+  printf("]\n");
+  fflush(stdout);
+  freeifaddrs(all);
+}
+
 static void carry_out(char *line) {
   static const struct { const char *verb; void (*carry_out)(const struct order *); } verbs[] = {
     { "nft", order_nft },     { "exec", order_exec },   { "spawn", order_spawn },
     { "end", order_end },     { "send", order_send },   { "heard", order_heard },
-    { "clone", order_clone }, { "write", order_write },
+    { "clone", order_clone }, { "write", order_write }, { "addresses", order_addresses },
   };
   char *number = strsep(&line, " ");
   char *verb = strsep(&line, " ");

@@ -35,10 +35,11 @@ export function systemOf(
     if (service === undefined || !hasPower(machine)) return unreachable;
     manager = service.manager;
     const running = (await service.state()).facts?.['container'] === 'running';
-    const isActive = (await machine.addresses?.())?.includes(entry.address);
+    const isActive = (await machine.virtualIps?.())?.includes(entry.address);
     if (isActive) active = machine.name;
     const role = isActive ? 'primary' : running ? 'replica' : 'none';
-    return { reachable: running, role, members: [machine.name], state: {} };
+    const mark = manager && { isManaged: true as const };
+    return { reachable: running, role, members: [machine.name], ...mark, state: {} };
   };
   const onServer = ({ readAll, readAsItIs: _, keeps: __, ...model }: DataModel): DataModel => ({
     ...model,

@@ -147,8 +147,8 @@ export interface Machine extends Optional<MachineParts> {
   readonly bmc?: MachineBmc | undefined;
   /** The addresses that it was given at the start in a deployment's own networks. */
   readonly ownAddresses?: readonly string[];
-  /** The addresses that its kernel has now, including virtual IPs. */
-  readonly addresses?: () => Promise<readonly string[]>;
+  /** The further addresses that its kernel answers for in those networks now. It starts no process. */
+  readonly virtualIps?: () => Promise<readonly string[]>;
   /** Counts the bytes that its servers receive, except the harness's status checks. */
   readonly receivedBytes?: (filter: TrafficFilter) => Promise<ReceivedBytes>;
   /** Starts the user's own client, on the clients' side of the network. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { type Current, runNames } from '../stored-names.ts';
-import { log, observation, redundancy, steadiness } from './format/cluster-events.ts';
+import { log, observation, redundancy, steadiness, virtualIps } from './format/cluster-events.ts';
 import { dataCheck, filled } from './format/data-events.ts';
 import { fence, healed, injected, injection, ordered } from './format/fault-events.ts';
 import { type Header, headerSchema } from './format/header.ts';
@@ -18,6 +18,7 @@ export const eventSchema = z.discriminatedUnion('type', [
   healed,
   fence,
   observation,
+  virtualIps,
   redundancy,
   steadiness,
   log,

@@ -45,6 +45,8 @@ export interface Observation {
   readonly isIndirect?: true;
   /** Set for a primary that is expected to give up its role at any moment. Its `role` is `unknown`. */
   readonly isSteppingDown?: true;
+  /** Set if a cluster manager gives it its role. A manager must stop or fence one primary before it starts the next. */
+  readonly isManaged?: true;
   /** Set while it sends its whole state to another node. */
   readonly isDonor?: true;
   /**

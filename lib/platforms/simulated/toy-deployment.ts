@@ -21,6 +21,8 @@ export interface ToyDeployment {
   /** The user has asked to keep the cluster after the run. */
   readonly isKept?: true;
   readonly bootNote?: string;
+  /** The virtual IPs of a machine at a clock time. */
+  readonly virtualIps?: (machine: string, now: number) => readonly string[];
 }
 
 /** The toy topology as a user's: its systems start nothing, and only wait for their nodes. */
@@ -81,7 +83,7 @@ export const deployedPlatform = (platform: Platform, deployment: ToyDeployment):
 
 function supervised(
   machine: Machine,
-  { restart = 'always', livesMs = [], hasOperator }: ToyDeployment,
+  { restart = 'always', livesMs = [], hasOperator, virtualIps }: ToyDeployment,
   clock: Clock,
   { onRestart }: ProvisionOptions,
 ): Machine {
@@ -147,5 +149,6 @@ function supervised(
       },
     ],
     ...(power && { power: { ...power, restore } }),
+    ...(virtualIps && { virtualIps: async () => virtualIps(machine.name, clock.now()) }),
   };
 }

@@ -38,6 +38,10 @@ export function describeEvent(
       return `${event.machine}, fenced by ${event.by}, is switched ${event.power}`;
     case 'observation':
       return `${event.system} on ${event.machine}: ${event.reachable ? `role ${event.role}, members ${event.members.join(', ') || 'none'}, ${JSON.stringify(event.state)}` : (event.error ?? 'unreachable')}`;
+    case 'virtual-ips':
+      return Object.entries(event.owners)
+        .map(([address, owners]) => `${address} is on ${owners.join(' and ') || 'no machine'}`)
+        .join('; ');
     case 'redundancy':
       return `${event.system}: redundancy ${event.full ? 'full' : 'reduced'}, ${event.detail}`;
     case 'steadiness':

@@ -254,6 +254,7 @@ function recordPoll(
     ...(marks.isJoining && { joining: true }),
     ...(marks.isIndirect && { indirect: true }),
     ...(marks.isSteppingDown && { steppingDown: true }),
+    ...(marks.isManaged && { managed: true }),
     ...(error === undefined ? {} : { error }),
     state: { ...state },
   });

@@ -74,6 +74,8 @@ export async function settle(
   );
   if (mayPass && (await watchUnderLoad(context, formed, load))) isHealthy = await becomesHealthy();
 
+  await load.virtualIps.untilDecided();
+
   let down = await findDown();
   if (isHealthy && down.length > 0) {
     // It went down so recently that clients and observers have not noticed yet.

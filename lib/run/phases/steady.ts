@@ -13,6 +13,7 @@ import { startObserver } from './observer.ts';
 import { assertDeploymentRuns } from './provision.ts';
 import { startSelfMonitor } from './self-monitor.ts';
 import { type StartUps, watchStartUps } from './start-ups.ts';
+import { type VirtualIpWatch, watchVirtualIps } from './virtual-ips.ts';
 
 /** The clients and the observers of a cluster. Disposing of it stops them. */
 export interface RunningLoad extends HealthSources, AsyncDisposable {
@@ -20,6 +21,7 @@ export interface RunningLoad extends HealthSources, AsyncDisposable {
   /** The result of the wait for a steady cluster. */
   readonly health: Health;
   readonly baseline: Baseline;
+  readonly virtualIps: VirtualIpWatch;
   readonly isIdle?: StartUps['isIdle'];
   readonly isReadyForFaults: boolean;
 }
@@ -44,6 +46,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
       }),
     ),
   );
+  const virtualIps = onFailure.use(watchVirtualIps(formed.cluster.machines, context));
   const details = { ...detailsOf(context, formed), ...(fencingGap && { fencingGap }) };
   enterPhase(context, 'steady', 'waiting for the cluster to be steady under load', details);
   const loadController = onFailure.use(startLoadController({ clock, timeline, recorder }));
@@ -65,6 +68,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
   return {
     ...sources,
     isIdle,
+    virtualIps,
     loadController,
     health,
     baseline,

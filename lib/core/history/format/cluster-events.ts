@@ -39,8 +39,22 @@ export const observation = z.object({
     .literal(true)
     .optional()
     .describe('It was primary, and is expected to give up that role at any moment.'),
+  managed: z
+    .literal(true)
+    .optional()
+    .describe('A cluster manager gives it its role, and must never run two primaries.'),
   error: z.string().optional().describe('The error that the status check got, if any.'),
   state: facts.describe("The state in the product's own terms."),
+});
+
+export const virtualIps = z.object({
+  t: time,
+  type: z.literal('virtual-ips'),
+  owners: z
+    .record(z.string(), z.array(machine))
+    .describe(
+      'For each virtual IP that was seen so far: the machines with power whose kernel has it now.',
+    ),
 });
 
 export const redundancy = z.object({

@@ -1,5 +1,6 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { HistoryEvent } from '../../../core/history/history.ts';
+import { amountOf } from '../../../core/verdict/measure.ts';
 import { literalHistory } from '../testing/literal-history.ts';
 import { twoPrimaries } from './two-primaries.ts';
 
@@ -50,7 +51,7 @@ test('members of one group, or of overlapping groups, are not a split brain', ()
 test('the result is unknown if roles cannot be determined', () => {
   const seen = asPrimary(0, 'a', ['a']);
   expect(measure({ ...seen, type: 'observation', role: 'unknown' } as HistoryEvent)).toMatchObject([
-    { status: 'unknown', reason: expect.stringContaining('role') },
+    { status: 'unknown', reason: expect.stringContaining('role'), harmless: expect.any(String) },
   ]);
 });
 
@@ -151,4 +152,32 @@ test.each([
     asPrimary(1_500, 'b', ['b', 'c']),
   );
   expect(found).toMatchObject([{ status: 'known', value }]);
+});
+
+describe('an old primary that returns', () => {
+  const final: HistoryEvent = { t: 2_050, type: 'phase', phase: 'final' };
+  const current = [0, 1_000, 2_000, 3_000].map((t) => asPrimary(t, 'b', ['b', 'c']));
+  const old = [asPrimary(300, 'a', ['a']), asPrimary(900, 'a', ['a'])];
+  const demoted = [...current, ...old, none(1_000, 'a'), ...written(500, 'b', 0), final];
+
+  test.for<[string, readonly HistoryEvent[]]>([
+    ['takes no write, and gives up its role', demoted],
+    ['takes writes only afterwards', [...demoted, ...written(1_500, 'a', 1)]],
+    ['leads only in the final restart', [...current, final, asPrimary(2_500, 'a', ['a'])]],
+  ])('is harmless if it %s', ([, events]) => {
+    const [found] = measure(...events);
+    expect(found && amountOf(found)).toBeGreaterThan(0);
+    expect(found?.harmless).toBeDefined();
+  });
+
+  test.for<[string, readonly HistoryEvent[]]>([
+    ['takes a write', [...demoted, ...written(600, 'a', 1)]],
+    ['takes a write after its last poll', [...demoted, ...written(950, 'a', 1)]],
+    ['stays primary', [...current, ...old, asPrimary(1_990, 'a', ['a']), final]],
+    ['should have been fenced', demoted.map((one) => ({ ...one, managed: true }))],
+  ])('is not harmless if it %s', ([, events]) => {
+    const [found] = measure(...events);
+    expect(found && amountOf(found)).toBeGreaterThan(0);
+    expect(found?.harmless).toBeUndefined();
+  });
 });

@@ -2,6 +2,7 @@ import type { History } from '../../../core/history/events.ts';
 import type { EventOf } from '../../../core/history/history.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import { firstSentFrom, type Probe, probesOf } from '../history/probes.ts';
+import { sharedAddressesIn } from './shared-addresses.ts';
 
 /**
  * The duration of split brain: two machines act as primary at the same time, for groups with no
@@ -11,7 +12,7 @@ import { firstSentFrom, type Probe, probesOf } from '../history/probes.ts';
  * role that the machine reports in consecutive polls, and the writes that it acknowledged before it
  * reported another role. A write counts at the time when it was sent. Unobserved time is not
  * counted, so the value is a lower bound. Any observed overlap counts as at least one poll
- * interval.
+ * interval. The virtual IPs of a user's deployment have a finding of their own.
  */
 export const twoPrimaries: Measure = {
   name: 'two-primaries',
@@ -22,10 +23,11 @@ export const twoPrimaries: Measure = {
   of: (history) => {
     const systems = Map.groupBy(observations(history), ({ system }) => system);
     const steadyAt = history.events.of('steadiness')[0]?.t ?? 0;
-    return [...systems].map(([system, seen]) => {
+    const ofRoles = [...systems].map(([system, seen]): Finding => {
       const roles = new Set(seen.map(({ role }) => role));
       if (roles.has(UNKNOWN) && !roles.has('primary')) return rolesUnknown(system);
-      const overlaps = overlapsIn(seen, writesOf(history, system));
+      const writes = writesOf(history, system);
+      const overlaps = overlapsIn(seen, writes);
       // A node that is cut off is exactly the one about which the others know nothing.
       const isUnseen = seen.some(
         ({ t, indirect, role }) => indirect && role === UNKNOWN && t > steadyAt,
@@ -33,8 +35,10 @@ export const twoPrimaries: Measure = {
       if (isUnseen && overlaps.length === 0) return rolesUnknown(system);
       const found = find(system, overlaps, history.header.observeEveryMs);
       const notApplicable = whyNotApplicable(system, seen, history);
-      return notApplicable === undefined ? found : { ...found, notApplicable };
+      const harmless = whyHarmless(overlaps, { seen, writes, history });
+      return { ...found, ...(notApplicable && { notApplicable }), ...(harmless && { harmless }) };
     });
+    return [...ofRoles, ...sharedAddressesIn(history)];
   },
 };
 
@@ -55,6 +59,47 @@ function whyNotApplicable(
     : undefined;
 }
 
+interface SystemFacts {
+  readonly seen: readonly Poll[];
+  readonly writes: ReadonlyMap<string, readonly Probe[]>;
+  readonly history: History;
+}
+
+/**
+ * A primary that was cut off, or that has just returned, keeps its role until it learns of the next one. That is how
+ * a healthy failover ends, unless both take writes, or the cluster never chooses one.
+ */
+function whyHarmless(
+  overlaps: readonly Overlap[],
+  { seen, writes, history: { events } }: SystemFacts,
+): string | undefined {
+  if (overlaps.length === 0) return undefined;
+  const finalAt = events.of('phase').find(({ phase }) => phase === 'final')?.t ?? events.endMs;
+  const underLoad = overlaps.filter(({ from }) => from <= finalAt);
+  if (underLoad.length === 0) return 'two nodes led only while they were restarted, without load';
+  if (seen.some(({ managed }) => managed)) return undefined;
+  const lastPollAt = new Map(
+    seen.filter(({ t }) => t <= finalAt).map(({ machine, t }) => [machine, t]),
+  );
+  const isLeftOver = ({ periods }: Overlap): boolean =>
+    periods.every(({ machine, until }) => until.t >= (lastPollAt.get(machine) ?? 0));
+  const bothWrote = ({ from, until, periods }: Overlap): boolean =>
+    periods.every(({ machine, until: last }) =>
+      writes
+        .get(machine)
+        ?.some(
+          ({ f, invokedAt, settled, settledAt }) =>
+            f !== 'receive' &&
+            from <= invokedAt &&
+            invokedAt <= until &&
+            (settledAt <= last.t || settled === last.position),
+        ),
+    );
+  return underLoad.some((one) => isLeftOver(one) || bothWrote(one))
+    ? undefined
+    : 'the two primaries never took writes at the same time, and only one was left at the end';
+}
+
 /** The role of a machine whose product the harness does not know. */
 const UNKNOWN = 'unknown';
 
@@ -64,6 +109,7 @@ const rolesUnknown = (system: string): Finding => ({
   evidence: [],
   note: '',
   reason: 'the roles of the machines in this system cannot be determined',
+  harmless: 'the nodes do not report their roles, so only the data can show a split brain',
 });
 
 type Poll = EventOf<'observation'> & { readonly position: number };

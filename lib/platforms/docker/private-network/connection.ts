@@ -11,11 +11,11 @@ import {
 } from '../network/machine-network.ts';
 import type { Replacements } from '../network/replacements.ts';
 import type { InContainers } from '../network/tcp-connections.ts';
-import { addressesAt } from './inspector.ts';
 import type { Namespace } from './namespace.ts';
 import { countReceived } from './received-bytes.ts';
 import type { Switch } from './switch.ts';
 import { switchWiring } from './switch-wiring.ts';
+import { virtualIpsAt } from './virtual-ips.ts';
 
 export interface ConnectionOptions {
   readonly name: string;
@@ -35,7 +35,7 @@ export interface ConnectionOptions {
 
 /** The members of a machine that its namespaces provide. `replace` renews only those namespaces. */
 export type Connection = Pick<MachineParts, 'network' | 'interfaces' | 'identity' | 'replace'> &
-  Pick<Machine, 'newAliases' | 'ownAddresses' | 'receivedBytes' | 'addresses'> & {
+  Pick<Machine, 'newAliases' | 'ownAddresses' | 'receivedBytes' | 'virtualIps'> & {
     /** Gives it new namespaces with the same addresses and the same active faults, as a boot does. */
     renew(): Promise<void>;
     /** Puts into effect what the address book now says about a namespace that was like this. */
@@ -43,7 +43,7 @@ export type Connection = Pick<MachineParts, 'network' | 'interfaces' | 'identity
   };
 
 export function connection(options: ConnectionOptions): Connection {
-  const { name, namespaces, addresses, gateways, replacements } = options;
+  const { name, namespaces, addresses, gateways, replacements, plan } = options;
   const network = networkOf(options);
   replacements.add(network);
   const newAliases: string[] = [];
@@ -52,8 +52,10 @@ export function connection(options: ConnectionOptions): Connection {
     interfaces: network,
     newAliases,
     ownAddresses: addresses.get(name) ?? [],
-    addresses: async () =>
-      (await allAfterSettled(namespaces.map(({ agent }) => addressesAt(agent)))).flat(),
+    virtualIps: async () => {
+      const all = namespaces.map((one) => virtualIpsAt(one.agent, one.interfaces, plan.networks));
+      return (await allAfterSettled(all)).flat();
+    },
     receivedBytes: async ({ notFrom = [], ...filter }) => {
       const ignored = notFrom.flatMap((machine) => addresses.get(machine) ?? []);
       const all = await allAfterSettled(

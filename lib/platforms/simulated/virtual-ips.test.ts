@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import type { FaultSpec } from '../../core/model/fault.ts';
+import { at } from '../../core/model/schedule.ts';
+import { named } from '../../core/model/target.ts';
+import { twoPrimaries as assertion } from '../../judge/measures/assertions.ts';
+import { twoPrimaries } from '../../judge/measures/split-brain/two-primaries.ts';
+import { partition } from '../../scenario/faults/network/partition.ts';
+import { none } from '../../scenario/faults/none.ts';
+import { powerCycle } from '../../scenario/faults/power/power-cycle.ts';
+import { kill } from '../../scenario/faults/process/kill.ts';
+import { runInMemory } from './run-in-memory.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** toy-2 always has the address, and toy-3 has it too for a time. The fault of toy-3 begins at about 4 s. */
+async function run(fault: FaultSpec, from: number, until: number) {
+  const { history, verdict } = await runInMemory({
+    deployment: {
+      virtualIps: (machine, now) =>
+        machine === 'toy-2' || (machine === 'toy-3' && from <= now && now < until)
+          ? ['192.0.2.200']
+          : [],
+    },
+    schedule: [at(1_000, fault, named('toy-3'))],
+    expect: [assertion.never],
+  });
+  return { kind: verdict.kind, finding: twoPrimaries.of(history).at(-1) };
+}
+
+const lasts = 20_000;
+const killed = kill({ downFor: lasts });
+
+test.for<[string, FaultSpec, number]>([
+  ['from the start of a short run', none({ lasts: 1_000 }), 0],
+  ['after a fault', killed, 7_000],
+  ['after a partition', partition({ lasts }), 7_000],
+])('two owners that stay %s break the obligation', async ([, fault, from]) => {
+  const { kind, finding } = await run(fault, from, NEVER);
+  expect(kind).toBe('fail');
+  expect(finding?.note).toContain('toy-2 and toy-3 both own 192.0.2.200');
+  expect(finding?.harmless).toBeUndefined();
+});
+
+test('so do two owners for 8 s without a fault', async () => {
+  const { kind, finding } = await run(none({ lasts }), 7_000, 15_000);
+  expect([kind, finding?.harmless]).toEqual(['fail', undefined]);
+});
+
+test.for<[string, FaultSpec]>([
+  ['is killed', killed],
+  ['has no power', powerCycle({ offFor: lasts })],
+  ['is cut off from the clients too', partition({ lasts, clients: 'with-others' })],
+])('an owner that %s may keep the address until it is back', async ([, fault]) => {
+  expect(await run(fault, 7_000, 32_000)).toMatchObject({
+    kind: 'pass',
+    finding: { subject: {}, value: 0 },
+  });
+});
+
+test.for<[string, FaultSpec, number]>([
+  ['that only the clients can both reach', partition({ lasts }), 27_000],
+  ['that agree within a few seconds', none({ lasts }), 10_000],
+])('two owners %s fail only an assertion', async ([, fault, until]) => {
+  expect(await run(fault, 7_000, until)).toMatchObject({
+    kind: 'fail',
+    finding: { harmless: expect.any(String) },
+  });
+});
