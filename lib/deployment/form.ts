@@ -11,6 +11,7 @@ import { type StartupWaitOptions, untilRedundant, whileRunning } from '../core/m
 import type { System } from '../core/model/system.ts';
 import { TLS_ERROR } from '../protocols/endpoint.ts';
 import {
+  isRefusal,
   LoginRefused,
   type Members,
   type ProtocolSystem,
@@ -95,6 +96,7 @@ export const healthChecksOf =
           () => undefined,
           (error: unknown) => ({
             problem: `a login at ${entry.id}:${entry.port} fails: ${members.mask(wordsOf(error))}`,
+            ...(isRefusal(error) && { code: 'refused' as const }),
             ...unreadableField(error),
           }),
         ),

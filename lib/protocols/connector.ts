@@ -71,6 +71,9 @@ export function connectorOf<C extends Connection>(
       throw error;
     });
   };
+  const markRefusal = (error: unknown): never => {
+    throw driver.isRefusal(error) ? new LoginRefused(messageOf(error), { cause: error }) : error;
+  };
   const useWithin =
     (withinMs: number): Connector<C>['use'] =>
     async (server, inRun, work) => {
@@ -96,14 +99,14 @@ export function connectorOf<C extends Connection>(
       try {
         await useWithin(CONNECT_WITHIN_MS)(server, inRun, (open) => driver.ping(open, server));
       } catch (error) {
-        throw driver.isRefusal(error) ? new LoginRefused(messageOf(error)) : error;
+        markRefusal(error);
       }
     },
     watch: (observe) => (machine) => {
       const server = serverOn([...nodes, ...monitors], machine);
       return pollOver(
-        (withinMs) => connect(server, machine, withinMs),
-        (connection) => observe(connection, server),
+        (withinMs) => connect(server, machine, withinMs).catch(markRefusal),
+        (connection) => observe(connection, server).catch(markRefusal),
       );
     },
     open: (machines, { clock, clientIndex, timeoutMs }, { execute, greet }) =>

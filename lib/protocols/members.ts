@@ -1,7 +1,9 @@
 import type { Host, Machine } from '../core/cluster/machine.ts';
 import type { Roster } from '../core/cluster/roster.ts';
+import { codeOf } from '../core/errors/errors.ts';
 import type { StartupWaitOptions } from '../core/model/forming.ts';
 import type { System } from '../core/model/system.ts';
+import { TLS_ERROR } from './endpoint.ts';
 import type { Reference, SystemOptions } from './options.ts';
 import { type EndpointOf, rotated, type Server } from './servers.ts';
 
@@ -75,6 +77,10 @@ export interface ProtocolSystem extends Omit<System, 'name' | 'after' | 'form' |
 
 /** A server is up, and rejects the credentials. */
 export class LoginRefused extends Error {}
+
+/** Whether a server has rejected a login or a TLS handshake. More time would not help. */
+export const isRefusal = (thrown: unknown): boolean =>
+  thrown instanceof LoginRefused || TLS_ERROR.test(codeOf(thrown));
 
 /** A server is up, and answers a login with an internal error. */
 export class ServerFails extends Error {}

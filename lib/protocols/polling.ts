@@ -4,6 +4,7 @@ import type { Machine } from '../core/cluster/machine.ts';
 import { wordsOf } from '../core/errors/client-errors.ts';
 import { unreadableField } from '../core/errors/unreadable-answer.ts';
 import type { Observation, Redundancy, Watcher } from '../core/model/system.ts';
+import { isRefusal } from './members.ts';
 
 export const unreachable: Observation = { reachable: false, role: 'none', members: [], state: {} };
 
@@ -11,6 +12,7 @@ export const unreachable: Observation = { reachable: false, role: 'none', member
 export const failedCheck = (thrown: unknown): Observation => ({
   ...unreachable,
   error: wordsOf(thrown),
+  ...(isRefusal(thrown) && { isRefused: true }),
   ...unreadableField(thrown),
 });
 

@@ -235,7 +235,7 @@ export const resultsSchema = z
         }),
       )
       .optional()
-      .describe('What else was healthy before the first fault, and not at the end.'),
+      .describe('What else was not healthy at the end.'),
     summary: z.string().describe('What happened, with downtime and data loss, in a few sentences.'),
     conditions: z
       .string()

@@ -41,6 +41,10 @@ export const rankOf = (message: string): number => KINDS.indexOf(kindOf(message)
 export const mostTelling = <T>(errors: readonly T[]): T | undefined =>
   errors.toSorted((one, other) => rankOf(wordsOf(one)) - rankOf(wordsOf(other)))[0];
 
+/** Whether an unwanted HTTP status is a server's own answer. A proxy gives the others if its server is slow. */
+export const isRefusingStatus = (status: number | string): boolean =>
+  typeof status === 'number' && ![408, 502, 503, 504].includes(status);
+
 /** OpenSSL puts a thread, a function and its source file around the reason. */
 const OPENSSL = /\w+:error:\w+:SSL routines:\w*:([^:]+):\S*(?: alert number \d+)?\s*/g;
 

@@ -5,7 +5,7 @@ import { dataCheck, filled } from './format/data-events.ts';
 import { fence, healed, injected, injection, ordered } from './format/fault-events.ts';
 import { type Header, headerSchema } from './format/header.ts';
 import { completion, finalRead, invoke, load } from './format/load-events.ts';
-import { end, harness, phase } from './format/run-events.ts';
+import { end, harness, phase, type Unhealthy } from './format/run-events.ts';
 
 export const eventSchema = z.discriminatedUnion('type', [
   phase,
@@ -92,10 +92,19 @@ export function fromStoredEvent(event: StoredEvent): HistoryEvent {
     case 'fence':
     case 'harness':
       return runNames.fromStored(event);
+    case 'phase':
+    case 'steadiness':
+      return event.unhealthy ? { ...event, unhealthy: event.unhealthy.map(withTokenCode) } : event;
     default:
       return event;
   }
 }
+
+/** A history without codes has these words for a refused token. */
+const withTokenCode = (one: Unhealthy): Unhealthy =>
+  one.code === undefined && one.problem.includes('refuses a valid token')
+    ? { ...one, code: 'refused-token' }
+    : one;
 
 /** A line of a history file, without its line end. */
 export const storedLine = (line: Header | HistoryEvent): string =>

@@ -56,6 +56,8 @@ export interface Observation {
   readonly retriesWithinMs?: number;
   /** The error that the status check got, in the words of the driver or the server. */
   readonly error?: string;
+  /** Set if the node has rejected the login or the TLS handshake of the status check. */
+  readonly isRefused?: true;
   /** Set if one of its answers could not be parsed. The rest then says nothing about the node, if that lasts. */
   readonly unreadable?: UnreadableAnswer;
   readonly state: Readonly<Record<string, Fact>>;

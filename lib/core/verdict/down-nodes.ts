@@ -73,7 +73,10 @@ const OPERATOR_WITHIN_MS = 20_000;
 
 /** Whether a node would have stayed down on a faster host too. */
 export const isStuck = (node: DownNode, history: History): boolean =>
-  node.state === 'exited' || waitedForOperator(node, history) || wasIdle(node, history);
+  node.state === 'exited' ||
+  node.isRefused === true ||
+  waitedForOperator(node, history) ||
+  wasIdle(node, history);
 
 function waitedForOperator(node: DownNode, history: History): boolean {
   if (!node.needsOperator) return false;

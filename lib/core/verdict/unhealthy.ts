@@ -2,27 +2,63 @@ import { isExcepted } from '../cluster/health-check.ts';
 import type { History } from '../history/events.ts';
 import type { Unhealthy } from '../history/format/run-events.ts';
 import { repairsOf } from '../history/harness-log.ts';
+import { formatMs } from '../text/duration.ts';
 import { downNodesIn, nameOf } from './down-nodes.ts';
 
-/** Something that was healthy before the first fault, and not at the end. */
-export interface UnhealthyPart extends Pick<Unhealthy, 'name' | 'problem'> {
+/** Something that is not healthy at the end. */
+export interface UnhealthyPart extends Omit<Unhealthy, 'lacks'> {
   /** Whether the scenario's `mayStayUnhealthy` names it. */
   readonly isAllowed: boolean;
 }
 
-/** What did not get its health back, except the services that are down and what cannot be healthy without them. */
+/** What is not healthy at the end, except the services that are down and what cannot be healthy without them. */
 export function unhealthyPartsIn(history: History): readonly UnhealthyPart[] {
   const down = downNodesIn(history, ({ after }) => after === 'faults').map(nameOf);
-  return history.events
+  const checked = history.events
     .of('phase')
     .flatMap(({ unhealthy = [] }) => unhealthy)
     .filter(({ lacks = [] }) => !lacks.some((one) => down.includes(one)))
-    .filter(({ name }) => !becameRedundantLate(name, history))
-    .map(({ name, problem }) => ({
-      name,
-      problem,
-      isAllowed: isExcepted(name, history.header.mayStayUnhealthy),
-    }));
+    .filter(({ name }) => !becameRedundantLate(name, history));
+  const named = [...down, ...checked.map(({ name }) => name)];
+  return [...checked, ...ownExitsIn(history).filter(({ name }) => !named.includes(name))].map(
+    ({ lacks: _, ...part }) => ({
+      ...part,
+      isAllowed: isExcepted(part.name, history.header.mayStayUnhealthy),
+    }),
+  );
+}
+
+/** The end of a job, and a restart that another service has ordered with SIGTERM. */
+const ORDERLY_CODES: readonly number[] = [0, 143];
+
+/** Docker too takes a process for started after this time. Until then, it may exit because another is not ready. */
+const STARTED_AFTER_MS = 10_000;
+
+/**
+ * The services that failed and were restarted in a steady cluster, before any fault or step. Later, a service may exit
+ * because it has lost its database, and `nodes-down` finds one that keeps exiting.
+ */
+function ownExitsIn(history: History): readonly Unhealthy[] {
+  const { events } = history;
+  const steady = events.of('steadiness')[0];
+  if (steady?.steady !== true) return [];
+  const first = events.of('injection').find(({ fault }) => fault !== 'none' && fault !== 'wait');
+  const until = first?.t ?? recoveryWaitOf(history).until;
+  const restarts = events.of('end').flatMap(({ restarts = [] }) => restarts);
+  return [...Map.groupBy(restarts, ({ machine, service }) => `${machine}/${service}`)].flatMap(
+    ([name, own]) => {
+      const exit = own.find(
+        ({ exitCode = 0, exitedMs }, index) =>
+          !ORDERLY_CODES.includes(exitCode) &&
+          exitedMs > steady.t &&
+          exitedMs < until &&
+          exitedMs - (own[index - 1]?.startedMs ?? -STARTED_AFTER_MS) >= STARTED_AFTER_MS,
+      );
+      if (exit === undefined) return [];
+      const problem = `it exited with code ${exit.exitCode} at ${formatMs(exit.exitedMs)} without a fault, and was restarted`;
+      return { name, problem, code: 'failed' };
+    },
+  );
 }
 
 /** The time of the wait for recovery. */
@@ -54,14 +90,15 @@ export function becameRedundantLate(name: string, history: History): boolean {
 }
 
 /** `app/app is not as healthy as before: its health check exits with code 1`. */
-export const describeUnhealthy = ({ name, problem, isAllowed }: UnhealthyPart): string =>
-  `${name} is not as healthy as before${isAllowed ? ', which the scenario allows' : ''}: ${problem}`;
+export const describeUnhealthy = ({ name, problem, fromStart, isAllowed }: UnhealthyPart): string =>
+  `${name} ${fromStart ? 'has not been healthy since the start' : 'is not as healthy as before'}${isAllowed ? ', which the scenario allows' : ''}: ${problem}`;
 
 /** What a pass does not show. */
 export const uncheckedNotes = ({ events }: History): readonly string[] =>
   events
     .of('steadiness')
     .flatMap(({ unhealthy = [] }) => unhealthy)
+    .filter(({ fromStart }) => !fromStart)
     .map(
       ({ name, problem }) =>
         `${name} was not healthy before the first fault, so its recovery is not checked: ${problem}`,

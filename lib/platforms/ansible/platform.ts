@@ -105,7 +105,15 @@ const clusterFrom =
     });
     const files = writtenFiles(plan.provisioner, playbook.written);
     return {
-      ...(await clusterOf({ ...booted, writtenFiles: files, running: new Map(running) }, cleanUp)),
+      ...(await clusterOf(
+        {
+          ...booted,
+          writtenFiles: files,
+          running: new Map(running),
+          failedUnits: saved.failedUnits,
+        },
+        cleanUp,
+      )),
       failedJobs: saved.failedJobs ?? [],
       notes: [...notes, ...noteOn(start), ...idleSocketNotes(saved.state.machines)],
       playbook,

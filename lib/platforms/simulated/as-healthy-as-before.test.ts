@@ -3,7 +3,12 @@ import type { HealthProblem } from '../../core/cluster/health-check.ts';
 import { afterRecovery, at } from '../../core/model/schedule.ts';
 import type { Observation } from '../../core/model/system.ts';
 import { named } from '../../core/model/target.ts';
-import { recoveryWaitOf, uncheckedNotes } from '../../core/verdict/unhealthy.ts';
+import {
+  describeUnhealthy,
+  recoveryWaitOf,
+  uncheckedNotes,
+  unhealthyPartsIn,
+} from '../../core/verdict/unhealthy.ts';
 import { rto, twoPrimaries } from '../../judge/measures/assertions.ts';
 import { withEvenShards } from '../../protocols/shards.ts';
 import { none } from '../../scenario/faults/none.ts';
@@ -108,12 +113,39 @@ describe('a health check that passed before the fault', () => {
   });
 });
 
-test('a check that failed before the fault too is named as not checked', async () => {
-  const { kind, history } = await run({ system: withChecks(() => ({ problem: 'no licence' })) });
-  expect(kind).toBe('pass');
-  expect(uncheckedNotes(history)).toEqual([
-    'web1/app was not healthy before the first fault, so its recovery is not checked: no licence',
-  ]);
+describe('a check that fails before the fault', () => {
+  const until = (end: number) =>
+    withChecks((now) => (now < end ? { problem: 'no licence' } : undefined));
+
+  test('fails the run if it never passes', async () => {
+    const { kind, history } = await run({ system: until(NEVER) });
+    expect(kind).toBe('fail');
+    expect(unhealthyPartsIn(history).map(describeUnhealthy)).toEqual([
+      'web1/app has not been healthy since the start: no licence',
+    ]);
+    expect(uncheckedNotes(history)).toEqual([]);
+  });
+
+  test.each<[string, MemoryRunOptions]>([
+    ['was only still starting', { system: until(14_000) }],
+    ['is allowed', { system: until(NEVER), mayStayUnhealthy: ['web1/app'] }],
+  ])('does not count if it %s', async (_, options) => {
+    expect((await run(options)).kind).toBe('pass');
+  });
+
+  test('is named as not checked if the deployment need not allow it', async () => {
+    const check = async () => ({ problem: 'no right to write' });
+    const { kind, history } = await run({
+      system: (toy) => ({
+        ...toy,
+        healthChecks: async () => [{ name: 'db/clients', needs: [], check, isOptional: true }],
+      }),
+    });
+    expect(kind).toBe('pass');
+    expect(uncheckedNotes(history)).toEqual([
+      'db/clients was not healthy before the first fault, so its recovery is not checked: no right to write',
+    ]);
+  });
 });
 
 describe('a replica that answers, and does not replicate', () => {
@@ -171,6 +203,24 @@ describe('a replica that answers, and does not replicate', () => {
     ['fail', 'does not connect by then', 30_000, () => ({ retriesWithinMs: 10_000 })],
   ])('gives %s if it %s', async (kind, _, backAt, reports) => {
     expect((await run({ system: behind((now) => now < backAt, reports) })).kind).toBe(kind);
+  });
+
+  test.each([
+    ['stalled', 'stays at one position', () => ({ catchingUp: 7 })],
+    ['stalled', 'refuses the login', () => ({ reachable: false, isRefused: true as const })],
+    [undefined, 'catches up', (now: number) => ({ catchingUp: now })],
+    [undefined, 'gets the whole state', () => ({ isDonor: true as const })],
+    [undefined, 'does not answer', () => ({ reachable: false })],
+  ])('has the code %s if it %s', async (code, _, reports) => {
+    const { history } = await run({
+      system: behind(
+        () => true,
+        (now) => (now > FAULT_AT ? reports(now) : {}),
+      ),
+      timing: { recoverWithinMs: 30_000, observeEveryMs: 500 },
+    });
+    const [found] = history.events.of('phase').flatMap(({ unhealthy = [] }) => unhealthy);
+    expect([found?.name, found?.code]).toEqual(['toy/redundancy', code]);
   });
 
   test('gives no pass if it is back only after the load has stopped', async () => {

@@ -26,6 +26,8 @@ export async function quorumChecks(
     {
       name: `${system}/redundancy`,
       needs: machines.map((one) => `${one.name}/${serviceOf(one, system).name}`),
+      // The command may be missing, or not reach the node.
+      isOptional: true,
       check: () =>
         findLag(api).catch((error: unknown) => ({
           problem: messageOf(error),

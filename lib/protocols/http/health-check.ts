@@ -1,5 +1,6 @@
 import type { HealthCheck } from '../../core/cluster/health-check.ts';
 import { pathOf } from '../../core/deployment/plan.ts';
+import { isRefusingStatus } from '../../core/errors/client-errors.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import type { Json } from '../../core/history/format/values.ts';
 import { shortList } from '../../core/text/short-list.ts';
@@ -48,7 +49,10 @@ export async function answersAsNow(
         ? `${id} answers without the expected text`
         : `${id} answers with status ${is.status} instead of ${was?.status}`;
     });
-    return { problem: shortList(worse) };
+    const isRefused = now.some(
+      (is, index) => isGood(before[index]) && !isGood(is) && isRefusingStatus(is.status),
+    );
+    return { problem: shortList(worse), ...(isRefused && { code: 'refused' }) };
   };
   return {
     name,

@@ -1,5 +1,5 @@
 import { serialQueue } from '../../core/async/serial-queue.ts';
-import { type HealthCheck, REFUSES_TOKEN } from '../../core/cluster/health-check.ts';
+import type { HealthCheck } from '../../core/cluster/health-check.ts';
 import type { Host } from '../../core/cluster/machine.ts';
 import { pathOf } from '../../core/deployment/plan.ts';
 import { messageOf } from '../../core/errors/errors.ts';
@@ -46,14 +46,14 @@ export function tokenChecks(
       const next = firstOf(rotated(nodes, nodes.indexOf(node) + 1));
       for (const token of new Set([id, first]))
         if (await isRefusedBy(next, node, token))
-          return `${next.id} ${REFUSES_TOKEN} of ${node.id}; compare their Fernet keys`;
+          return `${next.id} refuses a valid token of ${node.id}; compare their Fernet keys`;
       if (first !== id && (await isOnlyCached(node, first, id)))
-        return `${node.id} ${REFUSES_TOKEN} of its own unless it is cached; its Fernet key is gone`;
+        return `${node.id} refuses a valid token of its own unless it is cached; its Fernet key is gone`;
       return undefined;
     };
     const check: HealthCheck['check'] = () =>
       inTurn(ask).then(
-        (problem) => (problem === undefined ? undefined : { problem }),
+        (problem) => (problem === undefined ? undefined : { problem, code: 'refused-token' }),
         (error: unknown) => ({
           problem: `a login at ${node.id} fails: ${mask(messageOf(error))}`,
           ...unreadableField(error),

@@ -9,8 +9,9 @@ import { assertCheckReadable } from './unreadable.ts';
 
 /** The health of a cluster before its first fault, beyond what its clients and observers see. */
 export interface Baseline {
-  /** These must pass again at the end. */
   readonly passing: readonly HealthCheck[];
+  /** The checks that must pass at the end. One that fails now may still be starting. */
+  readonly required: readonly HealthCheck[];
   readonly failing: readonly Unhealthy[];
 }
 
@@ -42,9 +43,12 @@ export async function takeBaseline(
     await assertCheckReadable({ ...one, ...found }, { clock, signal });
   return {
     passing: results.flatMap(({ one, found }) => (found ? [] : one)),
-    failing: results.flatMap(({ one: { name }, found }) =>
-      found ? { name, problem: found.problem } : [],
-    ),
+    required: results.flatMap(({ one, found }) => (found && one.isOptional ? [] : one)),
+    failing: results.flatMap(({ one: { name, isOptional }, found }) => {
+      if (found === undefined) return [];
+      const { problem, code } = found;
+      return { name, problem, ...(code && { code }), ...(!isOptional && { fromStart: true }) };
+    }),
   };
 }
 

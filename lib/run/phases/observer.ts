@@ -11,6 +11,7 @@ import { withRefusal } from '../../core/text/refusals.ts';
 import { shortList } from '../../core/text/short-list.ts';
 import { machinesWith } from './load/loads.ts';
 import { markJoining, servicePaths, withRetiredVoters } from './members.ts';
+import { trackStall } from './stall.ts';
 
 /** An unchanged redundancy is recorded again after this time, so that its duration is known. */
 const REPEAT_MS = 500;
@@ -42,6 +43,8 @@ export interface Observer extends AsyncDisposable {
   downSince(machine: string): number | undefined;
   /** For how long redundancy has been full, in ms; 0 while it is not. */
   fullForMs(): number;
+  /** For how long it has lacked redundancy while all nodes answered, and none made progress, in ms. */
+  stalledForMs?(): number;
   /** Whether the system has yet to recover from Blackstart's own read. */
   isProvisional?(): boolean;
   /** While redundancy is not full: throws if a machine's answers have been unreadable for that long. */
@@ -76,6 +79,7 @@ export function startObserver(options: ObserverOptions): Observer {
   let reported: (Redundancy & { readonly since: number; readonly reportedAt: number }) | undefined;
   let isUnknown = false;
   const answers = trackAnswers(options);
+  const stall = trackStall(clock);
 
   const report = (): void => {
     if (latest.size < machines.length) return;
@@ -85,6 +89,7 @@ export function startObserver(options: ObserverOptions): Observer {
       redundancyOf(observations, options),
       observations,
     );
+    stall.note({ full, detail }, observations);
     // Only an answer shows whether the redundancy may be read. Otherwise its loss would be recorded, and not its return.
     const isAnswered = observations.values().some(({ reachable }) => reachable);
     isUnknown = known === false || (isUnknown && !isAnswered);
@@ -149,6 +154,7 @@ export function startObserver(options: ObserverOptions): Observer {
         reported.since
       );
     },
+    stalledForMs: stall.forMs,
     isProvisional: () => reported?.isProvisional === true,
     assertReadable: (than) => (reported?.full ? undefined : answers.assertShorter(than)),
     detail: () => (machines.length === 0 ? 'it has no members' : reported?.detail),

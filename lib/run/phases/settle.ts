@@ -1,6 +1,6 @@
 import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { DownService, Unhealthy } from '../../core/history/format/run-events.ts';
-import { checksOfJoined } from './baseline.ts';
+import { type Baseline, checksOfJoined } from './baseline.ts';
 import type { FaultTimes } from './chaos.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import { crashLoopsAmong } from './end/crash-loops.ts';
@@ -21,7 +21,7 @@ export interface Recovery {
   /** Whether its clients were served, and its redundancy was full. */
   readonly isHealthy: boolean;
   readonly down: readonly DownService[];
-  /** What else was healthy before the first fault, and is not now. */
+  /** What else is not healthy. */
   readonly unhealthy: readonly Unhealthy[];
 }
 
@@ -63,7 +63,7 @@ export async function settle(
   const wait = { startedAt, dueAt, latestAt: Math.max(dueAt, startedAt + PATIENCE * withinMs) };
   const hasStarted = await untilStarted(expectedServices, wait, context);
   const checks = [
-    ...unlessStoppedOnPurpose(load.baseline.passing, formed),
+    ...unlessStoppedOnPurpose(load.baseline.required, formed),
     ...checksOfJoined(context, formed),
   ];
   const { failed, hasImproved } = await awaitChecks(checks, wait, context);
@@ -101,12 +101,23 @@ export async function settle(
     }
   }
   const all = [...failed, ...unlessStoppedOnPurpose(underLoad, formed)];
-  return { isHealthy, down, unhealthy: all.map((one) => recorded(one, down)) };
+  return { isHealthy, down, unhealthy: all.map((one) => recorded(one, down, load.baseline)) };
 }
 
-function recorded({ name, problem, needs }: FailedCheck, down: Recovery['down']): Unhealthy {
+function recorded(
+  { name, problem, code, needs }: FailedCheck,
+  down: Recovery['down'],
+  { failing }: Baseline,
+): Unhealthy {
+  const fromStart = failing.some((one) => one.fromStart && one.name === name);
   const lacks = down.map(pathOf).filter((one) => needs.includes(one));
-  return { name, problem, ...(lacks.length > 0 && { lacks }) };
+  return {
+    name,
+    problem,
+    ...(code && { code }),
+    ...(fromStart && { fromStart }),
+    ...(lacks.length > 0 && { lacks }),
+  };
 }
 
 const pathOf = ({ machine, service }: DownService): string => `${machine}/${service}`;

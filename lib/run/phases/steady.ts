@@ -94,7 +94,7 @@ async function awaitSteady(
     ...(driver.isInteractive && { atMostMs: timing.steadyWithinMs }),
   };
   let health = await awaitHealthy(sources, wait);
-  let baseline: Baseline = { passing: [], failing: [] };
+  let baseline: Baseline = { passing: [], required: [], failing: [] };
   let keySettings: KeySetting[] = [];
   if (health.steady) {
     keySettings = await askKeySettings(formed, context.clock);

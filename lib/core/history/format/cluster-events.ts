@@ -112,7 +112,9 @@ export const steadiness = z.object({
   unhealthy: z
     .array(unhealthySchema)
     .optional()
-    .describe('For the initial steady state: checks that did not pass, and are not repeated.'),
+    .describe(
+      'For the initial steady state: checks that did not pass. Those with fromStart are repeated at the end.',
+    ),
   healthy: z
     .array(z.string())
     .optional()

@@ -48,6 +48,10 @@ export const downSchema = z.object({
     .string()
     .optional()
     .describe('With silent: the TLS, DNS or login error that its last status check got.'),
+  isRefused: z
+    .literal(true)
+    .optional()
+    .describe('With silent: it has rejected the login or the TLS handshake of that check.'),
   notRestarted: z
     .string()
     .optional()
@@ -77,6 +81,16 @@ export const downSchema = z.object({
 export const unhealthySchema = z.object({
   name: z.string().describe('machine/service or system/part, for example db/redundancy.'),
   problem: z.string().describe('What is wrong with it.'),
+  code: z
+    .enum(['refused', 'refused-token', 'failed', 'stalled'])
+    .optional()
+    .describe(
+      'Set if a slow host cannot explain it. refused: it answers with an error. refused-token: it rejects a valid token. failed: a process or a unit has ended. stalled: all nodes answer, and none makes progress.',
+    ),
+  fromStart: z
+    .literal(true)
+    .optional()
+    .describe('It was not healthy before the first fault either, and must be at the end.'),
   lacks: z
     .array(z.string())
     .optional()
@@ -140,7 +154,7 @@ export const phase = z.object({
   unhealthy: z
     .array(unhealthySchema)
     .optional()
-    .describe('In the final phase: checks that passed before the first fault, and not at the end.'),
+    .describe('In the final phase: the checks that do not pass at the end.'),
 });
 
 const percentOfOne = z.number().nonnegative();

@@ -71,8 +71,17 @@ export function resultsIn(report: Report): Results {
       .map(assertionResultOf),
     findings: (isJudged ? measurements : [])
       .filter(({ measure }) => measure.kind === 'safety' || comparedTimes.includes(measure.name))
-      .flatMap(({ measure }) => trialFindings(measure, report)),
+      .flatMap(({ measure }) => trialFindings(measure, report))
+      .map(unlessHarmless),
   };
+}
+
+/** Chance decides whether a healthy failover has a harmless overlap, so that is compared as none. */
+function unlessHarmless(one: TrialFinding): TrialFinding {
+  const { finding, span } = one;
+  if (finding.status !== 'known' || finding.harmless === undefined || !span) return one;
+  const none = { atLeast: 0, atMost: finding.resolution };
+  return { ...one, finding: { ...finding, value: 0 }, span: none };
 }
 
 const assertionResultOf = ({

@@ -112,6 +112,7 @@ test.each([
   ['is busy on a slow host', silent, 97, 30, 'unknown'],
   ['may be busy on a slow host', silent, 97, undefined, 'unknown'],
   ['is idle on a slow host', silent, 97, 0.1, 'fail'],
+  ['refuses the login on a slow host', { ...silent, isRefused: true as const }, 97, 30, 'fail'],
   ['has exited on a slow host', exited, 97, undefined, 'fail'],
 ])('the verdict on a node that %s', (_, down, cpuPressurePercent, usedPercent, kind) => {
   const history = historyOf({ down: [down], waitedMs: 60_000, cpuPressurePercent, usedPercent });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { HistoryEvent } from '../../../core/history/history.ts';
+import { fromStoredEvent, type HistoryEvent } from '../../../core/history/history.ts';
 import { reportOf } from '../../../core/verdict/report.ts';
 import {
   historyOfLoad,
@@ -29,19 +29,20 @@ test('the result is unknown if the run ends before a token is old enough', () =>
   expect(measure(show, show)).toMatchObject([{ status: 'unknown' }]);
 });
 
-const checked = (problem: string): HistoryEvent[] => [
-  {
+const checked = (problem: string, code?: 'refused-token'): HistoryEvent[] => [
+  fromStoredEvent({
     t: 0,
     type: 'steadiness',
     steady: true,
     detail: '',
-    unhealthy: [{ name: 'cloud/tokens', problem }],
-  },
+    unhealthy: [{ name: 'cloud/tokens', problem, code }],
+  }),
 ];
 
 test.each([
   ['a refusal under load', 'fail', operationEvents([shown(true, 5_000)])],
-  ['a refusal in the first check', 'fail', checked('b refuses a valid token of a')],
+  ['a refusal in the first check', 'fail', checked('b rejects it', 'refused-token')],
+  ['the same in a history without codes', 'fail', checked('b refuses a valid token of a')],
   ['another problem in that check', 'unknown', checked('a login at a fails')],
 ])('without any assertion, %s gives %s', (_, kind, events) => {
   expect(reportOf(historyOfLoad('held-tokens', events), [refusedTokens]).verdict.kind).toBe(kind);

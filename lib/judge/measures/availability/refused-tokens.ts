@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isExcepted, REFUSES_TOKEN } from '../../../core/cluster/health-check.ts';
+import { isExcepted } from '../../../core/cluster/health-check.ts';
 import type { History } from '../../../core/history/events.ts';
 import { formatMs } from '../../../core/text/duration.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
@@ -64,14 +64,14 @@ function refusedInChecks({ header, events }: History): readonly Finding[] {
       unhealthy.map((one) => ({ ...one, position })),
     )
     .filter(
-      ({ name, problem }) =>
-        problem.includes(REFUSES_TOKEN) && !isExcepted(name, header.mayStayUnhealthy),
+      ({ name, code }) => code === 'refused-token' && !isExcepted(name, header.mayStayUnhealthy),
     );
   return [...Map.groupBy(refusals, ({ name }) => name.replace(/\/.*/, ''))].map(
     ([system, own]) => ({
       status: 'known',
       subject: { system },
-      value: own.length,
+      // A check may find the same before the first fault and at the end.
+      value: new Set(own.map(({ problem }) => problem)).size,
       resolution: 0,
       evidence: [...new Set(own.map(({ position }) => position))],
       note: own[0]?.problem ?? '',

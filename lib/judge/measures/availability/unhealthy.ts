@@ -1,14 +1,17 @@
 import { isExcepted } from '../../../core/cluster/health-check.ts';
+import { isRefusingStatus } from '../../../core/errors/client-errors.ts';
+import type { History } from '../../../core/history/events.ts';
 import { downNodesIn, howDown, nameOf, stayingDown } from '../../../core/verdict/down-nodes.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
 import type { Measure } from '../../../core/verdict/measure.ts';
 import { recoveryWaitOf, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
+import { type Probe, probesOf } from '../history/probes.ts';
 
 const NAMED = 3;
 
 /**
- * Counts what was healthy before the first fault, and is not at the end, beyond what `nodes-down` counts.
- * A process can run and listen, and still answer every request with an error, or replicate nothing.
+ * Counts what is not healthy at the end, beyond what `nodes-down` counts. A process can run and listen, and still
+ * answer every request with an error, or replicate nothing.
  */
 export const unhealthy: Measure = {
   name: 'unhealthy',
@@ -16,20 +19,15 @@ export const unhealthy: Measure = {
   kind: 'timing',
   stalls: 'none',
   implied: 'unless-failed',
-  meaning:
-    'health checks, clients and redundancy that were good before the faults, and not at the end',
-  excuse: (history) => busyHostIn(history, recoveryWaitOf(history))?.because,
+  meaning: 'health checks, units, clients and redundancy that are not good at the end',
+  excuse: (history) =>
+    countedIn(history).some(({ isCertain }) => isCertain)
+      ? undefined
+      : busyHostIn(history, recoveryWaitOf(history))?.because,
   of: (history) => {
     const final = history.events.recorded('phase').find(({ event }) => event.unhealthy);
     if (final === undefined) return [];
-    const counted = stayingDown(history).map(nameOf);
-    // After a short wait, a node that has not answered yet does not count as down.
-    const slowNodes = downNodesIn(history)
-      .map((node) => ({ name: nameOf(node), problem: howDown(node) }))
-      .filter(({ name }) => !counted.includes(name));
-    const all = [...slowNodes, ...unhealthyPartsIn(history)]
-      .filter(({ name }) => !isExcepted(name, history.header.mayStayUnhealthy))
-      .map(({ name, problem }) => `${name}: ${problem}`);
+    const all = countedIn(history).map(({ name, problem }) => `${name}: ${problem}`);
     const more = all.length > NAMED ? [`and ${all.length - NAMED} more`] : [];
     return [
       {
@@ -43,3 +41,50 @@ export const unhealthy: Measure = {
     ];
   },
 };
+
+interface Counted {
+  readonly name: string;
+  readonly problem: string;
+  /** A slow host can explain a timeout, but never a refusal. */
+  readonly isCertain: boolean;
+}
+
+function countedIn(history: History): readonly Counted[] {
+  const down = stayingDown(history).map(nameOf);
+  return [
+    // After a short wait, a node that has not answered yet does not count as down.
+    ...downNodesIn(history)
+      .filter((node) => !down.includes(nameOf(node)))
+      .map((node) => ({
+        name: nameOf(node),
+        problem: howDown(node),
+        isCertain: node.isRefused === true,
+      })),
+    ...unhealthyPartsIn(history).map(({ name, problem, code }) => ({
+      name,
+      problem,
+      isCertain: code !== undefined || areClientsRefused(name, history),
+    })),
+  ].filter(({ name }) => !isExcepted(name, history.header.mayStayUnhealthy));
+}
+
+/** A server that is only starting does not refuse its clients for this long. */
+const REFUSED_FOR_MS = 20_000;
+
+/** Whether most of a system's bad operations at the end got an error from a server. */
+function areClientsRefused(name: string, history: History): boolean {
+  const { until } = recoveryWaitOf(history);
+  return history.header.workloads
+    .filter(({ system }) => name === `${system}/clients`)
+    .some((workload) => {
+      const bad = probesOf(history, workload).filter(
+        ({ good, due }) => !good && due > until - REFUSED_FOR_MS && due <= until,
+      );
+      return 2 * bad.filter(isRefused).length > bad.length;
+    });
+}
+
+function isRefused({ outcome, machine, error }: Probe): boolean {
+  const [, status] = /^HTTP_(\d+)$/.exec(error?.code ?? '') ?? [];
+  return status ? isRefusingStatus(Number(status)) : outcome === 'fail' && machine !== undefined;
+}

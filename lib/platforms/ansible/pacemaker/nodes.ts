@@ -106,8 +106,12 @@ function checksOf({ guests, ask }: Cluster): readonly HealthCheck[] {
   });
   return [
     checkOf('resources', ({ lacks }) => lacks),
-    checkOf(FENCE_DEVICES, (one) =>
-      one.stoppedFenceDevices.map((id) => `${id} is stopped (docs/fencing.md)`),
+    // A device that no run can have is stopped from the start.
+    Object.assign(
+      checkOf(FENCE_DEVICES, (one) =>
+        one.stoppedFenceDevices.map((id) => `${id} is stopped (docs/fencing.md)`),
+      ),
+      { isOptional: true as const },
     ),
   ];
 }

@@ -1,8 +1,9 @@
+import { z } from 'zod';
 import { ROUTE_OUT_REMEDY, wantedRouteOut } from '../../../core/cluster/route-out.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import { observe } from './await-state.ts';
 import { type Booted, inGuest } from './booted.ts';
-import type { AnsibleEvent, FailedUnit } from './outcome.ts';
+import { type AnsibleEvent, type FailedUnit, OF_KERNEL } from './outcome.ts';
 
 const [UNITS, LINES, JOB_LINES] = [3, 15, 7];
 /** SD_MESSAGE_UNIT_FAILURE_RESULT of sd-messages.h: "Failed with result". */
@@ -18,6 +19,15 @@ while read -r unit; do
   journalctl -q --boot=0 -n 200 -o cat --unit "$unit"
 done`;
 
+export const leftFailedSchema = z.object({
+  /** A description of the first few. */
+  failedJobs: z.array(z.string()).optional(),
+  /** Those that must be healthy at the end of a run. */
+  failedUnits: z.array(z.object({ machine: z.string(), unit: z.string() })).optional(),
+});
+
+export type LeftFailed = z.infer<typeof leftFailedSchema>;
+
 interface FailedUnitsOptions {
   readonly events: readonly AnsibleEvent[];
   /** The time for which Ansible has run. */
@@ -27,8 +37,54 @@ interface FailedUnitsOptions {
 
 /** The units that failed while Ansible ran, and have not recovered. Each is shown for one machine. */
 export async function failedUnits(
+  booted: Booted,
+  { events, ...options }: FailedUnitsOptions,
+): Promise<readonly FailedUnit[]> {
+  const hasFailedTask = ({ machine }: FailedUnit): number =>
+    Number(events.some((one) => one.type === 'failed' && one.host === machine));
+  const all = await inJournals(booted, options);
+  return shown(all.toSorted((one, other) => hasFailedTask(other) - hasFailedTask(one)));
+}
+
+/**
+ * The units that a successful playbook has left failed, such as a job that it started without waiting. Those that have
+ * failed only for want of a kernel, a device or a route out are described, but no run requires them.
+ */
+export async function leftFailed(
+  booted: Booted,
+  options: Omit<FailedUnitsOptions, 'events'>,
+): Promise<LeftFailed> {
+  const now = await observe(booted);
+  if (now.every(({ failed }) => failed.length === 0)) return {};
+  const all = (await inJournals(booted, options)).filter(({ machine, unit }) =>
+    now.some((one) => one.machine === machine && one.failed.includes(unit)),
+  );
+  return {
+    failedJobs: shown(all).map(({ machine, unit, lines }) =>
+      [
+        `${unit} has failed on ${machine}, although the playbook succeeded:`,
+        ...lines.slice(-JOB_LINES).map((line) => `    ${line}`),
+        ...(wantedRouteOut(lines) ? [`  ${ROUTE_OUT_REMEDY}`] : []),
+      ].join('\n'),
+    ),
+    failedUnits: all.filter(isOwnFailure).map(({ machine, unit }) => ({ machine, unit })),
+  };
+}
+
+/** What the daemons for hardware say in a machine, which has none. */
+const OF_HARDWARE =
+  /\b(hardware|drivers|devices|ipmi|sensors|watchdog device|crashkernel|RTNETLINK)\b/i;
+
+/** Whether a unit would have failed on a real server too. */
+export const isOwnFailure = ({ lines }: Pick<FailedUnit, 'lines'>): boolean =>
+  !wantedRouteOut(lines) && !lines.some((line) => OF_KERNEL.test(line) || OF_HARDWARE.test(line));
+
+const shown = (all: readonly FailedUnit[]): readonly FailedUnit[] =>
+  all.filter((one) => one === all.find(({ unit }) => unit === one.unit)).slice(0, UNITS);
+
+async function inJournals(
   { docker, guests }: Booted,
-  { events, lastMs, mask }: FailedUnitsOptions,
+  { lastMs, mask }: Omit<FailedUnitsOptions, 'events'>,
 ): Promise<readonly FailedUnit[]> {
   const args = [String(Math.ceil(lastMs / 1_000) + 1)];
   // A fault may have taken the power of a machine.
@@ -45,36 +101,7 @@ export async function failedUnits(
         .map((one) => unitIn(mask(one), guest.machine.name));
     }),
   );
-  const hasFailedTask = ({ machine }: FailedUnit): number =>
-    Number(events.some((one) => one.type === 'failed' && one.host === machine));
-  return answers
-    .flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
-    .toSorted((one, other) => hasFailedTask(other) - hasFailedTask(one))
-    .filter((one, _, all) => one === all.find(({ unit }) => unit === one.unit))
-    .slice(0, UNITS);
-}
-
-/**
- * Describes the units that a successful playbook has left failed, such as a job that it started without waiting.
- * That is no error, because some units fail in every container.
- */
-export async function failedJobs(
-  booted: Booted,
-  options: Omit<FailedUnitsOptions, 'events'>,
-): Promise<string[]> {
-  const now = await observe(booted);
-  if (now.every(({ failed }) => failed.length === 0)) return [];
-  return (await failedUnits(booted, { ...options, events: [] }))
-    .filter(({ machine, unit }) =>
-      now.some((one) => one.machine === machine && one.failed.includes(unit)),
-    )
-    .map(({ machine, unit, lines }) =>
-      [
-        `${unit} has failed on ${machine}, although the playbook succeeded:`,
-        ...lines.slice(-JOB_LINES).map((line) => `    ${line}`),
-        ...(wantedRouteOut(lines) ? [`  ${ROUTE_OUT_REMEDY}`] : []),
-      ].join('\n'),
-    );
+  return answers.flatMap((one) => (one.status === 'fulfilled' ? one.value : []));
 }
 
 /** A unit that keeps restarting repeats its lines, with other times and counters. */

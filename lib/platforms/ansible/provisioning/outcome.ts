@@ -154,7 +154,7 @@ function withRemedy(outcome: Outcome, codeOfLimit: string): HarnessError {
 }
 
 /** What programs say if they need the kernel, a device or the boot loader. */
-const OF_KERNEL =
+export const OF_KERNEL =
   /Operation not (permitted|supported)|Read-only file system|No such device|Unknown device type|(?<![\w/])\/(sys|proc|boot|(usr\/)?lib\/modules|dev(?!\/(null|std|tcp|shm)))\/|\b(modprobe|udevadm|grub2?|selinux|setenforce|apparmor(_parser)?|auditctl|swapon|hwclock|losetup|device-mapper)\b|mount.*permission denied|permission denied on key/i;
 
 function describe({ events, output, exitCode }: Outcome): { message: string; cause: string } {

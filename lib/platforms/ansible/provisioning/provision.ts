@@ -4,6 +4,7 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import { runningUnits } from '../units/running.ts';
 import { awaitStarts, recordState, stateSchema } from './await-state.ts';
 import type { Booted } from './booted.ts';
+import { leftFailedSchema } from './failed-units.ts';
 import { bypassMirrorLists } from './mirror-lists.ts';
 import { failureOf, hasLoggedIn, notesOn, type Outcome } from './outcome.ts';
 import { runAnsible } from './run-ansible.ts';
@@ -14,7 +15,7 @@ export const resultSchema = z.object({
   /** The services that provisioning has started, by machine. */
   running: z.array(z.tuple([z.string(), z.array(z.string())])),
   notes: z.array(z.string()),
-  failedJobs: z.array(z.string()).optional(),
+  ...leftFailedSchema.shape,
   /** See `Usage`. */
   marks: z.array(z.string()),
   /** See `AnsibleResult`. */

@@ -10,7 +10,7 @@ import type { AnsiblePlan } from '../plan.ts';
 import { awaitState } from '../provisioning/await-state.ts';
 import { cached } from '../provisioning/cache.ts';
 import { readEntry, writeEntry } from '../provisioning/entry-result.ts';
-import { failedJobs } from '../provisioning/failed-units.ts';
+import { leftFailed } from '../provisioning/failed-units.ts';
 import { masksOf } from '../provisioning/masks.ts';
 import { refuseNestedHosts } from '../provisioning/nested-hosts.ts';
 import { failureOf, hasLoggedIn, notesOn, type Outcome } from '../provisioning/outcome.ts';
@@ -90,13 +90,13 @@ export async function runStages(
     if (isLast && !reached.stages.some((one) => one.hasLoggedIn)) throw noLoginError(outcome);
   }
   const result = await resultOf(machines, reached);
-  const failed = await failedJobs(machines, {
+  const failed = await leftFailed(machines, {
     lastMs: monotonicClock.now() - beganAt,
     mask: masksOf([...plan.secrets, ...reached.secrets], plan.provisioner).text,
   });
   writeEntry(to, {
     ...result,
-    failedJobs: failed,
+    ...failed,
     notes: [...result.notes, ...notesOnOrigin(origin)],
   });
   writeCheckpoint(to, reached);

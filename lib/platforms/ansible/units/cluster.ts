@@ -33,6 +33,8 @@ export interface ClusterOptions extends ClientsOptions, Pick<Machine, 'writtenFi
   readonly guests: readonly Guest[];
   /** By machine: the units that provisioning has left running. */
   readonly running: ReadonlyMap<string, readonly string[]>;
+  /** The units that provisioning has left failed. */
+  readonly failedUnits?: readonly { readonly machine: string; readonly unit: string }[] | undefined;
 }
 
 /**
@@ -120,17 +122,18 @@ const possibleNodes = ({ guests, running }: ClusterOptions): readonly PossibleNo
   }));
 
 function machineOf(connected: InspectedMachine, options: ClusterOptions): Machine {
-  const { plan } = options;
+  const { plan, failedUnits = [] } = options;
   const { systemd, pacemaker } = connected;
   const { machine } = systemd.guest;
   const { power, clock } = machine;
+  const failed = failedUnits.flatMap((one) => (one.machine === machine.name ? one.unit : []));
   const services = servicesOf(connected, options).map((one) => retirable(one, systemd));
   return {
     ...machine,
     services,
     writtenFiles: options.writtenFiles,
     healthChecks: async () => [
-      ...(await machineHealthChecks(connected, plan.mask)),
+      ...(await machineHealthChecks(connected, plan.mask, failed)),
       ...(pacemaker?.healthChecks ?? []),
     ],
     power: power && {

@@ -23,10 +23,15 @@ interface MachineCheck {
   readonly check: CheckHealth;
 }
 
-/** Checks for what is active on a machine now, and is none of its services: other units, and containers. */
+/**
+ * Checks for what is active on a machine now, and is none of its services: other units, and containers.
+ *
+ * @param leftFailed the units that provisioning has left failed
+ */
 export async function machineHealthChecks(
   machine: InspectedMachine,
   mask: (text: string) => string,
+  leftFailed: readonly string[] = [],
 ): Promise<readonly HealthCheck[]> {
   const { systemd } = machine;
   const pathOf = (name: string): string => `${systemd.guest.machine.name}/${name}`;
@@ -35,7 +40,12 @@ export async function machineHealthChecks(
     failedJobChecks(systemd),
     containerChecks(machine, mask),
   ]);
-  return all.flat().map(({ name, needs, check }) => ({
+  const ofProvisioning = leftFailed.map((id) => ({
+    name: id.replace(/\.service$/, ''),
+    needs: [],
+    check: async () => stillFailed(await propertiesOf(systemd.ask, id)),
+  }));
+  return [...all.flat(), ...ofProvisioning].map(({ name, needs, check }) => ({
     name: pathOf(name),
     needs: needs.map((unit) => pathOf(unit.name)),
     check: async (notBefore) =>
@@ -71,9 +81,28 @@ function problemOf(unit: UnitProperties): HealthProblem | undefined {
   // The first boot of a saved disk enables every active unit for that boot, even one that only others start.
   if (state === 'active' || isDone || unit.UnitFileState === 'static') return undefined;
   if (unit.Job[0] !== 0) return { problem: 'its unit is still starting', isStarting: true };
-  if (state === 'failed') return { problem: `its unit has failed (${unit.Result})` };
+  if (state === 'failed')
+    return { problem: `its unit has failed (${unit.Result})`, ...codeOf(unit) };
   const why = triedAt > 0 && unit.ConditionResult ? '' : `, because ${whyNotStarted(unit)}`;
-  return { problem: `it is ${state}${why}` };
+  return { problem: `it is ${state}${why}`, ...(triedAt === 0 && codeOf(unit)) };
+}
+
+const codeOf = ({ Result }: UnitProperties): Pick<HealthProblem, 'code'> =>
+  Result === 'timeout' || Result === 'watchdog' ? {} : { code: 'failed' };
+
+/**
+ * A run boots from saved disks, so a unit that has failed may since have succeeded, or not have been started. A package
+ * starts its unit when it is installed, and a playbook may then switch that off.
+ */
+export function stillFailed(unit: UnitProperties): HealthProblem | undefined {
+  const { ActiveState: state, UnitFileState: fileState, FragmentPath: path = '' } = unit;
+  const isSwitchedOff =
+    fileState.startsWith('masked') || (fileState === 'disabled' && !path.startsWith('/etc/'));
+  const hasEnded = state === 'inactive' && unit.ConditionTimestampMonotonic > 0;
+  if (isSwitchedOff || state === 'active' || (hasEnded && unit.Result === 'success'))
+    return undefined;
+  const problem = 'its unit failed during provisioning, and has not succeeded since';
+  return unit.Job[0] === 0 ? { problem, ...codeOf(unit) } : { problem, isStarting: true };
 }
 
 interface InnerContainer extends InspectedContainer {
@@ -132,7 +161,10 @@ async function containerChecks(
       if (status === 'running')
         return checkContainerHealth(now, { notBefore, mask, run: runIn(name) });
       const policy = now.HostConfig.RestartPolicy?.Name || 'no';
-      return { problem: `its container is ${status}, and its restart policy is "${policy}"` };
+      return {
+        problem: `its container is ${status}, and its restart policy is "${policy}"`,
+        code: 'failed',
+      };
     },
   }));
 }

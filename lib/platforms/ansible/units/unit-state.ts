@@ -9,6 +9,7 @@ export interface UnitProperties {
   readonly ActiveState: string;
   readonly SubState: string;
   readonly UnitFileState: string;
+  readonly FragmentPath?: string;
   readonly Job: readonly [id: number, path: string];
   /** Differs for each start. It is empty before the first. */
   readonly InvocationID: string;

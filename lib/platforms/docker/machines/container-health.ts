@@ -57,9 +57,11 @@ export async function checkContainerHealth(
       ? `does not end within ${formatMs(withinMs)}`
       : `exits with code ${exitCode}`;
   const lastLine = shortLine(mask(output).trim().split('\n').at(-1) ?? '');
+  // Each restart of a crash loop begins a new start period.
+  const isStarting = state.Health?.Status === 'starting' && restarts < 2;
   return {
     problem: `its health check ${how}${lastLine === '' ? '' : `: ${lastLine}`}`,
-    // Each restart of a crash loop begins a new start period.
-    isStarting: state.Health?.Status === 'starting' && restarts < 2,
+    isStarting,
+    ...(exitCode !== undefined && !isStarting && { code: 'refused' }),
   };
 }

@@ -53,7 +53,9 @@ export function connection(options: ConnectionOptions): Connection {
     newAliases,
     ownAddresses: addresses.get(name) ?? [],
     virtualIps: async () => {
-      const all = namespaces.map((one) => virtualIpsAt(one.agent, one.interfaces, plan.networks));
+      const all = namespaces.map(({ agent, planned }) =>
+        virtualIpsAt(agent, planned.interfaces, plan.networks),
+      );
       return (await allAfterSettled(all)).flat();
     },
     receivedBytes: async ({ notFrom = [], ...filter }) => {

@@ -154,9 +154,10 @@ async function troubleOf(
 function observedTrouble({ latest, downSince }: Observer, machine: string): Trouble | undefined {
   const since = downSince(machine);
   if (since === undefined) return undefined;
-  const { reachable, outside, needsOperator } = latest.get(machine) ?? {};
+  const { reachable, outside, needsOperator, isRefused } = latest.get(machine) ?? {};
   const refusal = refusalIn(latest.get(machine));
-  if (reachable !== true) return { state: 'silent', since, ...(refusal && { refusal }) };
+  if (reachable !== true)
+    return { state: 'silent', since, ...(refusal && { refusal }), ...(isRefused && { isRefused }) };
   if (outside !== undefined)
     return { state: 'no-primary', outside, since, ...(needsOperator && { needsOperator }) };
   // If there is a primary, a node without a role may be a spare.

@@ -19,9 +19,8 @@ import {
 import type { RunningLoad } from '../steady.ts';
 import { assertCheckReadable } from '../unreadable.ts';
 
-export interface FailedCheck extends Pick<HealthCheck, 'name' | 'needs'> {
-  readonly problem: string;
-}
+export type FailedCheck = Pick<HealthCheck, 'name' | 'needs'> &
+  Pick<HealthProblem, 'problem' | 'code'>;
 
 export interface CheckResults {
   readonly failed: readonly FailedCheck[];
@@ -79,6 +78,9 @@ async function failingAmong(
   return all.flat();
 }
 
+/** Longer than the timers after which the nodes of a healthy cluster try again. */
+const STALLED_AFTER_MS = 20_000;
+
 /** The workloads that are not served now, and the systems that lack their redundancy. */
 export function failedUnderLoad(
   { timing, scenario: { workloads } }: RunContext,
@@ -99,6 +101,7 @@ export function failedUnderLoad(
       name: `${one.system}/redundancy`,
       needs: services.filter(({ system }) => system === one.system).map(pathOf),
       problem: describeRedundancy(one),
+      ...((one.stalledForMs?.() ?? 0) >= STALLED_AFTER_MS && { code: 'stalled' as const }),
     }));
   return [...clients, ...redundancy];
 }

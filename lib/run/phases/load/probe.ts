@@ -36,7 +36,7 @@ export async function prepareProbe(
       await clock.sleep(PAUSE_MS);
     }
   };
-  return { name: `${system}/clients`, needs: [], check };
+  return { name: `${system}/clients`, needs: [], check, isOptional: true };
 }
 
 /** The first operation of a store's workload is a write. A read would succeed on one that takes no writes. */
