@@ -53,7 +53,8 @@ async function settled({
     observers: [],
     generators: [generator],
     health: { steady: true },
-    baseline: { passing: [] },
+    baseline: { required: [], failing: [] },
+    virtualIps: { untilDecided: async () => undefined },
   };
   const { unhealthy: _, ...recovery } = await clock.run(() =>
     settle(context as RunContext, formed as FormedCluster, load as RunningLoad, {

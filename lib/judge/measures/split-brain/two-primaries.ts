@@ -59,6 +59,9 @@ function whyNotApplicable(
     : undefined;
 }
 
+/** These operations show that a node serves, but cannot conflict with those of another. */
+const CHANGING_NOTHING: readonly string[] = ['receive', 'get', 'visit', 'connect', 'show'];
+
 interface SystemFacts {
   readonly seen: readonly Poll[];
   readonly writes: ReadonlyMap<string, readonly Probe[]>;
@@ -89,7 +92,7 @@ function whyHarmless(
         .get(machine)
         ?.some(
           ({ f, invokedAt, settled, settledAt }) =>
-            f !== 'receive' &&
+            !CHANGING_NOTHING.includes(f) &&
             from <= invokedAt &&
             invokedAt <= until &&
             (settledAt <= last.t || settled === last.position),

@@ -32,6 +32,7 @@ test('a container that Docker still calls healthy is checked again', async () =>
   expect(await checked({})).toEqual({
     problem: 'its health check exits with code 1: ping',
     isStarting: false,
+    code: 'refused',
   });
 });
 
