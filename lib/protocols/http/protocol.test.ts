@@ -115,5 +115,8 @@ test('a node that no longer gives the expected answer is not as healthy as befor
   const [nodes] = (await site.system.healthChecks?.(site.machines, [])) ?? [];
   expect(await nodes?.check(0)).toBeUndefined();
   answer = 'sorry';
-  expect(await nodes?.check(0)).toEqual({ problem: 'web answers without the expected text', code: 'refused' });
+  expect(await nodes?.check(0)).toEqual({
+    problem: 'web answers without the expected text',
+    code: 'refused',
+  });
 });

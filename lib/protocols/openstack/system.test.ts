@@ -125,7 +125,10 @@ test('the token checks ask one node after the other', async () => {
   ]);
 });
 
-const DIFFER = { problem: 'ctl2 refuses a valid token of ctl1; compare their Fernet keys', code: 'refused-token' };
+const DIFFER = {
+  problem: 'ctl2 refuses a valid token of ctl1; compare their Fernet keys',
+  code: 'refused-token',
+};
 
 test.for([
   ['ctl2 has other keys', 'GET ctl2', DIFFER],

@@ -140,6 +140,8 @@ function watch(service: Service): Watcher {
         reachable,
         role: reachable ? 'primary' : 'none',
         members: [service.machine],
+        // Each machine has a ledger of its own, which is no split brain.
+        holds: reachable ? [`ledger of ${service.machine}`] : [],
         state: { reach },
       };
     },
