@@ -133,7 +133,7 @@ test('one warning names all services without a restart policy, and an operator i
 test('the file waives and accepts nothing, and offers both', () => {
   const { text } = init({ a: { image: 'redis' } });
   expect(Object.keys(parse(text))).toEqual(['topology', 'scenarios']);
-  expect(parse(text.replaceAll(/^# (?=gate:|waivers:| {2}\S| {4}-)/gm, ''))).toMatchObject({
+  expect(parse(text.replaceAll(/^# (?=gate:|waivers:| +accept:| +- )/gm, ''))).toMatchObject({
     gate: { accept: ['services.*.container_name'] },
     waivers: [{ measure: 'lost-writes', on: 'kv' }],
   });
