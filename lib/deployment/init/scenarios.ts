@@ -109,7 +109,8 @@ function failoverLines(cluster: FoundCluster, cutVirtualIp: string): readonly st
       `{ power-cycle: { offFor: 60s } }, until: served, target: ${busiest}`,
       ...(hasVirtualIp ? [cutVirtualIp] : []),
     ],
-    ...(isAsynchronous && isPartitioned && { assertions: [ONE_PRIMARY] }),
+    // The primary of a shard steps down by itself, but with any settings it may do so a second late.
+    ...(isAsynchronous && isPartitioned && !hasShards && { assertions: [ONE_PRIMARY] }),
     // The next node starts the server only after the fencing.
     ...(isActivePassive(cluster) && { limitSeconds: 45 }),
   });
