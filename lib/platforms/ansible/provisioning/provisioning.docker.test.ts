@@ -140,7 +140,7 @@ test('a playbook may reboot, and a copy of its project starts from the same disk
   await web1?.power?.restore();
   await expect
     .poll(() => job?.check(0), { timeout: 60_000, interval: 1_000 })
-    .toEqual({ problem: 'its unit has failed (exit-code)' });
+    .toEqual({ problem: 'its unit has failed (exit-code)', code: 'failed' });
 });
 
 const NEEDS_FILE = webTasks('ExecStartPre=/bin/cat /run/needed');
