@@ -378,6 +378,7 @@ const writers: Readonly<Record<string, readonly string[]>> = {
   'the cache, and the state of this host': [
     'configuration/apply/cache.ts',
     'core/user-files/unmasked-copies.ts',
+    'deployment/input-record.ts',
     'deployment/revision.ts',
     'features/by-hand/bring-up.ts',
     'features/by-hand/clusters.ts',
