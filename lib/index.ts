@@ -5,6 +5,7 @@ import './core/old-node.ts';
 export type { Host } from './core/cluster/machine.ts';
 export { CLIENTS } from './core/cluster/network.ts';
 export type { Assertion } from './core/history/format/assertion.ts';
+export type { Waiver } from './core/history/format/waiver.ts';
 export { chaos } from './core/model/chaos.ts';
 export { after, beside, together } from './core/model/combine-topologies.ts';
 export type { Answer, DataModelClient, NodeStatus } from './core/model/custom-product.ts';

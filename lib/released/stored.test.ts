@@ -54,6 +54,8 @@ const CORRECTED: Readonly<Record<string, readonly (readonly [RegExp, string])[]>
     [/"value":23554.288,"resolution":[\d.]+/g, '"value":23558.405,"resolution":46.378'],
     [/rpo is 23.55 s/g, 'rpo is 23.56 s'],
   ],
+  // Its old primary returned with that role, and took no write.
+  '7e07913': [[/, but a split brain lasted 10.10 s \(redis\)|"damage":\[.*?\],/g, '']],
 };
 
 const corrected = (release: string, results: unknown): string =>

@@ -24,12 +24,20 @@ const ALL = Array.from({ length: 50 }, (_, id) => id);
 
 /** A conclusive run of 50 writes without an outage, with one assertion. */
 function run(events: readonly HistoryEvent[], measure = 'rto.all'): Report {
-  const history = literalHistory([...probeEvents(goodProbes(0, 5_000)), faultAt(1_000), ...events]);
+  const reads = events.some(({ type }) => type === 'final-read')
+    ? []
+    : finalReadEvents({ a: ALL, b: ALL, c: ALL });
+  const history = literalHistory([
+    ...probeEvents(goodProbes(0, 5_000)),
+    faultAt(1_000),
+    ...events,
+    ...reads,
+  ]);
   const { measurements } = reportOf(history, measures);
   const verdict = judge({
     history,
     measures,
-    inconclusiveReasons: [],
+    gaps: [],
     expect: [{ measure, atMost: 0 }],
   });
   return { history, measurements, verdict: withDamage(verdict, history, measurements) };
@@ -83,7 +91,7 @@ test('an inconclusive run names its damage, and its reason only once', () => {
 });
 
 test.each([
-  ['rto.all', 'the only assertion holds, but 2 acknowledged writes went missing (set); '],
+  ['rto.all', 'lost-writes is 2, expected none (set); also: '],
   ['lost-writes', 'lost-writes is 2, expected none (set); also: '],
 ])('a replica that lacks data is named once if %s is asserted', (measure, start) => {
   const { verdict } = run(finalReadEvents({ a: ALL, b: ALL, c: ALL.slice(2) }), measure);

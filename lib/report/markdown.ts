@@ -19,6 +19,7 @@ import { downLines } from './text/down-nodes.ts';
 import { escapeMarkdown, fenced } from './text/escape-markdown.ts';
 import { formatFinding, formatNotApplicable, formatSubject, symbols } from './text/format.ts';
 import { summaryOf } from './text/summary.ts';
+import { waiverLines } from './text/waivers.ts';
 
 /** The measures that the table shows for each service. */
 const columns: readonly (readonly [measure: string, title: string])[] = [
@@ -53,6 +54,7 @@ export function markdownReport(report: Report): string {
       : [`**Damage:** ${escapeMarkdown(verdict.damage.join('; '))}`]),
     ...(wasRun ? [escapeMarkdown(summaryOf(report))] : []),
     ...conditionLines(report).map(escapeMarkdown),
+    ...waiverLines(report).map((line) => `**Waiver:** ${escapeMarkdown(line)}`),
     ...proofList(proofLines(report)),
     ...[...slowRecoveryNotes(report), ...runNotes(history)].map(
       (note) => `**Note:** ${escapeMarkdown(note)}`,

@@ -5,6 +5,7 @@ import {
   restartSchema,
   unhealthySchema,
 } from '../core/history/format/run-events.ts';
+import { waiverSchema } from '../core/history/format/waiver.ts';
 import { OUTAGE_PHASES, predictedSchema } from '../core/history/outage-records.ts';
 import { stepResultSchema } from '../core/history/step-result.ts';
 
@@ -81,6 +82,11 @@ const assertion = z.object({
     .enum(['pass', 'fail', 'unknown'])
     .describe('Whether the assertion holds; unknown if the evidence does not decide.'),
   because: z.string().describe('Why, in one sentence.'),
+  isObligation: z
+    .literal(true)
+    .optional()
+    .describe('Set if no assertion asks for it. It is listed because it is violated or unknown.'),
+  isWaived: z.literal(true).optional().describe('Set if it passes only by a waiver.'),
   asTrial: z
     .enum(['pass', 'fail', 'unknown'])
     .optional()
@@ -211,11 +217,31 @@ export const resultsSchema = z
     doubts: z
       .array(z.string())
       .describe('Reasons why the run is inconclusive. A run with any of them cannot pass.'),
+    gaps: z
+      .array(
+        z.object({
+          code: z.string().describe('Its kind, which does not change.'),
+          because: z.string().describe('A sentence.'),
+        }),
+      )
+      .optional()
+      .describe('All that the run could not show, each with a code; absent if there is nothing.'),
+    waivers: z
+      .array(
+        waiverSchema.partial({ reason: true }).extend({
+          key: z
+            .enum(['waivers', 'expect', 'mayStayUnhealthy', 'operatorStarts'])
+            .describe('The key of the scenario that has it.'),
+          isNeeded: z.boolean().describe('Whether it made a difference in this run.'),
+        }),
+      )
+      .optional()
+      .describe('What the scenario waives; absent if it waives nothing.'),
     damage: z
       .array(z.string())
       .optional()
       .describe(
-        'Missing or wrong data, split brain and lost redundancy, whether or not they are asserted.',
+        'Missing or wrong data, split brain and lost redundancy, whether or not they are waived.',
       ),
     down: z
       .array(

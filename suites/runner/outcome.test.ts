@@ -29,6 +29,7 @@ const verdictOf = (
   kind,
   because: 'why',
   judgements,
+  gaps: [],
   inconclusiveReasons,
 });
 

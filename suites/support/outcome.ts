@@ -59,12 +59,24 @@ export async function untilUsualOutcome(run: () => Promise<string | undefined>):
   );
 }
 
+/** A test names these obligations if they fail. Others may follow from the failure that it names, unless it asserts them. */
+const ALWAYS_NAMED: readonly string[] = [
+  'nodes-down',
+  'failed-steps',
+  'refused-tokens',
+  'lost-old-data',
+];
+
 /** Everything in which a verdict differs from an outcome, as sentences. */
 export function differences(verdict: Verdict, outcome: Omit<Outcome, 'name'>): readonly string[] {
   const { kind, because, inconclusiveReasons, judgements } = verdict;
   const { failsBy, mayFail = [], mayBeUnknown, mayBeInconclusive } = outcome;
-  const failed = judgements.filter((one) => one.verdict === 'fail');
-  const unknown = judgements.filter((one) => one.verdict === 'unknown');
+  const isSideEffect = ({ isObligation, measure: { name } }: Judgement): boolean =>
+    isObligation === true && !ALWAYS_NAMED.includes(name) && !failsBy.includes(name);
+  const hasOwnFailure = judgements.some((one) => one.verdict === 'fail' && !isSideEffect(one));
+  const checked = judgements.filter((one) => !(hasOwnFailure && isSideEffect(one)));
+  const failed = checked.filter((one) => one.verdict === 'fail');
+  const unknown = checked.filter((one) => one.verdict === 'unknown');
   const isOpen = inconclusiveReasons.length > 0 || unknown.length > 0;
   if (kind !== (failed.length > 0 ? 'fail' : isOpen ? 'unknown' : 'pass'))
     return [`the verdict is ${kind}: ${because}`];

@@ -27,6 +27,8 @@ export interface PlatformPlan {
   readonly startsServices?: true;
   /** The machines, and the services as `machine/service`, that only the step `join` starts. */
   readonly heldBack?: readonly string[];
+  /** The services that Blackstart starts after a boot or a crash, as an operator would. */
+  readonly operatorStarts?: readonly string[];
   /** The id of a service's container. By default, the run has named it. */
   containerOf?(placed: { readonly machine: string; readonly service: string }): string | undefined;
   /** Set if the services of a machine share its files: how `shell` runs a command on it. */

@@ -141,6 +141,8 @@ export interface Supervisor {
 export interface RestartPolicy {
   /** Whether `operatorStarts` names it. Only then may Blackstart start it if its supervisor does not. */
   readonly hasOperator: boolean;
+  /** Set once Blackstart has had to do that. */
+  neededOperator?: true;
   /**
    * For a container: starts it after `kill` if Docker would after a crash. Docker takes a kill through its API
    * for a manual stop, and no signal from inside can kill process 1.
@@ -232,3 +234,8 @@ export const KILLED_AT_STOP = 'STOP';
  * memory use.
  */
 export const MEMORY_IN_USE = 'MEMORY_IN_USE';
+
+/** Records that a service of `operatorStarts` is down when its operator comes. */
+export async function noteOperator({ restartPolicy, state }: Service): Promise<void> {
+  if (restartPolicy?.hasOperator && !(await state()).running) restartPolicy.neededOperator = true;
+}

@@ -2,10 +2,12 @@ import type { Proof } from './format/fault-events.ts';
 import { HARNESS_LOG_SERVICE } from './harness-log.ts';
 import type { HistoryEvent } from './history.ts';
 
-/** Adds the fields for which version 1.0.0 and earlier ones stored only a sentence. */
+/** Adds the fields for which earlier versions stored only a sentence. */
 export function upgradeEvent(event: HistoryEvent): HistoryEvent {
   if (event.type === 'injected' || event.type === 'healed')
     return { ...event, proofs: event.proofs.map(upgradeProof) };
+  if (event.type === 'injection' && /\b(role replica|all replicas)\b/.test(event.target))
+    return { isForReplicas: true, ...event };
   if (event.type !== 'log' || event.service !== HARNESS_LOG_SERVICE) return event;
   const [, action] = event.line.split(' needed an operator: ');
   if (action === undefined) return event;

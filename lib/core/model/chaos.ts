@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { UsageError } from '../errors/errors.ts';
 import { assertionSchema } from '../history/format/assertion.ts';
+import { waiverSchema } from '../history/format/waiver.ts';
 import { checkCall } from '../schema/check-call.ts';
 import { duration } from '../schema/duration.ts';
 import { isPlain } from '../schema/path.ts';
@@ -66,5 +67,6 @@ const scenarioShape = z.object({
     }),
   ),
   expect: z.array(assertionSchema),
+  waivers: z.array(waiverSchema).optional(),
   timing: z.record(z.string(), duration).optional(),
 });

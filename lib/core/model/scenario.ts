@@ -1,4 +1,5 @@
 import type { Assertion } from '../history/format/assertion.ts';
+import { OF_PARTS, type Waiver } from '../history/format/waiver.ts';
 import type { Injection } from './schedule.ts';
 import type { SetupStep } from './step.ts';
 import type { Topology } from './topology.ts';
@@ -50,6 +51,8 @@ export interface Scenario {
   readonly setup?: readonly SetupStep[];
   readonly schedule: readonly Injection[];
   readonly expect: readonly Assertion[];
+  /** The violated obligations and assertions that you accept, each with a reason. */
+  readonly waivers?: readonly Waiver[];
   /**
    * What need not be as healthy at the end as before the first fault. Each is a name from the verdict, such
    * as `db/redundancy` or `web1/exporter`, or one of its two parts.
@@ -76,3 +79,12 @@ export function timingOf({ timing, expect }: Pick<Scenario, 'timing' | 'expect'>
   const recoverWithinMs = Math.max(defaultTiming.recoverWithinMs, ...pastLimits);
   return { ...defaultTiming, recoverWithinMs, ...timing };
 }
+
+/** The services and checks that need not be healthy at the end: those of `mayStayUnhealthy`, and those that waivers name. */
+export const exceptionsOf = ({
+  mayStayUnhealthy = [],
+  waivers = [],
+}: Pick<Scenario, 'mayStayUnhealthy' | 'waivers'>): string[] => [
+  ...mayStayUnhealthy,
+  ...waivers.flatMap(({ measure, on }) => (OF_PARTS.includes(measure) ? (on ?? []) : [])),
+];

@@ -10,9 +10,12 @@ import {
   probeEvents,
 } from '../../judge/measures/testing/literal-history.ts';
 import { bypassedNodes } from './bypassed-nodes.ts';
-import { inconclusiveReasonsOf } from './inconclusive.ts';
+import { gapsOf } from './gaps/of-run.ts';
 import { judge } from './judge.ts';
 import type { Measure } from './measure.ts';
+
+const reasonsOf = (history: Parameters<typeof gapsOf>[0]) =>
+  gapsOf(history).map(({ because }) => because);
 
 const workloads = [workloadWith({ nodes: ['a/db', 'b/db'] })];
 const allOff = { machines: ['a', 'b'] };
@@ -31,7 +34,7 @@ const historyOf = (
 test.each(['kill', 'stop', 'pause', 'power-cycle', 'reboot', 'replace', 'disk-wipe'])(
   'a success during a %s of all nodes makes a run inconclusive',
   (fault) => {
-    expect(inconclusiveReasonsOf(historyOf([{ ...allOff, fault }]))).toContainEqual(
+    expect(reasonsOf(historyOf([{ ...allOff, fault }]))).toContainEqual(
       expect.stringMatching(/^an operation of set succeeded while every node of toy was off/),
     );
   },
@@ -97,7 +100,6 @@ test('writes that never reached the nodes are not blamed on them', () => {
   const { judgements } = judge({
     history: historyOf([allOff]),
     measures: [measure],
-    inconclusiveReasons: [],
     expect: [{ measure: 'm', atMost: 0 }],
   });
   expect(judgements.map(({ verdict }) => verdict)).toEqual(['unknown', 'fail']);

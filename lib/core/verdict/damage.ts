@@ -1,15 +1,14 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { History } from '../history/events.ts';
 import { formatMs } from '../text/duration.ts';
 import { shortLine } from '../text/short-line.ts';
 import { bypassedNodes } from './bypassed-nodes.ts';
 import { withSubject } from './format-subject.ts';
 import { amountOf, type Measurement } from './measure.ts';
+import { unhealthyPartsIn } from './unhealthy.ts';
 import type { Verdict } from './verdict.ts';
 
-/**
- * Adds the damage of a run to the sentence of its verdict, whether or not an assertion covers it.
- * The kind of the verdict stays, because only the scenario says what is acceptable.
- */
+/** Adds the damage of a run to the sentence of its verdict. In a pass, it is what the scenario allows. */
 export function withDamage(
   verdict: Verdict,
   history: History,
@@ -19,7 +18,7 @@ export function withDamage(
   if (kind === 'error' || kind === 'skipped') return verdict;
   const found = damageOf({ verdict, history, measurements });
   if (found.length === 0) return verdict;
-  const more = damageClause(kind, found);
+  const more = damageClause(verdict, found);
   return { ...verdict, because: `${because}${more}`, damage: found.map(({ words }) => words) };
 }
 
@@ -38,9 +37,10 @@ export const damageOf = ({
 ];
 
 /** What the damage adds to the sentence of a verdict. */
-export function damageClause(kind: Verdict['kind'], found: readonly Damage[]): string {
+export function damageClause({ kind, waivers = [] }: Verdict, found: readonly Damage[]): string {
   const added = found.filter(({ isNamed }) => !isNamed).map(({ words }) => words);
-  return added.length === 0 ? '' : `${kind === 'pass' ? ', but' : '; also:'} ${added.join('; ')}`;
+  const inPass = waivers.some(({ isNeeded }) => isNeeded) ? '; waived:' : ', but';
+  return added.length === 0 ? '' : `${kind === 'pass' ? inPass : '; also:'} ${added.join('; ')}`;
 }
 
 interface Damage {
@@ -66,24 +66,17 @@ const WORDS: Readonly<Record<string, (amount: string, plural: 's' | '') => strin
 };
 
 function wrongData(
-  { because, judgements }: Verdict,
+  { decisive }: Verdict,
   history: History,
   measurements: readonly Measurement[],
 ): readonly Damage[] {
-  const { events } = history;
   const bypassed = bypassedNodes(history);
-  const reason = judgements.find((one) =>
-    because.startsWith(withSubject(one.because, one.finding.subject, history)),
-  );
-  const named = reason && withSubject(reason.measure.name, reason.finding.subject);
   return measurements.flatMap(({ measure: { name, unit }, findings }) =>
     findings.flatMap((finding) => {
       const { subject, status } = finding;
       const [describe, amount] = [WORDS[name], amountOf(finding)];
       if (describe === undefined || amount === 0 || bypassed.has(subject.workload ?? '')) return [];
-      // In the final restart, without load, nodes may each lead until they have found each other.
-      const isInRestart = (position: number) => (events.at(position)?.t ?? 0) >= finalFrom(events);
-      if (name === 'two-primaries' && finding.evidence.every(isInRestart)) return [];
+      if (finding.harmless !== undefined) return [];
       const value = unit === 'ms' ? formatMs(amount) : amount.toLocaleString('en');
       const text = describe(
         status === 'censored' ? `at least ${value}` : value,
@@ -92,7 +85,8 @@ function wrongData(
       return {
         measure: name,
         words: withSubject(text, subject, history),
-        isNamed: withSubject(name, subject) === named,
+        isNamed:
+          decisive?.measure.name === name && isDeepStrictEqual(decisive.finding.subject, subject),
       };
     }),
   );
@@ -100,11 +94,13 @@ function wrongData(
 
 /** The last report counts, because a system may lose its redundancy again after `rto.redundancy` has ended. */
 function degraded(
-  { because }: Verdict,
-  { events, header }: History,
+  { decisive }: Verdict,
+  history: History,
   measurements: readonly Measurement[],
 ): readonly Damage[] {
+  const { events, header } = history;
   if (events.of('injected').length === 0) return [];
+  const named = decisive?.measure.name === 'unhealthy' ? unhealthyPartsIn(history) : [];
   const until = finalFrom(events);
   const reports = events.of('redundancy').filter(({ t }) => t < until);
   const lastReports = new Map(reports.map((report) => [report.system, report]));
@@ -117,7 +113,7 @@ function degraded(
       words: full
         ? `${system} had been fully redundant for less than ${formatMs(header.stabilityMs)} at the end`
         : `${system} ended without full redundancy (${shortLine(detail)})`,
-      isNamed: because.includes(`${system}/redundancy`),
+      isNamed: named.some(({ name }) => name === `${system}/redundancy`),
     }));
 }
 

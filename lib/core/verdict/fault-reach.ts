@@ -103,7 +103,7 @@ export function aimsIn(history: History): readonly Aim[] {
 export const idleTargetsIn = (history: History): readonly string[] =>
   aimsIn(history)
     .filter(({ carriedLoad }) => !carriedLoad)
-    .map(
-      ({ fault: { injection }, system, machines }) =>
-        `fault ${injection.index + 1} shows no failover of ${system}: ${machines.join(', ')} carried no load`,
-    );
+    .map(describeIdle);
+
+export const describeIdle = ({ fault: { injection }, system, machines }: Aim): string =>
+  `fault ${injection.index + 1} shows no failover of ${system}: ${machines.join(', ')} carried no load`;

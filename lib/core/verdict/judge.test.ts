@@ -3,6 +3,7 @@ import { faultEvents, type LiteralFault } from '../../judge/measures/testing/lit
 import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
 import type { Assertion } from '../history/format/assertion.ts';
 import type { HistoryEvent } from '../history/history.ts';
+import { inconclusive } from './gap.ts';
 import { judge } from './judge.ts';
 import type { Finding, Measure } from './measure.ts';
 import { violatedInAtMost } from './rate.ts';
@@ -38,7 +39,7 @@ function verdictOf(
   const assertion = { measure: 'm', atMost: 10 };
   return judge({
     history,
-    inconclusiveReasons,
+    gaps: inconclusiveReasons.map((because) => inconclusive('unproven', because)),
     expect: [assertion],
     measures: [measure(kind, findings)],
   }).kind;
@@ -83,7 +84,7 @@ test('an assertion about one fault is checked only against the findings for that
   const verdict = (number: number) =>
     judge({
       history: literalHistory([complete]),
-      inconclusiveReasons: [],
+      gaps: [],
       expect: [ofFault(number, { measure: 'm', atMost: 10 })],
       measures: [measure('timing', findings)],
     }).kind;
@@ -105,7 +106,7 @@ test('an assertion about one workload or system is checked only against that one
     const history = literalHistory([complete]);
     const { kind, judgements } = judge({
       history,
-      inconclusiveReasons: [],
+      gaps: [],
       expect: [assertion],
       measures,
     });
@@ -127,7 +128,7 @@ test('a harness failure is an error, whatever was measured', () => {
 
 test('a scenario without assertions does not pass', () => {
   const history = literalHistory([complete]);
-  expect(judge({ history, inconclusiveReasons: [], measures: [] }).kind).toBe('unknown');
+  expect(judge({ history, gaps: [], measures: [] }).kind).toBe('unknown');
 });
 
 test.each([
@@ -146,7 +147,7 @@ const holds = measure('timing', [known(0)]);
 const judged = (assertions: readonly Assertion[], ...measures: readonly Measure[]) =>
   judge({
     history: literalHistory([complete], { expect: [...assertions] }),
-    inconclusiveReasons: [],
+    gaps: [],
     measures,
   });
 
@@ -187,25 +188,25 @@ test('an assertion that cannot fail counts for no pass', () => {
   });
 });
 
-describe('an implied assertion', () => {
-  const implied = (...findings: readonly Finding[]): Measure => ({
+describe('an obligation', () => {
+  const owed = (...findings: readonly Finding[]): Measure => ({
     ...measure('safety', findings),
     name: 'down',
-    implied: true,
+    obligation: 'if-seen',
   });
 
   test('fails a run if any of its findings is above 0', () => {
-    expect(judged([limit], holds, implied(known(0), known(1))).kind).toBe('fail');
+    expect(judged([limit], holds, owed(known(0), known(1))).kind).toBe('fail');
   });
 
   test('gives way to the limit of the scenario', () => {
-    expect(judged([limit, { measure: 'down', atMost: 1 }], holds, implied(known(1))).kind).toBe(
+    expect(judged([limit, { measure: 'down', atMost: 1 }], holds, owed(known(1))).kind).toBe(
       'pass',
     );
   });
 
   test('counts for no pass', () => {
-    expect(judged([], implied(known(0))).kind).toBe('unknown');
+    expect(judged([], owed(known(0))).kind).toBe('unknown');
   });
 });
 
@@ -262,16 +263,16 @@ test('an assertion without data is unknown for its own subject, which the gate m
 
 test.for<[string, Finding, Assertion[], string[]]>([
   ['is not asserted', known(1), [], ['fail']],
-  ['is raised', known(1), [{ measure: 'm', atMost: 5 }], ['fail', 'pass']],
+  ['is raised', known(1), [{ measure: 'm', atMost: 5 }], ['pass', 'fail']],
   ['is asserted', known(1), [{ measure: 'm', atMost: 0 }], ['fail']],
   ['holds', known(0), [], []],
   ['cannot be checked', unknown, [], ['unknown']],
 ])('a fixed limit that %s is judged once', ([, finding, asserted, verdicts]) => {
   const { judgements } = judge({
     history: literalHistory([complete]),
-    inconclusiveReasons: [],
+    gaps: [],
     expect: asserted,
-    measures: [{ ...measure('safety', [finding]), implied: 'always' }],
+    measures: [{ ...measure('safety', [finding]), obligation: 'fixed' }],
   });
   expect(judgements.map(({ verdict }) => verdict)).toEqual(verdicts);
 });

@@ -1,121 +1,81 @@
 import type { History } from '../history/events.ts';
 import type { Assertion } from '../history/format/assertion.ts';
+import type { Waiver } from '../history/format/waiver.ts';
 import type { EventOf } from '../history/history.ts';
-import { connectionsIn, describeConnections } from '../history/load-changes.ts';
 import { downNodesIn, summarizeDown } from './down-nodes.ts';
-import { idleTargetsIn } from './fault-reach.ts';
 import { withSubject } from './format-subject.ts';
+import { type Gap, rulesOutPass } from './gap.ts';
+import { gapsOf } from './gaps/of-run.ts';
+import { ownCauseIn } from './gaps/other-causes.ts';
 import { busyHostIn } from './host-overload.ts';
-import { type InconclusiveReason, inconclusiveReasonsWithCause } from './inconclusive.ts';
-import { compareWithLimit, judgeAssertion } from './judge-assertion.ts';
+import { describeFinding, type Question, questionsOf } from './judge-assertion.ts';
 import { amountOf, byLikelierCause, type Measure } from './measure.ts';
-import { assumedBmcsIn, isExcusedBy, ownCauseIn, runGapIn } from './other-causes.ts';
-import { untriedOwnersIn } from './untried-owners.ts';
+import { obligationsOf } from './obligations.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
+import { answerOrWaive, waiversIn } from './waivers.ts';
 
 export interface JudgeOptions {
   readonly history: History;
   readonly measures: readonly Measure[];
-  readonly inconclusiveReasons: readonly string[];
+  /** Replaces the gaps of the history. */
+  readonly gaps?: readonly Gap[];
   /** Replaces the assertions in the header. */
   readonly expect?: readonly Assertion[] | undefined;
+  /** Replaces the waivers in the header. */
+  readonly waivers?: readonly Waiver[];
 }
 
 /**
- * Checks every assertion against every finding of its measure, and combines the results into one
- * verdict.
+ * Checks every assertion and every obligation, and combines the results: a violation fails the run,
+ * otherwise anything that is neither shown nor waived makes it unknown.
  */
-export function judge({ history, measures, inconclusiveReasons, expect }: JudgeOptions): Verdict {
-  const asserted = expect ?? history.header.expect;
-  const judgeAll = (assertions: readonly Assertion[]): readonly Judgement[] =>
-    assertions.flatMap((assertion) =>
-      judgeAssertion(assertion, history, measures, inconclusiveReasons).map(asOneTrial),
-    );
-  const implied = (kind: Measure['implied']): readonly Assertion[] =>
-    impliedBy(
-      asserted,
-      history,
-      measures.filter((one) => one.implied === kind),
-    );
-  const own = judgeAll([...asserted, ...implied(true)]);
-  const fixed = judgeFixedLimits(own, history, measures);
-  // A failure of these is the gravest, and an unknown one mostly follows from another.
-  const first = [
-    ...fixed.filter(({ verdict }) => verdict === 'fail'),
-    ...own,
-    ...fixed.filter(({ verdict }) => verdict === 'unknown'),
-  ];
-  const hasFailed = first.some(({ verdict }) => verdict === 'fail');
-  const all = hasFailed ? first : [...first, ...judgeAll(implied('unless-failed'))];
-  const judgements = all.filter((one) => whyNotApplicable(one) === undefined);
-  const notApplicable = all.flatMap((one): readonly NotApplicable[] => {
-    const { assertion, measure, finding } = one;
-    const because = whyNotApplicable(one);
-    return because === undefined ? [] : [{ assertion, measure, subject: finding.subject, because }];
-  });
+export function judge({ history, measures, ...given }: JudgeOptions): Verdict {
+  const { header, events } = history;
+  const { gaps = gapsOf(history), expect = header.expect, waivers = header.waivers ?? [] } = given;
+  const questions = expect.flatMap((one) => questionsOf(one, measures, history));
+  const notApplicable = questions.flatMap(notApplicableOf);
+  const asserted = questions
+    .filter((one) => notApplicableOf(one).length === 0)
+    .map((one) => asOneTrial(answerOrWaive(one, waivers, { history, gaps })));
+  // An inconclusive run cannot pass, so its obligations need not repeat that.
+  const causes = gaps.map((gap) => ({ ...gap, mayHide: 0 }));
+  const owed = obligationsOf(measures, { expect, waivers }, history)
+    .map((one) => answerOrWaive(one, waivers, { history, gaps: causes }))
+    .filter((one) => !asserted.some((other) => isSameResult(one, other)))
+    .map((one) => ({ ...one, isObligation: true as const }));
+  const judgements = withoutConsequences([...asserted, ...owed]);
+  const used = waiversIn({ expect, waivers }, [...asserted, ...owed], history);
   const lists = {
     judgements,
-    inconclusiveReasons,
+    gaps,
+    inconclusiveReasons: gaps.filter(rulesOutPass).map(({ because }) => because),
     ...(notApplicable.length > 0 && { notApplicable }),
+    ...(used.length > 0 && { waivers: used }),
   };
-  const end = history.events.of('end').at(-1);
+  const end = events.of('end').at(-1);
   // The product has answered for itself, so the load and the assertions are not needed.
   if (end?.error?.code === 'STAYS_DOWN')
     return {
       kind: 'fail',
       ...whyNotComplete(end, history),
       judgements: [],
+      gaps: [],
       inconclusiveReasons: [],
     };
   if (end !== undefined && end.outcome !== 'complete') {
     const kind = end.outcome === 'skipped' ? 'skipped' : 'error';
     return { kind, ...whyNotComplete(end, history), ...lists };
   }
-  const overall = overallVerdict(lists, history);
-  const cause = ownCauseIn(judgements, history);
-  return { ...overall, ...(cause && { because: `${overall.because}; but ${cause}` }), ...lists };
+  return { ...(failed(lists, history) ?? unknown(lists, history) ?? passed(lists)), ...lists };
 }
 
-function whyNotApplicable({
-  assertion: { atMost },
-  measure,
-  finding,
-}: Judgement): string | undefined {
+function notApplicableOf({ assertion, measure, finding }: Question): readonly NotApplicable[] {
+  const { atMost } = assertion;
   // An infinite limit is how other code asks for findings as they are judged.
   const allowsAll = measure.unit === 'percent' && atMost >= 100 && Number.isFinite(atMost);
-  return allowsAll ? 'no share is above 100 %' : finding.notApplicable;
+  const because = allowsAll ? 'no share is above 100 %' : finding.notApplicable;
+  return because === undefined ? [] : [{ assertion, measure, subject: finding.subject, because }];
 }
-
-/** Assertions that no scenario needs to write. They appear only if they are violated, and so never count for a pass. */
-function impliedBy(
-  asserted: readonly Assertion[],
-  history: History,
-  measures: readonly Measure[],
-): readonly Assertion[] {
-  return measures
-    .filter(({ name }) => !asserted.some(({ measure }) => measure === name))
-    .filter(({ of }) => of(history).some((found) => found.status === 'known' && found.value > 0))
-    .map(({ name }) => ({ measure: name, atMost: 0 }));
-}
-
-/** The limits that no scenario can raise, unless it has asserted the same. */
-const judgeFixedLimits = (
-  asserted: readonly Judgement[],
-  history: History,
-  measures: readonly Measure[],
-): readonly Judgement[] =>
-  measures
-    .filter(({ implied, of }) => implied === 'always' && of(history).length > 0)
-    .flatMap(({ name }) => judgeAssertion({ measure: name, atMost: 0 }, history, measures, []))
-    .filter(
-      ({ measure, verdict, finding }) =>
-        !asserted.some(
-          (one) =>
-            one.measure === measure &&
-            one.verdict === verdict &&
-            one.finding.subject.system === finding.subject.system,
-        ),
-    );
 
 function asOneTrial(judgement: Judgement): Judgement {
   const { assertion, measure, finding, verdict, because } = judgement;
@@ -124,68 +84,111 @@ function asOneTrial(judgement: Judgement): Judgement {
   return { assertion, measure, finding, verdict: 'unknown', asTrial: verdict, because: text };
 }
 
-function overallVerdict(
-  {
-    judgements,
-    inconclusiveReasons,
-    notApplicable = [],
-  }: Pick<Verdict, 'judgements' | 'inconclusiveReasons' | 'notApplicable'>,
-  history: History,
-): Pick<Verdict, 'kind' | 'because' | 'hint'> {
-  const failures = judgements.filter(({ verdict }) => verdict === 'fail');
-  // A step that failed is the likely cause of the other failures.
-  const step = failures.find(({ measure }) => measure.name === 'failed-steps');
-  if (step !== undefined) return { kind: 'fail', because: `${step.because}: ${step.finding.note}` };
-  const failed = decisiveOf(failures);
-  if (failed?.measure.name === 'lost-old-data')
-    return { kind: 'fail', because: `old data was lost: ${failed.finding.note}` };
-  if (failed?.measure.name === 'unhealthy') {
-    return {
-      kind: 'fail',
-      because: `not as healthy as before the faults: ${failed.finding.note}`,
-      hint: 'Fix what keeps it unhealthy. If it only needs more time, raise `recoverWithinMs`. If it may stay so, name it in `mayStayUnhealthy`.',
-    };
-  }
-  if (failed !== undefined) {
-    const down = downNodesIn(history);
-    const nodes = down.length === 0 ? '' : `; ${summarizeDown(down)}`;
-    return {
-      kind: 'fail',
-      because: `${withSubject(failed.because, failed.finding.subject, history)}${nodes}`,
-    };
-  }
-  // A later fault that found the cluster down is only a consequence.
-  const excused = judgements.find((one) => isExcusedBy(runGapIn(history), one));
-  if (excused !== undefined) return { kind: 'unknown', ...whyUnknown(excused, history) };
-  const [reason] = inconclusiveReasons;
-  if (reason !== undefined)
-    return { kind: 'unknown', because: reason, ...slowHost(inconclusiveReasons, history) };
-  const unknown = judgements.find(({ verdict }) => verdict === 'unknown');
-  if (unknown !== undefined) return { kind: 'unknown', ...whyUnknown(unknown, history) };
-  const [first] = notApplicable;
-  if (judgements.length > 0) {
-    const uncounted = first === undefined ? '' : `; ${notApplicable.length} not applicable`;
-    const refused = connectionsIn(history)
-      .filter(({ refusal }) => refusal !== undefined)
-      .map((one) => `only ${describeConnections(one)}`);
-    const [open] = [
-      ...refused,
-      ...idleTargetsIn(history),
-      ...untriedOwnersIn(history),
-      ...assumedBmcsIn(history),
-    ];
-    const gap = open === undefined ? '' : `, but ${open}`;
-    const held =
-      judgements.length === 1
-        ? 'the only assertion holds'
-        : `all ${judgements.length} assertions hold`;
-    return { kind: 'pass', because: `${held}${uncounted}${gap}` };
-  }
-  if (first === undefined) return { kind: 'unknown', because: 'the scenario has no assertions' };
+/** A fixed obligation may be asserted too. */
+const isSameResult = (one: Judgement, other: Judgement): boolean =>
+  one.measure === other.measure &&
+  one.measure.obligation === 'fixed' &&
+  one.verdict === other.verdict &&
+  one.finding.subject.system === other.finding.subject.system;
+
+/**
+ * An obligation that is kept counts for no pass, and is not listed. Beside a failure, ill health and missing reads
+ * mostly repeat it.
+ */
+function withoutConsequences(all: readonly Judgement[]): readonly Judgement[] {
+  const open = all.filter(({ isObligation, verdict }) => !isObligation || verdict !== 'pass');
+  const causes = open.filter(
+    ({ isObligation, verdict, measure: { name, obligation } }) =>
+      !isObligation || obligation === 'fixed' || (verdict === 'fail' && name !== 'unhealthy'),
+  );
+  return causes.some(({ verdict }) => verdict === 'fail') ? causes : open;
+}
+
+type Lists = Pick<Verdict, 'judgements' | 'gaps' | 'notApplicable'>;
+type Conclusion = Pick<Verdict, 'kind' | 'because' | 'hint' | 'decisive'>;
+
+/** A failed step is the likely cause of other failures, and lost old data is the gravest. Ill health mostly follows from another. */
+const RANKS: Readonly<Record<string, number>> = {
+  'failed-steps': -2,
+  'lost-old-data': -1,
+  unhealthy: 1,
+};
+
+function failed({ judgements }: Lists, history: History): Conclusion | undefined {
+  const rankOf = ({ measure }: Judgement): number => RANKS[measure.name] ?? 0;
+  const decisive = decisiveOf(
+    judgements
+      .filter(({ verdict }) => verdict === 'fail')
+      .toSorted((one, other) => rankOf(one) - rankOf(other)),
+  );
+  if (decisive === undefined) return undefined;
+  const cause = ownCauseIn(judgements, history);
   return {
-    kind: 'unknown',
-    because: `no assertion can fail: ${first.measure.name} is not applicable (${first.because})`,
+    kind: 'fail',
+    because: `${describeFailure(decisive, history)}${cause === undefined ? '' : `; but ${cause}`}`,
+    ...(decisive.measure.name === 'unhealthy' && {
+      hint: 'Fix what keeps it unhealthy. If it only needs more time, raise `recoverWithinMs`.',
+    }),
+    decisive,
   };
+}
+
+function describeFailure({ measure, finding, because }: Judgement, history: History): string {
+  if (measure.name === 'failed-steps') return `${because}: ${finding.note}`;
+  if (measure.name === 'lost-old-data') return `old data was lost: ${finding.note}`;
+  if (measure.name === 'unhealthy') return `not as healthy as before the faults: ${finding.note}`;
+  const down = downNodesIn(history);
+  const nodes = down.length === 0 ? '' : `; ${summarizeDown(down)}`;
+  return `${withSubject(because, finding.subject, history)}${nodes}`;
+}
+
+const hintFor = ({ measure: { name } }: Judgement): string =>
+  name === 'missed-load'
+    ? 'Target `{ role: serving, of: SYSTEM }`, or each shard with `{ machines: primaries, order: rolling }`. To test an idle node on purpose, target `{ role: replica }`.'
+    : `Every run must show this. If this scenario cannot, add \`{ measure: ${name}, reason: ... }\` to its \`waivers\`.`;
+
+function unknown({ judgements, gaps }: Lists, history: History): Conclusion | undefined {
+  const open = judgements.filter(({ verdict }) => verdict === 'unknown');
+  const reasons = gaps.filter(rulesOutPass);
+  // A later fault that found the cluster down is only a consequence of what the run lacks.
+  const excused = open.find(({ gap }) => gap?.code === 'cannot-fence' || gap?.code === 'run-limit');
+  // A gap with a remedy is one that the user can act on.
+  const reason = reasons.find(({ next }) => next !== undefined) ?? reasons[0];
+  if (excused === undefined && reason !== undefined)
+    return { kind: 'unknown', because: reason.because, ...(reason.next && { hint: reason.next }) };
+  const decisive = excused ?? open[0];
+  if (decisive === undefined) return undefined;
+  const busy = decisive.heldUpBy === 'host' ? busyHostIn(history) : undefined;
+  const why =
+    busy === undefined
+      ? { because: withSubject(decisive.because, decisive.finding.subject, history) }
+      : {
+          because: `${busy.because}. So this is not known for certain: ${describeFinding(decisive)}`,
+          hint: busy.hint,
+        };
+  const hint = decisive.isObligation && { hint: hintFor(decisive) };
+  return { kind: 'unknown', ...hint, ...why, decisive };
+}
+
+function passed({ judgements, notApplicable = [] }: Lists): Conclusion {
+  const [first] = notApplicable;
+  const { length: all } = judgements;
+  if (all === 0) {
+    const because =
+      first === undefined
+        ? 'the scenario has no assertions'
+        : `no assertion can fail: ${first.measure.name} is not applicable (${first.because})`;
+    return { kind: 'unknown', because };
+  }
+  const waived = judgements.filter(({ waiver }) => waiver !== undefined).length;
+  const held =
+    waived > 0
+      ? `${waived} of ${all} assertions ${waived === 1 ? 'is' : 'are'} waived${waived < all ? ', and the rest hold' : ''}`
+      : all === 1
+        ? 'the only assertion holds'
+        : `all ${all} assertions hold`;
+  const uncounted = first === undefined ? '' : `; ${notApplicable.length} not applicable`;
+  return { kind: 'pass', because: `${held}${uncounted}` };
 }
 
 /** The first failure, for the fault after which it was worst. The tables of the reports show that fault too. */
@@ -211,29 +214,5 @@ function whyNotComplete(
   return {
     because: `${busy.because}. So this took too long: ${error.message}`,
     hint: `${busy.hint} ${error.hint}`,
-  };
-}
-
-/** Among the reasons for an inconclusive run, finds the one that the user can act on. */
-function slowHost(
-  reasons: readonly string[],
-  history: History,
-): Pick<InconclusiveReason, 'because' | 'hint'> | undefined {
-  const found = inconclusiveReasonsWithCause(history).find(
-    ({ because, hint }) => hint !== undefined && reasons.includes(because),
-  );
-  return found?.hint === undefined ? undefined : { because: found.because, hint: found.hint };
-}
-
-function whyUnknown(
-  { because, heldUpBy, finding, assertion, measure }: Judgement,
-  history: History,
-): Pick<Verdict, 'because' | 'hint'> {
-  const busy = heldUpBy === 'host' ? busyHostIn(history) : undefined;
-  if (busy === undefined) return { because: withSubject(because, finding.subject, history) };
-  const found = compareWithLimit(finding, assertion.atMost, measure, { kind: 'none' });
-  return {
-    because: `${busy.because}. So this is not known for certain: ${found.because}`,
-    hint: busy.hint,
   };
 }

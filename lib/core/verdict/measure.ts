@@ -118,11 +118,14 @@ export interface Measure {
    */
   readonly excuse?: (history: History) => string | undefined;
   /**
-   * A finding above 0 fails a scenario that asserts nothing about this measure. With `unless-failed`, it is not
-   * judged beside another failure, which it would mostly repeat. With `always`, no assertion replaces that
-   * limit, and an unknown finding rules out a pass.
+   * Set if every finding must be 0, unless an assertion or a waiver gives it another limit.
+   * - `shown`: an unknown finding rules out a pass.
+   * - `fixed`: the same, and only a waiver raises the limit.
+   * - `if-seen`: only a finding above 0 counts, because another obligation needs the same evidence.
    */
-  readonly implied?: true | 'unless-failed' | 'always';
+  readonly obligation?: 'shown' | 'fixed' | 'if-seen';
+  /** An obligation that a limit on this measure replaces. */
+  readonly standsFor?: string;
   /** One sentence that says what it measures. */
   readonly meaning: string;
   /** Returns one finding per subject. No findings at all means unknown. */

@@ -9,6 +9,7 @@ import {
   toStoredEvent,
 } from '../history/history.ts';
 import { runNames, type Stored } from '../stored-names.ts';
+import type { Gap } from './gap.ts';
 import type { Finding, Measure, Measurement } from './measure.ts';
 import type { Report } from './report.ts';
 import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
@@ -17,7 +18,8 @@ import type { Judgement, NotApplicable, Verdict } from './verdict.ts';
 export interface PublicReport {
   readonly history: PublicHistory;
   readonly measurements: readonly WithMeasure<Measurement>[];
-  readonly verdict: Stored<Omit<Verdict, 'judgements' | 'notApplicable'>> & {
+  readonly verdict: Stored<Omit<Verdict, 'judgements' | 'notApplicable' | 'decisive' | 'gaps'>> & {
+    readonly gaps?: readonly Stored<Gap>[];
     readonly judgements: readonly WithMeasure<Judgement>[];
     readonly notApplicable?: readonly WithMeasure<NotApplicable>[];
   };
@@ -75,7 +77,7 @@ export function fromPublicReport(report: AnyReport<'history' | 'verdict'>): unkn
   const copies = new WeakMap<object, unknown>();
   for (const part of partsWithMethods(report)) copies.set(part, wrapped.get(part) ?? part);
   return runNames.fromStored<unknown>(
-    report,
+    { ...report, verdict: { gaps: [], ...report.verdict } },
     copies.set(report.history, historyIn(report.history)),
   );
 }

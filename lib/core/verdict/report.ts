@@ -1,7 +1,6 @@
 import type { History } from '../history/events.ts';
 import type { Assertion } from '../history/format/assertion.ts';
 import { withDamage } from './damage.ts';
-import { inconclusiveReasonsOf } from './inconclusive.ts';
 import { judge } from './judge.ts';
 import type { Measure, Measurement } from './measure.ts';
 import type { Verdict } from './verdict.ts';
@@ -21,8 +20,7 @@ export function reportOf(
   measures: readonly Measure[],
   expect?: readonly Assertion[],
 ): Report {
-  const reasons = inconclusiveReasonsOf(history);
   const measurements = measures.map((measure) => ({ measure, findings: measure.of(history) }));
-  const verdict = judge({ history, measures, inconclusiveReasons: reasons, expect });
+  const verdict = judge({ history, measures, expect });
   return { history, measurements, verdict: withDamage(verdict, history, measurements) };
 }

@@ -1,4 +1,4 @@
-import { inconclusiveReasonsWithCause } from './inconclusive.ts';
+import { rulesOutPass } from './gap.ts';
 import type { Report } from './report.ts';
 import type { Judgement } from './verdict.ts';
 
@@ -14,8 +14,8 @@ import type { Judgement } from './verdict.ts';
 export function heldUpByHost(report: Report, mustFail: readonly string[] = []): string | undefined {
   const { history, verdict } = report;
   if (verdict.kind !== 'fail' && verdict.kind !== 'unknown') return undefined;
-  const reasons = inconclusiveReasonsWithCause(history);
-  if (reasons.some(({ about }) => about !== 'host')) return undefined;
+  const reasons = verdict.gaps.filter(rulesOutPass);
+  if (reasons.some(({ isOfHost }) => !isOfHost)) return undefined;
   const [reason] = reasons;
   const isHeldUp = ({ heldUpBy, finding }: Judgement) =>
     heldUpBy === 'host' || (reason !== undefined && finding.status === 'known');

@@ -8,8 +8,8 @@ import {
 import type { Header } from '../history/format/header.ts';
 import type { DownService } from '../history/format/run-events.ts';
 import type { EventOf, HistoryEvent } from '../history/history.ts';
+import { decide } from './gap.ts';
 import { judge } from './judge.ts';
-import { compareWithLimit } from './judge-assertion.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 import { hostDelayOf, stallEffectOf } from './stall-effects.ts';
 
@@ -50,7 +50,7 @@ function judged(
   const end: HistoryEvent = { t: 30_000, type: 'end', outcome: 'complete' };
   const history = literalHistory([...FAULTS, ...stalls, end], header);
   const expect = [{ measure: 'm', atMost: LIMIT }];
-  return judge({ history, inconclusiveReasons: [], measures: [measure], expect });
+  return judge({ history, gaps: [], measures: [measure], expect });
 }
 
 const duration = (value: number, ...stalls: readonly HistoryEvent[]) =>
@@ -270,10 +270,10 @@ const found = { subject: { faultIndex: 0 }, resolution: 0, evidence: [], note: '
 const never: Finding = { ...found, status: 'censored', atLeast: 9_000 };
 
 test('a margin of error must be exceeded for a failure', () => {
-  const blur = { kind: 'blurred', byMs: 1_000, because: '' } as const;
+  const blur = { code: 'stall', mayHide: 1_000, mayCause: 1_000, because: '' } as const;
   for (const finding of [never, { ...found, status: 'known', value: 9_000 } as const])
     expect(
-      [7_999, 8_000].map((limit) => compareWithLimit(finding, limit, recovery, blur).verdict),
+      [7_999, 8_000].map((limit) => decide({ measure: recovery, finding }, limit, [blur]).verdict),
     ).toEqual(['fail', 'unknown']);
 });
 

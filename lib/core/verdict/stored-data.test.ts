@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
 import { faultEvents, type LiteralFault } from '../../judge/measures/testing/literal-faults.ts';
 import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
-import { inconclusiveReasonsOf } from './inconclusive.ts';
+import { gapsOf } from './gaps/of-run.ts';
+
+const reasonsOf = (history: Parameters<typeof gapsOf>[0]) =>
+  gapsOf(history).map(({ because }) => because);
 
 test.for(['it is full', undefined])(
   'a fill rules out a pass only if it has an error: %s',
   (error) => {
     const fill = { t: 0, type: 'filled', system: 'db', wantedMiB: 8, mib: 2, tookMs: 1 } as const;
-    const [reason] = inconclusiveReasonsOf(literalHistory([{ ...fill, error }]));
+    const [reason] = reasonsOf(literalHistory([{ ...fill, error }]));
     expect(reason).toContain(error ? 'db took only 2 of the 8 MiB' : 'truncated');
   },
 );
@@ -32,6 +35,6 @@ test.for<[string, LiteralFault, boolean, 'written'?]>([
     { ...entry, fault, until },
     { ...entry, fault: 'write' },
   ];
-  const reasons = inconclusiveReasonsOf(literalHistory(events, { schedule }));
+  const reasons = reasonsOf(literalHistory(events, { schedule }));
   expect(reasons.some((one) => one.includes('in which step 2 wrote'))).toBe(expected);
 });

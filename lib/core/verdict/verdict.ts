@@ -1,10 +1,12 @@
 import type { Assertion } from '../history/format/assertion.ts';
+import type { Waiver } from '../history/format/waiver.ts';
+import type { Gap } from './gap.ts';
 import type { Finding, Measure, Subject } from './measure.ts';
 
 /** `skipped`: this host lacks what the scenario needs, so nothing was run. */
 export type VerdictKind = 'pass' | 'fail' | 'unknown' | 'skipped' | 'error';
 
-/** The result of checking an assertion against one finding. */
+/** The result of checking an assertion or an obligation against one finding. */
 export interface Judgement {
   readonly assertion: Assertion;
   readonly measure: Measure;
@@ -12,6 +14,12 @@ export interface Judgement {
   readonly verdict: 'pass' | 'fail' | 'unknown';
   /** Why, in one sentence. */
   readonly because: string;
+  /** Set if no assertion asks for it. A verdict has only the obligations that are violated or unknown. */
+  readonly isObligation?: true;
+  /** The gap that makes it unknown. */
+  readonly gap?: Gap;
+  /** The waiver that lets it pass, or whose amount it exceeds. */
+  readonly waiver?: Waiver;
   /** Set if it is unknown only because this host, or the harness on it, was slow. */
   readonly heldUpBy?: 'host';
   /**
@@ -32,18 +40,33 @@ export interface NotApplicable {
   readonly because: string;
 }
 
+/** Something that a scenario waives. */
+export interface WaiverUse extends Omit<Waiver, 'reason'> {
+  /** The key of the scenario that has it. Only `waivers` has reasons. */
+  readonly key: 'waivers' | 'expect' | 'mayStayUnhealthy' | 'operatorStarts';
+  readonly reason?: string;
+  /** Whether it made a difference in this run. */
+  readonly isNeeded: boolean;
+}
+
 export interface Verdict {
   readonly kind: VerdictKind;
   /** Why, in one sentence. An overloaded host is named first. */
   readonly because: string;
-  /** Missing or wrong data, split brain and lost redundancy, asserted or not. Absent if there is none. */
+  /** Missing or wrong data, split brain and lost redundancy, waived or not. Absent if there is none. */
   readonly damage?: readonly string[];
   /** What the user can do, if the cause is on the user's side. */
   readonly hint?: string;
   readonly judgements: readonly Judgement[];
+  /** The judgement that `because` states, if it states one. */
+  readonly decisive?: Judgement;
   /** These are not among the judgements. Absent if there are none. */
   readonly notApplicable?: readonly NotApplicable[];
-  /** The reasons why the run is inconclusive. Any of them rules out a pass. */
+  /** Absent if there are none. */
+  readonly waivers?: readonly WaiverUse[];
+  /** All that the run could not show. */
+  readonly gaps: readonly Gap[];
+  /** The sentences of the gaps that rule out a pass. */
   readonly inconclusiveReasons: readonly string[];
 }
 

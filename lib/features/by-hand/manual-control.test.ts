@@ -14,7 +14,7 @@ import { at } from '../../core/model/schedule.ts';
 import { all, named, one, role, rolling, service, type Target } from '../../core/model/target.ts';
 import type { Topology } from '../../core/model/topology.ts';
 import { seconds } from '../../core/text/duration.ts';
-import { inconclusiveReasonsOf } from '../../core/verdict/inconclusive.ts';
+import { gapsOf } from '../../core/verdict/gaps/of-run.ts';
 import { noStaleReads, nothingLost } from '../../judge/measures/assertions.ts';
 import { lostWrites } from '../../judge/measures/durability/lost-writes.ts';
 import { longestOutage } from '../../judge/measures/recovery/longest-outage.ts';
@@ -213,7 +213,7 @@ test('a fault that a machine does not support is refused before it is recorded',
     },
   );
   expect(history.header.schedule.map(({ target }) => target)).toEqual(['toy-3']);
-  expect(inconclusiveReasonsOf(history)).toEqual([]);
+  expect(gapsOf(history)).toEqual([]);
 });
 
 test('a manual session produces a history that is measured like any other', async () => {
@@ -224,7 +224,7 @@ test('a manual session produces a history that is measured like any other', asyn
   expect(history.header.schedule).toMatchObject([
     { fault: 'kill', lastsMs: 5_000, target: 'role primary', jitterMs: 0 },
   ]);
-  expect(inconclusiveReasonsOf(history)).toEqual([]);
+  expect(gapsOf(history)).toEqual([]);
   expect(history.events.of('end')).toMatchObject([{ outcome: 'complete' }]);
   const [recovery] = rtoAll.of(history);
   expect(recovery).toMatchObject({ status: 'known', subject: { faultIndex: 0, workload: 'set' } });
@@ -258,7 +258,7 @@ test('faults are healed early by number, kind or machine, or all at once', async
     return Math.round((t - (history.events.of('injected')[place]?.t ?? 0)) / 1_000);
   });
   expect(lasted).toEqual([1, 1, 1, 1]);
-  expect(inconclusiveReasonsOf(history)).toEqual([]);
+  expect(gapsOf(history)).toEqual([]);
 });
 
 test('a healed rolling fault does not continue to further machines', async () => {
@@ -269,7 +269,7 @@ test('a healed rolling fault does not continue to further machines', async () =>
     await hands.sleep(seconds(60));
   });
   expect(history.events.of('injection').map(({ machines }) => machines)).toEqual([['toy-1']]);
-  expect(inconclusiveReasonsOf(history)).toEqual([]);
+  expect(gapsOf(history)).toEqual([]);
 });
 
 test('taking the cluster down heals the active faults and verifies it', async () => {
@@ -279,7 +279,7 @@ test('taking the cluster down heals the active faults and verifies it', async ()
   });
   expect(history.events.of('healed').map(({ index }) => index)).toEqual([0, 1]);
   expect(history.events.of('final-read')).toHaveLength(6);
-  expect(inconclusiveReasonsOf(history)).toEqual([]);
+  expect(gapsOf(history)).toEqual([]);
 });
 
 test.each([

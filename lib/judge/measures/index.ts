@@ -29,6 +29,7 @@ import { unheardAnswers } from './durability/unheard-answers.ts';
 import { vanishedMessages } from './durability/vanished-messages.ts';
 import { failedSteps } from './recovery/failed-steps.ts';
 import { longestOutage } from './recovery/longest-outage.ts';
+import { missedLoad } from './recovery/missed-load.ts';
 import { outages } from './recovery/outages.ts';
 import { rejoin } from './recovery/rejoin.ts';
 import { rtoAll, rtoAny, rtoServers } from './recovery/rto.ts';
@@ -51,6 +52,7 @@ export const measures: readonly Measure[] = [
   nodesDown,
   unhealthy,
   failedSteps,
+  missedLoad,
   lostWrites,
   rpo,
   lostOldData,

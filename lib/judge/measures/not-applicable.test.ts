@@ -96,7 +96,8 @@ test.each<[string, Assertion, History]>([
   ],
   ['no share is above 100 %', availability.atLeast(0), sound],
 ])('a single assertion does not pass if %s (%#)', (because, assertion, history) => {
-  expect(reportOf(history, measures, [assertion]).verdict).toMatchObject({
+  const own = measures.filter(({ name }) => name === assertion.measure);
+  expect(reportOf(history, own, [assertion]).verdict).toMatchObject({
     kind: 'unknown',
     because: expect.stringContaining(
       `no assertion can fail: ${assertion.measure} is not applicable (${because})`,

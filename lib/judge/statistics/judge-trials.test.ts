@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Assertion } from '../../core/history/format/assertion.ts';
+import { inconclusive } from '../../core/verdict/gap.ts';
 import { judge } from '../../core/verdict/judge.ts';
 import { assertionEntryOf, assertionOf } from '../../scenario/files/syntax/assertion.ts';
 import { lostWrites, nothingLost } from '../measures/assertions.ts';
@@ -47,7 +48,7 @@ const runs = (
       history,
       verdict: judge({
         history,
-        inconclusiveReasons,
+        gaps: inconclusiveReasons.map((because) => inconclusive('unproven', because)),
         measures: [{ ...measure, of: () => [found] }],
       }),
     };

@@ -1,4 +1,4 @@
-import { judge } from '../../core/verdict/judge.ts';
+import { questionsOf, withStallEffect } from '../../core/verdict/judge-assertion.ts';
 import type { Finding, Measure, Subject } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { hostDelayOf, stallEffectOf } from '../../core/verdict/stall-effects.ts';
@@ -31,25 +31,22 @@ export function trialFindings(
   measure: Measure,
   { history, verdict }: Report,
 ): readonly TrialFinding[] {
-  const anything = [{ measure: measure.name, atMost: Number.POSITIVE_INFINITY }];
-  const { inconclusiveReasons } = verdict;
-  const { judgements } = judge({
-    history,
-    measures: [measure],
-    inconclusiveReasons,
-    expect: anything,
-  });
-  return judgements.map(({ finding }) => {
-    const inconclusive = whyInconclusive(measure, finding, { history, verdict });
-    const excuse = hostDelayOf(measure, finding, history);
-    return {
-      measure: briefMeasure(measure),
-      subject: finding.subject,
-      finding,
-      span: inconclusive === undefined ? spanOf(finding, excuse?.upToMs ?? 0) : undefined,
-      caution: inconclusive ?? excuse?.because ?? '',
-    };
-  });
+  const anything = { measure: measure.name, atMost: Number.POSITIVE_INFINITY };
+  const found = questionsOf(anything, [measure], history).map(({ finding }) => finding);
+  return found
+    .filter(({ notApplicable }) => notApplicable === undefined)
+    .map((plain) => {
+      const finding = withStallEffect(stallEffectOf(measure, plain, history), plain);
+      const inconclusive = whyInconclusive(measure, finding, { history, verdict });
+      const excuse = hostDelayOf(measure, finding, history);
+      return {
+        measure: briefMeasure(measure),
+        subject: finding.subject,
+        finding,
+        span: inconclusive === undefined ? spanOf(finding, excuse?.upToMs ?? 0) : undefined,
+        caution: inconclusive ?? excuse?.because ?? '',
+      };
+    });
 }
 
 function whyInconclusive(

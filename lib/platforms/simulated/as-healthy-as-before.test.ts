@@ -22,6 +22,7 @@ async function run(options: MemoryRunOptions) {
     deployment: {},
     schedule: [at(1_000, kill({ downFor: 1_000 }), named('toy-3'))],
     expect: [twoPrimaries.never],
+    waivers: [{ measure: 'missed-load', reason: 'It tests the return of a replica.' }],
     timing: { recoverWithinMs: 12_000, observeEveryMs: 500 },
     ...options,
   });
@@ -95,7 +96,8 @@ describe('a health check that passed before the fault', () => {
 
   test('does not count if a runbook leaves its service stopped', async () => {
     const schedule = [at(1_000, stopService(), named('toy-3'))];
-    expect((await run({ system: dead, schedule })).kind).toBe('pass');
+    const waivers = [{ measure: 'lost-writes', reason: 'That node cannot be read.' }];
+    expect((await run({ system: dead, schedule, waivers })).kind).toBe('pass');
   });
 
   test.each([{ mayStayUnhealthy: ['toy-3'] }, { expect: [{ measure: 'nodes-down', atMost: 1 }] }])(

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { at } from '../../core/model/schedule.ts';
 import { machine } from '../../core/model/target.ts';
+import { conditionsIn, otherCausesIn } from '../../core/verdict/gaps/other-causes.ts';
 import { judge } from '../../core/verdict/judge.ts';
-import { blindSpotsIn, fencingGapIn } from '../../core/verdict/other-causes.ts';
 import { nothingLost, rto } from '../../judge/measures/assertions.ts';
 import { measures } from '../../judge/measures/index.ts';
 import { faultEvents } from '../../judge/measures/testing/literal-faults.ts';
@@ -52,7 +52,9 @@ test.for([
 
 test('only a load that deletes objects says that a lost deletion may be hidden', () => {
   const spotsOf = (f: string) =>
-    blindSpotsIn(historyOfLoad('objects', operationEvents([{ f, value: [1] }])));
+    conditionsIn(historyOfLoad('objects', operationEvents([{ f, value: [1] }]))).map(
+      (one) => one.because,
+    );
   expect(spotsOf('delete')).toEqual([expect.stringContaining('would hide a lost deletion')]);
   expect(spotsOf('write')).toEqual([]);
 });
@@ -80,7 +82,7 @@ test.for([
       },
       { t: 2, type: 'phase', phase: 'final', down: [down] },
     ]);
-    expect(fencingGapIn(history)).toEqual(gap);
+    expect(otherCausesIn(history)[0]?.because).toEqual(gap);
   },
 );
 
@@ -103,7 +105,7 @@ test.for([
     const { kind, because } = judge({
       history,
       measures,
-      inconclusiveReasons: [],
+      gaps: [],
       expect: [rto.all.atMost(0)],
     });
     expect([kind, because.includes('but the token checks')]).toEqual(['fail', isNamed]);

@@ -29,6 +29,10 @@ const run = (rows: readonly number[]) =>
     system: (toy) => rebuilding(toy, rows),
     schedule: [at(0, none({ lasts: 1_000 }), all())],
     expect: [noPhantoms],
+    waivers: ['lost-writes', 'divergence'].map((measure) => ({
+      measure,
+      reason: 'The rows are made up.',
+    })),
   });
 
 test('a node is read before its rebuild, even in the final restart', async () => {

@@ -16,7 +16,6 @@ import { role } from '../../core/model/target.ts';
 import type { SystemTimer } from '../../core/product/periodic-timer.ts';
 import type { RecoveryPath } from '../../core/product/recovery.ts';
 import { seconds } from '../../core/text/duration.ts';
-import { inconclusiveReasonsOf } from '../../core/verdict/inconclusive.ts';
 import { judge } from '../../core/verdict/judge.ts';
 import type { Verdict } from '../../core/verdict/verdict.ts';
 import {
@@ -48,6 +47,7 @@ export interface MemoryRunOptions {
   readonly workloads?: Scenario['workloads'];
   readonly schedule?: readonly Injection[];
   readonly expect?: readonly Assertion[];
+  readonly waivers?: Scenario['waivers'];
   readonly mayStayUnhealthy?: readonly string[];
   readonly seed?: number;
   readonly timing?: Partial<Timing> | undefined;
@@ -96,6 +96,7 @@ export async function runInMemory({
     nothingDiverged,
     twoPrimaries.never,
   ],
+  waivers,
   mayStayUnhealthy,
   seed = 1,
   timing = {},
@@ -147,6 +148,7 @@ export async function runInMemory({
     setup,
     schedule,
     expect,
+    ...(waivers && { waivers }),
     ...(mayStayUnhealthy && { mayStayUnhealthy }),
     timing,
   };
@@ -178,6 +180,6 @@ export async function runInMemory({
   const history = historyOf(header, events);
   return {
     history,
-    verdict: judge({ history, measures, inconclusiveReasons: inconclusiveReasonsOf(history) }),
+    verdict: judge({ history, measures }),
   };
 }

@@ -24,10 +24,10 @@ const run = (target: Target, more: MemoryRunOptions = { deployment: {} }) =>
     ...more,
   });
 
-test('a pass after the failover of one shard names the others', async () => {
+test('the failover of one shard is no pass, and names the others', async () => {
   expect((await run(machine(1))).verdict).toMatchObject({
-    kind: 'pass',
-    because: expect.stringMatching(/but only a part of toy was tried: .* of shard 2, shard 3$/),
+    kind: 'unknown',
+    because: expect.stringMatching(/only a part of toy was tried: .* of shard 2, shard 3/),
   });
 });
 

@@ -178,6 +178,7 @@ test('a scenario may allow one node to stay down', async () => {
     timing,
     schedule: [at(0, restart(), machine(1))],
     expect: [inTime, { measure: 'nodes-down', atMost: 1 }],
+    waivers: [{ measure: 'lost-writes', reason: 'That node cannot be read.' }],
   });
   expect(verdict.kind).toBe('pass');
 });

@@ -18,6 +18,7 @@ const run = (deployment: ToyDeployment, ...faults: readonly FaultSpec[]) =>
     deployment,
     schedule: faults.map((fault, index) => at(index * 6_000, fault, machine(3))),
     expect: [rto.all.atMost(5_000)],
+    waivers: [{ measure: 'missed-load', reason: 'It tests the return of a replica.' }],
     timing: { recoverWithinMs: 10_000 },
   });
 

@@ -32,7 +32,7 @@ function run(fault: string): Report {
   );
   return {
     ...reportOf(history, measures),
-    verdict: judge({ history, measures, inconclusiveReasons: [] }),
+    verdict: judge({ history, measures, gaps: [] }),
   };
 }
 

@@ -32,7 +32,7 @@ test.for<[string, MemoryRunOptions, string]>([
 
 test('a violation is in the verdict and the table, and nowhere else', async () => {
   const text = await screenOf({ dials: { replication: 'late' } });
-  expect(text.split('┘')[1]).not.toMatch(/lost-writes|went missing|were lost/);
+  expect(text.split(/┘|waive:/)[1]).not.toMatch(/lost-writes|went missing|were lost/);
 });
 
 test('a node that is down is named once, with how it ended and its last words', async () => {

@@ -13,6 +13,7 @@ import { slowRecoveryNotes } from '../facts/slow-recoveries.ts';
 import { formatWithNote, symbols } from '../text/format.ts';
 import { nextStepOf } from '../text/next-step.ts';
 import { scheduleInBrief } from '../text/steps.ts';
+import { linesToWaive, waiverLines } from '../text/waivers.ts';
 import { likelyCauseOf } from './likely-cause.ts';
 import { isStatedIn, labelled, type ScreenItem, screenOf, wrapped } from './screen.ts';
 import { isInTable, servicesTable } from './services.ts';
@@ -35,8 +36,19 @@ export function failureScreen(report: Report, mark: (kind: VerdictKind) => strin
     causes: causes.length === 0 && kind === 'fail' ? [NO_CAUSE] : causes,
     rest: 'with --verbose',
     next: nextStepOf(report),
-    commands: [labelled('repeat', header.replay)],
+    commands: [...knownLines(report), labelled('repeat', header.replay)],
   }).replace(plainMark, mark(kind));
+}
+
+/** How to record the failures of a run as known. */
+export function knownLines(report: Report): readonly string[] {
+  const lines = linesToWaive(report);
+  if (lines.length === 0) return [];
+  const heading = labelled(
+    'waive',
+    'To accept this, add to the scenario’s `waivers`, with your reason:',
+  );
+  return [heading, ...lines.map((line) => `    ${line}`)];
 }
 
 export const scenarioLine = ({ title, scenario, seed }: History['header']): string =>
@@ -44,9 +56,9 @@ export const scenarioLine = ({ title, scenario, seed }: History['header']): stri
 
 /** The verdict without the nodes that are down and the other damage, which have items of their own. */
 function headline(report: Report): string {
-  const { kind, because } = report.verdict;
+  const { because } = report.verdict;
   const down = downNodesIn(report.history);
-  const reason = because.replace(damageClause(kind, damageOf(report)), '');
+  const reason = because.replace(damageClause(report.verdict, damageOf(report)), '');
   return down.length === 0 ? reason : reason.replace(`; ${summarizeDown(down)}`, '');
 }
 
@@ -78,6 +90,7 @@ function findingItems(report: Report): readonly ScreenItem[] {
       ...verdict.inconclusiveReasons,
       ...slowRecoveryNotes(report),
     ]),
+    ...items({ label: 'waiver', rank: 6 }, waiverLines(report)),
     ...notes,
   ];
 }
@@ -106,8 +119,7 @@ function assertionItems(report: Report): readonly ScreenItem[] {
   const isOpen = (one: Judgement): boolean =>
     one.verdict === 'fail' ||
     (one.verdict === 'unknown' && verdict.inconclusiveReasons.length === 0);
-  const isNamed = ({ because, finding }: Judgement): boolean =>
-    verdict.because.includes(withSubject(because, finding.subject, history));
+  const isNamed = (one: Judgement): boolean => one === verdict.decisive;
   const open = verdict.judgements
     .filter((one) => isOpen(one) && !IN_CAUSE.has(one.measure.name))
     .filter(({ finding: { note } }) => note === '' || !verdict.because.includes(note))

@@ -14,9 +14,10 @@ import { evidenceLines } from '../text/evidence.ts';
 import { formatNotApplicable, formatSubject, symbols } from '../text/format.ts';
 import { runbookLines } from '../text/steps.ts';
 import { summaryParagraphs } from '../text/summary.ts';
+import { waiverLines } from '../text/waivers.ts';
 import { assertionsTable } from './assertions.ts';
 import { circumstanceLines } from './circumstances.ts';
-import { failureScreen, scenarioLine } from './failure.ts';
+import { failureScreen, knownLines, scenarioLine } from './failure.ts';
 import { outageLines, overrunLines } from './outages.ts';
 import { servicesTable } from './services.ts';
 
@@ -54,6 +55,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     ...(hasResults(report) ? results(report, { mark, verbose: verbose === true }) : []),
     ...conditionLines(report),
     ...(isJudged ? runbookLines(history) : []),
+    ...waiverLines(report).map((line) => `  waiver: ${line}`),
     ...titled(PROOFS_TITLE, proofLines(report)),
     ...[...slowRecoveryNotes(report), ...runNotes(history)].map((note) => `  note: ${note}`),
     ...downLines(history).map((line) => `  ${line}`),
@@ -65,6 +67,7 @@ export function consoleReport(report: Report, { colour, verbose }: ConsoleOption
     ...circumstanceLines(report).map((line) => `  ${line}`),
     ...logExplanationLines(report),
     ...(verdict.hint === undefined ? [] : [`  next:   ${verdict.hint}`]),
+    ...knownLines(report),
     `  repeat: ${header.replay}`,
   ].join('\n');
 }
@@ -126,7 +129,7 @@ const LINE_LENGTH = 200;
 /** The events that prove a failed assertion. */
 function evidence({ history }: Report, { measure, finding, verdict }: Judgement): string[] {
   // The nodes that are down and the failed steps are listed above, with their own output.
-  if (verdict !== 'fail' || measure.implied) return [];
+  if (verdict !== 'fail' || (measure.obligation && measure.kind === 'timing')) return [];
   const { events } = history;
   const subject = formatSubject(finding.subject, history);
   // The evidence of a loss names only operations. Without the faults, it is hard to follow.

@@ -7,6 +7,7 @@ import {
   goodProbes,
   literalHistory,
   probeEvents,
+  UNREAD,
 } from '../../judge/measures/testing/literal-history.ts';
 import { trialsReport } from './trials.ts';
 
@@ -40,7 +41,7 @@ function trial(downMs: number, endsAt = 20_000) {
     healed,
     end,
   ];
-  return reportOf(literalHistory(events), measures, assertions);
+  return reportOf(literalHistory(events, UNREAD), measures, assertions);
 }
 
 test('several trials are shown with their spread and a confidence bound', () => {

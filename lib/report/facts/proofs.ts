@@ -3,10 +3,9 @@ import type { WorkloadFacts } from '../../core/history/format/header.ts';
 import { distinct } from '../../core/lists.ts';
 import { nounFor } from '../../core/text/plural.ts';
 import { affects, aimsIn, heldFaults, idleTargetsIn } from '../../core/verdict/fault-reach.ts';
-import { assumedBmcsIn, blindSpotsIn } from '../../core/verdict/other-causes.ts';
 import type { Report } from '../../core/verdict/report.ts';
 import { recoveryWaitOf } from '../../core/verdict/unhealthy.ts';
-import { untriedOwnersIn } from '../../core/verdict/untried-owners.ts';
+import { untriedOwnersIn } from '../../judge/measures/recovery/missed-load.ts';
 import { listed } from '../text/wording.ts';
 import { unprovenFaults } from './unproven-faults.ts';
 
@@ -20,13 +19,14 @@ export function proofLines(report: Report): readonly string[] {
   const { history, verdict } = report;
   const own = history.header.workloads.filter(({ nodes }) => nodes !== undefined);
   if (verdict.kind !== 'pass') return unprovenFaults(history).map((gap) => `not shown: ${gap}`);
-  const blindSpots = blindSpotsIn(history).map((gap) => `not shown: ${gap}`);
+  const blindSpots = verdict.gaps
+    .filter(({ code }) => code === 'condition')
+    .map(({ because }) => `not shown: ${because}`);
   if (own.length === 0) return blindSpots;
   const all = [
     ...own.map((workload) => dependence(history, workload)),
     ...targets(history),
     ...own.flatMap((workload) => durability(report, workload)),
-    ...assumedBmcsIn(history).map((gap) => ({ gap })),
     ...laterOutages(history),
   ];
   return distinct([
@@ -62,7 +62,7 @@ function targets(history: History): readonly Line[] {
         shown: `${nounFor(aims.length, 'fault')} ${listed(hits)} hit a node that carried the load of ${system}`,
       };
     }),
-    ...[...idleTargetsIn(history), ...untriedOwnersIn(history)].map((gap) => ({ gap })),
+    ...[...idleTargetsIn(history), ...untriedOwnersIn(history).values()].map((gap) => ({ gap })),
   ];
 }
 
@@ -83,14 +83,15 @@ function laterOutages(history: History): readonly Line[] {
 
 /** Other nodes still have what one node loses, so only a power cut of all shows that data is flushed. */
 function durability(
-  { history, verdict }: Report,
+  { history, measurements }: Report,
   { name, system, nodes = [] }: WorkloadFacts,
 ): readonly Line[] {
-  const isAsserted = verdict.judgements.some(
-    ({ measure, finding }) =>
-      ['lost-writes', 'rpo'].includes(measure.name) && finding.subject.workload === name,
+  const isStored = measurements.some(
+    ({ measure, findings }) =>
+      measure.name === 'lost-writes' &&
+      findings.some(({ subject, notApplicable }) => subject.workload === name && !notApplicable),
   );
-  if (!isAsserted) return [];
+  if (!isStored) return [];
   const isCut = heldFaults(history).some(
     (fault) =>
       fault.injection.fault === 'power-cycle' && nodes.every((node) => affects(fault, node)),

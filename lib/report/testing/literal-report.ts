@@ -46,7 +46,14 @@ export function literalReport({
   return {
     history,
     measurements,
-    verdict: { kind, because: 'so it was written', ...hint, judgements, inconclusiveReasons: [] },
+    verdict: {
+      kind,
+      because: 'so it was written',
+      ...hint,
+      judgements,
+      gaps: [],
+      inconclusiveReasons: [],
+    },
   };
 }
 

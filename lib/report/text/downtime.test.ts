@@ -104,7 +104,7 @@ test('a fault that exceeded its limit does not hide a later one without a recove
   const verdict = judge({
     history: report.history,
     measures,
-    inconclusiveReasons: [],
+    gaps: [],
     expect: [{ measure: 'rto.all', atMost: 5, blow: 0 }],
   });
   expect(downtimeSentences({ ...report, verdict }).at(-1)).toMatch(
@@ -120,7 +120,7 @@ test('the verdict and the table show the same fault if several exceed the limit'
   const verdict = judge({
     history: report.history,
     measures,
-    inconclusiveReasons: [],
+    gaps: [],
     expect: [{ measure: 'rto.all', atMost: 50 }],
   });
   expect(verdict.because).toBe('rto.all is 4.01 s, expected at most 50 ms (load, fault 2)');
@@ -132,7 +132,7 @@ test('the table has the figure of the verdict if that is not the RTO', () => {
   const verdict = judge({
     history: report.history,
     measures,
-    inconclusiveReasons: [],
+    gaps: [],
     expect: [{ measure: 'longest-outage', atMost: 50 }],
   });
   expect(verdict.because).toContain('longest-outage is 4.01 s');

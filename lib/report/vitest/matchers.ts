@@ -114,7 +114,7 @@ function matcherResult(
 
 /** Judges a report against one assertion, for the selected subjects. */
 function judgeAssertion(
-  { history, measurements, verdict: { inconclusiveReasons } }: Report,
+  { history, measurements, verdict: { gaps } }: Report,
   assertion: Assertion,
   isMeant: (subject: Subject) => boolean = () => true,
 ): Verdict {
@@ -123,5 +123,5 @@ function judgeAssertion(
     ...measure,
     of: () => findings.filter(({ subject }) => isMeant(subject)),
   }));
-  return judge({ history, measures, inconclusiveReasons, expect: [assertion] });
+  return judge({ history, measures, gaps, expect: [assertion], waivers: [] });
 }

@@ -68,6 +68,7 @@ export type PhaseDetails = Pick<
   | 'notes'
   | 'confined'
   | 'fencingGap'
+  | 'startedByOperator'
   | 'hostSyncs'
   | 'absent'
   | 'down'

@@ -2,6 +2,7 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { DownService, NodesOff } from '../../core/history/format/run-events.ts';
 import type { EventOf } from '../../core/history/history.ts';
+import { exceptionsOf } from '../../core/model/scenario.ts';
 import { usersSystem } from '../../core/model/topology.ts';
 import { enterPhase, type RunContext } from './context.ts';
 import { type FinalOptions, readEveryNode } from './end/final-reads.ts';
@@ -28,12 +29,16 @@ export async function final(
   const isRevised = context.scenario.schedule.some(({ fault }) => fault.kind === 'apply');
   const fencingGap = isRevised && (await formed.cluster.fencingGap?.());
   const hostSyncs = formed.cluster.hostSyncs?.map((time) => context.timeline.at(time)) ?? [];
+  const startedByOperator = [...formed.expectedServices.keys()]
+    .filter(({ restartPolicy }) => restartPolicy?.neededOperator)
+    .map(({ machine, name }) => `${machine}/${name}`);
   enterPhase(context, 'final', 'stopping the load', {
     down: [...recovery.down],
     unhealthy: [...recovery.unhealthy],
     ...recordedAbsent(formed.roster),
     ...(hostSyncs.length > 0 && { hostSyncs }),
     ...(fencingGap && { fencingGap }),
+    ...(startedByOperator.length > 0 && { startedByOperator }),
     ...ownCauses(context, formed, recovery),
   });
   for (const generator of load.generators) await generator.stop();
@@ -89,7 +94,7 @@ async function readData(
   // A service that may stay down is started only if it has data.
   const needed = [...expectedServices].filter(
     ([{ machine, name, system }]) =>
-      !isExcepted(`${machine}/${name}`, context.scenario.mayStayUnhealthy) ||
+      !isExcepted(`${machine}/${name}`, exceptionsOf(context.scenario)) ||
       data.isIn(system) ||
       loads.some(({ workload }) => workload.system === system),
   );

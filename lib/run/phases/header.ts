@@ -4,7 +4,7 @@ import {
   HISTORY_VERSION,
   type WorkloadFacts,
 } from '../../core/history/format/header.ts';
-import { defaultTiming, type Scenario } from '../../core/model/scenario.ts';
+import { defaultTiming, exceptionsOf, type Scenario } from '../../core/model/scenario.ts';
 import type { Injection } from '../../core/model/schedule.ts';
 import { recordedSettings } from '../../core/model/step.ts';
 import type { DataModel } from '../../core/model/system.ts';
@@ -46,6 +46,9 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
   const { name, title, topology, workloads, setup = [], schedule, expect, timing, file } = scenario;
   const notApplicable = workloads.flatMap((workload) => notApplicableTo(workload, topology));
   const caches = topology.systems.filter(({ isCache }) => isCache).map((one) => one.name);
+  const { waivers = [] } = scenario;
+  const { operatorStarts = [] } = topology.platform ?? {};
+  const mayStayUnhealthy = exceptionsOf(scenario);
   return {
     type: 'header',
     format: 'blackstart-history',
@@ -73,8 +76,10 @@ export function headerOf(scenario: Scenario, options: HeaderOptions): Header {
     stabilityMs: timing?.stabilityMs ?? defaultTiming.stabilityMs,
     observeEveryMs: timing?.observeEveryMs ?? defaultTiming.observeEveryMs,
     expect: [...expect],
-    ...(scenario.mayStayUnhealthy && { mayStayUnhealthy: [...scenario.mayStayUnhealthy] }),
     ...(caches.length > 0 && { caches }),
+    ...(waivers.length > 0 && { waivers: [...waivers] }),
+    ...(operatorStarts.length > 0 && { operatorStarts: [...operatorStarts] }),
+    ...(mayStayUnhealthy.length > 0 && { mayStayUnhealthy }),
     ...(notApplicable.length === 0 ? {} : { notApplicable }),
     ...(topology.platform?.startsServices && { finalRestart: false as const }),
     replay:

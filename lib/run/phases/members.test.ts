@@ -111,7 +111,7 @@ test('a new node that stays alone is a split brain', async () => {
   const system = reporting('toy-3', () => ({ role: 'primary' }));
   expect((await run({ schedule: [JOIN], system })).failed).toEqual(['two-primaries']);
   expect((await run({ schedule: [JOIN], system, expect: [nothingLost] })).failed).toEqual([
-    'unhealthy',
+    'two-primaries',
   ]);
 });
 

@@ -1,5 +1,6 @@
 import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { DownService, Unhealthy } from '../../core/history/format/run-events.ts';
+import { exceptionsOf } from '../../core/model/scenario.ts';
 import { type Baseline, checksOfJoined } from './baseline.ts';
 import type { FaultTimes } from './chaos.ts';
 import { enterPhase, type RunContext } from './context.ts';
@@ -70,7 +71,7 @@ export async function settle(
   if (isHealthy || hasStarted || hasImproved) isHealthy = await becomesHealthy();
 
   const mayPass = unlessStoppedOnPurpose(underLoad, formed).every(({ name }) =>
-    isExcepted(name, context.scenario.mayStayUnhealthy),
+    isExcepted(name, exceptionsOf(context.scenario)),
   );
   if (mayPass && (await watchUnderLoad(context, formed, load))) isHealthy = await becomesHealthy();
 

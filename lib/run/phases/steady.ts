@@ -1,4 +1,5 @@
 import type { KeySetting } from '../../core/history/format/cluster-events.ts';
+import { exceptionsOf } from '../../core/model/scenario.ts';
 import { whyNotPredicted } from '../../core/model/versioned.ts';
 import { type Baseline, healthyIn, takeBaseline } from './baseline.ts';
 import { enterPhase, type PhaseDetails, type RunContext } from './context.ts';
@@ -40,7 +41,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
         timeline,
         recorder,
         everyMs: timing.observeEveryMs,
-        mayStayUnhealthy: scenario.mayStayUnhealthy,
+        mayStayUnhealthy: exceptionsOf(scenario),
         roster: formed.roster,
         allMachines: formed.cluster.machines,
       }),

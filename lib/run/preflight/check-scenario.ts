@@ -9,6 +9,7 @@ import { checkFinalReads } from './check-final-reads.ts';
 import { checkMembers } from './check-members.ts';
 import { checkMissedServers } from './check-missed-servers.ts';
 import { checkTargets } from './check-targets.ts';
+import { checkWaivers } from './check-waivers.ts';
 import { checkDataSize } from './data-size.ts';
 import { checkPlaybooks } from './playbooks.ts';
 
@@ -24,6 +25,7 @@ export function checkScenario(scenario: Scenario): void {
   checkTargets(scenario);
   checkMissedServers(scenario);
   checkDataSize(scenario);
+  checkWaivers(scenario);
 }
 
 /**

@@ -2,6 +2,7 @@ import { allAfterSettled } from '../../core/async/all-after-settled.ts';
 import type { Clock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import type { Service, ServiceState } from '../../core/cluster/service.ts';
+import { noteOperator } from '../../core/cluster/service.ts';
 import { describeExit } from '../../core/cluster/service-startup.ts';
 import { HarnessError, messageOf } from '../../core/errors/errors.ts';
 import type { Proof } from '../../core/history/format/fault-events.ts';
@@ -157,5 +158,7 @@ export const isUnattended = ({ restartPolicy }: Service): boolean =>
   restartPolicy?.hasOperator === false;
 
 /** Starts the services that have died of a fault, unless that would be taken for a recovery of the user's deployment. */
-export const startAttendedServices = (services: readonly Service[]): Promise<void> =>
-  startStoppedServices(services.filter((one) => !isUnattended(one)));
+export async function startAttendedServices(services: readonly Service[]): Promise<void> {
+  for (const service of services) await noteOperator(service);
+  await startStoppedServices(services.filter((one) => !isUnattended(one)));
+}

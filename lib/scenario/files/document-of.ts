@@ -11,6 +11,7 @@ import type { ScenarioDocument } from './syntax/document.ts';
 import { type Named, nameOf } from './syntax/named.ts';
 import { scheduleEntryOf } from './syntax/schedule-entry.ts';
 import { targetEntryOf } from './syntax/target.ts';
+import { waiverEntryOf } from './syntax/waiver.ts';
 
 /** The reasons why a scenario cannot be written as a file. */
 export interface Inexpressible {
@@ -48,6 +49,7 @@ export function documentOf(scenario: Scenario): ScenarioDocument | Inexpressible
       scheduleEntryOf(injection, entryOf(injection.fault, entryName(injection.fault.kind, index))),
     ),
     expect: expect.map(assertionEntryOf),
+    ...(scenario.waivers && { waivers: scenario.waivers.map(waiverEntryOf) }),
     ...(scenario.mayStayUnhealthy && { mayStayUnhealthy: [...scenario.mayStayUnhealthy] }),
     ...(timing === undefined ? {} : { timing }),
   };

@@ -30,6 +30,7 @@ import {
 import { chosen, type Named } from './syntax/named.ts';
 import { injectionOfEntry } from './syntax/schedule-entry.ts';
 import { targetOf } from './syntax/target.ts';
+import { waiverOf } from './syntax/waiver.ts';
 
 export type Report = (...problems: readonly Problem[]) => void;
 
@@ -53,6 +54,12 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
     document.topology,
     (...found) => problems.push(...found),
   );
+  const waivers = (document.waivers ?? []).flatMap((entry, index) => {
+    const waiver = waiverOf(entry);
+    if (typeof waiver !== 'string') return waiver;
+    problems.push({ path: ['waivers', index, 'atMost'], message: waiver });
+    return [];
+  });
   if (topology === undefined || problems.length > 0) return problems;
   const { name, title, mayStayUnhealthy, timing } = document;
   return chaos(name, {
@@ -64,6 +71,7 @@ export function scenarioOf(document: ScenarioDocument): Scenario | readonly Prob
     }),
     schedule: schedule.filter(isThere),
     expect: expect.filter(isThere),
+    ...(waivers.length > 0 && { waivers }),
     ...(mayStayUnhealthy && { mayStayUnhealthy }),
     ...(timing === undefined ? {} : { timing: withoutUndefined(timing) }),
   });

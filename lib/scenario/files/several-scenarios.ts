@@ -26,7 +26,7 @@ const listSchema = z.looseObject({ scenarios: z.array(fields).min(1) });
 
 /**
  * The scenarios of a parsed file. With `scenarios`, each entry is one, and takes the keys that it lacks
- * from the top of the file.
+ * from the top of the file. The waivers at the top apply in addition to its own.
  */
 export function entriesOf(value: unknown): readonly Entry[] | Problem {
   if (typeof value !== 'object' || value === null || !('scenarios' in value)) {
@@ -48,14 +48,20 @@ export function entriesOf(value: unknown): readonly Entry[] | Problem {
       path: ['scenarios', twice, 'name'],
       message: `expected a unique name, found a second '${names[twice]}'`,
     };
-  return scenarios.map((own, index) => ({
-    document: { ...shared, ...own },
-    name: names[index],
-    locate: (problem) => {
-      const key = String(problem.path[0] ?? problem.key);
-      const path: Path =
-        key in shared && !(key in own) ? problem.path : ['scenarios', index, ...problem.path];
-      return { ...problem, path };
-    },
-  }));
+  return scenarios.map((own, index) => {
+    const [first, more] = [own['waivers'], shared['waivers']];
+    const isJoined = Array.isArray(first) && Array.isArray(more);
+    return {
+      document: { ...shared, ...own, ...(isJoined && { waivers: [...first, ...more] }) },
+      name: names[index],
+      locate: (problem) => {
+        const [key = problem.key, place, ...rest] = problem.path;
+        if (isJoined && key === 'waivers' && Number(place) >= first.length)
+          return { ...problem, path: [key, Number(place) - first.length, ...rest] };
+        const isShared = String(key) in shared && !(String(key) in own);
+        const path: Path = isShared ? problem.path : ['scenarios', index, ...problem.path];
+        return { ...problem, path };
+      },
+    };
+  });
 }

@@ -11,6 +11,7 @@ import {
   type WrittenDocument,
 } from './syntax/document.ts';
 import { targetOf } from './syntax/target.ts';
+import { waiverOf } from './syntax/waiver.ts';
 
 /** A document as parsed and as written. Comparing the two identifies durations and folders. */
 export interface BothForms {
@@ -40,6 +41,9 @@ export function suiteOf({ document, written }: BothForms): string {
     ...(steps.length === 0 ? [] : [`setup: ${list(steps)},`]),
     `schedule: ${list(injections)},`,
     `expect: ${list(expect.map((one) => assertionCode(one, use)))},`,
+    ...(document.waivers
+      ? [`waivers: ${list(document.waivers.map((one) => literal(waiverOf(one), undefined, use)))},`]
+      : []),
     ...(document.mayStayUnhealthy
       ? [`mayStayUnhealthy: ${list(document.mayStayUnhealthy.map(text))},`]
       : []),

@@ -63,6 +63,10 @@ export const injection = z.object({
     .record(z.string(), z.array(machine))
     .optional()
     .describe('The machines that carried the load of each system just before, the busiest first.'),
+  isForReplicas: z
+    .literal(true)
+    .optional()
+    .describe('Set if the target asks for replicas, which need not carry load.'),
 });
 
 export const ordered = z.object({

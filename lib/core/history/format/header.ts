@@ -4,6 +4,7 @@ import { predictedSchema } from '../outage-records.ts';
 import { storedCommand } from '../stored-command.ts';
 import { assertionSchema } from './assertion.ts';
 import { facts, machine } from './values.ts';
+import { waiverSchema } from './waiver.ts';
 
 /** The version of the history format. A reader rejects versions that it does not know. */
 export const HISTORY_VERSION = 1;
@@ -98,6 +99,11 @@ export const headerSchema = z.object({
     .positive()
     .describe('The interval between status checks of a machine.'),
   expect: z.array(assertionSchema),
+  waivers: z.array(waiverSchema).optional().describe('The failures that the user has accepted.'),
+  operatorStarts: z
+    .array(z.string())
+    .optional()
+    .describe('The services that Blackstart starts after a boot or a crash, as an operator would.'),
   mayStayUnhealthy: z
     .array(z.string())
     .optional()

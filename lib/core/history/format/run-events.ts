@@ -136,6 +136,10 @@ export const phase = z.object({
     .array(confinementSchema)
     .optional()
     .describe('In the steady phase: the services that run under an AppArmor profile of the host.'),
+  startedByOperator: z
+    .array(z.string())
+    .optional()
+    .describe('In the final phase: the services of `operatorStarts` that Blackstart had to start.'),
   fencingGap: z
     .string()
     .optional()

@@ -1,5 +1,5 @@
 import type { History } from '../../../core/history/events.ts';
-import { inconclusiveReasonsOf } from '../../../core/verdict/inconclusive.ts';
+import { gapsOf } from '../../../core/verdict/gaps/of-run.ts';
 import { judge } from '../../../core/verdict/judge.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { lossesByFault, writesAtStake } from '../../../judge/measures/durability/lost-to-fault.ts';
@@ -100,7 +100,7 @@ const withStake = (loss: TrialFinding, atStake = 0): TrialFinding =>
  * proven, and the final read is valid either way.
  */
 function ignoringUnprovenFaults({ history, measurements }: Report): Report {
-  const reasons = inconclusiveReasonsOf({
+  const gaps = gapsOf({
     ...history,
     header: { ...history.header, schedule: [] },
   });
@@ -108,7 +108,7 @@ function ignoringUnprovenFaults({ history, measurements }: Report): Report {
   return {
     history,
     measurements,
-    verdict: judge({ history, measures, inconclusiveReasons: reasons }),
+    verdict: judge({ history, measures, gaps }),
   };
 }
 

@@ -6,7 +6,6 @@ import { type Scenario, timingOf } from '../../../core/model/scenario.ts';
 import type { Injection } from '../../../core/model/schedule.ts';
 import type { SystemTimer } from '../../../core/product/periodic-timer.ts';
 import { idleTargetsIn } from '../../../core/verdict/fault-reach.ts';
-import { runGapIn } from '../../../core/verdict/other-causes.ts';
 import { type CheckedFault, checkSchedule } from '../../../run/phases/chaos/check-schedule.ts';
 import { injectInOrder, resolveTargetNow } from '../../../run/phases/chaos/inject-in-order.ts';
 import type { ChaosDriver, Stage } from '../../../run/phases/driver.ts';
@@ -15,6 +14,7 @@ import { awaitHealthy, type Health, healthyForMs } from '../../../run/phases/hea
 import { faultsAndSteps } from '../../../scenario/faults/index.ts';
 import { limitsOf, runAssertions } from '../plan/repetition.ts';
 import { aboutFault, resultsIn, type Sample } from '../verdict/outcome.ts';
+import { runGapIn } from '../verdict/run-gap.ts';
 import type { TrialKey } from '../verdict/trial.ts';
 import { setUpOf } from './baseline-store.ts';
 import { injectionTimeOf } from './injection-time.ts';
@@ -61,7 +61,7 @@ export function samplerOf(scenario: Scenario, { key, control, timersOf }: Sample
   const sampleOf = (request: SampleRequest, { steady, detail }: Health): Sample => {
     if (header === undefined) throw new RangeError('the run is not watched');
     const report = sampleReport(header, recent.splice(0), taken[0]?.sample.runGap);
-    const runGap = runGapIn(report.history);
+    const runGap = runGapIn(report.verdict);
     const limits = limitsOf(scenario, request.fault);
     const limited = limits.map(({ measure }) => measure);
     return {

@@ -8,6 +8,7 @@ import {
   goodProbes,
   literalHistory,
   probeEvents,
+  UNREAD,
 } from '../../../judge/measures/testing/literal-history.ts';
 import { slowHostEffectIn } from './slow-host.ts';
 
@@ -37,14 +38,17 @@ interface Run {
 
 function heldUp({ host, downMs, isProven = true }: Run): string | undefined {
   const probes = [...goodProbes(0, INJECTION), ...goodProbes(INJECTION + downMs, END - 100)];
-  const history = literalHistory([
-    { t: 4_000, type: 'steadiness', steady: true, detail: '' },
-    faultAt(INJECTION),
-    ...probeEvents(probes),
-    ...host,
-    { t: INJECTION + 500, type: 'healed', index: 0, proofs: [{ ...proof, holds: isProven }] },
-    { t: END, type: 'end', outcome: 'complete' },
-  ]);
+  const history = literalHistory(
+    [
+      { t: 4_000, type: 'steadiness', steady: true, detail: '' },
+      faultAt(INJECTION),
+      ...probeEvents(probes),
+      ...host,
+      { t: INJECTION + 500, type: 'healed', index: 0, proofs: [{ ...proof, holds: isProven }] },
+      { t: END, type: 'end', outcome: 'complete' },
+    ],
+    UNREAD,
+  );
   return slowHostEffectIn(reportOf(history, measures, [rto.all.atMost(2_000)]), ['rto.all']);
 }
 

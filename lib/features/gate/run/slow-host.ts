@@ -1,8 +1,5 @@
+import { type Gap, rulesOutPass } from '../../../core/verdict/gap.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
-import {
-  type InconclusiveReason,
-  inconclusiveReasonsWithCause,
-} from '../../../core/verdict/inconclusive.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { hostDelayOf, stallEffectOf } from '../../../core/verdict/stall-effects.ts';
@@ -21,7 +18,7 @@ export function slowHostEffectIn(
   if (end?.error !== undefined) {
     return end.error.code === 'TIMEOUT' ? busyHostIn(history)?.because : undefined;
   }
-  const reasons = inconclusiveReasonsWithCause(history);
+  const reasons = verdict.gaps.filter(rulesOutPass);
   const unknown = verdict.judgements.filter((one) => one.verdict === 'unknown');
   const isAboutHostAlone =
     reasons.every(isOfHost) &&
@@ -34,12 +31,14 @@ export function slowHostEffectIn(
   const blurs = measurements
     .filter(({ measure }) => times.includes(measure.name))
     .flatMap(({ measure, findings }) => findings.map((one) => blurOf(measure, one, history)));
-  return [...reasons, ...unknown][0]?.because ?? blurs.find((one) => one !== undefined);
+  const hidden = unknown.map((one) =>
+    one.gap ? one.because : blurOf(one.measure, one.finding, history),
+  );
+  return reasons[0]?.because ?? [...hidden, ...blurs].find((one) => one !== undefined);
 }
 
 /** A reason has a hint if the host was slow while the harness waited for the cluster. */
-const isOfHost = ({ about, hint }: InconclusiveReason): boolean =>
-  about === 'host' || hint !== undefined;
+const isOfHost = (gap: Gap): boolean => gap.isOfHost === true || gap.next !== undefined;
 
 function blurOf(
   measure: Measure,

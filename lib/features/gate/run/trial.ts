@@ -2,27 +2,17 @@ import { entryName } from '../../../core/model/step.ts';
 import { bypassedNodes } from '../../../core/verdict/bypassed-nodes.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../../core/verdict/fault-reach.ts';
+import { refusedLoadIn } from '../../../core/verdict/gaps/of-run.ts';
+import { ownCauseIn } from '../../../core/verdict/gaps/other-causes.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
-import { refusedLoadIn } from '../../../core/verdict/inconclusive.ts';
-import {
-  lateOutages,
-  ownLimitsReached,
-  ratesNotKept,
-  recoveriesWithoutLoad,
-} from '../../../core/verdict/load-gaps.ts';
-import {
-  blindSpotsIn,
-  confinementIn,
-  ownCauseIn,
-  runGapIn,
-} from '../../../core/verdict/other-causes.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { describeUnhealthy, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
-import { untriedOwnersIn } from '../../../core/verdict/untried-owners.ts';
+import { untriedOwnersIn } from '../../../judge/measures/recovery/missed-load.ts';
 import { conditionsOf } from '../../../report/facts/conditions.ts';
 import { reportedSettings } from '../../../report/facts/ignored-settings.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
+import { confinementIn, runGapIn } from '../verdict/run-gap.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import { aftermathOf } from './rehearsal/aftermath.ts';
 import { rehearsalFactsOf } from './rehearsal/facts.ts';
@@ -45,11 +35,11 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   };
   const injected = new Set(history.events.of('injected').map(({ index }) => index));
   const { scenario, arm, pair } = key;
-  const [gap] = [ownLimitsReached, ratesNotKept, recoveriesWithoutLoad, lateOutages].flatMap(
-    (gapsIn) => gapsIn(history),
+  const gap = verdict.gaps.find(({ code }) =>
+    ['own-limit', 'rate-not-kept', 'recovered-without-load', 'late-outage'].includes(code),
   );
   const [bypassed] = bypassedNodes(history).values();
-  const runGap = runGapIn(history);
+  const runGap = runGapIn(verdict);
   const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.injection.index));
   return {
     ...key,
@@ -57,11 +47,13 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
     heldUp,
     onSlowHost,
     bypassed,
-    confinement: confinementIn(history),
+    confinement: confinementIn(verdict),
     ...(runGap && { runGap }),
-    ...(gap && { loadGap: `${gap.because}. ${gap.hint}` }),
+    ...(gap && { loadGap: `${gap.because}. ${gap.next}` }),
     ...(injected.size > 0 && { conditions: conditionsOf(history) }),
-    untried: untriedOwnersIn(history)[0] ?? blindSpotsIn(history)[0],
+    untried:
+      [...untriedOwnersIn(history).values()][0] ??
+      verdict.gaps.find(({ code }) => code === 'condition')?.because,
     ownCause: ownCauseIn(verdict.judgements, history),
     ...playbookEffectsIn(report),
     ...(history.header.schedule[0]?.fault === 'apply' && { rehearsal: rehearsalFactsOf(report) }),
@@ -151,12 +143,14 @@ export const brokenTrial = (
  * or its healing is not proven, or if AppArmor may be the cause.
  */
 export function notRecoveredIn({ history, verdict }: Report): string | undefined {
-  if (confinementIn(history) !== undefined) return;
+  if (confinementIn(verdict) !== undefined) return;
   const { events } = history;
   const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
   if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
   const isDown = verdict.judgements.some(
-    ({ measure, verdict }) => measure.implied && measure.implied !== 'always' && verdict !== 'pass',
+    ({ measure, verdict }) =>
+      ['nodes-down', 'unhealthy', 'failed-steps', 'refused-tokens'].includes(measure.name) &&
+      verdict !== 'pass',
   );
   const down = isDown ? downNodesIn(history).map(describeDown) : [];
   const unwell = events

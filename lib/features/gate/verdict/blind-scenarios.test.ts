@@ -9,6 +9,7 @@ import {
   goodProbes,
   literalHistory,
   probeEvents,
+  UNREAD,
 } from '../../../judge/measures/testing/literal-history.ts';
 import { consoleReport } from '../../../report/console/run.ts';
 import { gateTrialOf } from '../run/trial.ts';
@@ -57,6 +58,7 @@ function run({
   ];
   const [workload] = literalHistory([]).header.workloads;
   const history = literalHistory(events, {
+    ...UNREAD,
     workloads: workload ? [{ ...workload, ...parts }] : [],
   });
   return reportOf(history, measures, [rto.all.atMost(limitMs)]);
@@ -102,7 +104,7 @@ describe('a target without load', () => {
   const idle = { serving: ['b'], downMs: 0 };
 
   test('is named in the verdict', () => {
-    expect(run(idle).verdict.because).toMatch(/shows no failover of toy: a carried no load$/);
+    expect(run(idle).verdict.because).toMatch(/shows no failover of toy: a carried no load/);
     expect(gate(idle, idle).because).toContain('hit no node that carried load');
   });
 

@@ -15,7 +15,7 @@ const measure = (name: string, kind: Measure['kind']): Measure => ({
 const measures: readonly Measure[] = [
   measure('phantoms', 'safety'),
   measure('rto.all', 'timing'),
-  { ...measure('nodes-down', 'timing'), implied: true },
+  { ...measure('nodes-down', 'timing'), obligation: 'shown' },
 ];
 
 function namesIn(
@@ -38,7 +38,7 @@ test('the gate gets the anomalies and recovery times of a complete run, asserted
   expect(namesIn([], 'skipped').findings).toEqual([]);
 });
 
-test('the gate gets an implied assertion only if the scenario also writes it', () => {
+test('the gate gets nodes-down only if the scenario asserts it', () => {
   expect(namesIn(['phantoms']).assertions).toEqual(['phantoms']);
   expect(namesIn(['phantoms', 'nodes-down']).assertions).toEqual(['phantoms', 'nodes-down']);
 });

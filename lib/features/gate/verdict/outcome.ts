@@ -58,16 +58,12 @@ export const isLoss = ({ measure }: TrialFinding): boolean => measure.name === '
 
 /** The assertions of a report, and the findings that a gate compares. */
 export function resultsIn(report: Report): Results {
-  const { history, verdict, measurements } = report;
-  const isAsserted = ({ name }: Measure): boolean =>
-    history.header.expect.some(({ measure }) => measure === name);
+  const { verdict, measurements } = report;
   const isJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
   return {
     assertions: verdict.judgements
       // Nodes that stay down are compared separately, in `stayedAway`.
-      .filter(
-        ({ measure }) => !measure.implied || measure.implied === 'always' || isAsserted(measure),
-      )
+      .filter(({ measure, isObligation }) => !isObligation || measure.obligation === 'fixed')
       .map(assertionResultOf),
     findings: (isJudged ? measurements : [])
       .filter(({ measure }) => measure.kind === 'safety' || comparedTimes.includes(measure.name))

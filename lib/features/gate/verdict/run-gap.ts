@@ -1,4 +1,6 @@
-import { isExcusedBy, mayExplain } from '../../../core/verdict/other-causes.ts';
+import { DISKLESS_SBD } from '../../../core/cluster/fencing/cluster-manager.ts';
+import type { Measure } from '../../../core/verdict/measure.ts';
+import type { Verdict } from '../../../core/verdict/verdict.ts';
 import { ofArm } from './groups.ts';
 import type { GateJudgement } from './judgement.ts';
 import { filterResults, type Outcome, type Sample } from './outcome.ts';
@@ -62,3 +64,18 @@ const unexplained = <One extends Outcome>(one: One, changes: Partial<One>): One 
         ...changes,
       }
     : one;
+
+/** What a run lacks and a real deployment has: a fence device, room for the load, or an endpoint. */
+export const runGapIn = ({ gaps }: Verdict): string | undefined =>
+  gaps.find(({ code }) => code === 'cannot-fence' || code === 'run-limit')?.because;
+
+export const confinementIn = ({ gaps }: Verdict): string | undefined =>
+  gaps.find(({ code }) => code === 'confined')?.because;
+
+const mayExplain = (runGap: string | undefined, { kind }: Pick<Measure, 'kind'>): boolean =>
+  runGap !== undefined && (kind === 'timing' || runGap.startsWith(DISKLESS_SBD));
+
+const isExcusedBy = (
+  runGap: string | undefined,
+  { because }: { readonly because: string },
+): boolean => runGap !== undefined && because.endsWith(runGap);

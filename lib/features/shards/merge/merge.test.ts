@@ -40,7 +40,13 @@ const [passing, failing, holding] = await Promise.all([
 ]);
 const broken: Report = {
   ...passing,
-  verdict: { kind: 'error', because: 'Docker <died>', judgements: [], inconclusiveReasons: [] },
+  verdict: {
+    kind: 'error',
+    because: 'Docker <died>',
+    judgements: [],
+    gaps: [],
+    inconclusiveReasons: [],
+  },
 };
 
 let cwd = '';

@@ -117,7 +117,7 @@ test.each([
 ])('the verdict on a node that %s', (_, down, cpuPressurePercent, usedPercent, kind) => {
   const history = historyOf({ down: [down], waitedMs: 60_000, cpuPressurePercent, usedPercent });
   const { judgements } = reportOf(history, measures, [rto.all.atMost(30_000)]).verdict;
-  expect(judgements).toMatchObject([
+  expect(judgements.slice(0, 2)).toMatchObject([
     { measure: { name: 'rto.all' }, verdict: kind },
     { measure: { name: 'nodes-down' }, verdict: kind },
   ]);

@@ -21,7 +21,7 @@ export const nodesDown: Measure = {
   unit: 'count',
   kind: 'timing',
   stalls: 'none',
-  implied: true,
+  obligation: 'shown',
   meaning: 'services that did not come back after the faults, or after the final restart',
   excuse: (history) => {
     const nodes = countedIn(history);

@@ -27,7 +27,7 @@ export const refusedTokens: Measure = {
   name: 'refused-tokens',
   unit: 'count',
   kind: 'safety',
-  implied: true,
+  obligation: 'if-seen',
   meaning: 'tokens that were rejected although they had neither expired nor been revoked',
   of: (history) => [
     ...checkDataModel(history, 'held-tokens', showSchema, check),

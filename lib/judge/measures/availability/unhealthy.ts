@@ -18,7 +18,7 @@ export const unhealthy: Measure = {
   unit: 'count',
   kind: 'timing',
   stalls: 'none',
-  implied: 'unless-failed',
+  obligation: 'shown',
   meaning: 'health checks, units, clients and redundancy that are not good at the end',
   excuse: (history) =>
     countedIn(history).some(({ isCertain }) => isCertain)

@@ -33,6 +33,7 @@ export const bankErrors: Measure = {
   name: 'bank-errors',
   unit: 'count',
   kind: 'safety',
+  obligation: 'if-seen',
   meaning: 'reads that return a wrong total, a negative balance, or missing or unknown accounts',
   of: (history) =>
     checkDataModel(history, 'bank', bankSchema, (parsed, workload) => {

@@ -8,7 +8,7 @@ import { runCheck } from './index.ts';
  */
 export function countingMeasure(
   question: CheckName,
-  about: Pick<Measure, 'name' | 'kind' | 'meaning'>,
+  about: Pick<Measure, 'name' | 'kind' | 'obligation' | 'meaning'>,
 ): Measure {
   return {
     ...about,

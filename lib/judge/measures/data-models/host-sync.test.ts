@@ -23,7 +23,7 @@ test.for([
     endMs: 20_000,
   });
   const limit = { measure: 'rpo', atMost: 3_000 };
-  const verdict = judge({ history, measures: [rpo], inconclusiveReasons: [], expect: [limit] });
+  const verdict = judge({ history, measures: [rpo], gaps: [], expect: [limit] });
   expect(verdict.kind).toBe(kind);
   expect(verdict.because.includes('`sync` outside the machines')).toBe(kind === 'unknown');
 });

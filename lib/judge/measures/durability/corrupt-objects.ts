@@ -4,5 +4,6 @@ import { countingMeasure } from '../data-models/counting-measure.ts';
 export const corruptObjects = countingMeasure('corrupt', {
   name: 'corrupt-objects',
   kind: 'safety',
+  obligation: 'if-seen',
   meaning: 'objects that were read with contents that were never written to them',
 });

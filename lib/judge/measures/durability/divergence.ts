@@ -4,5 +4,6 @@ import { countingMeasure } from '../data-models/counting-measure.ts';
 export const divergence = countingMeasure('divergence', {
   name: 'divergence',
   kind: 'safety',
+  obligation: 'if-seen',
   meaning: 'items that are on some nodes but not on others at the end of the run',
 });

@@ -6,12 +6,12 @@ import { shortList } from '../../../core/text/short-list.ts';
 import { unreadableMachinesIn } from '../../../core/verdict/down-nodes.ts';
 import type { Finding, Measure } from '../../../core/verdict/measure.ts';
 
-/** Counts the records from before the load that a node lacks, or has changed. No scenario can allow that. */
+/** Counts the records from before the load that a node lacks, or has changed. Only a waiver can allow that. */
 export const lostOldData: Measure = {
   name: 'lost-old-data',
   unit: 'count',
   kind: 'safety',
-  implied: 'always',
+  obligation: 'fixed',
   meaning: 'records from before the load that are missing or changed on a node at the end',
   of: (history) =>
     history.events

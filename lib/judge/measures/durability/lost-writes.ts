@@ -5,6 +5,7 @@ import { lossesOfWriteSteps } from './lost-old-data.ts';
 const ofWorkloads = countingMeasure('lost', {
   name: 'lost-writes',
   kind: 'safety',
+  obligation: 'shown',
   meaning: 'acknowledged writes that are missing from at least one node at the end of the run',
 });
 

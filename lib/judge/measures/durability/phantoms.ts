@@ -8,6 +8,7 @@ import { countingMeasure } from '../data-models/counting-measure.ts';
 export const phantoms = countingMeasure('phantoms', {
   name: 'phantoms',
   kind: 'safety',
+  obligation: 'if-seen',
   meaning:
     'data that is stored or delivered although its write definitely failed or was never sent',
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { otherCausesIn } from '../../../core/verdict/gaps/other-causes.ts';
 import { judge } from '../../../core/verdict/judge.ts';
 import { amountOf } from '../../../core/verdict/measure.ts';
 import { type Script, scriptedHistory } from '../testing/scripted-cluster.ts';
@@ -64,7 +65,7 @@ test('the verdict names the fault that ended a loss, and not a pause within it',
     endMs: 30_000,
   });
   const limit = { measure: 'rpo', atMost: 5_000 };
-  const { because } = judge({ history, measures: [rpo], inconclusiveReasons: [], expect: [limit] });
+  const { because } = judge({ history, measures: [rpo], gaps: [], expect: [limit] });
   expect(because).toContain('fault 2');
 });
 
@@ -89,7 +90,7 @@ test('under an AppArmor profile of the host, a failure is unknown and a pass sta
     judge({
       history,
       measures: [rpo],
-      inconclusiveReasons: [],
+      gaps: otherCausesIn(history),
       expect: [{ measure: 'rpo', atMost }],
     });
   expect(within(3_000).kind).toBe('pass');

@@ -16,6 +16,7 @@ export const rpo: Measure = {
   name: 'rpo',
   unit: 'ms',
   kind: 'safety',
+  standsFor: 'lost-writes',
   meaning: 'data loss window (RPO): length of the period from which acknowledged writes were lost',
   of: (history) => [...ofWorkloads(history), ...lossesOfWriteSteps(history, 'windowMs')],
 };

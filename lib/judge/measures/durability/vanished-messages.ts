@@ -4,6 +4,7 @@ import { countingMeasure } from '../data-models/counting-measure.ts';
 export const vanishedMessages = countingMeasure('vanished', {
   name: 'vanished-messages',
   kind: 'safety',
+  obligation: 'if-seen',
   meaning:
     'RPC casts that no server executed, and fanouts that at least one server did not execute',
 });

@@ -13,7 +13,7 @@ export const failedSteps: Measure = {
   unit: 'count',
   kind: 'timing',
   stalls: 'none',
-  implied: true,
+  obligation: 'if-seen',
   meaning: 'steps that had an unexpected exit code, or reached their time limit',
   excuse: (history) => {
     const busy = failuresIn(history).map(({ event, failed }) => {

@@ -12,6 +12,7 @@ export const damagedDisks: Measure = {
   name: 'damaged-disks',
   unit: 'count',
   kind: 'safety',
+  obligation: 'if-seen',
   stalls: 'none',
   meaning: 'shared disks that the file system check or the database reported as damaged',
   of: ({ events }) =>

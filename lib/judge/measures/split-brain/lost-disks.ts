@@ -10,6 +10,7 @@ export const lostDisks: Measure = {
   name: 'lost-disks',
   unit: 'count',
   kind: 'safety',
+  obligation: 'if-seen',
   meaning: 'virtual machines that came back with a new disk',
   of: (history) => checkGuestPolls(history, check),
 };

@@ -13,6 +13,7 @@ export const twoCopies: Measure = {
   name: 'two-copies',
   unit: 'count',
   kind: 'safety',
+  obligation: 'if-seen',
   meaning: 'virtual machines that ran on two hosts at the same time',
   of: (history) => checkGuestPolls(history, (visits) => check(visits, history)),
 };

@@ -18,6 +18,7 @@ export const twoPrimaries: Measure = {
   name: 'two-primaries',
   unit: 'ms',
   kind: 'safety',
+  obligation: 'shown',
   stalls: 'pause',
   meaning: 'duration of split brain: two machines acted as primary for separate groups of nodes',
   of: (history) => {

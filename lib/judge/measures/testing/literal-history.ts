@@ -160,3 +160,8 @@ export function historyOfLoad(
   };
   return literalHistory(events, { workloads: [load] });
 }
+
+/** For the header of a history that has no final reads. */
+export const UNREAD: Pick<Header, 'waivers'> = {
+  waivers: [{ measure: 'lost-writes', reason: 'It has no final reads.' }],
+};

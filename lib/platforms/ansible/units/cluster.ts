@@ -4,6 +4,7 @@ import { eventually, type PollResult } from '../../../core/async/eventually.ts';
 import { ATTACHED_SYSTEM as OTHERS } from '../../../core/cluster/attached-project.ts';
 import { type Machine, machineNamed } from '../../../core/cluster/machine.ts';
 import type { Service } from '../../../core/cluster/service.ts';
+import { noteOperator } from '../../../core/cluster/service.ts';
 import { CRASH_LOOP_RESTARTS, exitedError } from '../../../core/cluster/service-startup.ts';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
 import type { PossibleNode } from '../../docker/bmc/ask-pacemaker.ts';
@@ -143,8 +144,10 @@ function machineOf(connected: InspectedMachine, options: ClusterOptions): Machin
         await power.restore(how);
         for (const service of wasOn ? [] : services) await service.afterBoot();
         if (wasOn || how?.services === 'stopped') return;
-        for (const service of services)
+        for (const service of services) {
+          await noteOperator(service);
           if (service.restartPolicy?.hasOperator) await service.start();
+        }
       },
     },
     clock: clock && {

@@ -6,7 +6,6 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { setUpCompose } from '../../../cli/testing/compose-examples.ts';
 import { silent } from '../../../core/async/progress.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
-import { fencingGapIn } from '../../../core/verdict/other-causes.ts';
 import { compose } from '../../../run/public-api.ts';
 import { runScenario } from '../../../run/run-scenario.ts';
 import { faults } from '../../../scenario/faults/index.ts';
@@ -252,5 +251,7 @@ timing: { steadyMs: 500ms, stabilityMs: 200ms }`,
   expect(steps.filter(({ proofs }) => proofs.length > 0)).toHaveLength(2 * faults.length);
   expect(steps.flatMap(({ proofs }) => proofs).filter(({ holds }) => !holds)).toEqual([]);
   expect(events.of('phase').at(-1)?.down).toEqual([]);
-  expect(fencingGapIn(report.history)).toContain('fence-peer has no BMC for peer');
+  expect(report.verdict.gaps.find(({ code }) => code === 'cannot-fence')?.because).toContain(
+    'fence-peer has no BMC for peer',
+  );
 });

@@ -4,7 +4,12 @@ import { serialQueue } from '../../../core/async/serial-queue.ts';
 import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import type { PowerOnOptions } from '../../../core/cluster/machine.ts';
 import { RETIRED } from '../../../core/cluster/roster.ts';
-import type { OwnExit, Service, StartChanges } from '../../../core/cluster/service.ts';
+import type {
+  OwnExit,
+  RestartPolicy,
+  Service,
+  StartChanges,
+} from '../../../core/cluster/service.ts';
 import { serviceStateOf } from '../../docker/api/container-state.ts';
 import { imageSwitch } from '../../docker/api/image-switch.ts';
 import { prefixOf } from '../../docker/api/own-sync.ts';
@@ -162,6 +167,16 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       ...(isRetired && { notRestarted: RETIRED }),
     };
   };
+  const restartPolicy: RestartPolicy = {
+    hasOperator: options.operatorsTurn !== undefined,
+    apply: () => policy.apply(start),
+    beforeWatch: () => {
+      startedAt ??= monotonicClock.now();
+    },
+    beforeCrash: () => {
+      [mayFinish, startedAt, lastExit] = [false, monotonicClock.now(), undefined];
+    },
+  };
   return {
     ...plain,
     state,
@@ -227,16 +242,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       isEndedByUs = true;
       return plain.kill();
     },
-    restartPolicy: {
-      hasOperator: options.operatorsTurn !== undefined,
-      apply: () => policy.apply(start),
-      beforeWatch: () => {
-        startedAt ??= monotonicClock.now();
-      },
-      beforeCrash: () => {
-        [mayFinish, startedAt, lastExit] = [false, monotonicClock.now(), undefined];
-      },
-    },
+    restartPolicy,
     checkHealth: async (notBefore) => (isFinished ? undefined : plain.checkHealth?.(notBefore)),
     exec: (command) => plain.exec(withOurTools(command)),
     limits: {
@@ -276,7 +282,10 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       hasPower = true;
       try {
         if (!startsWithPower || services !== 'started') return;
-        if (needsOperator) await options.operatorsTurn?.();
+        if (needsOperator) {
+          restartPolicy.neededOperator = true;
+          await options.operatorsTurn?.();
+        }
         await start();
       } finally {
         startsWithPower = false;

@@ -10,6 +10,7 @@ import { PROOFS_TITLE, proofLines } from '../../facts/proofs.ts';
 import { slowRecoveryNotes } from '../../facts/slow-recoveries.ts';
 import { symbols } from '../../text/format.ts';
 import { summaryParagraphs } from '../../text/summary.ts';
+import { waiverLines } from '../../text/waivers.ts';
 import { type Html, html } from '../markup.ts';
 
 /** The top of the page: the verdict, a short summary, and the reasons if the run did not pass. */
@@ -28,7 +29,7 @@ ${incompleteness(report)}
 <h1>${header.title}</h1>
 ${paragraphs.map((text) => html`<p class="sentence">${text}</p>`)}
 ${reasons(report)}${conditionLines(report).map((line) => html`<p class="because">${line}</p>`)}${downNodes(report)}
-${listed(`${PROOFS_TITLE}:`, proofLines(report))}${listed('Notes:', [...slowRecoveryNotes(report), ...clusterNotes(history)])}${listed('Settings not in effect:', ignoredSettings(history))}
+${listed('Waivers:', waiverLines(report))}${listed(`${PROOFS_TITLE}:`, proofLines(report))}${listed('Notes:', [...slowRecoveryNotes(report), ...clusterNotes(history)])}${listed('Settings not in effect:', ignoredSettings(history))}
 ${listed('Repairs before the final reads:', repairsOf(history))}${listed('Problems in the final restart:', finalRestartProblems(history))}
 <ul class="meta"><li><b>${header.scenario}</b></li><li>run ${header.run}</li><li>seed ${header.seed}</li><li><time datetime="${header.startedAt}">${header.startedAt.replace('T', ' ').replace(/\.\d+Z$/, ' UTC')}</time></li><li>${formatMs(endMs)} long</li></ul>
 </div>

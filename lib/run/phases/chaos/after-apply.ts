@@ -1,6 +1,7 @@
 import { ATTACHED_SYSTEM as OTHERS } from '../../../core/cluster/attached-project.ts';
 import { type HealthCheck, isExcepted } from '../../../core/cluster/health-check.ts';
 import type { Service } from '../../../core/cluster/service.ts';
+import { exceptionsOf } from '../../../core/model/scenario.ts';
 import type { Baseline } from '../baseline.ts';
 import type { RunContext } from '../context.ts';
 import { awaitChecks, unlessStoppedOnPurpose } from '../end/health-checks.ts';
@@ -18,7 +19,7 @@ export async function awaitAsBefore(
   withinMs: number,
 ): Promise<readonly string[]> {
   const startedAt = context.clock.now();
-  const mayStay = ({ name }: HealthCheck) => isExcepted(name, context.scenario.mayStayUnhealthy);
+  const mayStay = ({ name }: HealthCheck) => isExcepted(name, exceptionsOf(context.scenario));
   // The proof of a later fault must not ask for a service that the revision has retired.
   for (const service of formed.expectedServices.keys()) {
     const isOptional = service.system === OTHERS && mayStay(isRunning(service));

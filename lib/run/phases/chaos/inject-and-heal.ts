@@ -117,6 +117,7 @@ export async function injectAndHeal(
     ...recordedAbsent(options.roster),
     // The load moves from one step to the next.
     ...(step === undefined && recordedServing(options.serving)),
+    ...(isForReplicas(target) && { isForReplicas: true }),
   };
   recorder.record(entry);
   if (all.machines.length === 0) return;
@@ -207,6 +208,9 @@ export async function injectAndHeal(
     }),
   );
 }
+
+const isForReplicas = ({ selection }: Injection['target']): boolean =>
+  selection.select === 'replicas' || (selection.select === 'role' && selection.role === 'replica');
 
 const recordedServing = (serving: Serving | undefined): Pick<EventOf<'injection'>, 'serving'> =>
   serving === undefined || serving.size === 0

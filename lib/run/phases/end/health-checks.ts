@@ -7,6 +7,7 @@ import {
   isExcepted,
 } from '../../../core/cluster/health-check.ts';
 import type { Service } from '../../../core/cluster/service.ts';
+import { exceptionsOf } from '../../../core/model/scenario.ts';
 import type { RunContext } from '../context.ts';
 import type { FormedCluster } from '../form.ts';
 import {
@@ -46,7 +47,7 @@ export async function awaitChecks(
   const failedAtFirst = failed.length;
   let endAt = dueAt;
   for (;;) {
-    const awaited = failed.filter(({ name }) => !isExcepted(name, scenario.mayStayUnhealthy));
+    const awaited = failed.filter(({ name }) => !isExcepted(name, exceptionsOf(scenario)));
     const limit = awaited.some(({ isStarting }) => isStarting)
       ? latestAt
       : Math.min(endAt, latestAt);

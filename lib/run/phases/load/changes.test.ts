@@ -22,9 +22,11 @@ import {
 } from '../../../judge/measures/assertions.ts';
 import { measures } from '../../../judge/measures/index.ts';
 import { rtoAll } from '../../../judge/measures/recovery/rto.ts';
+import { UNREAD } from '../../../judge/measures/testing/literal-history.ts';
 import { type MemoryRunOptions, runInMemory } from '../../../platforms/simulated/run-in-memory.ts';
 import { openFailoverClient, type Session } from '../../../protocols/failover-client.ts';
 import { conditionsOf } from '../../../report/facts/conditions.ts';
+import { runbookLines } from '../../../report/text/steps.ts';
 import { kill } from '../../../scenario/faults/process/kill.ts';
 import { load } from '../../../scenario/faults/steps/load.ts';
 import { parseScenario } from '../../../scenario/files/parse-parts.ts';
@@ -41,7 +43,12 @@ const noDowntime = availability.atLeast(100);
 const slowSet = (options = {}) =>
   set({ on: 'toy', readEvery: 0, ratePerSecond: 20, clients: 3, ...options });
 const run = (options: MemoryRunOptions) =>
-  runInMemory({ workloads: [slowSet()], expect: [limit], ...options });
+  runInMemory({
+    workloads: [slowSet()],
+    expect: [limit],
+    ...(options.system && UNREAD),
+    ...options,
+  });
 
 interface Server {
   /** By the number of requests in the last second. */
@@ -356,14 +363,16 @@ describe('connections', () => {
   });
 
   test('are named in a pass, and closed before the final reads', async () => {
-    const { verdict } = await run({
+    const { verdict, history } = await run({
       system,
       workloads: [queue({ on: 'toy', name: 'set' })],
       schedule,
       expect: [nothingLost],
+      waivers: [],
     });
-    expect(verdict.because).toContain(
-      'holds, but only 44 of 200 connections were accepted (Too many connections)',
+    expect(verdict.kind).toBe('pass');
+    expect(runbookLines(history).join()).toContain(
+      '44 of 200 connections were accepted (Too many connections)',
     );
   });
 

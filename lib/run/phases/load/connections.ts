@@ -5,7 +5,7 @@ import type { OpenedConnections } from '../../../core/history/step-result.ts';
 import type { Client, IdleConnection } from '../../../core/model/system.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
-import { OWN_LIMIT } from '../../../core/verdict/load-gaps.ts';
+import { OWN_LIMIT } from '../../../core/verdict/gaps/of-load.ts';
 import type { Load } from './loads.ts';
 
 /** Idle connections to the system of a workload. As an application's pool does, it replaces those that it lacks. */

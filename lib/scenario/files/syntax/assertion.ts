@@ -123,7 +123,8 @@ export function assertionOf(entry: AssertionEntry): Assertion | string {
 export const isDuration = (measure: string): boolean =>
   measures.find(({ name }) => name === measure)?.unit === 'ms';
 
-function limitOf({ measure, atMost }: Exclude<AssertionEntry, string>): number | string {
+/** A limit in the unit of its measure, or an error message. */
+export function limitOf({ measure, atMost }: Exclude<AssertionEntry, string>): number | string {
   if (typeof atMost === 'number') return atMost;
   const unit = measures.find(({ name }) => name === measure)?.unit;
   if (unit !== 'ms') return `expected a number (${measure} is a ${unit}), found '${atMost}'`;

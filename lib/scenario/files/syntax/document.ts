@@ -7,6 +7,7 @@ import { workloads } from '../../workloads/index.ts';
 import { assertionSchema } from './assertion.ts';
 import { namedSchema } from './named.ts';
 import { targetSchema } from './target.ts';
+import { waiverSchema } from './waiver.ts';
 
 export const AFTER_RECOVERY = 'after recovery';
 
@@ -113,6 +114,10 @@ const schemaWith = (known: typeof topologies) =>
       .array(scheduleEntrySchema)
       .describe('The faults to inject, and the steps to perform.'),
     expect: z.array(assertionSchema).describe('The assertions that must hold.'),
+    waivers: z
+      .array(waiverSchema)
+      .optional()
+      .describe('The violated obligations and assertions that you accept; see docs/verdicts.md.'),
     mayStayUnhealthy: z
       .array(z.string().min(1))
       .optional()

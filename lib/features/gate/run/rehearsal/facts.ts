@@ -1,13 +1,12 @@
 import { isExcepted } from '../../../../core/cluster/health-check.ts';
 import { anyFailed } from '../../../../core/history/step-result.ts';
 import { downNodesIn, nameOf } from '../../../../core/verdict/down-nodes.ts';
-import { inconclusiveReasonsWithCause } from '../../../../core/verdict/inconclusive.ts';
 import { judge } from '../../../../core/verdict/judge.ts';
 import { amountOf } from '../../../../core/verdict/measure.ts';
-import { confinementIn, runGapIn } from '../../../../core/verdict/other-causes.ts';
 import type { Report } from '../../../../core/verdict/report.ts';
 import { unhealthyPartsIn } from '../../../../core/verdict/unhealthy.ts';
 import type { Problem, RehearsalFacts } from '../../verdict/rehearsal/facts.ts';
+import { confinementIn, runGapIn } from '../../verdict/run-gap.ts';
 import {
   exceededLimits,
   findingsOf,
@@ -25,8 +24,8 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
   const { header, events } = history;
   const reached = reachedIn(history);
   const isJudged = !['error', 'skipped'].includes(report.verdict.kind) && reached >= 0;
-  const seen = isJudged && confinementIn(history) === undefined ? problemsIn(report) : [];
-  const runGap = runGapIn(history);
+  const seen = isJudged && confinementIn(report.verdict) === undefined ? problemsIn(report) : [];
+  const runGap = runGapIn(report.verdict);
   const excused = seen.filter(({ kind }) => runGap && (kind === 'health' || kind === 'step'));
   const problems = seen.filter((one) => !excused.includes(one));
   const excuse = excused[0] && `${excused[0].words}, but ${runGap}`;
@@ -96,11 +95,9 @@ function allowingDownTargets(report: Report): Report {
   const { history, measurements, verdict } = report;
   const isComplete = reachedIn(history) === history.header.schedule.length - 1;
   if (!isComplete || verdict.inconclusiveReasons.length === 0) return report;
-  const inconclusiveReasons = inconclusiveReasonsWithCause(history).flatMap((one) =>
-    one.notInjected ? [] : one.because,
-  );
+  const gaps = verdict.gaps.filter(({ code }) => code !== 'not-injected');
   const measures = measurements.map(({ measure }) => measure);
-  return { ...report, verdict: judge({ history, measures, inconclusiveReasons }) };
+  return { ...report, verdict: judge({ history, measures, gaps }) };
 }
 
 function doubtOf(report: Report, problems: readonly Problem[]): string | undefined {
@@ -114,7 +111,7 @@ function doubtOf(report: Report, problems: readonly Problem[]): string | undefin
   const isExplained = kind === 'pass' || problems.length > 0 || (kind === 'unknown' && isAboutData);
   return (
     inconclusiveReasons[0] ??
-    confinementIn(history) ??
+    confinementIn(report.verdict) ??
     (problems.some((one) => one.kind === 'step') ? 'a step has failed' : undefined) ??
     (lockedOut &&
       `${lockedOut.because}, but its clients got their new login only at the end of that step`) ??

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { faultEvents, hostAt } from '../../judge/measures/testing/literal-faults.ts';
-import { literalHistory, probeEvents } from '../../judge/measures/testing/literal-history.ts';
-import type { Header } from '../history/format/header.ts';
-import type { EventOf, HistoryEvent } from '../history/history.ts';
-import { inconclusiveReasonsWithCause } from './inconclusive.ts';
+import { faultEvents, hostAt } from '../../../judge/measures/testing/literal-faults.ts';
+import { literalHistory, probeEvents } from '../../../judge/measures/testing/literal-history.ts';
+import type { Header } from '../../history/format/header.ts';
+import type { EventOf, HistoryEvent } from '../../history/history.ts';
+import { gapsOf as gapsOfRun } from './of-run.ts';
 
 const END: EventOf<'end'> = { t: 30_000, type: 'end', outcome: 'complete', watchedUntil: 20_000 };
 
@@ -18,8 +18,11 @@ function gapsOf(events: readonly HistoryEvent[], header: Partial<Header> = {}): 
     ...events,
     ...(events.some(({ type }) => type === 'end') ? [] : [END]),
   ];
-  return inconclusiveReasonsWithCause(literalHistory(all, { finalRestart: false, ...header }))
-    .map(({ excuses, because, hint }) => `${excuses}: ${because}. ${hint}`)
+  return gapsOfRun(literalHistory(all, { finalRestart: false, ...header }))
+    .map(
+      ({ mayCause, scope, because, next }) =>
+        `${mayCause > 0 ? scope?.measures : 'nothing'}: ${because}. ${next}`,
+    )
     .join();
 }
 
@@ -48,11 +51,11 @@ test.for<[string, readonly HistoryEvent[], RegExp]>([
   ['fast clients send nothing', [lag(10, { responseMs: 5 })], /only 0 of 10 /],
   ['the warm-up lags', [lag(9, { t: 1_000 })], NONE],
   ['another workload lags', [lag(9, { workload: 'other' })], NONE],
-  ['no response was slow', [lag(9, { responseMs: 0 })], /^delays: .*no CPU time/],
-  ['the harness is busy', [lag(9), busyAt(5_000), ...failedWith('NOT_SENT')], /^delays/],
+  ['no response was slow', [lag(9, { responseMs: 0 })], /^stalled: .*no CPU time/],
+  ['the harness is busy', [lag(9), busyAt(5_000), ...failedWith('NOT_SENT')], /^stalled/],
   ['it was busy earlier', [lag(9), busyAt(4_000), hostAt(5_000)], /^queueing: .*2 clients/],
   ['the server fails too', [lag(9), busyAt(5_000), ...failedWith('EPIPE')], /^queueing.*no CPU/],
-  ['the host has no file left', failedWith('EMFILE'), /^delays: .*ulimit/],
+  ['the host has no file left', failedWith('EMFILE'), /^stalled: .*ulimit/],
 ])('the gap in the load if %s', ([, events, words]) => {
   expect(gapsOf(events)).toMatch(words);
 });

@@ -1,19 +1,18 @@
-import { isExcepted } from '../cluster/health-check.ts';
-import type { History } from '../history/events.ts';
-import type { WorkloadFacts } from '../history/format/header.ts';
-import type { EventOf } from '../history/history.ts';
-import { sum } from '../lists.ts';
-import { formatMs } from '../text/duration.ts';
-import { plural } from '../text/plural.ts';
-import { becameRedundantLate } from './unhealthy.ts';
+import { isExcepted } from '../../cluster/health-check.ts';
+import type { History } from '../../history/events.ts';
+import type { WorkloadFacts } from '../../history/format/header.ts';
+import type { EventOf } from '../../history/history.ts';
+import { sum } from '../../lists.ts';
+import { formatMs } from '../../text/duration.ts';
+import { plural } from '../../text/plural.ts';
+import { type Gap, inconclusive } from '../gap.ts';
+import { becameRedundantLate } from '../unhealthy.ts';
 
-/** Something that the load of a run did not show, and what the user can do. */
-export interface LoadGap {
-  readonly because: string;
-  readonly hint: string;
-  /** The failures that it may explain: none, those of measures that include queueing, or all that a stall affects. */
-  readonly excuses: 'nothing' | 'queueing' | 'delays';
-}
+/** A gap that rules out a pass, and explains no failure. */
+const unmeasured = (code: Gap['code'], because: string): Gap => ({
+  ...inconclusive(code, because),
+  mayCause: 0,
+});
 
 /** A workload may skip the operations of this much time, as while its clients log in. */
 const TOLERATED_MS = 500;
@@ -22,9 +21,9 @@ const TOLERATED_MS = 500;
 const BUSY_MS = 800;
 
 /** The workloads whose operations Blackstart could not all send. A warm-up does not count. */
-export function ratesNotKept({ header, events }: History): readonly LoadGap[] {
+export function ratesNotKept({ header, events }: History): readonly Gap[] {
   const from = events.of('phase').find(({ phase }) => phase === 'chaos')?.t ?? 0;
-  return header.workloads.flatMap(({ name, lanes: clientCount }): LoadGap | [] => {
+  return header.workloads.flatMap(({ name, lanes: clientCount }): Gap | [] => {
     const lags = events
       .of('load')
       .flatMap(({ t, workload, lag }) =>
@@ -47,17 +46,21 @@ export function ratesNotKept({ header, events }: History): readonly LoadGap[] {
       );
     if (isBusy || responseMs === 0)
       return {
-        because: `${what}, because its own process had no CPU time left`,
-        hint: `Lower \`ratePerSecond\` of ${name} below ${kept}, or use a host with faster CPUs.`,
-        excuses: wereAllAnswered(events, name) ? 'delays' : 'queueing',
+        ...inconclusive('rate-not-kept', `${what}, because its own process had no CPU time left`, {
+          measures: wereAllAnswered(events, name) ? 'stalled' : 'queueing',
+        }),
+        next: `Lower \`ratePerSecond\` of ${name} below ${kept}, or use a host with faster CPUs.`,
       };
     // The latest responses may have been slower than those of the whole second.
     const eachMs = Math.min(responseMs, (1_000 * clientCount) / kept);
     const needed = Math.ceil(2 * Math.max(clientCount, eachMs / intervalMs));
     return {
-      because: `${what}: it has ${plural(clientCount, 'client')}, and each waits ${formatMs(eachMs)} for a response`,
-      hint: `Give the workload ${name} \`clients: ${needed}\`, or lower \`ratePerSecond\`.`,
-      excuses: 'queueing',
+      ...inconclusive(
+        'rate-not-kept',
+        `${what}: it has ${plural(clientCount, 'client')}, and each waits ${formatMs(eachMs)} for a response`,
+        { measures: 'queueing' },
+      ),
+      next: `Give the workload ${name} \`clients: ${needed}\`, or lower \`ratePerSecond\`.`,
     };
   });
 }
@@ -75,33 +78,38 @@ function wereAllAnswered(events: History['events'], name: string): boolean {
 export const OWN_LIMIT = /\b(EMFILE|ENFILE|EADDRNOTAVAIL|ENOBUFS)\b/;
 
 /** The workloads with an operation that failed for such a reason, and so never reached a server. */
-export const ownLimitsReached = ({ header, events }: History): readonly LoadGap[] =>
+export const ownLimitsReached = ({ header, events }: History): readonly Gap[] =>
   header.workloads.flatMap(({ name }) => {
     for (const { error } of events.operations(name))
       if (error !== undefined && OWN_LIMIT.test(error.code))
         return {
-          because: `this host had no file or port left for a connection of ${name} (${error.code})`,
-          excuses: 'delays' as const,
-          hint: `Lower \`ratePerSecond\` of ${name}, or raise the limit with \`ulimit -n\`.`,
+          ...inconclusive(
+            'own-limit',
+            `this host had no file or port left for a connection of ${name} (${error.code})`,
+            { measures: 'stalled' },
+          ),
+          next: `Lower \`ratePerSecond\` of ${name}, or raise the limit with \`ulimit -n\`.`,
         };
     return [];
   });
 
 /** The systems that have not shown that they can get their redundancy back under load. */
-export const recoveriesWithoutLoad = (history: History): readonly LoadGap[] =>
+export const recoveriesWithoutLoad = (history: History): readonly Gap[] =>
   history.events
     .of('phase')
     .flatMap(({ unhealthy = [] }) => unhealthy)
     .filter(({ name }) => !isExcepted(name, history.header.mayStayUnhealthy))
     .filter(({ name }) => becameRedundantLate(name, history))
     .map(({ name }) => ({
-      because: `${name.split('/')[0]} got its redundancy back only after the load had stopped`,
-      hint: 'Raise `recoverWithinMs` if it was only slow. If this result stays, it cannot catch up under load, which a limit on `rto.redundancy` fails.',
-      excuses: 'nothing',
+      ...unmeasured(
+        'recovered-without-load',
+        `${name.split('/')[0]} got its redundancy back only after the load had stopped`,
+      ),
+      next: 'Raise `recoverWithinMs` if it was only slow. If this result stays, it cannot catch up under load, which a limit on `rto.redundancy` fails.',
     }));
 
 /** The first outage that began after the run had found the cluster recovered. No client has measured it. */
-export function lateOutages(history: History): readonly LoadGap[] {
+export function lateOutages(history: History): readonly Gap[] {
   const final = history.events.of('phase').find(({ phase }) => phase === 'final');
   const until = history.events.of('end').at(-1)?.watchedUntil;
   if (final === undefined || until === undefined) return [];
@@ -116,9 +124,11 @@ export function lateOutages(history: History): readonly LoadGap[] {
     .filter(({ name }) => !isExcepted(name, mayStayUnhealthy))
     .slice(0, 1)
     .map(({ what }) => ({
-      because: `an outage began at the end of the run, too late to be measured: ${what}`,
-      hint: 'Keep the load running for longer after the recovery, with `timing: { watchMs: 75s }`.',
-      excuses: 'nothing',
+      ...unmeasured(
+        'late-outage',
+        `an outage began at the end of the run, too late to be measured: ${what}`,
+      ),
+      next: 'Keep the load running for longer after the recovery, with `timing: { watchMs: 75s }`.',
     }));
 }
 

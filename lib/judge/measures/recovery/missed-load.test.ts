@@ -1,11 +1,7 @@
 import { expect, test } from 'vitest';
-import {
-  faultEvents,
-  type LiteralFault,
-  workloadWith,
-} from '../../judge/measures/testing/literal-faults.ts';
-import { literalHistory } from '../../judge/measures/testing/literal-history.ts';
-import { untriedOwnersIn } from './untried-owners.ts';
+import { faultEvents, type LiteralFault, workloadWith } from '../testing/literal-faults.ts';
+import { literalHistory } from '../testing/literal-history.ts';
+import { untriedOwnersIn } from './missed-load.ts';
 
 const gapsOf = (dataModel: string, ...faults: readonly LiteralFault[]): string =>
   untriedOwnersIn(
@@ -13,7 +9,10 @@ const gapsOf = (dataModel: string, ...faults: readonly LiteralFault[]): string =
       faults.flatMap((fault, index) => faultEvents({ index, ...fault })),
       { workloads: [workloadWith({ vocabulary: dataModel, nodes: ['a/db', 'b/db'] })] },
     ),
-  ).join();
+  )
+    .values()
+    .toArray()
+    .join();
 
 test('each server of a cache must be tried alone', () => {
   expect(gapsOf('cache', {}, { machines: ['a', 'b'] })).toMatch(/owner of the keys on b$/);

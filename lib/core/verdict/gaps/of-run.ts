@@ -1,76 +1,61 @@
-import type { History } from '../history/events.ts';
-import type { WorkloadFacts } from '../history/format/header.ts';
-import type { EventOf } from '../history/history.ts';
-import { entryName, isStep } from '../model/step.ts';
-import { bypassedNodes } from './bypassed-nodes.ts';
-import { type BusyHost, busyHostIn } from './host-overload.ts';
-import {
-  type LoadGap,
-  lateOutages,
-  ownLimitsReached,
-  ratesNotKept,
-  recoveriesWithoutLoad,
-} from './load-gaps.ts';
-import type { Subject } from './measure.ts';
-import { missedWrites, whyNotFilled, whyNotMissed } from './stored-data.ts';
-import { recoveryWaitOf } from './unhealthy.ts';
+import type { History } from '../../history/events.ts';
+import type { WorkloadFacts } from '../../history/format/header.ts';
+import type { EventOf } from '../../history/history.ts';
+import { entryName, isStep } from '../../model/step.ts';
+import { bypassedNodes } from '../bypassed-nodes.ts';
+import { type Gap, inconclusive, type Scope } from '../gap.ts';
+import { type BusyHost, busyHostIn } from '../host-overload.ts';
+import { missedWrites, whyNotFilled, whyNotMissed } from '../stored-data.ts';
+import { recoveryWaitOf } from '../unhealthy.ts';
+import { lateOutages, ownLimitsReached, ratesNotKept, recoveriesWithoutLoad } from './of-load.ts';
+import { conditionsIn, otherCausesIn } from './other-causes.ts';
 
-/** A reason why a run is inconclusive. */
-export interface InconclusiveReason {
-  /** A sentence. */
-  readonly because: string;
-  /** `host` if an overloaded host is the only cause. */
-  readonly about: 'host' | 'run';
-  /** What the user can do. */
-  readonly hint?: string;
-  /** Set if it rules out a pass, but does not explain every failure. */
-  readonly excuses?: LoadGap['excuses'];
-  /**
-   * The fault that was not injected, or not everywhere, because an earlier one had left the cluster down. That rules out
-   * a pass, and excuses no other fault's failure.
-   */
-  readonly notInjected?: Pick<Subject, 'faultIndex' | 'step'>;
-}
-
-/**
- * The reasons why a run is inconclusive, as sentences. A run can pass only if there are none.
- *
- * A reason is never about the system under test. It says that the harness has too little evidence.
- * Short harness stalls and host overload affect only individual findings: see lib/core/verdict/stall-effects.ts.
- */
-export const inconclusiveReasonsOf = (history: History): readonly string[] =>
-  inconclusiveReasonsWithCause(history).map(({ because }) => because);
-
-/** The same reasons, each with its cause. */
-export function inconclusiveReasonsWithCause(history: History): readonly InconclusiveReason[] {
+/** All that a run could not show. The gaps of single findings are in of-finding.ts. */
+export function gapsOf(history: History): readonly Gap[] {
   // A skipped run needs no reason other than the one for skipping it.
   if (history.events.of('end').some(({ outcome }) => outcome === 'skipped')) return [];
   const refused = history.events.of('filled').flatMap((fill) => whyNotFilled(fill) ?? []);
-  if (refused.length > 0) return refused.map(runReason);
   return [
-    ...incompleteness(history).map(runReason),
-    ...definitionErrors(history).map(runReason),
-    ...[...bypassedNodes(history).values()].map(runReason),
-    ...unsteadiness(history),
-    ...unprovenFaults(history),
-    ...unprovenFences(history),
-    ...lateWrites(history),
-    ...ownLimitsReached(history).map((gap) => ({ ...gap, about: 'run' }) as const),
-    ...ratesNotKept(history).map((gap) => ({ ...gap, about: 'run' }) as const),
-    ...recoveriesWithoutLoad(history).map((gap) => {
-      const busy = busyHostIn(history, recoveryWaitOf(history));
-      return { ...gap, ...(busy ? hostReason(busy, gap.because) : runReason(gap.because)) };
-    }),
-    ...lateOutages(history).map((gap) => ({ ...gap, about: 'run' }) as const),
+    ...otherCausesIn(history),
+    ...(refused.length > 0
+      ? refused.map((because) => inconclusive('not-filled', because))
+      : missingEvidence(history)),
+    ...conditionsIn(history),
   ];
 }
 
-const runReason = (because: string): InconclusiveReason => ({ because, about: 'run' });
+const missingEvidence = (history: History): readonly Gap[] => [
+  ...incompleteness(history).map((because) => inconclusive('incomplete', because)),
+  ...definitionErrors(history).map((because) => inconclusive('wrong-definition', because)),
+  // What such a workload has lost may never have reached this cluster.
+  ...[...bypassedNodes(history)].map(([workload, because]) => ({
+    ...inconclusive('bypassed', because),
+    scope: { workload },
+  })),
+  ...unsteadiness(history),
+  ...unprovenFaults(history),
+  ...unprovenFences(history),
+  ...lateWrites(history),
+  ...ownLimitsReached(history),
+  ...ratesNotKept(history),
+  ...recoveriesWithoutLoad(history).map((gap) =>
+    dueTo(busyHostIn(history, recoveryWaitOf(history)), gap),
+  ),
+  ...lateOutages(history),
+];
 
-const hostReason = (busy: BusyHost, because: string): InconclusiveReason => ({
-  because: `${busy.because}. So ${because}`,
-  about: 'host',
-  hint: busy.hint,
+const dueTo = (busy: BusyHost | undefined, gap: Gap): Gap =>
+  busy === undefined
+    ? gap
+    : { ...gap, because: `${busy.because}. So ${gap.because}`, next: busy.hint, isOfHost: true };
+
+/**
+ * A fault that was not injected, or not everywhere, because an earlier one had left the cluster down. That excuses no
+ * other fault's failure.
+ */
+const notInjected = ({ because, next }: Pick<Gap, 'because' | 'next'>, fault: Scope): Gap => ({
+  ...inconclusive('not-injected', because, fault),
+  ...(next !== undefined && { next }),
 });
 
 function incompleteness({ events, damage }: History): string[] {
@@ -79,10 +64,13 @@ function incompleteness({ events, damage }: History): string[] {
   return ['the history is truncated: it has no end event'];
 }
 
-function unsteadiness(history: History): InconclusiveReason[] {
+function unsteadiness(history: History): Gap[] {
   const checks = history.events.of('steadiness');
   const first = checks.find(({ index }) => index === undefined);
-  const never = runReason('the cluster never reached a steady state before the first fault');
+  const never = inconclusive(
+    'unsteady',
+    'the cluster never reached a steady state before the first fault',
+  );
   return [
     ...(first === undefined ? [never] : []),
     ...checks.filter(({ steady }) => !steady).map((check) => unsteady(history, check)),
@@ -93,14 +81,14 @@ function unsteadiness(history: History): InconclusiveReason[] {
  * The reason for a wait for the steady state that timed out. Host overload during the wait is named
  * first, unless the servers have refused the load.
  */
-function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveReason {
+function unsteady(history: History, check: EventOf<'steadiness'>): Gap {
   const { index, step, detail, stoppedBy } = check;
   if (index !== undefined && stoppedBy !== undefined) {
     const name = entryName(history.header.schedule[index]?.fault ?? '', index);
-    return {
-      ...runReason(`${name} was skipped, because ${detail}`),
-      notInjected: { faultIndex: index },
-    };
+    return notInjected(
+      { because: `${name} was skipped, because ${detail}` },
+      { faultIndex: index },
+    );
   }
   const because =
     index === undefined
@@ -108,13 +96,10 @@ function unsteady(history: History, check: EventOf<'steadiness'>): InconclusiveR
       : `${entryName('', index, step)} was not injected, because the cluster had not recovered from the earlier faults: ${detail}`;
   const wait = { from: waitedFrom(history, check), until: check.t };
   const busy = refusedLoadIn(history) ? undefined : busyHostIn(history, wait);
-  const withheld =
-    index === undefined
-      ? {}
-      : { notInjected: { faultIndex: index, ...(step !== undefined && { step }) } };
-  if (busy === undefined) return { ...runReason(because), ...withheld };
-  if (allWorkedIn(history, wait)) return hostReason(busy, because);
-  return { ...hostReason(busy, because), about: 'run', ...withheld };
+  const { isOfHost, ...gap } = dueTo(busy, inconclusive('unsteady', because));
+  if (isOfHost && allWorkedIn(history, wait)) return { ...gap, isOfHost };
+  if (index === undefined) return gap;
+  return notInjected(gap, { faultIndex: index, ...(step !== undefined && { step }) });
 }
 
 /** The codes of operations that got no answer, or only that of a timer. */
@@ -171,7 +156,7 @@ function wasAnswered(
   return false;
 }
 
-function unprovenFaults(history: History): InconclusiveReason[] {
+function unprovenFaults(history: History): Gap[] {
   const { header, events } = history;
   const injections = events.of('injection');
   const injected = events.of('injected');
@@ -202,8 +187,8 @@ function unprovenFaults(history: History): InconclusiveReason[] {
       const ofHealing = proofFailures(`${injection}: ${end} not proven`, healed.find(own));
       const down = targetsDown(injections.find(own), injected.find(own), injected);
       if (down === undefined) return [...ofFault, ...ofHealing];
-      const notInjected = step === undefined ? { faultIndex: index } : { faultIndex: index, step };
-      const mark = (reason: InconclusiveReason): InconclusiveReason => ({ ...reason, notInjected });
+      const mark = (gap: Gap): Gap =>
+        notInjected(gap, { faultIndex: index, ...(step !== undefined && { step }) });
       // If nothing at all was done, there was nothing to heal.
       return [
         ...ofFault.map(mark),
@@ -229,15 +214,12 @@ function targetsDown(
   return failed.length === proofs.length ? 'all' : 'some';
 }
 
-const lateWrites = (history: History): InconclusiveReason[] =>
+const lateWrites = (history: History): Gap[] =>
   missedWrites(history)
     .filter(({ isCovered }) => !isCovered)
-    .map((one) => ({
-      ...runReason(whyNotMissed(one)),
-      notInjected: { faultIndex: one.write.index },
-    }));
+    .map((one) => notInjected({ because: whyNotMissed(one) }, { faultIndex: one.write.index }));
 
-const unprovenFences = ({ events }: History): InconclusiveReason[] =>
+const unprovenFences = ({ events }: History): Gap[] =>
   events
     .of('fence')
     .flatMap((fence) =>
@@ -254,15 +236,15 @@ function proofFailures(
   complaint: string,
   event: Pick<Proven, 'proofs'> | undefined,
   busy: () => BusyHost | undefined = () => undefined,
-): InconclusiveReason[] {
-  if (event === undefined) return [runReason(`${complaint}: it did not happen`)];
-  if (event.proofs.length === 0) return [runReason(`${complaint}: no check was recorded`)];
+): Gap[] {
+  if (event === undefined) return [inconclusive('unproven', `${complaint}: it did not happen`)];
+  if (event.proofs.length === 0)
+    return [inconclusive('unproven', `${complaint}: no check was recorded`)];
   return event.proofs
     .filter(({ holds }) => !holds)
     .map(({ statement, observed, tooSlow }) => {
       const because = `${complaint}: expected that ${statement}, observed: ${observed}`;
-      const host = tooSlow === true ? busy() : undefined;
-      return host === undefined ? runReason(because) : hostReason(host, because);
+      return dueTo(tooSlow === true ? busy() : undefined, inconclusive('unproven', because));
     });
 }
 

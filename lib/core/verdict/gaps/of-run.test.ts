@@ -6,16 +6,20 @@ import {
   PROVEN,
   UNPROVEN,
   workloadWith,
-} from '../../judge/measures/testing/literal-faults.ts';
+} from '../../../judge/measures/testing/literal-faults.ts';
 import {
   faultAt,
   type LiteralProbe,
   literalHistory,
   probeEvents,
-} from '../../judge/measures/testing/literal-history.ts';
-import type { Proof } from '../history/format/fault-events.ts';
-import type { HistoryEvent } from '../history/history.ts';
-import { inconclusiveReasonsOf, inconclusiveReasonsWithCause } from './inconclusive.ts';
+} from '../../../judge/measures/testing/literal-history.ts';
+import type { Proof } from '../../history/format/fault-events.ts';
+import type { HistoryEvent } from '../../history/history.ts';
+import type { Gap } from '../gap.ts';
+import { gapsOf } from './of-run.ts';
+
+const reasonsOf = (history: Parameters<typeof gapsOf>[0]) =>
+  gapsOf(history).map(({ because }) => because);
 
 const proof: Proof = {
   statement: 'a is dead',
@@ -34,8 +38,7 @@ const refused = (code: string): HistoryEvent[] => {
     { ...asked, type: 'info', error: { code, message: 'toy: its execute answered nothing' } },
   ];
 };
-const reasons = (...events: readonly HistoryEvent[]) =>
-  inconclusiveReasonsOf(literalHistory(events));
+const reasons = (...events: readonly HistoryEvent[]) => reasonsOf(literalHistory(events));
 
 test('a complete run with a steady start and proven faults is conclusive', () => {
   expect(reasons(steady, injected, healed, end)).toEqual([]);
@@ -92,7 +95,7 @@ test('a damaged history is inconclusive, although it has its end', () => {
     ...literalHistory([steady, injected, healed, end]),
     damage: 'line 7 is no JSON',
   };
-  expect(inconclusiveReasonsOf(history)).toEqual(['the history is damaged: line 7 is no JSON']);
+  expect(reasonsOf(history)).toEqual(['the history is damaged: line 7 is no JSON']);
 });
 
 test('fencing must be proven too', () => {
@@ -131,16 +134,18 @@ test('a skipped run has no further reason, and an unsteady start is the only one
 
 const { schedule } = literalHistory([]).header;
 const twoFaults = (...events: readonly HistoryEvent[]) =>
-  inconclusiveReasonsWithCause(
-    literalHistory([steady, ...events, end], { schedule: [...schedule, ...schedule] }),
-  );
+  gapsOf(literalHistory([steady, ...events, end], { schedule: [...schedule, ...schedule] }));
+
+function notInjectedOf({ code, scope: { measures: _, ...fault } = {} }: Gap) {
+  return code === 'not-injected' ? fault : undefined;
+}
 
 describe('a second fault', () => {
   const down: Proof = { ...UNPROVEN, alreadyDown: true };
   const second = { faultIndex: 1 };
   const consequences = (fault: LiteralFault, first: LiteralFault = {}) =>
     twoFaults(...faultEvents(first), ...faultEvents({ index: 1, from: 2_500, ...fault })).map(
-      ({ notInjected }) => notInjected,
+      notInjectedOf,
     );
 
   test('is not proven by the first one', () => {
@@ -172,9 +177,11 @@ describe('a second fault', () => {
 
   test('that was withheld or skipped rules out a pass, and the first still needs its proofs', () => {
     const withheld = { ...steady, t: 2_500, index: 1, steady: false };
-    expect(twoFaults(...faultEvents(), withheld)).toMatchObject([{ notInjected: second }]);
+    expect(twoFaults(...faultEvents(), withheld)).toMatchObject([
+      { code: 'not-injected', scope: second },
+    ]);
     expect(twoFaults(...faultEvents(), { ...withheld, stoppedBy: 0 })).toMatchObject([
-      { because: 'fault 2 was skipped, because ', notInjected: second },
+      { because: 'fault 2 was skipped, because ', code: 'not-injected', scope: second },
     ]);
     expect(twoFaults(withheld)).toHaveLength(3);
   });
@@ -193,8 +200,9 @@ describe('a slow host alone explains a wait without recovery', () => {
     probeEvents([{ due, after: 0, ...more }]);
   const slow = hostAt(2_500, { cpuStealPercent: 50 });
   const gaveUp = { ...steady, t: 2_900, steady: false };
+  const about = ([gap]: readonly Gap[]) => gap && (gap.isOfHost ? 'host' : 'run');
   const causeOf = (...events: readonly HistoryEvent[]) =>
-    twoFaults(...faultEvents(), slow, { ...gaveUp, index: 1 }, ...events)[0]?.about;
+    about(twoFaults(...faultEvents(), slow, { ...gaveUp, index: 1 }, ...events));
 
   test.each([2_000, 2_900])('if everything worked at %i ms, within the wait', (t) => {
     expect(causeOf(full(t), full(2_400, { full: false }), ...served(t), faultAt(2_950, 2))).toBe(
@@ -218,12 +226,21 @@ describe('a slow host alone explains a wait without recovery', () => {
 
   test('before the first fault, if every workload was served after the start of the load', () => {
     const cause = (t: number, workloads = [workloadWith()]) =>
-      inconclusiveReasonsWithCause(
-        literalHistory(
-          [{ t: 1_000, type: 'phase', phase: 'steady' }, slow, gaveUp, full(t), ...served(t), end],
-          { workloads },
+      about(
+        gapsOf(
+          literalHistory(
+            [
+              { t: 1_000, type: 'phase', phase: 'steady' },
+              slow,
+              gaveUp,
+              full(t),
+              ...served(t),
+              end,
+            ],
+            { workloads },
+          ),
         ),
-      )[0]?.about;
+      );
     expect([
       cause(1_500),
       cause(500),
@@ -245,9 +262,9 @@ test('an unproven heal is never the result of an earlier fault', () => {
     index: 1,
     proofs: [UNPROVEN],
   });
-  expect(found.map(({ notInjected }) => notInjected)).toEqual([{ faultIndex: 1 }, undefined]);
+  expect(found.map(notInjectedOf)).toEqual([{ faultIndex: 1 }, undefined]);
 });
 
 test('an unsteady start is not the result of a fault', () => {
-  expect(twoFaults({ ...steady, steady: false })[0]).not.toHaveProperty('notInjected');
+  expect(twoFaults({ ...steady, steady: false })[0]).toMatchObject({ code: 'unsteady' });
 });

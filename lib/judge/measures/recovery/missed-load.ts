@@ -1,0 +1,135 @@
+import { ATTACHED_SYSTEM as OTHERS } from '../../../core/cluster/attached-project.ts';
+import type { History } from '../../../core/history/events.ts';
+import type { WorkloadFacts } from '../../../core/history/format/header.ts';
+import { shortList } from '../../../core/text/short-list.ts';
+import {
+  type Aim,
+  affects,
+  aimsIn,
+  describeIdle,
+  type HeldFault,
+  heldFaults,
+  presentAt,
+} from '../../../core/verdict/fault-reach.ts';
+import type { Finding, Measure } from '../../../core/verdict/measure.ts';
+
+/**
+ * The obligation that the faults hit the load. A miss says nothing against the cluster, so the finding
+ * is 0 or unknown. Only a user's system has one, and only if a fault tests its failover.
+ */
+export const missedLoad: Measure = {
+  name: 'missed-load',
+  unit: 'count',
+  kind: 'timing',
+  stalls: 'none',
+  obligation: 'shown',
+  meaning:
+    '0 if the faults hit the nodes that carried the load, and every shard; otherwise unknown',
+  of: (history) => {
+    const aims = Map.groupBy(
+      aimsIn(history).filter(isFailoverTest(history)),
+      ({ system }) => system,
+    );
+    const untried = untriedOwnersIn(history);
+    return [...new Set([...aims.keys(), ...untried.keys()])].map((system): Finding => {
+      const own = aims.get(system) ?? [];
+      const [idle] = own.some(({ carriedLoad }) => carriedLoad) ? [] : own;
+      const reason = untried.get(system) ?? (idle && describeIdle(idle));
+      const base = { subject: { system }, evidence: [], note: '' };
+      return reason === undefined
+        ? { ...base, status: 'known', value: 0, resolution: 0 }
+        : { ...base, status: 'unknown', reason };
+    });
+  },
+};
+
+/** A fault of idle nodes tests something else if it is meant for replicas, or hits a proxy or the load of another system. */
+const isFailoverTest =
+  ({ header }: History) =>
+  ({ fault, carriedLoad }: Aim): boolean => {
+    const { isForReplicas, machines, services, serving = {} } = fault.injection;
+    const isHit = (system: string, machine: string): boolean =>
+      machines.includes(machine) &&
+      (services === undefined ||
+        services.some((path) => header.topology.services?.[system]?.includes(path)));
+    const hasOtherAim =
+      isForReplicas === true ||
+      header.workloads.some(({ proxies = [] }) => proxies.some((one) => affects(fault, one))) ||
+      Object.entries(serving).some(([system, busy]) => busy.some((one) => isHit(system, one)));
+    return carriedLoad || !hasOtherAim;
+  };
+
+/** Something that only one machine serves, just before a fault. */
+interface Part {
+  /** It stays the same when another machine takes the part over. */
+  readonly name: string;
+  readonly isHit: boolean;
+}
+
+/**
+ * One sentence for each of a user's systems in which faults hit the owners of some parts, and never those of others.
+ * The failover of one shard shows nothing about the next.
+ */
+export function untriedOwnersIn(history: History): ReadonlyMap<string, string> {
+  const own = history.header.workloads.filter(({ nodes }) => nodes !== undefined);
+  if (own.length === 0) return new Map();
+  const faults = heldFaults(history);
+  return new Map([
+    ...[...new Map(own.map((one) => [one.system, one]))].flatMap(([system, workload]) =>
+      gapIn(
+        system,
+        faults.map((fault) => partsOf(workload, fault, history)),
+      ),
+    ),
+    ...gapIn(OTHERS, virtualIps(faults)),
+  ]);
+}
+
+function gapIn(
+  system: string,
+  byFault: readonly (readonly Part[])[],
+): readonly (readonly [string, string])[] {
+  const whole = system === OTHERS ? 'the virtual IPs' : system;
+  const parts = byFault.flat();
+  const tried = new Set(parts.filter(({ isHit }) => isHit).map(({ name }) => name));
+  const left = new Set(parts.map(({ name }) => name).filter((name) => !tried.has(name)));
+  if (tried.size === 0 || left.size === 0) return [];
+  return [
+    [
+      system,
+      `only a part of ${whole} was tried: no fault hit the owner of ${shortList([...left])}`,
+    ],
+  ];
+}
+
+function partsOf(
+  { system, vocabulary: dataModel, nodes: planned = [] }: WorkloadFacts,
+  fault: HeldFault,
+  { events }: History,
+): readonly Part[] {
+  const nodes = presentAt(fault, planned);
+  // No failover is possible then.
+  if (nodes.every((node) => affects(fault, node))) return [];
+  return nodes.flatMap((node) => {
+    const [machine] = node.split('/');
+    const poll = events
+      .of('observation')
+      .findLast(
+        (one) => one.t <= fault.injection.t && one.system === system && one.machine === machine,
+      );
+    // The clients of a cache give each key to one server.
+    const names = dataModel === 'cache' ? [`the keys on ${machine}`] : (poll?.holds ?? []);
+    return names.map((name) => ({ name, isHit: affects(fault, node) }));
+  });
+}
+
+/** Only their traffic shows their owners, so they are named after the first ones. */
+function virtualIps(faults: readonly HeldFault[]): readonly (readonly Part[])[] {
+  const owners = faults[0]?.injection.serving?.[OTHERS] ?? [];
+  return faults.map(({ injection: { machines } }) =>
+    owners.map((machine) => ({
+      name: `the address on ${machine}`,
+      isHit: machines.includes(machine),
+    })),
+  );
+}
