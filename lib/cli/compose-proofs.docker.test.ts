@@ -59,7 +59,7 @@ test('a fault finds the node behind the proxy that serves, and ends when the oth
     ],
   );
   expect(status, stdout).toBe(0);
-  expect(stdout).toContain('but fault 1 shows no failover of web: web1 carried no load');
+  expect(stdout).toContain('not shown: fault 1 shows no failover of web: web1 carried no load');
   expect(stdout).toContain('shown: fault 2 (web2) hit a node that carried the load of web');
   expect(stdout).toMatch(/with all of them killed, 0 of \d+ operations succeeded/);
   expect((events.of('healed')[1]?.t ?? Infinity) - (events.of('injected')[1]?.t ?? 0)).toBeLessThan(

@@ -226,6 +226,8 @@ export interface System {
   readonly images?: readonly string[];
   /** The roles that its machines can report. By default, they may report either. */
   readonly roles?: readonly ('primary' | 'replica')[];
+  /** Set if it may have a primary that Blackstart cannot see. */
+  readonly hidesRoles?: true;
   /** Called before it is formed, in a run whose members can change. */
   readonly follow?: ((roster: Roster) => void) | undefined;
   /** Starts every service that is not running and waits until redundancy is full. */

@@ -159,6 +159,7 @@ function clientSystem(members: Members, options: ClientOptions): ProtocolSystem 
       redundancy: allUp,
       notes,
       roles: [],
+      hidesRoles: true,
       dataModels,
     };
   }

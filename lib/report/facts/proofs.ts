@@ -27,6 +27,7 @@ export function proofLines(report: Report): readonly string[] {
     ...own.map((workload) => dependence(history, workload)),
     ...targets(history),
     ...own.flatMap((workload) => durability(report, workload)),
+    ...unseenRoles(report),
     ...laterOutages(history),
   ];
   return distinct([
@@ -65,6 +66,14 @@ function targets(history: History): readonly Line[] {
     ...[...idleTargetsIn(history), ...untriedOwnersIn(history).values()].map((gap) => ({ gap })),
   ];
 }
+
+const unseenRoles = ({ measurements }: Report): readonly Line[] =>
+  measurements
+    .flatMap(({ measure, findings }) => (measure.name === 'two-primaries' ? findings : []))
+    .filter(({ status }) => status === 'unknown')
+    .map(({ subject, harmless }) => ({
+      gap: `that ${subject.system} had one primary; ${harmless}`,
+    }));
 
 /** A failback or a relapse may come after the load has stopped. */
 function laterOutages(history: History): readonly Line[] {

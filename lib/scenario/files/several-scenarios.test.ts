@@ -37,3 +37,17 @@ test.for([
 ] as const)('a problem is reported once, at its place (%#)', ([text, message]) => {
   expect(() => readScenarios(written(text))).toThrow(message);
 });
+
+test('the waivers at the top apply beside those of a scenario, and an error names their line', () => {
+  const file = (amount: string) =>
+    written(
+      `waivers: [{ measure: rpo, atMost: ${amount}, reason: Known. }]\n${FILE}`.replace(
+        'expect: [] }',
+        'waivers: [{ measure: phantoms, reason: Known. }] }',
+      ),
+    );
+  const [one, two] = readScenarios(file('2s'));
+  expect(one?.waivers).toEqual([{ measure: 'rpo', atMost: 2_000, reason: 'Known.' }]);
+  expect(two?.waivers?.map(({ measure }) => measure)).toEqual(['phantoms', 'rpo']);
+  expect(() => readScenarios(`${file('long')}#two`)).toThrow(/all\.yaml:1\b/);
+});

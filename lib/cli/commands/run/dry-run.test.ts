@@ -88,6 +88,29 @@ describe('refusals', () => {
       'cache-misses',
       { ...proxy, expect: [{ measure: 'failed-requests', atMost: 3 }] },
     ],
+    [
+      'rejoin cannot be measured',
+      '`write` step',
+      { expect: [{ measure: 'rejoin', atMost: '9s' }] },
+    ],
+    ['fenced cannot be measured', 'bmcs', { expect: [{ measure: 'fenced', atMost: 0 }] }],
+    [
+      'lost-old-data cannot be measured',
+      'preloadMiB',
+      { expect: [{ measure: 'lost-old-data', atMost: 0 }] },
+    ],
+    ['waivers', 'says why', { waivers: [{ measure: 'lost-writes' }] }],
+    ['waivers', 'a duration', { waivers: [{ measure: 'rpo', atMost: 'long', reason: 'Known.' }] }],
+    [
+      "found 'db'",
+      'names the system',
+      { waivers: [{ measure: 'rpo', on: 'db', reason: 'Known.' }] },
+    ],
+    [
+      'either `on` or `atMost`',
+      'db/redundancy',
+      { waivers: [{ measure: 'unhealthy', reason: 'Known.' }] },
+    ],
     ['linearizability cannot be measured', '(register)', { expect: ['linearizable'] }],
     [
       'not for one fault',

@@ -2,6 +2,7 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import { historyOf } from '../../../core/history/event-log.ts';
 import type { Assertion } from '../../../core/history/format/assertion.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
+import type { System } from '../../../core/model/system.ts';
 import type { Workload } from '../../../core/model/workload.ts';
 import type { Measure, Subject } from '../../../core/verdict/measure.ts';
 import { measures } from '../../../judge/measures/index.ts';
@@ -51,8 +52,11 @@ export function checkMeasures(scenario: Scenario): void {
       continue;
     }
     const producers = recipes.filter(({ make }) => subjectsOf(measure, [make({})]).length > 0);
-    // Such a measure comes from the polls of the nodes.
-    if (producers.length === 0) continue;
+    // Such a measure comes from the polls of the nodes, or from a step.
+    if (producers.length === 0) {
+      assertWatched(assertion, scenario);
+      continue;
+    }
     const cache = matching.find(({ system }) => header.caches?.includes(system));
     if (cache !== undefined && subjectsOf(measure, [{ ...cache, system: '' }]).length > 0) {
       throw new UsageError(`${measure.name} is not measured in ${cache.system}, which is a cache`, {
@@ -71,6 +75,48 @@ export function checkMeasures(scenario: Scenario): void {
       },
     );
   }
+}
+
+/** What a measure needs in order to have a finding. `systems` are those that the assertion applies to. */
+interface Need {
+  readonly what: string;
+  readonly isMet: (scenario: Scenario, systems: readonly System[]) => boolean;
+}
+
+const hasStep = ({ schedule }: Scenario, kind: string): boolean =>
+  schedule.some(({ fault }) => fault.kind === kind);
+
+const FENCING: Need = {
+  what: 'a cluster that can fence, for example with `bmcs`',
+  isMet: ({ topology }) => topology.systems.some(({ fencing }) => fencing !== undefined),
+};
+
+const NEEDS: Readonly<Record<string, Need>> = {
+  'two-primaries': {
+    what: 'the roles of the nodes, for example from a client with `roles: true`',
+    isMet: (_, systems) => !systems.some(({ hidesRoles }) => hidesRoles),
+  },
+  'async-fallback': {
+    what: 'the built-in topology mariadb',
+    isMet: ({ topology }) => topology.platform?.startsServices !== true,
+  },
+  'lost-old-data': {
+    what: 'old data: `preloadMiB`, or a dump that a setup step restores',
+    isMet: ({ setup = [] }, systems) => setup.length > 0 || systems.some((one) => one.preloadMiB),
+  },
+  rejoin: { what: 'a `write` step', isMet: (scenario) => hasStep(scenario, 'write') },
+  'refused-connections': { what: 'a `load` step', isMet: (scenario) => hasStep(scenario, 'load') },
+  fenced: FENCING,
+  'fenced-per-fault': FENCING,
+};
+
+function assertWatched({ measure, system }: Assertion, scenario: Scenario): void {
+  const systems = scenario.topology.systems.filter(({ name }) => name === (system ?? name));
+  const need = NEEDS[measure];
+  if (need === undefined || need.isMet(scenario, systems)) return;
+  throw new UsageError(`${measure} cannot be measured: it needs ${need.what}`, {
+    hint: 'Add that, or remove the assertion.',
+  });
 }
 
 function assertScope({ measure, blow: faultIndex, system }: Assertion, subject: Subject): void {
