@@ -99,7 +99,7 @@ describe('refusals', () => {
       'preloadMiB',
       { expect: [{ measure: 'lost-old-data', atMost: 0 }] },
     ],
-    ['waivers', 'says why', { waivers: [{ measure: 'lost-writes' }] }],
+    ['waivers', 'says why', { waivers: [{ measure: 'lost-writes', reason: ' ' }] }],
     ['waivers', 'a duration', { waivers: [{ measure: 'rpo', atMost: 'long', reason: 'Known.' }] }],
     [
       "found 'db'",
