@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { skipNotes } from '../../suites/runner/test-result.ts';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { heldUpByHost } from '../core/verdict/slow-host.ts';
+import { BUSYBOX } from '../platforms/docker/api/tools.ts';
 import { judgeFile } from '../run/store/judge-file.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { runInProcess } from './testing/run-in-process.ts';
@@ -86,4 +87,30 @@ timing: { recoverWithinMs: 6s }
   const slow = heldUpByHost(await judgeFile(join(cwd, 'reports/latest/history.jsonl')));
   if (status === 2 && slow !== undefined) skip(skipNotes.slowHost(slow));
   expect(stdout).toContain('fail: not as healthy as before the faults: worker/worker');
+});
+
+test('two owners of an address fail, unless it is on loopback', async () => {
+  const add = (address: string, device: string) =>
+    `${BUSYBOX} ip address add ${address} dev ${device}`;
+  const start = `${add('192.0.2.200/24', 'eth0')}; ${add('192.0.2.201/32', 'lo')}; ${haproxy('200')}`;
+  const web = service('haproxy', start, start, { user: 'root', cap_add: ['NET_ADMIN'] });
+  const cwd = temporaryFolder({
+    'conf/200': listen('mode http\nhttp-request return status 200'),
+    'compose.yaml': JSON.stringify({
+      networks: { default: { ipam: { config: [{ subnet: '192.0.2.0/24' }] } } },
+      services: { web1: web, web2: web },
+    }),
+    'blackstart.yaml': `
+name: stays-up
+title: No fault
+topology:
+  compose: { files: [compose.yaml], systems: { web: { protocol: http, nodes: [web1, web2], port: 8080 } } }
+workloads: [requests: { on: web, ratePerSecond: 10, clients: 1 }]
+schedule: [{ at: 1s, fault: { none: { lasts: 1s } }, target: all }]
+expect: [two-primaries.never]
+`,
+  });
+  const { status, stdout, stderr } = await runInProcess(['run'], { cwd });
+  expect(status, stdout + stderr).toBe(1);
+  expect(stdout).toContain('web1 and web2 both own 192.0.2.200, first');
 });
