@@ -2,8 +2,8 @@ import { isExcepted } from '../cluster/health-check.ts';
 import type { History } from '../history/events.ts';
 import type { Unhealthy } from '../history/format/run-events.ts';
 import { repairsOf } from '../history/harness-log.ts';
-import { formatMs } from '../text/duration.ts';
 import { downNodesIn, nameOf } from './down-nodes.ts';
+import { ownExitsIn } from './own-exits.ts';
 
 /** Something that is not healthy at the end. */
 export interface UnhealthyPart extends Omit<Unhealthy, 'lacks'> {
@@ -25,39 +25,6 @@ export function unhealthyPartsIn(history: History): readonly UnhealthyPart[] {
       ...part,
       isAllowed: isExcepted(part.name, history.header.mayStayUnhealthy),
     }),
-  );
-}
-
-/** The end of a job, and a restart that another service has ordered with SIGTERM. */
-const ORDERLY_CODES: readonly number[] = [0, 143];
-
-/** Docker too takes a process for started after this time. Until then, it may exit because another is not ready. */
-const STARTED_AFTER_MS = 10_000;
-
-/**
- * The services that failed and were restarted in a steady cluster, before any fault or step. Later, a service may exit
- * because it has lost its database, and `nodes-down` finds one that keeps exiting.
- */
-function ownExitsIn(history: History): readonly Unhealthy[] {
-  const { events } = history;
-  const steady = events.of('steadiness')[0];
-  if (steady?.steady !== true) return [];
-  const first = events.of('injection').find(({ fault }) => fault !== 'none' && fault !== 'wait');
-  const until = first?.t ?? recoveryWaitOf(history).until;
-  const restarts = events.of('end').flatMap(({ restarts = [] }) => restarts);
-  return [...Map.groupBy(restarts, ({ machine, service }) => `${machine}/${service}`)].flatMap(
-    ([name, own]) => {
-      const exit = own.find(
-        ({ exitCode = 0, exitedMs }, index) =>
-          !ORDERLY_CODES.includes(exitCode) &&
-          exitedMs > steady.t &&
-          exitedMs < until &&
-          exitedMs - (own[index - 1]?.startedMs ?? -STARTED_AFTER_MS) >= STARTED_AFTER_MS,
-      );
-      if (exit === undefined) return [];
-      const problem = `it exited with code ${exit.exitCode} at ${formatMs(exit.exitedMs)} without a fault, and was restarted`;
-      return { name, problem, code: 'failed' };
-    },
   );
 }
 

@@ -71,6 +71,10 @@ test.for<[string, string, Restart[], number]>([
   ['twice without a fault', 'none', [exit(30_000), exit(60_000)], 1],
   ['before the fault', 'kill', [exit(4_500)], 1],
   ['after a fault, which may have taken its database', 'kill', [exit(30_000)], 0],
+  ['long after the fault that restarted it', 'kill', [exit(5_100, 137), exit(60_000)], 1],
+  ['soon after that fault', 'kill', [exit(5_100, 137), exit(30_000)], 0],
+  ['soon after the recovery from it', 'kill', [exit(5_100, 137), exit(45_000)], 0],
+  ['long after a fault that it has lived through', 'kill', [exit(60_000)], 0],
   ['with code 0', 'none', [exit(30_000, 0)], 0],
   ['until what it needs has started', 'none', [exit(2_000), exit(6_000), exit(14_000)], 0],
   ['when the nodes are killed after the load', 'none', [exit(END + 500)], 0],
@@ -78,6 +82,8 @@ test.for<[string, string, Restart[], number]>([
   const events: HistoryEvent[] = [
     steady,
     { t: 5_000, type: 'injection', index: 0, fault, settings: {}, target: 'b', machines: ['b'] },
+    { t: 6_000, type: 'healed', index: 0, proofs: [] },
+    { t: 20_000, type: 'redundancy', system: 'toy', full: false, detail: '' },
     { t: END, type: 'phase', phase: 'final', down: [], unhealthy: [] },
     { t: END + 2_000, type: 'end', outcome: 'complete', restarts },
   ];
