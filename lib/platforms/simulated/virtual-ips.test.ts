@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { FaultSpec } from '../../core/model/fault.ts';
 import { at } from '../../core/model/schedule.ts';
 import { named } from '../../core/model/target.ts';
-import { twoPrimaries as assertion } from '../../judge/measures/assertions.ts';
+import { twoPrimaries as assertion, nothingLost } from '../../judge/measures/assertions.ts';
 import { twoPrimaries } from '../../judge/measures/split-brain/two-primaries.ts';
 import { partition } from '../../scenario/faults/network/partition.ts';
 import { none } from '../../scenario/faults/none.ts';
@@ -12,17 +12,17 @@ import { runInMemory } from './run-in-memory.ts';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** toy-2 always has the address, and toy-3 has it too for a time. The fault of toy-3 begins at about 4 s. */
-async function run(fault: FaultSpec, from: number, until: number) {
+/** toy-2 always has the address, and toy-1 has it too for a time. The fault of toy-1 begins at about 4 s. */
+async function run(fault: FaultSpec, from: number, until: number, asserted = [assertion.never]) {
   const { history, verdict } = await runInMemory({
     deployment: {
       virtualIps: (machine, now) =>
-        machine === 'toy-2' || (machine === 'toy-3' && from <= now && now < until)
+        machine === 'toy-2' || (machine === 'toy-1' && from <= now && now < until)
           ? ['192.0.2.200']
           : [],
     },
-    schedule: [at(1_000, fault, named('toy-3'))],
-    expect: [assertion.never],
+    schedule: [at(1_000, fault, named('toy-1'))],
+    expect: [nothingLost, ...asserted],
   });
   return { kind: verdict.kind, finding: twoPrimaries.of(history).at(-1) };
 }
@@ -35,15 +35,13 @@ test.for<[string, FaultSpec, number]>([
   ['after a fault', killed, 7_000],
   ['after a partition', partition({ lasts }), 7_000],
 ])('two owners that stay %s break the obligation', async ([, fault, from]) => {
-  const { kind, finding } = await run(fault, from, NEVER);
+  const { kind, finding } = await run(fault, from, NEVER, []);
   expect(kind).toBe('fail');
-  expect(finding?.note).toContain('toy-2 and toy-3 both own 192.0.2.200');
-  expect(finding?.harmless).toBeUndefined();
+  expect(finding?.note).toContain('toy-1 and toy-2 both own 192.0.2.200');
 });
 
 test('so do two owners for 8 s without a fault', async () => {
-  const { kind, finding } = await run(none({ lasts }), 7_000, 15_000);
-  expect([kind, finding?.harmless]).toEqual(['fail', undefined]);
+  expect((await run(none({ lasts }), 7_000, 15_000, [])).kind).toBe('fail');
 });
 
 test.for<[string, FaultSpec]>([
@@ -61,8 +59,6 @@ test.for<[string, FaultSpec, number]>([
   ['that only the clients can both reach', partition({ lasts }), 27_000],
   ['that agree within a few seconds', none({ lasts }), 10_000],
 ])('two owners %s fail only an assertion', async ([, fault, until]) => {
-  expect(await run(fault, 7_000, until)).toMatchObject({
-    kind: 'fail',
-    finding: { harmless: expect.any(String) },
-  });
+  expect((await run(fault, 7_000, until)).kind).toBe('fail');
+  expect((await run(fault, 7_000, until, [])).kind).toBe('pass');
 });
