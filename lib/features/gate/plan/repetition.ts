@@ -33,7 +33,7 @@ const holdsForAnyLength = (one: Assertion): boolean =>
  * times, which may overlap, for steps and other changes that no heal undoes, or with a limit that depends on the length of the run, such as "at most
  * one fencing" or "99 % available".
  */
-export function canRepeat({ schedule, expect, timing }: Scenario): boolean {
+export function canRepeat({ schedule, expect, waivers = [], timing }: Scenario): boolean {
   // No sample would include an outage during the watch.
   if (timing?.watchMs !== undefined) return false;
   const isOneByOne = schedule.slice(1).every(({ when }) => 'recoveredWithinMs' in when);
@@ -41,7 +41,9 @@ export function canRepeat({ schedule, expect, timing }: Scenario): boolean {
     ({ fault: { kind, settings } }) =>
       !isStep(kind) && !('services' in settings || 'hostname' in settings),
   );
-  return schedule.length > 0 && isOneByOne && isUndone && expect.every(holdsForAnyLength);
+  const amounts = waivers.map(({ measure, atMost = 0 }) => ({ measure, atMost }));
+  const isPerSample = [...expect, ...amounts].every(holdsForAnyLength);
+  return schedule.length > 0 && isOneByOne && isUndone && isPerSample;
 }
 
 /**

@@ -117,3 +117,12 @@ test('a fault with a time limit is compared, and one with `until` is expected to
     (limited.sampling[0]?.clusterMs ?? 0) + 5 * (one?.sampleMs ?? 0),
   );
 });
+
+test.each([
+  [{ measure: 'lost-writes' }, true],
+  [{ measure: 'rpo', atMost: 1_000 }, true],
+  [{ measure: 'lost-writes', atMost: 5 }, false],
+])('with a waiver of %j, one cluster takes many samples: %s', (waiver, repeats) => {
+  const waivers = [{ ...waiver, reason: 'We know.' }];
+  expect(planOf(scenario('a', [killed], { waivers })).sampling).toMatchObject([{ repeats }]);
+});

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Assertion } from '../../../core/history/format/assertion.ts';
+import type { Waiver } from '../../../core/history/format/waiver.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { at } from '../../../core/model/schedule.ts';
 import { all } from '../../../core/model/target.ts';
@@ -14,6 +15,7 @@ import { powerCycle } from '../../../scenario/faults/power/power-cycle.ts';
 import { kill } from '../../../scenario/faults/process/kill.ts';
 import { set } from '../../../scenario/workloads/set.ts';
 import { planRehearsals } from './project-rehearsal.ts';
+import { keptScenarios } from './project-scenarios.ts';
 
 function blackoutOf(
   settings: { readonly cache?: true },
@@ -42,6 +44,40 @@ test('only the baseline’s file makes a system a cache', () => {
   expect(planned(store, cache)).toMatchObject({ caches: [], filledByGate: ['kv'] });
   expect(planned(cache, store)).toMatchObject({ caches: ['kv'], filledByGate: [] });
 });
+
+const lost = { measure: 'lost-writes', on: 'set', atMost: 5, reason: 'We know.' };
+const waiving = (...waivers: Waiver[]): Scenario => ({ ...blackoutOf({}, [nothingLost]), waivers });
+
+test('the rehearsal gets the baseline’s waivers of obligations, and none of the candidate', () => {
+  const baseline = waiving(lost, { measure: 'longest-outage', reason: 'We know.' });
+  const candidate = waiving({ ...lost, atMost: 500 });
+  const [rehearsal] = planRehearsals(
+    { arms: [{ baseline, candidate }], baselines: [baseline] },
+    { fileOf: () => '', retired: [], isAccepted: () => false },
+  );
+  expect(rehearsal?.blackout.waivers).toEqual([{ ...lost, on: 'kv' }]);
+});
+
+const WAIVERS = 'scenarios.blackout.waivers';
+
+test.for<[string, Waiver[], string[]]>([
+  ['adds', [lost, { measure: 'two-primaries', reason: 'New.' }], [WAIVERS]],
+  ['widens', [{ ...lost, atMost: 500 }], [WAIVERS]],
+  ['rewords', [{ ...lost, reason: 'Other words.' }], []],
+  ['removes', [], []],
+])(
+  'a candidate that %s a waiver, with %j, needs the baseline’s test for %j',
+  ([, waivers, kept]) => {
+    const baseline = waiving(lost);
+    const { differences } = keptScenarios([baseline], {
+      candidates: [{ ...baseline, waivers }],
+      chosen: undefined,
+      folders: { baseline: '/', candidate: '/', checkout: undefined },
+      retired: [],
+    });
+    expect(differences.map(({ setting }) => setting)).toEqual(kept);
+  },
+);
 
 test('a cache has no lost writes to assert on', () => {
   expect(refusalOf(blackoutOf({ cache: true }, [nothingLost]))?.message).toBe(

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { isExcepted } from '../../../core/cluster/health-check.ts';
 import { CLIENTS } from '../../../core/cluster/network.ts';
 import { pathOf, serviceNameOf } from '../../../core/deployment/plan.ts';
+import { OF_PARTS, type Waiver } from '../../../core/history/format/waiver.ts';
 import type { Scenario } from '../../../core/model/scenario.ts';
 import { platformPlanOf } from '../../../core/model/topology.ts';
 import type { Workload } from '../../../core/model/workload.ts';
@@ -9,6 +10,7 @@ import { originOf } from '../../../core/schema/recipe.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { nothingLost } from '../../../judge/measures/assertions.ts';
+import { measures } from '../../../judge/measures/index.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
 import { refusalOf } from '../../../run/preflight/check-scenario.ts';
 import { workloads as recipes } from '../../../scenario/workloads/index.ts';
@@ -116,6 +118,7 @@ function blackoutOf(pair: ScenarioArms, { name, tests, retired }: OneRehearsal):
   const { topology, title, setup, mayStayUnhealthy = [] } = model;
   const { watchMs: _, ...timing } = model.timing ?? {};
   const excepted = [...mayStayUnhealthy, ...retired, ...exceptedInRehearsal(pair)];
+  const waivers = waiversOf(model);
   const loaded: Scenario = {
     name,
     title,
@@ -123,6 +126,7 @@ function blackoutOf(pair: ScenarioArms, { name, tests, retired }: OneRehearsal):
     workloads: loadOf(tests),
     ...(setup && { setup }),
     ...(excepted.length > 0 && { mayStayUnhealthy: excepted }),
+    ...(waivers.length > 0 && { waivers }),
     ...(model.timing && { timing }),
     schedule: [],
     expect: [],
@@ -134,6 +138,19 @@ function blackoutOf(pair: ScenarioArms, { name, tests, retired }: OneRehearsal):
   const expect = [...durable, { measure: 'nodes-down', atMost: 0 }];
   return { ...loaded, schedule: blackoutIn(model), expect };
 }
+
+/** The waivers of obligations. The rehearsal has its own limits on time, and its own names for workloads. */
+const waiversOf = ({ waivers = [], workloads }: Scenario): readonly Waiver[] =>
+  waivers
+    .filter((one) =>
+      measures.some(
+        ({ name, obligation, standsFor }) => name === one.measure && (obligation ?? standsFor),
+      ),
+    )
+    .map((one) => {
+      const on = workloads.find(({ name }) => name === one.on)?.system;
+      return on === undefined || OF_PARTS.includes(one.measure) ? one : { ...one, on };
+    });
 
 function dataOf(
   blackout: Scenario,

@@ -111,14 +111,19 @@ function keep(
   };
 }
 
-/** The parts of a scenario that differ, except its topology, and assertions that were only added. */
+/** The parts of a scenario that differ, except its topology, assertions that were only added, and waivers that were only removed. */
 function weakenedParts(old: Scenario, now: Scenario): readonly ChangedKey[] {
   const [before, after] = [old, now].map((one) => {
     const { name: _, title: __, topology: ___, ...test } = documentIn(one);
     return test;
   });
   const hasAll = old.expect.every((one) => now.expect.some((its) => isDeepStrictEqual(one, its)));
-  return changedKeys(before, after, 1).filter(({ path: [part] }) => !(part === 'expect' && hasAll));
+  const waivesNoMore = (now.waivers ?? []).every((one) =>
+    old.waivers?.some((its) => isDeepStrictEqual({ ...one, reason: its.reason }, its)),
+  );
+  return changedKeys(before, after, 1).filter(
+    ({ path: [part] }) => !(part === 'expect' && hasAll) && !(part === 'waivers' && waivesNoMore),
+  );
 }
 
 function documentIn(scenario: Scenario): ScenarioDocument {

@@ -16,7 +16,7 @@ import { blocksPass, type Comparison } from '../verdict/comparison.ts';
 import { nameOf } from '../verdict/groups.ts';
 import type { GateVerdict } from '../verdict/judgement.ts';
 import type { Rate } from '../verdict/rate.ts';
-import { gateConditions } from './conditions.ts';
+import { gateConditions, gateWaiverLines } from './conditions.ts';
 import {
   formatArm,
   formatArmRate,
@@ -78,6 +78,7 @@ function testedLines(report: GateReport): readonly string[] {
     ...syntaxLines(report.syntax),
     ...report.caveats.map((one) => `found in the files: ${formatCaveat(one)}`),
     ...gateConditions(report).map((line) => `conditions of ${line}`),
+    ...gateWaiverLines(report).map((line) => `waived in ${line}`),
     ...formatRepeatedPairs(report.setAside).map((text) => `repeated: ${text}`),
     ...report.surprises.map((one) => `slower than predicted: ${formatExceededPrediction(one)}`),
     ...missing.map(({ why }) => `missing evidence: ${why}`),

@@ -7,7 +7,7 @@ import { syntaxLines } from '../diff/syntax/result.ts';
 import { describeMargin } from '../plan/margin.ts';
 import { changedPhases } from '../plan/predicted-times.ts';
 import { nameOf } from '../verdict/groups.ts';
-import { gateConditions } from './conditions.ts';
+import { gateConditions, gateWaiverLines } from './conditions.ts';
 import { dotPlot } from './dot-plot.ts';
 import {
   formatArm,
@@ -50,7 +50,7 @@ function summary(report: GateReport): Html {
   return html`<header class="${kind}">
 <h1><b>${gateSymbols[kind]} ${kind}</b> ${candidate} against ${baseline}</h1>
 <p>${because}</p>${cause === '' ? undefined : html`<pre>${cause}</pre>`}
-${gateConditions(report).map((line) => html`<p>Conditions of ${line}</p>`)}${rehearsalLines(report).map((line) => html`<p>${line}</p>`)}${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
+${gateConditions(report).map((line) => html`<p>Conditions of ${line}</p>`)}${gateWaiverLines(report).map((line) => html`<p>Waived in ${line}</p>`)}${rehearsalLines(report).map((line) => html`<p>${line}</p>`)}${caveats.map((one) => html`<p><b>Found in the files:</b> ${formatCaveat(one)}</p>`)}
 <p><b>Next:</b> ${next}</p>
 ${kind === 'unknown' && unshown.length > 0 ? html`<ul>${unshown.map(({ why }) => html`<li>${why}</li>`)}</ul>` : undefined}
 ${baselineFailures.length > 0 ? html`<p>The baseline itself fails:</p><ul>${baselineFailures.map((text) => html`<li>${text}</li>`)}</ul>` : undefined}

@@ -7,7 +7,7 @@ import type { Comparison } from '../verdict/comparison.ts';
 import { smallestVisible } from '../verdict/conclude.ts';
 import type { GateVerdict } from '../verdict/judgement.ts';
 import type { GateTrial } from '../verdict/trial.ts';
-import { gateConditions } from './conditions.ts';
+import { gateConditions, gateWaivers } from './conditions.ts';
 import { causeLines, rehearsalValues } from './rehearsal.ts';
 import type { GateReport } from './report.ts';
 
@@ -27,6 +27,7 @@ export const gateExitCodes: Readonly<Record<GateVerdict, number>> = {
 /** A gate's report as JSON. Times are in ms. An unbounded end is null, never a number. */
 export function gateJson(report: GateReport) {
   const { judgement, plan, trials } = report;
+  const waivers = gateWaivers(report);
   return gateNames.toStored({
     format: 'blackstart-gate',
     version: GATE_VERSION,
@@ -52,6 +53,7 @@ export function gateJson(report: GateReport) {
       expectedMs: expectedMs(plan),
     },
     ...(report.judgement.kind === 'pass' && { conditions: gateConditions(report) }),
+    ...(waivers.length > 0 && { waivers }),
     ...(plan.rollouts && { rollouts: rehearsalValues(report) }),
     endedBy: report.endedBy,
     pairs: judgement.pairs,

@@ -7,7 +7,7 @@ import { describeMargin } from '../plan/margin.ts';
 import { changedPhases } from '../plan/predicted-times.ts';
 import type { Comparison } from '../verdict/comparison.ts';
 import { nameOf } from '../verdict/groups.ts';
-import { gateConditions } from './conditions.ts';
+import { gateConditions, gateWaiverLines } from './conditions.ts';
 import {
   formatArm,
   formatArmRate,
@@ -48,6 +48,7 @@ export function gateMarkdown(report: GateReport): string {
       causeLines(report).map((line) => line.trim()),
     ),
     ...listed('Conditions', gateConditions(report)),
+    ...listed('Waivers', gateWaiverLines(report)),
     ...listed('Applied to the running baseline', rehearsalLines(report)),
     ...listed('Found in the files', report.caveats.map(formatCaveat)),
     ...listed('The baseline itself fails', judgement.baselineFailures),

@@ -32,7 +32,9 @@ export function baselineStore(folder: string): BaselineStore {
     },
     write: (setUp, samples) => {
       if (samples.length === 0) return rmSync(pathOf(setUp), { force: true });
-      const json = JSON.stringify(maskValue(gateNames.toStored(samples)));
+      // Only valid samples are stored, and JSON cannot hold the infinite amounts of their gaps.
+      const plain = samples.map(({ gaps: _, ...one }) => one);
+      const json = JSON.stringify(maskValue(gateNames.toStored(plain)));
       writeReportFile(pathOf(setUp), `${JSON.stringify(digestOf(json))}\n${json}\n`);
     },
   };
@@ -40,7 +42,7 @@ export function baselineStore(folder: string): BaselineStore {
 
 /**
  * A digest of everything that a sample depends on: the host, the images, the files, the load, and
- * the fault with its limits. The files' folders are left out, because each gate has its own.
+ * the fault with its limits and waivers. The files' folders are left out, because each gate has its own.
  */
 export function setUpOf(header: Header, fault: unknown): string {
   const { configuration: _withFolders, ...versions } = header.versions;
@@ -49,7 +51,8 @@ export function setUpOf(header: Header, fault: unknown): string {
   );
   const { workloads, stabilityMs, observeEveryMs } = header;
   const timing = [stabilityMs, observeEveryMs];
-  return digestOf(JSON.stringify([cpus()[0]?.model, versions, settings, workloads, timing, fault]));
+  const parts = [cpus()[0]?.model, versions, settings, workloads, timing, fault];
+  return digestOf(JSON.stringify([...parts, ...(header.waivers ?? [])]));
 }
 
 const digestOf = (text: string): string =>

@@ -8,6 +8,7 @@ import type { GatePlan } from '../plan/plan.ts';
 import { DEFAULT_BUDGET_MS, UNLIMITED_PAIRS } from '../plan/plan.ts';
 import { formatArm } from '../report/format.ts';
 import { showProgress } from '../report/progress.ts';
+import { CONFINED, NO_PDU } from '../testing/literal-samples.ts';
 import {
   type Cost,
   figure,
@@ -70,9 +71,9 @@ test.for<readonly [Partial<Cost>, RegExp]>([
   [{ rtoMs: 15_000 }, /^unknown: .*rises.*but there is no PDU$/],
   [{ rtoMs: 60_000, notRecovered: 'unclean' }, /^unknown: .*but there is no PDU$/],
   [{ rtoMs: 60_000, notRecovered: 'unclean', lost: 9 }, /^fail: .*writes are lost/],
-  [{ lost: 9, runGap: 'diskless SBD' }, /^unknown: .*but diskless SBD$/],
+  [{ lost: 9, gaps: [CONFINED] }, /^unknown: .*but it was confined$/],
 ])('a fence device that cannot work in a run explains downtime: %j', async ([cost, words]) => {
-  const a = [failover({ runGap: 'there is no PDU', ...cost })];
+  const a = [failover({ gaps: [NO_PDU], ...cost })];
   const { judgement, samplesOf } = await gate({ scenarios: { a } });
   expect(`${judgement.kind}: ${judgement.because}`).toMatch(words);
   expect(samplesOf('candidate')[0]).toBeLessThan(7);

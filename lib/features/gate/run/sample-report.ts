@@ -1,7 +1,10 @@
 import { historyOf } from '../../../core/history/event-log.ts';
 import type { Header } from '../../../core/history/format/header.ts';
 import type { HistoryEvent } from '../../../core/history/history.ts';
-import { type Report, reportOf } from '../../../core/verdict/report.ts';
+import type { Gap } from '../../../core/verdict/gap.ts';
+import { gapsOf } from '../../../core/verdict/gaps/of-run.ts';
+import { judge } from '../../../core/verdict/judge.ts';
+import type { Report } from '../../../core/verdict/report.ts';
 import { measures } from '../../../judge/measures/index.ts';
 import { recoveryMeasures } from '../plan/repetition.ts';
 
@@ -12,24 +15,25 @@ export const LIVE_MEASURES: readonly string[] = [...recoveryMeasures, 'two-prima
  * Judges the events since the last recovery as a run with one fault. An unproven fault or a briefly
  * slow host then invalidates one sample, not the whole run.
  *
- * @param runGap that of the run, which only the events of its first sample have
+ * @param causes the gaps of the run, which only the events of its first sample have
  */
 export function sampleReport(
   header: Header,
   events: readonly HistoryEvent[],
-  runGap?: string,
+  causes: readonly Gap[] = [],
 ): Report {
   const now = events.reduce((latest, { t }) => Math.max(latest, t), 0);
   const history = historyOf({ ...header, expect: header.expect.filter(isLive) }, [
-    ...(runGap ? [{ t: 0, type: 'phase', phase: 'form', fencingGap: runGap } as const] : []),
     { t: events[0]?.t ?? 0, type: 'steadiness', steady: true, detail: 'recovered' },
     ...withWholeOperations(events, header, now).map(asFirstFault),
     { t: now, type: 'end', outcome: 'complete' },
   ]);
-  return reportOf(
+  const live = measures.filter(({ name }) => LIVE_MEASURES.includes(name));
+  return {
     history,
-    measures.filter(({ name }) => LIVE_MEASURES.includes(name)),
-  );
+    measurements: live.map((measure) => ({ measure, findings: measure.of(history) })),
+    verdict: judge({ history, measures: live, gaps: [...causes, ...gapsOf(history)] }),
+  };
 }
 
 const isLive = ({ measure }: Header['expect'][number]): boolean => LIVE_MEASURES.includes(measure);

@@ -138,7 +138,12 @@ function attribute(
       ],
       assertions: assertions
         .filter((assertion) => isSame(assertion, loss))
-        .map((assertion) => ({ ...assertion, because, verdict: value > 0 ? 'fail' : 'pass' })),
+        // One that holds for the whole run, by a waiver, holds for each sample.
+        .map((assertion) =>
+          assertion.verdict === 'pass'
+            ? assertion
+            : { ...assertion, because, verdict: value > 0 ? 'fail' : 'pass' },
+        ),
     };
   };
 }

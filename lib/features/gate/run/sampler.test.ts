@@ -63,11 +63,23 @@ test('one cluster gives many samples, and is read and restarted once', async () 
   expect([report.verdict.kind, report.verdict.judgements.length]).toEqual(['pass', 4 + 1]);
 });
 
+test('a waived loss fails no sample', async () => {
+  const waivers = [{ measure: 'lost-writes', reason: 'We know.' }];
+  const { trial } = await sampled([0, 0], { dials: { replication: 'late' }, waivers });
+  expect(valuesOf(trial.samples, 'lost-writes')).not.toContain(0);
+  const results = trial.samples.flatMap(({ assertions }) => assertions);
+  expect(results.map(({ verdict }) => verdict)).toEqual(['pass', 'pass', 'pass', 'pass']);
+});
+
 test('every sample knows of a fence device that cannot work in a run', async () => {
   const options = { dials: { electionMs: 4_000 }, fencingGap: async () => 'no PDU' };
   const { trial } = await sampled([0, 0], options);
-  const one = { runGap: 'no PDU', assertions: [{ verdict: 'unknown' }, { verdict: 'pass' }] };
-  expect(trial).toMatchObject({ runGap: 'no PDU', samples: [one, one] });
+  const gaps = [{ code: 'cannot-fence', because: 'no PDU' }];
+  const one = {
+    gaps,
+    assertions: [{ verdict: 'unknown', gap: 'cannot-fence' }, { verdict: 'pass' }],
+  };
+  expect(trial).toMatchObject({ gaps, samples: [one, one] });
 });
 
 test.each(['rto.all', 'rto.redundancy'])(

@@ -14,7 +14,7 @@ import { awaitHealthy, type Health, healthyForMs } from '../../../run/phases/hea
 import { faultsAndSteps } from '../../../scenario/faults/index.ts';
 import { limitsOf, runAssertions } from '../plan/repetition.ts';
 import { aboutFault, resultsIn, type Sample } from '../verdict/outcome.ts';
-import { runGapIn } from '../verdict/run-gap.ts';
+import { causesIn } from '../verdict/run-gap.ts';
 import type { TrialKey } from '../verdict/trial.ts';
 import { setUpOf } from './baseline-store.ts';
 import { injectionTimeOf } from './injection-time.ts';
@@ -60,8 +60,7 @@ export function samplerOf(scenario: Scenario, { key, control, timersOf }: Sample
 
   const sampleOf = (request: SampleRequest, { steady, detail }: Health): Sample => {
     if (header === undefined) throw new RangeError('the run is not watched');
-    const report = sampleReport(header, recent.splice(0), taken[0]?.sample.runGap);
-    const runGap = runGapIn(report.verdict);
+    const report = sampleReport(header, recent.splice(0), causesIn(taken[0]?.sample ?? {}));
     const limits = limitsOf(scenario, request.fault);
     const limited = limits.map(({ measure }) => measure);
     return {
@@ -72,7 +71,7 @@ export function samplerOf(scenario: Scenario, { key, control, timersOf }: Sample
       isFirst: !taken.some(({ sample }) => sample.fault === request.fault),
       isProven: report.verdict.inconclusiveReasons.length === 0,
       ...(idleTargetsIn(report.history).length > 0 && { isTargetIdle: true }),
-      ...(runGap && { runGap }),
+      gaps: report.verdict.gaps,
       notRecovered: steady ? undefined : detail,
       heldUp: slowHostEffectIn(report, limited),
       setUp: setUpOf(header, [request.fault, scenario.schedule[request.fault], limits]),

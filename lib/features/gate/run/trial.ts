@@ -1,18 +1,14 @@
 import { entryName } from '../../../core/model/step.ts';
-import { bypassedNodes } from '../../../core/verdict/bypassed-nodes.ts';
 import { describeDown, downNodesIn } from '../../../core/verdict/down-nodes.ts';
 import { aimsIn } from '../../../core/verdict/fault-reach.ts';
 import { refusedLoadIn } from '../../../core/verdict/gaps/of-run.ts';
-import { ownCauseIn } from '../../../core/verdict/gaps/other-causes.ts';
 import { busyHostIn } from '../../../core/verdict/host-overload.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import { describeUnhealthy, unhealthyPartsIn } from '../../../core/verdict/unhealthy.ts';
-import { untriedOwnersIn } from '../../../judge/measures/recovery/missed-load.ts';
 import { conditionsOf } from '../../../report/facts/conditions.ts';
 import { reportedSettings } from '../../../report/facts/ignored-settings.ts';
 import { comparedTimes } from '../plan/repetition.ts';
 import { type AssertionResult, filterResults, resultsIn } from '../verdict/outcome.ts';
-import { confinementIn, runGapIn } from '../verdict/run-gap.ts';
 import type { GateTrial, TrialKey } from '../verdict/trial.ts';
 import { aftermathOf } from './rehearsal/aftermath.ts';
 import { rehearsalFactsOf } from './rehearsal/facts.ts';
@@ -35,26 +31,16 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
   };
   const injected = new Set(history.events.of('injected').map(({ index }) => index));
   const { scenario, arm, pair } = key;
-  const gap = verdict.gaps.find(({ code }) =>
-    ['own-limit', 'rate-not-kept', 'recovered-without-load', 'late-outage'].includes(code),
-  );
-  const [bypassed] = bypassedNodes(history).values();
-  const runGap = runGapIn(verdict);
+  const { gaps, waivers } = verdict;
   const idle = aimsIn(history).flatMap((aim) => (aim.carriedLoad ? [] : aim.fault.injection.index));
   return {
     ...key,
     folder,
     heldUp,
     onSlowHost,
-    bypassed,
-    confinement: confinementIn(verdict),
-    ...(runGap && { runGap }),
-    ...(gap && { loadGap: `${gap.because}. ${gap.next}` }),
+    gaps,
+    ...(waivers && { waivers }),
     ...(injected.size > 0 && { conditions: conditionsOf(history) }),
-    untried:
-      [...untriedOwnersIn(history).values()][0] ??
-      verdict.gaps.find(({ code }) => code === 'condition')?.because,
-    ownCause: ownCauseIn(verdict.judgements, history),
     ...playbookEffectsIn(report),
     ...(history.header.schedule[0]?.fault === 'apply' && { rehearsal: rehearsalFactsOf(report) }),
     ...aftermathOf(report),
@@ -75,7 +61,7 @@ export function gateTrialOf(report: Report, key: TrialKey, folder?: string): Gat
       pair,
       fault,
       heldUp,
-      ...(runGap && { runGap }),
+      gaps,
       run: pair,
       isFirst: true,
       isProven: verdict.inconclusiveReasons.length === 0,
@@ -143,7 +129,7 @@ export const brokenTrial = (
  * or its healing is not proven, or if AppArmor may be the cause.
  */
 export function notRecoveredIn({ history, verdict }: Report): string | undefined {
-  if (confinementIn(verdict) !== undefined) return;
+  if (verdict.gaps.some(({ code }) => code === 'confined')) return;
   const { events } = history;
   const proofs = [...events.of('injected'), ...events.of('healed')].flatMap((one) => one.proofs);
   if (proofs.some(({ holds, alreadyDown }) => !holds && alreadyDown !== true)) return;
@@ -160,6 +146,9 @@ export function notRecoveredIn({ history, verdict }: Report): string | undefined
         ? []
         : `before ${entryName(history.header.schedule[index]?.fault ?? '', index)}: ${detail}`,
     );
-  const unhealthy = unhealthyPartsIn(history).filter(({ isAllowed }) => !isAllowed);
+  // A waiver that gives a number covers parts that it does not name.
+  const isWaived =
+    !isDown && verdict.waivers?.some(({ measure, on }) => measure === 'unhealthy' && !on);
+  const unhealthy = unhealthyPartsIn(history).filter(({ isAllowed }) => !isAllowed && !isWaived);
   return [...down, ...unwell, ...unhealthy.map(describeUnhealthy)][0];
 }

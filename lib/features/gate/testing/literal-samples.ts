@@ -1,3 +1,4 @@
+import { ANY_AMOUNT, type Gap } from '../../../core/verdict/gap.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import { judgeGate } from '../verdict/judge.ts';
@@ -27,6 +28,20 @@ export const GOOD: readonly LiteralRun[] = times(4, {});
 export const recoversIn = (ms: number, limitMs = 20_000): LiteralRun => ({
   sample: figure('rto.all', 0, ms, limitMs),
 });
+
+/** A gap that may explain any failure, and one that may explain only times. */
+export const CONFINED: Gap = {
+  code: 'confined',
+  because: 'it was confined',
+  mayHide: 0,
+  mayCause: ANY_AMOUNT,
+};
+export const NO_PDU: Gap = {
+  ...CONFINED,
+  code: 'cannot-fence',
+  because: 'there is no PDU',
+  scope: { measures: 'timing' },
+};
 
 /** These results, if their evidence were missing. */
 export const unmeasured = ({ assertions, findings }: Results): Results => ({

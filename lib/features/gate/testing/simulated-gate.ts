@@ -15,7 +15,7 @@ export interface SimulatedFault extends Pick<PlannedFault, 'risk' | 'isSoak'> {
 }
 
 export interface Cost
-  extends Partial<Pick<Sample, 'isProven' | 'notRecovered' | 'heldUp' | 'setUp' | 'runGap'>> {
+  extends Partial<Pick<Sample, 'isProven' | 'notRecovered' | 'heldUp' | 'setUp' | 'gaps'>> {
   readonly rtoMs: number;
   readonly redundancyMs?: number;
   readonly lost?: number;

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { EventOf, HistoryEvent } from '../../../core/history/history.ts';
+import { inconclusive } from '../../../core/verdict/gap.ts';
 import { reportOf } from '../../../core/verdict/report.ts';
 import { rto } from '../../../judge/measures/assertions.ts';
 import { measures } from '../../../judge/measures/index.ts';
@@ -103,16 +104,24 @@ describe('a load that is served while every node is off', () => {
 describe('a target without load', () => {
   const idle = { serving: ['b'], downMs: 0 };
 
-  test('is named in the verdict', () => {
-    expect(run(idle).verdict.because).toMatch(/shows no failover of toy: a carried no load/);
-    expect(gate(idle, idle).because).toContain('hit no node that carried load');
+  test('is no pass, and its scenario ends', () => {
+    const because = expect.stringContaining('shows no failover of toy: a carried no load');
+    expect(run(idle).verdict).toMatchObject({ kind: 'unknown', because });
+    expect(gate(idle, idle)).toMatchObject({ kind: 'unknown', because, needs: [] });
+    expect(gate({}, idle)).toMatchObject({ kind: 'unknown', because, needs: [] });
   });
 
-  test('is no improvement over a baseline whose target had load', () => {
-    expect(gate({}, idle)).toMatchObject({
-      kind: 'unknown',
-      because: expect.stringContaining('none under the candidate'),
-    });
+  test('needs another cluster, and one that hits the load is enough', () => {
+    const judged = (...runs: Run[]) => {
+      const trials = runs.flatMap((one, pair) =>
+        (['baseline', 'candidate'] as const).map((arm) =>
+          gateTrialOf(run(one), { scenario: 'a', arm, pair, seed: pair }),
+        ),
+      );
+      return judgeGate({ plan: planOf({ a: 1 }), trials });
+    };
+    expect(judged(idle).needs).toContainEqual(expect.objectContaining({ takes: 'new cluster' }));
+    expect(judged(idle, idle, idle, { downMs: 0 }).kind).toBe('pass');
   });
 });
 
@@ -146,7 +155,7 @@ describe('a recovery after the end of the fault', () => {
   });
 });
 
-test('a failed gate names the other possible cause that its runs name', () => {
+test('a failed run gives the gate the other possible cause that it names', () => {
   const down = { machine: 'a', service: 'db', state: 'exited' as const, sinceMs: 1, lastLines: [] };
   const history = literalHistory([
     { t: 0, type: 'steadiness', steady: true, detail: '' },
@@ -156,23 +165,14 @@ test('a failed gate names the other possible cause that its runs name', () => {
     { t: 21_000, type: 'end', outcome: 'complete' },
   ]);
   const key = { scenario: 'a', arm: 'candidate', pair: 0, seed: 1 } as const;
-  const { ownCause, unrecovered } = gateTrialOf(reportOf(history, measures), key);
-  expect(gateOf(GOOD, times(4, { ownCause, unrecovered }))).toMatchObject({
-    kind: 'fail',
-    because: expect.stringMatching(/a\/db is down.*may be the cause: no udev$/),
-  });
+  const { cause, likelyCause } = gateTrialOf(reportOf(history, measures), key);
+  const text = 'The run itself may be the cause: no udev';
+  expect([cause?.[0], likelyCause?.[0]?.text]).toEqual([text, text]);
 });
 
 describe('a scenario that cannot show a regression', () => {
-  const bypassing = { bypassed: 'it was served' };
+  const bypassing = { gaps: [inconclusive('bypassed', 'it was served')] };
   const idle = { sample: { isTargetIdle: true } } as const;
-
-  test('in every shard may pass, and the verdict says so', () => {
-    expect(gateOf(GOOD, times(4, { untried: 'only a part was tried' }))).toMatchObject({
-      kind: 'pass',
-      because: expect.stringContaining('only a part was tried'),
-    });
-  });
 
   test('hides no failure and no error', () => {
     expect(gateOf(GOOD, times(4, { ...bypassing, ...recoversIn(10_000) })).kind).toBe('fail');
@@ -200,10 +200,7 @@ describe('a scenario that cannot show a regression', () => {
   test('is one whose target never has load, and only under the candidate', () => {
     const [never, once] = [times(4, idle), [{}, idle, idle, idle]];
     expect(gateOf(once, never).kind).toBe('unknown');
-    expect(gateOf(never, never)).toMatchObject({
-      kind: 'pass',
-      because: expect.stringMatching(/show no failover: a, fault 1$/),
-    });
+    expect(gateOf(never, never).kind).toBe('pass');
     expect(gateOf(GOOD, once).because).toBe(gateOf(GOOD, GOOD).because);
   });
 

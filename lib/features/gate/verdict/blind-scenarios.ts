@@ -3,6 +3,7 @@ import { labelOf } from './assertions.ts';
 import { blocksPass, type Comparison } from './comparison.ts';
 import { type Group, nameOf, ofArm } from './groups.ts';
 import type { GateJudgement } from './judgement.ts';
+import { missedLoadIn } from './missing-evidence.ts';
 import type { GateTrial } from './trial.ts';
 import { showsRecovery } from './unrecovered-runs.ts';
 
@@ -23,7 +24,9 @@ export function withBlindScenarios(
   if (judgement.kind === 'fail' || judgement.kind === 'error') return judgement;
   const all = [
     ...groups.flatMap(bypassed),
+    ...groups.flatMap(neverHitsLoad),
     ...groups.flatMap(missesLoad),
+    ...groups.flatMap(keepsNothing),
     ...judgement.comparisons.filter(blocksPass).flatMap(twoLowerBounds),
   ];
   const [first] = all;
@@ -42,11 +45,46 @@ export function withBlindScenarios(
 
 function bypassed(group: Group): readonly Blind[] {
   if (group.fault !== undefined) return [];
-  const run = group.outcomes.find((one) => one.bypassed !== undefined);
-  if (run === undefined) return [];
-  const because = `${group.scenario}, under the ${run.arm}: ${run.bypassed}`;
+  const [because] = group.outcomes.flatMap(({ arm, gaps = [] }) =>
+    gaps
+      .filter(({ code }) => code === 'bypassed')
+      .map((gap) => `${group.scenario}, under the ${arm}: ${gap.because}`),
+  );
+  if (because === undefined) return [];
   const next = 'Check the addresses that the client and the proxy connect to.';
   return [{ scenario: group.scenario, fault: undefined, because, next }];
+}
+
+/** A random target, or a cluster that got only some of the faults, may miss the load by chance. */
+function neverHitsLoad(group: Group): readonly Blind[] {
+  if (group.fault !== undefined) return [];
+  const { scenario, planned, outcomes } = group;
+  const missed = missedLoadIn(outcomes);
+  const whole = ofArm(outcomes, 'candidate').filter(({ samples }) =>
+    planned.faults.every(({ index }) => samples.some(({ fault }) => fault === index)),
+  );
+  if (missed === undefined || whole.length < MIN_SAMPLES) return [];
+  return [
+    { scenario, fault: undefined, because: `${scenario}: ${missed.because}`, next: NEXT_AIM },
+  ];
+}
+
+const NEXT_AIM = 'Target the node that carries the load: { role: serving, of: <system> }.';
+
+/** No candidate can lose more than a baseline that keeps nothing. Old data that survives says nothing about new writes. */
+function keepsNothing(group: Group): readonly Blind[] {
+  if (group.fault !== undefined) return [];
+  const { scenario, outcomes } = group;
+  const lostBy = (arm: 'baseline' | 'candidate') =>
+    ofArm(outcomes, arm)
+      .flatMap(({ samples, totalLosses = [] }) => (samples.length > 0 ? totalLosses : []))
+      .flatMap(({ workload, isWaived }) => (isWaived ? [] : workload));
+  const workload = lostBy('baseline').find((one) => lostBy('candidate').includes(one));
+  if (workload === undefined) return [];
+  const because = `${scenario}: the baseline keeps none of the earlier writes of ${workload}, so the comparison of lost writes could not have failed`;
+  const next =
+    'Make the baseline keep its writes. If it need not, declare a cache there, or waive `lost-writes` without an amount.';
+  return [{ scenario, fault: undefined, because, next }];
 }
 
 /** The change has moved the load to another node, so the candidate's samples test less. */
@@ -59,8 +97,7 @@ function missesLoad(group: Group): readonly Blind[] {
   // Both arms have the same seeds, so a random choice of the target does not explain this.
   if (!isEnough || !before.includes(false) || after.includes(false)) return [];
   const because = `${nameOf(group)}: its target carried load under the baseline and none under the candidate, so no failover of the candidate was tested`;
-  const next = 'Target the node that carries the load: { role: serving, of: <system> }.';
-  return [{ scenario: group.scenario, fault: group.fault.index, because, next }];
+  return [{ scenario: group.scenario, fault: group.fault.index, because, next: NEXT_AIM }];
 }
 
 function twoLowerBounds(comparison: Comparison): readonly Blind[] {
@@ -78,28 +115,6 @@ function twoLowerBounds(comparison: Comparison): readonly Blind[] {
     'Make the fault last longer than the failover takes. With `until: served`, it ends as soon as clients are served.';
   return [{ scenario, fault: fault?.index, because, next }];
 }
-
-/** For a pass: the faults that never hit a node with load, as a sentence; undefined if there are none. */
-export function idleFaults(groups: readonly Group[]): string | undefined {
-  const idle = groups.filter((group) => {
-    const own = group.fault === undefined ? [] : ofArm(group.outcomes, 'candidate');
-    return own.length > 0 && own.every(({ isTargetIdle }) => isTargetIdle === true);
-  });
-  if (idle.length === 0) return undefined;
-  return `These faults hit no node that carried load, and show no failover: ${idle.map(nameOf).join('; ')}`;
-}
-
-/** For a pass: one sentence for each scenario in which no run of the candidate has tried every shard or address. */
-export const partlyTried = (groups: readonly Group[]): readonly string[] =>
-  groups.flatMap((group) => {
-    const gaps =
-      group.fault === undefined
-        ? ofArm(group.outcomes, 'candidate').map(({ untried }) => untried)
-        : [];
-    return gaps.length === 0 || gaps.includes(undefined)
-      ? []
-      : `In the last run of ${group.scenario}, ${gaps.at(-1)}`;
-  });
 
 /**
  * Handles a baseline that fails to recover in every run of a scenario. More runs would give no time

@@ -34,6 +34,7 @@ function reportWith(faults: number, { waitsMs, losesMs }: Server) {
     times.some((t) => due < t && due >= t - losesMs) ? [] : id,
   );
   const history = literalHistory([
+    { t: 0, type: 'steadiness', steady: true, detail: '' },
     ...times.flatMap((t, index): HistoryEvent[] => [
       { t: t - 100, type: 'steadiness', index, steady: true, detail: '' },
       faultAt(t, index),

@@ -1,10 +1,5 @@
 import type { GatePlan } from '../plan/plan.ts';
-import {
-  idleFaults,
-  partlyTried,
-  withBlindScenarios,
-  withUnrecoveredBaseline,
-} from './blind-scenarios.ts';
+import { withBlindScenarios, withUnrecoveredBaseline } from './blind-scenarios.ts';
 import { comparableRuns } from './comparable.ts';
 import { blocksPass, type Comparison, compare } from './comparison.ts';
 import { conclude, type Found } from './conclude.ts';
@@ -21,7 +16,6 @@ import { regressionsIn, takesOf } from './regressions.ts';
 import { isRollout, rolloutResults, withRollouts } from './rehearsal/results.ts';
 import { allowingRunGaps } from './run-gap.ts';
 import { comparedSeries, countedSeries, uncomparedRedundancy } from './series.ts';
-import { withTotalLosses } from './total-losses.ts';
 import type { GateTrial } from './trial.ts';
 import { unrecoveredRuns } from './unrecovered-runs.ts';
 import { violationsOfBaseline } from './violations.ts';
@@ -41,27 +35,8 @@ export function judgeGate({ plan, trials, live = [], provisioned }: GateRuns): G
   const ofSamples = allowingRunGaps({ trials: sampled, live }, (runs) =>
     judgeSamples({ plan, ...runs }),
   );
-  const judgement = withRollouts(
-    withTotalLosses(unlessConfined(ofSamples, sampled), plan, sampled),
-    rolloutResults(plan, trials),
-  );
-  return withUnusedParts(withOwnCause(judgement), { plan, trials, provisioned });
-}
-
-/** A failure names the other possible cause that its runs name. */
-function withOwnCause(judgement: GateJudgement): GateJudgement {
-  const { kind, because, evidence } = judgement;
-  const cause = evidence.find(({ trial }) => trial.ownCause)?.trial.ownCause;
-  if (kind !== 'fail' || cause === undefined || because.includes(cause)) return judgement;
-  return { ...judgement, because: `${because}. The run itself may be the cause: ${cause}` };
-}
-
-/** As in a single run, a profile of the host may have caused any failure. */
-function unlessConfined(judgement: GateJudgement, trials: readonly GateTrial[]): GateJudgement {
-  const { confinement } = trials.find((one) => one.arm === 'candidate' && one.confinement) ?? {};
-  if (judgement.kind !== 'fail' || confinement === undefined) return judgement;
-  const because = `${judgement.because}, but ${confinement}`;
-  return { ...judgement, kind: 'unknown', because, next: 'Run `blackstart doctor`.' };
+  const judgement = withRollouts(ofSamples, rolloutResults(plan, trials));
+  return withUnusedParts(judgement, { plan, trials, provisioned });
 }
 
 function judgeSamples({ plan, trials, live = [] }: GateRuns): GateJudgement {
@@ -79,13 +54,11 @@ function judgeSamples({ plan, trials, live = [] }: GateRuns): GateJudgement {
   const isRead = live.length === 0 || conclusion.kind !== 'pass';
   const sampled = { ...found, ...conclusion, isSure: isSure && isRead, needs: isSure ? [] : needs };
   const judgement = withUnrecoveredBaseline(withBlindScenarios(sampled, groups), trials);
-  const idle = judgement.kind === 'pass' ? idleFaults(groups) : undefined;
   const sentences = [
     judgement.because,
     whatStayedDown(judgement, trials) ?? [],
     candidateLoss(judgement) ?? [],
-    idle ?? [],
-    judgement.kind === 'pass' ? [...partlyTried(groups), ...uncomparedRedundancy(groups)] : [],
+    judgement.kind === 'pass' ? uncomparedRedundancy(groups) : [],
     losses ?? [],
   ].flat();
   return { ...judgement, because: sentences.join('. ') };

@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { inconclusive } from '../../../core/verdict/gap.ts';
 import {
   GOOD,
   gateOf,
   type LiteralRun,
+  NO_PDU,
   planOf,
   times,
   trialsOf,
@@ -100,17 +102,16 @@ test('a scenario without faults needs three runs of the candidate that pass', ()
 });
 
 test('a candidate needs one run without a gap in its load', () => {
-  const lagging = times<LiteralRun>(4, { loadGap: 'it lagged' });
+  const lagging = times<LiteralRun>(4, { gaps: [inconclusive('rate-not-kept', 'it lagged')] });
   expect(gateOf(GOOD, lagging).kind).toBe('unknown');
   expect(gateOf(GOOD, lagging.with(0, {})).kind).toBe('pass');
 });
 
-const runGap = 'there is no PDU';
 const { assertions } = figure('rto.any', 0, 5_000, 20_000);
 const excused = assertions.map((one) => ({
   ...one,
   verdict: 'unknown' as const,
-  because: `late, but ${runGap}`,
+  gap: NO_PDU.code,
 }));
 
 test.for<[string, LiteralRun, string]>([
@@ -118,6 +119,6 @@ test.for<[string, LiteralRun, string]>([
   ['stayed down', { unrecovered: 'db is down' }, 'unknown'],
   ['exceeded one limit', { assertions: [...assertions, ...excused] }, 'unknown'],
 ])('good samples, and a candidate that lacked a fence device and %s', ([, run, kind]) => {
-  const trials = trialsOf([], [{ ...run, runGap }]);
+  const trials = trialsOf([], [{ ...run, gaps: [NO_PDU] }]);
   expect(allowingRunGaps({ trials, live: [] }, () => gateOf(GOOD, GOOD)).kind).toBe(kind);
 });

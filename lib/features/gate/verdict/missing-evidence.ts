@@ -1,5 +1,6 @@
+import { rulesOutPass } from '../../../core/verdict/gap.ts';
 import { MIN_SAMPLES, type PlannedScenario, samplesToHold } from '../plan/plan.ts';
-import { assertionIn, keyOf, subjectPrefix } from './assertions.ts';
+import { assertionIn, isSame, keyOf, subjectPrefix } from './assertions.ts';
 import { type Group, nameOf, ofArm, paired } from './groups.ts';
 import type { AssertionResult, Outcome, Sample } from './outcome.ts';
 import type { Need } from './regressions.ts';
@@ -66,7 +67,11 @@ export function missingEvidenceIn(
   const seen = proven.map((sample) => [sample, ...runOf(sample)]);
   const excused = [...violationsOfBaseline(group.outcomes), ...violationsOfBaseline(runs)];
   const assertions = new Map(
-    seen.flat().flatMap((one) => one.assertions.map((assertion) => [keyOf(assertion), assertion])),
+    seen
+      .flat()
+      .flatMap((one) => one.assertions)
+      .filter((assertion) => !isAboutAim(assertion))
+      .map((assertion) => [keyOf(assertion), assertion]),
   );
   return [...assertions.values()].flatMap((assertion) => {
     const results = seen.map((both) => both.flatMap((one) => assertionIn(one, assertion) ?? [])[0]);
@@ -92,13 +97,28 @@ function whyRunsFallShort(
 ): string | undefined {
   const unrecovered = unrecoveredRuns(runs);
   if (unrecovered !== undefined) return `may be worse: ${unrecovered.words}`;
-  const gaps = ofArm(runs, 'candidate').map(({ loadGap }) => loadGap);
-  if (gaps.length > 0 && !gaps.includes(undefined)) return `is inconclusive: ${gaps[0]}`;
+  const gaps = ofArm(runs, 'candidate').map((run) => run.gaps?.find(rulesOutPass));
+  const [gap] = gaps.includes(undefined) ? [] : gaps;
+  if (gap !== undefined) return `is inconclusive: ${gap.because}${gap.next ? `. ${gap.next}` : ''}`;
+  const missed = missedLoadIn(runs);
+  if (missed !== undefined) return `is inconclusive: ${missed.because}`;
   if (faults.length > 0) return undefined;
   const passed = ofArm(runs, 'candidate').filter(({ verdict }) => verdict === 'pass').length;
   return passed < MIN_SAMPLES
     ? `passed ${passed} times, but at least ${MIN_SAMPLES} passes are needed`
     : undefined;
+}
+
+const isAboutAim = ({ measure }: AssertionResult): boolean => measure.name === 'missed-load';
+
+/** The faults of a scenario hit the load together, so one run of the candidate that shows it is enough. */
+export function missedLoadIn(runs: readonly GateTrial[]): AssertionResult | undefined {
+  const own = ofArm(runs, 'candidate');
+  const shown = own.flatMap(({ findings }) => findings).filter(({ span }) => span !== undefined);
+  return own
+    .flatMap(({ assertions }) => assertions)
+    .filter((one) => isAboutAim(one) && one.verdict !== 'pass')
+    .findLast((one) => !shown.some((found) => isSame(found, one)));
 }
 
 const samplesOf = ({ length }: readonly Sample[]): string =>

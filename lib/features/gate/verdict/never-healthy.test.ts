@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { gateOf, type LiteralRun, times } from '../testing/literal-samples.ts';
+import { CONFINED, gateOf, type LiteralRun, times } from '../testing/literal-samples.ts';
 
 const good: LiteralRun = { health: { 'a/exporter': null } };
 const absent: LiteralRun = { health: {} };
@@ -28,10 +28,19 @@ test('a service that is retired, new, or only slow to start passes', () => {
   expect(gateOf(times(4, good), [failing, good, good, good]).kind).toBe('pass');
 });
 
+test('a waived service fails if only the candidate leaves it down, and always', () => {
+  const ailing = times<LiteralRun>(4, { ailing: ['a/cron'] });
+  const healthy = times<LiteralRun>(4, {});
+  expect([
+    gateOf(healthy, ailing).kind,
+    gateOf(healthy, ailing.with(0, {})).kind,
+    gateOf(ailing.with(0, {}), ailing).kind,
+    gateOf(healthy, ailing, { retired: ['cron'] }).kind,
+  ]).toEqual(['fail', 'pass', 'pass', 'pass']);
+});
+
 test('it is unknown if a profile of the host may be the cause', () => {
-  expect(
-    gateOf(times(4, good), times(4, { ...failing, confinement: 'it was confined' })),
-  ).toMatchObject({
+  expect(gateOf(times(4, good), times(4, { ...failing, gaps: [CONFINED] }))).toMatchObject({
     kind: 'unknown',
     because: expect.stringMatching(/but it was confined$/),
   });

@@ -1,3 +1,5 @@
+import { OF_PARTS } from '../../../core/history/format/waiver.ts';
+import type { Gap, GapCode } from '../../../core/verdict/gap.ts';
 import type { Measure, Subject } from '../../../core/verdict/measure.ts';
 import type { Report } from '../../../core/verdict/report.ts';
 import type { Judgement } from '../../../core/verdict/verdict.ts';
@@ -17,8 +19,8 @@ export interface Outcome {
   readonly pair: number;
   readonly assertions: readonly AssertionResult[];
   readonly findings: readonly TrialFinding[];
-  /** What its run lacks and a real deployment has, such as a fence device, and the remedy. */
-  readonly runGap?: string;
+  /** What it could not show, as its own verdict has it. */
+  readonly gaps?: readonly Gap[];
 }
 
 /** One injection of one fault, from a steady cluster to full recovery. */
@@ -43,34 +45,40 @@ export interface Sample extends Outcome {
   readonly isReused?: boolean;
 }
 
-/** An assertion, and whether it held. */
+/** An assertion and whether it held, or an obligation that is violated or unknown. */
 export interface AssertionResult {
   readonly measure: Pick<Measure, 'name' | 'unit' | 'kind'>;
   readonly subject: Subject;
   readonly atMost: number;
   readonly verdict: 'pass' | 'fail' | 'unknown';
   readonly because: string;
+  /** The gap that makes it unknown. */
+  readonly gap?: GapCode;
 }
 
 export type Results = Pick<Outcome, 'assertions' | 'findings'>;
 
 export const isLoss = ({ measure }: TrialFinding): boolean => measure.name === 'lost-writes';
 
-/** The assertions of a report, and the findings that a gate compares. */
+/** The judgements of a report, and the findings that a gate compares. */
 export function resultsIn(report: Report): Results {
   const { verdict, measurements } = report;
   const isJudged = verdict.kind !== 'error' && verdict.kind !== 'skipped';
   return {
     assertions: verdict.judgements
-      // Nodes that stay down are compared separately, in `stayedAway`.
-      .filter(({ measure, isObligation }) => !isObligation || measure.obligation === 'fixed')
+      .filter(({ measure, isObligation }) => !isObligation || isCounted(measure))
       .map(assertionResultOf),
     findings: (isJudged ? measurements : [])
-      .filter(({ measure }) => measure.kind === 'safety' || comparedTimes.includes(measure.name))
-      .flatMap(({ measure }) => trialFindings(measure, report))
+      .map(({ measure }) => measure)
+      .filter((one) => one.kind === 'safety' || isCounted(one) || comparedTimes.includes(one.name))
+      .flatMap((measure) => trialFindings(measure, report))
       .map(unlessHarmless),
   };
 }
+
+/** Services and checks that do not recover are compared by run, in `unrecoveredRuns`. */
+const isCounted = ({ name, obligation, standsFor }: Measure): boolean =>
+  (obligation ?? standsFor) !== undefined && !OF_PARTS.includes(name);
 
 /** Chance decides whether a healthy failover has a harmless overlap, so that is compared as none. */
 function unlessHarmless(one: TrialFinding): TrialFinding {
@@ -86,12 +94,14 @@ const assertionResultOf = ({
   assertion,
   verdict,
   because,
+  gap,
 }: Judgement): AssertionResult => ({
   measure: briefMeasure(measure),
   subject: finding.subject,
   atMost: assertion.atMost,
   verdict,
   because,
+  ...(gap && { gap: gap.code }),
 });
 
 type About = Pick<AssertionResult, 'measure' | 'subject'>;

@@ -1,9 +1,12 @@
 import { isExcepted } from '../../../core/cluster/health-check.ts';
+import { distinct } from '../../../core/lists.ts';
+import { formatValue } from '../../../core/verdict/format-value.ts';
+import { measures } from '../../../judge/measures/index.ts';
 import { type Margin, marginIn } from '../plan/margin.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import { keyOf, subjectPrefix } from './assertions.ts';
-import { type Group, nameOf, paired, spansOf } from './groups.ts';
-import { isLoss, type Outcome, type Sample } from './outcome.ts';
+import { type Group, nameOf, ofArm, paired, type Series, spansOf } from './groups.ts';
+import type { Outcome, Sample } from './outcome.ts';
 import { seriesOf } from './series.ts';
 import {
   excusedAmount,
@@ -60,9 +63,12 @@ export function regressionsIn(
           notFormed(group.outcomes),
           notSteady(group.outcomes),
           ...neverHealthy(group.outcomes, retired),
+          ...alwaysAiling(group.outcomes, retired),
         ]
       : [notRecovered(group.outcomes)];
-  return [...losses(group, margin), ...others, ...assertions(group.outcomes)]
+  const damaged = damage(group, margin);
+  const losses = damaged.filter(({ about }) => about === 'lost-writes');
+  return [...new Set([...losses, ...others, ...assertions(group.outcomes), ...damaged])]
     .filter(({ tally }) => isMoreFrequent(tally))
     .map(({ about, takes, tally, what, detail }) => {
       const { baseline, candidate } = tally;
@@ -83,24 +89,32 @@ export function regressionsIn(
 /** The cluster started, and did not form in time. */
 export const isUnformed = ({ error }: GateTrial): boolean => error?.code === 'TIMEOUT';
 
-/** Lost writes count whether or not the scenario has an assertion about them, and so does their number. */
-function losses(group: Group, margin: Margin): readonly Problem[] {
-  return seriesOf(group, isLoss).flatMap((series) => {
-    const { measure, of } = series;
+/** Lost or wrong data, and split brain: the obligations that are evidence by themselves. */
+const DAMAGE: readonly string[] = measures.flatMap(({ name, kind, obligation }) =>
+  kind === 'safety' && obligation !== undefined ? name : [],
+);
+
+export const isDamage = ({ measure }: Pick<Series, 'measure'>): boolean =>
+  DAMAGE.includes(measure.name);
+
+/** Damage must not become more frequent or larger, whatever the scenario asserts or waives. */
+function damage(group: Group, margin: Margin): readonly Problem[] {
+  return seriesOf(group, isDamage).flatMap((series) => {
+    const { measure, subject, of } = series;
     const foundIn = ({ arm, pair }: Outcome) => of[arm].find((one) => one.pair === pair);
-    const above = (writes: number, what: string): Problem => {
+    const above = (amount: number): Problem => {
       const tally = tallyOf<GateTrial | Sample>(group.outcomes, (outcome) => {
         const span = foundIn(outcome)?.span;
-        return span && span.atLeast > writes;
+        return span && span.atLeast > amount;
       });
       const [first] = tally.outcomes.map(foundIn);
       const note = first?.finding.note ? ` (${first.finding.note})` : '';
       return {
-        about: 'lost-writes',
-        takes: 'final read',
+        about: measure.name,
+        takes: takesOf(measure.name),
         tally,
-        what: `${subjectPrefix(series)}${what}`,
-        detail: `${(first?.span?.atLeast ?? 0).toLocaleString('en')} in the first${note}`,
+        what: `${subjectPrefix(series)}${describeAbove(measure, amount)}`,
+        detail: `${formatValue(measure, first?.span?.atLeast ?? 0)} in the first${note}`,
       };
     };
     const amounts = {
@@ -108,13 +122,19 @@ function losses(group: Group, margin: Margin): readonly Problem[] {
       candidate: spansOf(of.candidate).map(({ atLeast }) => atLeast),
     };
     const limit = Math.floor(excusedAmount(amounts, marginIn(measure.unit, margin)));
-    const any = above(0, 'acknowledged writes are lost');
-    if (limit === 0) return [any];
-    return [
-      above(limit, `more than ${limit.toLocaleString('en')} acknowledged writes are lost`),
-      any,
-    ];
+    // What a system that keeps nothing loses depends only on how long the run took.
+    const keepsNothing = ofArm<GateTrial | Sample>(group.outcomes, 'baseline').some(
+      (one) =>
+        'totalLosses' in one && one.totalLosses?.some((its) => its.workload === subject.workload),
+    );
+    return limit === 0 || keepsNothing ? [above(0)] : [above(limit), above(0)];
   });
+}
+
+function describeAbove(measure: Series['measure'], amount: number): string {
+  const limit = formatValue(measure, amount);
+  if (measure.name !== 'lost-writes') return `${measure.name} is above ${limit}`;
+  return `${amount === 0 ? '' : `more than ${limit} `}acknowledged writes are lost`;
 }
 
 function notFormed(runs: readonly GateTrial[]): Problem {
@@ -144,15 +164,31 @@ function neverHealthy(runs: readonly GateTrial[], retired: readonly string[]): r
     .filter((name) => !isExcepted(name, retired))
     .flatMap((name): readonly Problem[] => {
       const tally = tallyOf(runs, ({ health }) => health && health[name] !== null);
-      const { baseline, candidate, outcomes } = tally;
       // A check that only sometimes passes this early says nothing about the change.
-      if (baseline.n === 0 || baseline.events > 0 || candidate.events < candidate.n) return [];
+      if (!isOnlyAndAlways(tally)) return [];
       const what = `${name} is not healthy on a new cluster`;
       const detail =
-        outcomes[0]?.health?.[name] ?? `it does not run. ${howToRetire(name).slice(0, -1)}`;
+        tally.outcomes[0]?.health?.[name] ?? `it does not run. ${howToRetire(name).slice(0, -1)}`;
       return [{ about: 'unhealthy', takes: 'new cluster', tally, what, detail }];
     });
 }
+
+/** A waiver lets a service stay down. The candidate is still worse if the baseline never needs that. */
+function alwaysAiling(runs: readonly GateTrial[], retired: readonly string[]): readonly Problem[] {
+  const recovered = runs.filter(({ samples, unrecovered }) => samples.length > 0 && !unrecovered);
+  return distinct(recovered.flatMap(({ ailing = [] }) => ailing))
+    .filter((name) => !isExcepted(name, retired))
+    .flatMap((name): readonly Problem[] => {
+      const tally = tallyOf(recovered, ({ ailing = [] }) => ailing.includes(name));
+      const what = `${name} is not healthy after the faults`;
+      return isOnlyAndAlways(tally)
+        ? [{ about: 'unhealthy', takes: 'new cluster', tally, what, detail: undefined }]
+        : [];
+    });
+}
+
+const isOnlyAndAlways = ({ baseline, candidate }: Tally): boolean =>
+  baseline.n > 0 && baseline.events === 0 && candidate.events === candidate.n;
 
 export const howToRetire = (path: string): string =>
   `If the change retires it on purpose, add \`gate: { retired: [${path.split('/').at(-1)}] }\` to blackstart.yaml.`;

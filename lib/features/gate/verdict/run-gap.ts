@@ -1,6 +1,4 @@
-import { DISKLESS_SBD } from '../../../core/cluster/fencing/cluster-manager.ts';
-import type { Measure } from '../../../core/verdict/measure.ts';
-import type { Verdict } from '../../../core/verdict/verdict.ts';
+import { type Gap, mayHaveCaused, rulesOutPass } from '../../../core/verdict/gap.ts';
 import { ofArm } from './groups.ts';
 import type { GateJudgement } from './judgement.ts';
 import { filterResults, type Outcome, type Sample } from './outcome.ts';
@@ -11,9 +9,13 @@ interface Runs {
   readonly live: readonly Sample[];
 }
 
+/** The gaps that may cause a failure, although a pass stands: a missing fence device, or a profile of the host. */
+export const causesIn = ({ gaps = [] }: Pick<Outcome, 'gaps'>): readonly Gap[] =>
+  gaps.filter((gap) => gap.mayCause > 0 && !rulesOutPass(gap));
+
 /**
- * A candidate whose run lacks something, such as a fence device, fails only by results which that cannot explain.
- * Otherwise such a failure is unknown, and more samples would not change that.
+ * A candidate with such a gap fails only by results which the gap cannot have caused. Otherwise a failure is
+ * unknown, and more samples would not change that.
  */
 export function allowingRunGaps(
   { trials, live }: Runs,
@@ -22,29 +24,33 @@ export function allowingRunGaps(
   const whole = judge({ trials, live });
   const all = [...trials, ...trials.flatMap(({ samples }) => samples), ...live];
   const affected = ofArm(all, 'candidate').filter(
-    (one) => one.runGap !== undefined && (whole.kind === 'fail' || wasDown(one)),
+    (one) => causesIn(one).length > 0 && (whole.kind === 'fail' || wasDown(one)),
   );
-  const [first] = affected;
-  if (first === undefined) return whole;
+  const causes = affected.flatMap(causesIn);
+  // Without a scope, it may even have kept the product from starting.
+  const ofAnything = causes.find(({ scope }) => scope === undefined);
+  const gap = ofAnything ?? causes[0];
+  if (gap === undefined) return whole;
   const ofSample = (one: Sample): Sample => unexplained(one, { notRecovered: undefined });
   const rest = judge({
     live: live.map(ofSample),
     trials: trials.map((one) => ({
-      ...unexplained(one, { unrecovered: undefined, health: undefined }),
+      ...unexplained(one, { unrecovered: undefined, health: undefined, ailing: [] }),
       samples: one.samples.map(ofSample),
     })),
   });
-  if (rest.kind === 'fail' || rest.kind === 'error') return rest;
+  if (rest.kind === 'error' || (rest.kind === 'fail' && ofAnything === undefined)) return rest;
   const seen =
     whole.kind === 'fail'
       ? whole.because
-      : `${first.scenario}: the candidate did not stay within its limits`;
+      : `${affected[0]?.scenario}: the candidate did not stay within its limits`;
   return {
     ...rest,
     kind: 'unknown',
-    because: `${seen}, but ${first.runGap}`,
-    next: 'Remove that cause in both versions.',
-    isSure: false,
+    because: `${seen}, but ${gap.because}`,
+    next: gap.next ?? 'Remove that cause, and run the gate again.',
+    evidence: whole.evidence,
+    isSure: rest.kind === 'fail',
     // A suspected loss is still followed up.
     needs: rest.needs.filter(
       ({ isUrgent, scenario }) => isUrgent || !affected.some((one) => one.scenario === scenario),
@@ -54,28 +60,14 @@ export function allowingRunGaps(
 
 const wasDown = (one: GateTrial | Sample): boolean =>
   ('samples' in one ? one.unrecovered : one.notRecovered) !== undefined ||
-  one.assertions.some((assertion) => isExcusedBy(one.runGap, assertion));
+  one.assertions.some(({ gap }) => causesIn(one).some(({ code }) => code === gap));
 
-const unexplained = <One extends Outcome>(one: One, changes: Partial<One>): One =>
-  one.arm === 'candidate' && one.runGap !== undefined
-    ? {
-        ...one,
-        ...filterResults(one, ({ measure }) => !mayExplain(one.runGap, measure)),
-        ...changes,
-      }
-    : one;
-
-/** What a run lacks and a real deployment has: a fence device, room for the load, or an endpoint. */
-export const runGapIn = ({ gaps }: Verdict): string | undefined =>
-  gaps.find(({ code }) => code === 'cannot-fence' || code === 'run-limit')?.because;
-
-export const confinementIn = ({ gaps }: Verdict): string | undefined =>
-  gaps.find(({ code }) => code === 'confined')?.because;
-
-const mayExplain = (runGap: string | undefined, { kind }: Pick<Measure, 'kind'>): boolean =>
-  runGap !== undefined && (kind === 'timing' || runGap.startsWith(DISKLESS_SBD));
-
-const isExcusedBy = (
-  runGap: string | undefined,
-  { because }: { readonly because: string },
-): boolean => runGap !== undefined && because.endsWith(runGap);
+function unexplained<One extends Outcome>(one: One, changes: Partial<One>): One {
+  const causes = one.arm === 'candidate' ? causesIn(one) : [];
+  if (causes.length === 0) return one;
+  const rest = filterResults(
+    one,
+    ({ measure, subject }) => !causes.some((gap) => mayHaveCaused(gap, measure, subject)),
+  );
+  return { ...one, ...rest, ...changes };
+}

@@ -53,7 +53,7 @@ describe('an anomaly without an assertion', () => {
     times(4, figure(name, undefined, value, limit));
 
   test('fails the gate if only the candidate has it, in four of four runs', () => {
-    expect(gateOf(runs('phantoms', 0), runs('phantoms', 1))).toMatchObject({
+    expect(gateOf(runs('duplicates', 0), runs('duplicates', 1))).toMatchObject({
       kind: 'fail',
       because: expect.stringContaining('occurs in 4 of 4 runs of the candidate, and in 0 of 4'),
     });

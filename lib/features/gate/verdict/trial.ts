@@ -1,6 +1,6 @@
 import type { EffectiveSettings } from '../../../core/history/format/run-events.ts';
 import type { Usage } from '../../../core/history/usage.ts';
-import type { VerdictKind } from '../../../core/verdict/verdict.ts';
+import type { VerdictKind, WaiverUse } from '../../../core/verdict/verdict.ts';
 import type { ScreenItem } from '../../../report/console/screen.ts';
 import type { Arm } from '../diff/arms.ts';
 import type { Outcome, Results, Sample } from './outcome.ts';
@@ -35,14 +35,10 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly heldUp?: string | undefined;
   /** What did not recover after a fault, unless a slow host is the only cause. */
   readonly unrecovered?: string | undefined;
-  /** Why its load says nothing about its nodes, if it was served without them. */
-  readonly bypassed?: string | undefined;
-  /** The shards or addresses whose owners no fault has hit, although it hit others. */
-  readonly untried?: string | undefined;
-  /** A cause in the run itself that might explain all of its failures. */
-  readonly ownCause?: string | undefined;
-  /** A rate that was not kept, or an outage after the load, with the remedy. */
-  readonly loadGap?: string;
+  /** What its scenario waives. */
+  readonly waivers?: readonly WaiverUse[];
+  /** The services and checks that were down or unhealthy at the end, waived or not. */
+  readonly ailing?: readonly string[];
   /** Its data, age and load, and how long it was watched afterwards. */
   readonly conditions?: string;
   /** Whether this host was short of CPUs during the run. */
@@ -59,10 +55,8 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly rehearsal?: RehearsalFacts;
   /** For a deployment: its services and checks before the first fault, each with its problem or with null. */
   readonly health?: Readonly<Record<string, string | null>> | undefined;
-  /** The AppArmor profile of this host that confined a service. */
-  readonly confinement?: string | undefined;
-  /** The workloads that have lost every write from before the first fault, and were expected to keep them. */
-  readonly totalLosses?: readonly { readonly workload: string; readonly system: string }[];
+  /** The workloads that have lost every write from before the first fault. */
+  readonly totalLosses?: readonly TotalLoss[];
   /** If it went wrong: what stayed down, the output of a failed step, and the likeliest log lines. */
   readonly cause?: readonly string[];
   /** The same in brief, for the console. */
@@ -74,4 +68,11 @@ export interface GateTrial extends TrialKey, Outcome {
   readonly replay: string;
   /** The folder with its report and history; undefined for an in-memory run. */
   readonly folder?: string | undefined;
+}
+
+export interface TotalLoss {
+  readonly workload: string;
+  readonly system: string;
+  /** Set if the scenario accepts any loss there. */
+  readonly isWaived?: true;
 }

@@ -7,6 +7,7 @@ import {
   goodProbes,
   literalHistory,
   probeEvents,
+  UNREAD,
 } from '../../../judge/measures/testing/literal-history.ts';
 import { gateTrialOf } from '../run/trial.ts';
 import { simulatedPlan } from '../testing/simulated-gate.ts';
@@ -16,26 +17,29 @@ import { judgeGate } from './judge.ts';
 function reportWhere(isBack: boolean, cpuPressurePercent = 10) {
   const node = { machine: 'a', service: 'db', sinceMs: 5_000, lastLines: [] };
   const down = isBack ? [] : [{ ...node, state: 'exited', exitCode: 1 } as const];
-  const history = literalHistory([
-    { t: 4_000, type: 'steadiness', steady: true, detail: '' },
-    faultAt(5_000),
-    ...Array.from({ length: 12 }, (_, second) => ({
-      ...({ t: second * 1_000, type: 'harness', loopDelayMaxMs: 1, latenessMaxMs: 1 } as const),
-      cpuStealPercent: 0,
-      cpuPressurePercent,
-    })),
-    ...probeEvents([...goodProbes(0, 5_000), ...goodProbes(6_000, 11_900)]),
-    {
-      t: 5_500,
-      type: 'healed',
-      index: 0,
-      proofs: [
-        { statement: 'a was started', observedFrom: 'engine', observed: 'pid 7', holds: true },
-      ],
-    },
-    { t: 11_950, type: 'phase', phase: 'final', down },
-    { t: 12_000, type: 'end', outcome: 'complete' },
-  ]);
+  const history = literalHistory(
+    [
+      { t: 4_000, type: 'steadiness', steady: true, detail: '' },
+      faultAt(5_000),
+      ...Array.from({ length: 12 }, (_, second) => ({
+        ...({ t: second * 1_000, type: 'harness', loopDelayMaxMs: 1, latenessMaxMs: 1 } as const),
+        cpuStealPercent: 0,
+        cpuPressurePercent,
+      })),
+      ...probeEvents([...goodProbes(0, 5_000), ...goodProbes(6_000, 11_900)]),
+      {
+        t: 5_500,
+        type: 'healed',
+        index: 0,
+        proofs: [
+          { statement: 'a was started', observedFrom: 'engine', observed: 'pid 7', holds: true },
+        ],
+      },
+      { t: 11_950, type: 'phase', phase: 'final', down },
+      { t: 12_000, type: 'end', outcome: 'complete' },
+    ],
+    UNREAD,
+  );
   return reportOf(history, measures, [rto.all.atMost(2_000)]);
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { inconclusive } from '../../../core/verdict/gap.ts';
 import {
   GOOD,
   gateOf,
@@ -20,7 +21,9 @@ test('one safety violation of the candidate rules out a pass, however rare it is
   expect(gateOf(phantoms(0, 0, 0, 0, 0, 0), phantoms(0, 0, 0, 0, 0, 1))).toMatchObject({
     kind: 'unknown',
     evidence: [{ trial: { arm: 'candidate', pair: 5 } }],
-    needs: [{ takes: 'new cluster', isUrgent: false }],
+    needs: expect.arrayContaining([
+      expect.objectContaining({ takes: 'new cluster', isUrgent: false }),
+    ]),
   });
 });
 
@@ -39,7 +42,7 @@ test.each<[string, LiteralRun]>([
   ['a node that stays down', { unrecovered: 'a/db is down' }],
   ['no steady state', { steady: 'no', samples: [] }],
   ['no cluster', { verdict: 'error', error: { code: 'TIMEOUT', message: '' }, samples: [] }],
-  ['a load that bypasses the nodes', { bypassed: 'it was served' }],
+  ['a load that bypasses the nodes', { gaps: [inconclusive('bypassed', 'it was served')] }],
   ['a missing kernel feature', { verdict: 'skipped', samples: [] }],
 ])('one run with %s rules out a pass, beside four good ones', (_, run) => {
   expect(gateOf([...GOOD, {}], [...GOOD, run]).kind).toBe('unknown');

@@ -40,19 +40,18 @@ export function failedUnder(arm: Arm, outcomes: readonly Outcome[]): readonly Vi
 }
 
 /**
- * Whether an assertion failed; undefined if the outcome could not show it. A passed run that has no
- * result for this subject counts as not failed.
+ * Whether an assertion failed; undefined if the outcome could not show it. An obligation that is kept has no
+ * result, and only its finding or a passed run shows that.
  */
 export function hasFailed(outcome: Outcome, assertion: AssertionResult): boolean | undefined {
   const verdict = assertionIn(outcome, assertion)?.verdict;
   if (verdict === undefined) {
-    const isKept = isOldData(assertion) && outcome.findings.some((one) => isSame(one, assertion));
+    const isKept = outcome.findings.some((one) => one.span !== undefined && isSame(one, assertion));
     return isKept || ('verdict' in outcome && outcome.verdict === 'pass') ? false : undefined;
   }
   return verdict === 'unknown' ? undefined : verdict === 'fail';
 }
 
-/** This assertion is listed only if it does not hold. */
 export const isOldData = ({ measure }: AssertionResult): boolean =>
   measure.name === 'lost-old-data';
 

@@ -175,3 +175,14 @@ test('a shard that is run again keeps the rollout that has passed', async () => 
   expect(started).not.toContain('rollout candidate 0');
   expect(code).toBe(0);
 });
+
+test.each(['bypassed', 'loadGap'])(
+  'a shard of an earlier release with `%s` is no pass',
+  async (key) => {
+    const runs = () => Object({ [key]: 'it missed the load' });
+    expect(await gateOn(1, () => ({ ...change({}), runs }))).toMatchObject({
+      verdict: 'unknown',
+      because: expect.stringContaining('it missed the load'),
+    });
+  },
+);

@@ -2,6 +2,7 @@ import { readdirSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
 import { type Clock, monotonicClock } from '../../../core/async/clock.ts';
 import type { Shard } from '../../../core/model/shard.ts';
+import { ANY_AMOUNT, type Gap, type GapCode, inconclusive } from '../../../core/verdict/gap.ts';
 import { type VerdictKind, worst } from '../../../core/verdict/verdict.ts';
 import { type Html, html } from '../../../report/html/markup.ts';
 import { gateReportOf } from '../../gate/execute.ts';
@@ -168,8 +169,8 @@ function ofSamples(
       join(folder, 'runs'),
     );
   }
-  const trials = renumbered(shards.map(({ results }) => results?.trials ?? [])).map((trial) =>
-    movedTo(folder, trial),
+  const trials = renumbered(shards.map(({ results }) => (results?.trials ?? []).map(withGaps))).map(
+    (trial) => movedTo(folder, trial),
   );
   const provisioned = shards.flatMap(({ results }) => results?.provisioned ?? []);
   const judged = judgeGate({ plan, trials, provisioned });
@@ -204,6 +205,26 @@ function ofSamples(
     value: { gate: gateJson(report) },
     times: shards.flatMap(baselineTimes),
   };
+}
+
+/** The shards of earlier releases have sentences in place of `gaps`. */
+function withGaps(
+  trial: GateTrial & Partial<Record<'bypassed' | 'loadGap' | 'confinement' | 'runGap', string>>,
+): GateTrial {
+  const { bypassed, loadGap, confinement, runGap } = trial;
+  const cause = (code: GapCode, because: string): Gap => ({
+    code,
+    because,
+    mayHide: 0,
+    mayCause: ANY_AMOUNT,
+  });
+  const gaps = [
+    bypassed && inconclusive('bypassed', bypassed),
+    loadGap && inconclusive('rate-not-kept', loadGap),
+    confinement && cause('confined', confinement),
+    runGap && cause('cannot-fence', runGap),
+  ].flatMap((gap) => gap || []);
+  return { gaps, ...trial };
 }
 
 /** Numbers the runs of each scenario and the samples of each fault through all shards, so that pairs stay pairs. */

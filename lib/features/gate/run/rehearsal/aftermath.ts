@@ -1,6 +1,8 @@
 import type { History } from '../../../../core/history/events.ts';
 import type { Assertion } from '../../../../core/history/format/assertion.ts';
+import { ownCauseIn } from '../../../../core/verdict/gaps/other-causes.ts';
 import type { Report } from '../../../../core/verdict/report.ts';
+import { ailingIn, covers } from '../../../../core/verdict/waivers.ts';
 import { runCheck } from '../../../../judge/measures/data-models/index.ts';
 import { likelyCauseOf } from '../../../../report/console/likely-cause.ts';
 import { logExplanationLines } from '../../../../report/logs/explain.ts';
@@ -11,14 +13,19 @@ import type { GateTrial } from '../../verdict/trial.ts';
 /** What the gate needs of every run beyond its measures. */
 export function aftermathOf(
   report: Report,
-): Pick<GateTrial, 'health' | 'totalLosses' | 'cause' | 'likelyCause'> {
+): Pick<GateTrial, 'health' | 'ailing' | 'totalLosses' | 'cause' | 'likelyCause'> {
   const { history, verdict } = report;
   const { healthy, unhealthy = [] } = history.events.of('steadiness')[0] ?? {};
   const totalLosses = totalLossesIn(history);
+  const ailing = ailingIn(history);
+  const own = [ownCauseIn(verdict.judgements, history) ?? []]
+    .flat()
+    .map((why) => `The run itself may be the cause: ${why}`);
   const cause =
     verdict.kind === 'pass'
       ? []
-      : [...outputOfStep(history), ...downLines(history), ...logExplanationLines(report)];
+      : [...own, ...outputOfStep(history), ...downLines(history), ...logExplanationLines(report)];
+  const notes = own.map((text) => ({ label: 'note', text, rank: 0 }));
   return {
     ...(healthy && {
       health: Object.fromEntries([
@@ -26,9 +33,10 @@ export function aftermathOf(
         ...unhealthy.map(({ name, problem }) => [name, problem]),
       ]),
     }),
+    ...(ailing.length > 0 && { ailing }),
     ...(totalLosses.length > 0 && { totalLosses }),
     ...(cause.length > 0 && { cause }),
-    ...(verdict.kind !== 'pass' && { likelyCause: likelyCauseOf(report) }),
+    ...(verdict.kind !== 'pass' && { likelyCause: [...notes, ...likelyCauseOf(report)] }),
   };
 }
 
@@ -37,20 +45,27 @@ function totalLossesIn(history: History): NonNullable<GateTrial['totalLosses']> 
   const faultAt = events.of('injection')[0]?.t ?? 0;
   return runCheck('lost', history).flatMap(({ workload: { name, system }, count }) => {
     const gone = (count.gone ?? []).filter(({ settledAt }) => settledAt < faultAt);
-    if (gone.length === 0 || !expectsDurability(header.expect, name)) return [];
+    if (gone.length === 0) return [];
     // The lost operations show which kinds are writes.
     const kinds = new Set(gone.map(({ f }) => f));
     const written = Array.from(events.operations(name)).filter(
       ({ f, outcome, settledAt }) => outcome === 'ok' && kinds.has(f) && settledAt < faultAt,
     );
-    return gone.length < written.length ? [] : { workload: name, system };
+    if (gone.length < written.length) return [];
+    const isWaived = header.waivers?.some(
+      (one) =>
+        OF_LOSS.includes(one.measure) &&
+        one.atMost === undefined &&
+        covers(one, { workload: name }, history),
+    );
+    return { workload: name, system, ...(isWaived && { isWaived }) };
   });
 }
 
+const OF_LOSS: readonly string[] = ['lost-writes', 'rpo'];
+
 export const expectsDurability = (expect: readonly Assertion[], name: string): boolean =>
-  expect.some(
-    ({ measure, workload = name }) => ['lost-writes', 'rpo'].includes(measure) && workload === name,
-  );
+  expect.some(({ measure, workload = name }) => OF_LOSS.includes(measure) && workload === name);
 
 const OUTPUT_LINES = 8;
 

@@ -1,16 +1,17 @@
 import { isExcepted } from '../../../../core/cluster/health-check.ts';
 import { anyFailed } from '../../../../core/history/step-result.ts';
-import { downNodesIn, nameOf } from '../../../../core/verdict/down-nodes.ts';
+import { type Gap, mayHaveCaused } from '../../../../core/verdict/gap.ts';
 import { judge } from '../../../../core/verdict/judge.ts';
-import { amountOf } from '../../../../core/verdict/measure.ts';
+import { amountOf, type Measure } from '../../../../core/verdict/measure.ts';
 import type { Report } from '../../../../core/verdict/report.ts';
-import { unhealthyPartsIn } from '../../../../core/verdict/unhealthy.ts';
+import { ailingIn } from '../../../../core/verdict/waivers.ts';
 import type { Problem, RehearsalFacts } from '../../verdict/rehearsal/facts.ts';
-import { confinementIn, runGapIn } from '../../verdict/run-gap.ts';
+import { causesIn } from '../../verdict/run-gap.ts';
 import {
   exceededLimits,
   findingsOf,
   mayBeLockedOut,
+  OF_DATA,
   problemsIn,
   reachedIn,
   resultsOf,
@@ -24,18 +25,15 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
   const { header, events } = history;
   const reached = reachedIn(history);
   const isJudged = !['error', 'skipped'].includes(report.verdict.kind) && reached >= 0;
-  const seen = isJudged && confinementIn(report.verdict) === undefined ? problemsIn(report) : [];
-  const runGap = runGapIn(report.verdict);
-  const excused = seen.filter(({ kind }) => runGap && (kind === 'health' || kind === 'step'));
-  const problems = seen.filter((one) => !excused.includes(one));
-  const excuse = excused[0] && `${excused[0].words}, but ${runGap}`;
+  const seen = isJudged ? problemsIn(report) : [];
+  const causeOf = (problem: Problem): Gap | undefined =>
+    causesIn(report.verdict).find((gap) => mayHaveCaused(gap, { kind: kindOf(problem) }, {}));
+  const problems = seen.filter((one) => causeOf(one) === undefined);
+  const excused = seen.find(causeOf);
+  const excuse = excused && `${excused.words}, but ${causeOf(excused)?.because}`;
   const oldData = findingsOf(report, 'lost-old-data');
   const changed = (how: 'recreated' | 'removed'): readonly string[] =>
     resultsOf(history, 0).flatMap((one) => (one[how] ?? []).map((its) => `${one.machine}/${its}`));
-  const ailing = [
-    ...downNodesIn(history).map(nameOf),
-    ...unhealthyPartsIn(history).map(({ name }) => name),
-  ];
   const isStuck =
     header.schedule[reached]?.fault === 'apply' &&
     !anyFailed(resultsOf(history, reached)) &&
@@ -84,11 +82,14 @@ export function rehearsalFactsOf(given: Report): RehearsalFacts {
     gone: [
       ...new Set([
         ...changed('removed'),
-        ...ailing.filter((name) => isExcepted(name, header.mayStayUnhealthy)),
+        ...ailingIn(history).filter((name) => isExcepted(name, header.mayStayUnhealthy)),
       ]),
     ],
   };
 }
+
+const kindOf = ({ kind }: Problem): Measure['kind'] =>
+  ['health', 'step', 'outage'].includes(kind) ? 'timing' : 'safety';
 
 /** The power cut of a rehearsal counts even if a service was already down. */
 function allowingDownTargets(report: Report): Report {
@@ -104,19 +105,19 @@ function doubtOf(report: Report, problems: readonly Problem[]): string | undefin
   const { verdict, history } = report;
   const lockedOut = exceededLimits(report).find(({ finding }) => mayBeLockedOut(finding, history));
   const { kind, because, inconclusiveReasons, judgements } = verdict;
-  // `unread` has those reasons, because they do not matter for a cache.
-  const isAboutData = judgements.some(
-    (one) => one.verdict === 'unknown' && one.measure.kind === 'safety',
-  );
+  const open = judgements.filter((one) => one.verdict === 'unknown');
+  // `unread` has those reasons.
+  const isAboutData = open.some(({ measure }) => OF_DATA.includes(measure.name));
   const isExplained = kind === 'pass' || problems.length > 0 || (kind === 'unknown' && isAboutData);
   return (
     inconclusiveReasons[0] ??
-    confinementIn(report.verdict) ??
     (problems.some((one) => one.kind === 'step') ? 'a step has failed' : undefined) ??
     (lockedOut &&
       `${lockedOut.because}, but its clients got their new login only at the end of that step`) ??
-    judgements.find((one) => one.verdict === 'unknown' && one.measure.name === 'longest-outage')
-      ?.because ??
+    open.find(
+      ({ measure: { name, kind } }) =>
+        name === 'longest-outage' || (kind === 'safety' && !OF_DATA.includes(name)),
+    )?.because ??
     (isExplained ? undefined : because)
   );
 }

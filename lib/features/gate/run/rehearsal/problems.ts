@@ -7,11 +7,15 @@ import {
 } from '../../../../core/history/step-result.ts';
 import { shortList } from '../../../../core/text/short-list.ts';
 import { downNodesIn, howDown, nameOf } from '../../../../core/verdict/down-nodes.ts';
+import { withSubject } from '../../../../core/verdict/format-subject.ts';
+import { formatValue } from '../../../../core/verdict/format-value.ts';
 import { busyHostIn } from '../../../../core/verdict/host-overload.ts';
 import { amountOf, type Finding } from '../../../../core/verdict/measure.ts';
 import type { Report } from '../../../../core/verdict/report.ts';
 import { describeUnhealthy, unhealthyPartsIn } from '../../../../core/verdict/unhealthy.ts';
 import { lossesByFault } from '../../../../judge/measures/durability/lost-to-fault.ts';
+import { figureOf } from '../../verdict/assertions.ts';
+import { isDamage } from '../../verdict/regressions.ts';
 import type { Problem } from '../../verdict/rehearsal/facts.ts';
 
 /** All that went wrong in a rehearsal or a control. A failed step is first, because it explains the rest. */
@@ -19,6 +23,7 @@ export const problemsIn = (report: Report): readonly Problem[] => [
   ...failedSteps(report.history),
   ...lostOldData(report),
   ...lostWrites(report),
+  ...otherDamage(report),
   ...unnamedVolumes(report.history),
   ...ailments(report.history),
   ...longOutages(report),
@@ -117,6 +122,34 @@ function lostWrites(report: Report): readonly Problem[] {
         });
     });
 }
+
+export const OF_DATA: readonly string[] = ['lost-writes', 'lost-old-data'];
+
+/** Wrong data and split brain, waived or not. */
+const otherDamage = ({ history, measurements }: Report): readonly Problem[] =>
+  measurements
+    .filter((one) => isDamage(one) && !OF_DATA.includes(one.measure.name))
+    .flatMap(({ measure, findings }) =>
+      findings
+        .filter((one) => isAboveZero(one) && (one.harmless ?? one.notApplicable) === undefined)
+        .map((one): Problem => {
+          const amount = amountOf(one);
+          const what = withSubject(
+            `${measure.name} is ${formatValue(measure, amount)}`,
+            one.subject,
+          );
+          return {
+            kind: 'damage',
+            of: systemOf(one, history),
+            group: figureOf({ measure, subject: one.subject }),
+            at: 0,
+            words: `after ${entryAt(history, reachedIn(history))}, ${what}`,
+            amount,
+            unit: measure.unit,
+            isCertain: false,
+          };
+        }),
+    );
 
 /** Compose hands the old volume to the new container, so the loss would come only after the run. */
 const unnamedVolumes = (history: History): readonly Problem[] =>

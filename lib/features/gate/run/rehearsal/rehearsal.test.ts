@@ -336,16 +336,28 @@ test('a runbook is the steps after the power cut, and its fixed times become del
   );
 });
 
-test.for<readonly [number, Scenario['expect'], number]>([
-  [100_000, [nothingLost], 1],
-  [5, [nothingLost], 0],
-  [100_000, [], 0],
+test('wrong data is a problem of its own, which a loss of the control does not excuse', async () => {
+  const given: Case = { toy: () => ({ dials: { replicas: 'skips' } }) };
+  const key = { scenario: 'a', arm: 'candidate', pair: 0, seed: 1 } as const;
+  const { rehearsal } = await runOf(given, { name: 'a', limits: [], canRun: true }, key);
+  expect(rehearsal?.problems.filter(({ kind }) => kind === 'damage')).toMatchObject([
+    { of: 'toy', words: expect.stringContaining('divergence is') },
+  ]);
+});
+
+const reason = 'We know.';
+
+test.for<readonly [number, Scenario['waivers'], readonly unknown[]]>([
+  [100_000, [], [undefined]],
+  [5, [], []],
+  [100_000, [{ measure: 'lost-writes', atMost: 100_000, reason }], [undefined]],
+  [100_000, [{ measure: 'lost-writes', on: 'toy', reason }], [true]],
 ])(
-  'a loss of %i writes with the assertions %j is %i total losses',
-  async ([count, asserted, total]) => {
-    const given: Case = { apply: (on) => on.loseWrites(count), toy: () => ({ expect: asserted }) };
+  'a loss of %i writes with the waivers %j gives total losses that are waived: %j',
+  async ([count, waivers, expected]) => {
+    const given: Case = { apply: (on) => on.loseWrites(count), toy: () => ({ waivers }) };
     const key = { scenario: 'a', arm: 'baseline', pair: 0, seed: 1 } as const;
     const { totalLosses = [] } = await runOf(given, { name: 'a', limits: [], canRun: true }, key);
-    expect(totalLosses).toHaveLength(total);
+    expect(totalLosses.map(({ isWaived }) => isWaived)).toEqual(expected);
   },
 );

@@ -1,7 +1,6 @@
 import { sum } from '../../../../core/lists.ts';
 import type { Arm } from '../../diff/arms.ts';
 import { type Margin, marginIn } from '../../plan/margin.ts';
-import type { PlannedRollout } from '../../plan/plan.ts';
 import { ofArm } from '../groups.ts';
 import { excusedAmount, mayBeRandom, type Tally, tallyOf } from '../significance.ts';
 import type { GateTrial } from '../trial.ts';
@@ -18,16 +17,12 @@ export interface Blamed {
 }
 
 /** @param runs the rehearsals and the controls that had the same steps */
-export function blame(
-  runs: readonly GateTrial[],
-  { caches = [] }: PlannedRollout,
-  margin: Margin,
-): readonly Blamed[] {
+export function blame(runs: readonly GateTrial[], margin: Margin): readonly Blamed[] {
   const found = ofArm(runs, 'candidate').flatMap(problemsOf);
   // What such a system loses depends only on how long the run took.
-  const keepsNothing = ofArm(runs, 'baseline')
-    .flatMap(({ totalLosses = [] }) => totalLosses.map(({ system }) => system))
-    .concat(caches);
+  const keepsNothing = ofArm(runs, 'baseline').flatMap(({ totalLosses = [] }) =>
+    totalLosses.map(({ system }) => system),
+  );
   const firsts = [...Map.groupBy(found, keyOf).values()].flatMap((same) => same.slice(0, 1));
   return firsts.map((first) => {
     const amountsOf = (arm: Arm) => ofArm(runs, arm).flatMap((run) => amountIn(run, first) ?? []);

@@ -1,3 +1,5 @@
+import type { Measure } from '../../../../core/verdict/measure.ts';
+
 /** How a run differs from the planned rehearsal, because of what earlier runs have shown. */
 export interface Variant {
   /** Systems that have refused the old data, which only the gate had asked for. */
@@ -35,20 +37,23 @@ export interface RehearsalFacts {
 }
 
 export interface Problem {
-  readonly kind: 'step' | 'old data' | 'writes' | 'storage' | 'health' | 'outage';
+  readonly kind: 'step' | 'old data' | 'writes' | 'damage' | 'storage' | 'health' | 'outage';
   /** A system for data, a workload for an outage, or the name of a service or a check. */
   readonly of: string;
   /** Replaces `of` in comparisons. A race may hit another node each time, and each workload has its own losses. */
   readonly group?: string | undefined;
-  /** The position of the entry after which it appeared. Old data has 0, because any entry may have lost it. */
+  /** The position of the entry after which it appeared. Old data and damage have 0, because any entry may be the cause. */
   readonly at: number;
   readonly words: string;
   /** Lost records or writes, or ms. */
   readonly amount?: number;
+  /** For damage: that of its measure. */
+  readonly unit?: Measure['unit'];
   /** Whether no race and no slow host can explain it, so that one run and its control decide. */
   readonly isCertain: boolean;
 }
 
-export const unitOf = ({ kind }: Problem): 'ms' | 'count' => (kind === 'outage' ? 'ms' : 'count');
+export const unitOf = ({ kind, unit = 'count' }: Problem): Measure['unit'] =>
+  kind === 'outage' ? 'ms' : unit;
 
 export const isDataLoss = ({ kind }: Problem): boolean => kind === 'old data' || kind === 'writes';

@@ -22,11 +22,10 @@ export function currentRuns(name: string, trials: readonly GateTrial[]): readonl
 
 /** Undefined if no further run would change the result. */
 export function nextRun(
-  planned: PlannedRollout,
+  { name, canRun, filledByGate = [], hasRunbook }: PlannedRollout,
   trials: readonly GateTrial[],
   margin: Margin,
 ): NextRun | undefined {
-  const { name, canRun, filledByGate = [], hasRunbook } = planned;
   const runs = currentRuns(name, trials);
   const [own, controls] = [ofArm(runs, 'candidate'), ofArm(runs, 'baseline')];
   const last = own.at(-1);
@@ -43,7 +42,7 @@ export function nextRun(
     return { ...again, variant: { ...variant, unfilled }, isUrgent: true };
   }
 
-  const blamed = blame(runs, planned, margin);
+  const blamed = blame(runs, margin);
   if (blamed.some(({ cause }) => cause === 'change')) return undefined;
   const open = blamed.filter(({ cause }) => cause === 'open');
   if (open.length > 0 && !controls.some(({ pair }) => pair >= last.pair)) {

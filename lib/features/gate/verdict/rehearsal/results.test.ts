@@ -27,6 +27,7 @@ const down = (...nodes: string[]) => bad(...nodes.map((of) => ({ ...health, of, 
 const unread = { unread: { db: 'a sync' } };
 const oldData = bad({ kind: 'old data' });
 const totalLosses = [{ workload: 'set', system: 'db' }];
+const anyLoss = totalLosses.map((one) => ({ ...one, isWaived: true as const }));
 const emptied = { ...having({ kept: [] }, {}), totalLosses };
 const orphaned = having({ orphaned: ['/data of web'] });
 const doubtful = having({ doubt: 'not proven' });
@@ -58,7 +59,8 @@ test.for<[string, string, rehearsals: Runs, controls: Runs, Partial<PlannedRollo
   ['a larger loss in a later run', 'unknown candidate', [lost(2), lost(4)], times(2, lost(2))],
   ['one outlier in five runs', 'pass', [lost(6), ...times(4, lost(2))], times(5, lost(2))],
   ['a far larger one', 'unknown', [lost(7), ...times(5, lost(2))], times(6, lost(2))],
-  ['a cache that loses more', 'pass', [lost(90)], [lost(20)], { caches: ['db'] }],
+  ['a waived amount of such a store', 'unknown', [{ ...emptied, verdict: 'pass' }], [emptied]],
+  ['a store that need keep nothing', 'pass', [{ ...lost(90), totalLosses: anyLoss }], [emptied]],
   [
     'a longer run of a store that keeps nothing',
     'unknown',

@@ -53,7 +53,7 @@ function resultOf(
     const next = bugHintOf(broken) ?? INSPECT;
     return { kind: 'error', because: broken.because, next, trial: broken };
   }
-  const blamed = blame(runs, planned, margin);
+  const blamed = blame(runs, margin);
   const by = (cause: Blamed['cause']) => blamed.filter((one) => one.cause === cause);
   const [[caused], [open], shared] = [by('change'), by('open'), by('baseline')];
   if (caused !== undefined) return { kind: 'fail', ...describeBlamed(caused) };
@@ -102,19 +102,21 @@ function doubtOf(
   { caches = [] }: PlannedRollout,
 ): string | undefined {
   if (samples.length === 0) return `the baseline was not ready for it: ${because}`;
-  if (verdict === 'pass') return undefined;
-  if (rehearsal === undefined) return because;
+  if (rehearsal === undefined) return verdict === 'pass' ? undefined : because;
   const { problems, doubt, unread } = rehearsal;
-  const ofData = [
+  const emptied = totalLosses
+    .filter(({ isWaived }) => !isWaived)
+    .map(({ system }) => [system, `the baseline keeps no new writes in ${system} either`] as const);
+  const unshown = [
     ...problems
       .filter(({ kind }) => kind === 'old data')
       .map(({ of }) => [of, `the baseline does not keep the old data of ${of} either`] as const),
-    ...totalLosses.map(
-      ({ system }) => [system, `the baseline keeps no new writes in ${system} either`] as const,
-    ),
     ...Object.entries(unread),
-  ].find(([system]) => !caches.includes(system));
-  return doubt ?? ofData?.[1];
+  ];
+  const ofStore = ([system]: readonly [string, string]): boolean => !caches.includes(system);
+  // In a run that has passed, all that was not shown is waived.
+  if (verdict === 'pass') return emptied.find(ofStore)?.[1];
+  return doubt ?? [...unshown, ...emptied].find(ofStore)?.[1];
 }
 
 function describeBlamed({ problem, tally, ofControls, cause }: Blamed): Omit<Result, 'kind'> {

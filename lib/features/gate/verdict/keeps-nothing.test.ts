@@ -11,6 +11,14 @@ test('two total losses do not pass', () => {
   });
 });
 
+test('they pass if the scenario accepts any loss, however long each run took', () => {
+  const waived = (lost: number): LiteralRun => ({
+    ...figure('lost-writes', undefined, lost),
+    totalLosses: [{ workload: 'set', system: 'db', isWaived: true }],
+  });
+  expect(gateOf(times(4, waived(100)), times(4, waived(200))).kind).toBe('pass');
+});
+
 test('a candidate that mends a total loss passes', () => {
   expect(gateOf(times(4, losing), GOOD).kind).toBe('pass');
 });
