@@ -4,7 +4,6 @@ import type { Machine } from '../core/cluster/machine.ts';
 import {
   type DeploymentPlan,
   definitionOf,
-  pathOf,
   replicasNamed,
   type Wording,
 } from '../core/deployment/plan.ts';
@@ -99,7 +98,11 @@ export function planProject(
     ...systems.flatMap((system) => system.secrets),
     ...bmcs.map(({ password }) => password),
   ]);
-  addSecrets(secrets, [folder, ...Object.keys(options.systems), ...placed.map(pathOf)]);
+  addSecrets(secrets, [
+    folder,
+    ...Object.keys(options.systems),
+    ...placed.flatMap(({ machine, service }) => [machine, service]),
+  ]);
   const plan = read.complete({
     folder,
     wording,

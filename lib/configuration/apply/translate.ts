@@ -248,7 +248,7 @@ function assertRequired(what: string, { files }: Layer): void {
 
 /** The value for display. It is masked if its key suggests a password. */
 const maskedValue = ({ key, value }: HostSpecificSetting): string =>
-  valueWithoutSecrets({ [key]: value }).value[key] ?? '';
+  valueWithoutSecrets(key, value);
 
 const hintFor = ({ key, scenarioValues }: SettingToReplace): string =>
   scenarioValues.length === 0

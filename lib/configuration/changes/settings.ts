@@ -164,7 +164,7 @@ function maskValue(name: string, value: string | undefined): string | undefined 
   const rest = lines.map((line) =>
     [' ', ' = '].reduce((left, sign) => after(name + sign, left), line),
   );
-  return valueWithoutSecrets({ [name]: rest.join('\n') }).value[name];
+  return valueWithoutSecrets(name, rest.join('\n'));
 }
 
 /** Masks a value as if it followed these words. */

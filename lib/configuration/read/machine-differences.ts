@@ -91,6 +91,6 @@ const MISMATCH_MESSAGE =
 const MISMATCH_HINT = 'All machines of a run use the same files. Provide the files of one machine.';
 
 function lineOf({ file, setting: { line, written, name, value } }: MachineDifference): string {
-  const shown = valueWithoutSecrets({ [name]: value }).value[name] ?? '';
+  const shown = valueWithoutSecrets(name, value);
   return `${lineLocation(file, line)}: ${shortLine(`${written} ${shown}`).trim()}`;
 }

@@ -70,7 +70,7 @@ function invalidValue(
   { outcome, expected, byDefault }: InvalidValue,
 ): Caveat {
   const { written, name, value } = setting;
-  const reported = `${written} '${shortLine(valueWithoutSecrets({ [name]: value }).value[name] ?? '')}'`;
+  const reported = `${written} '${shortLine(valueWithoutSecrets(name, value))}'`;
   const product = productNameOf(kind);
   if (outcome === 'refused') {
     const words = `${product} does not start with ${reported}: expected ${expected}`;

@@ -8,7 +8,7 @@ const names = new Set<string>();
 /** Patterns for the known secrets. Each is undefined if there is nothing to find. */
 export interface KnownSecrets {
   readonly all: RegExp | undefined;
-  /** Without words and numbers, which a text may have for other reasons. */
+  /** Without words, numbers and parts of names, which a text may have for other reasons. */
   readonly distinctive: RegExp | undefined;
 }
 
@@ -17,7 +17,7 @@ let patterns: KnownSecrets | undefined;
 /**
  * Masks these values in every file of a report, and in every unexpected error, from now on.
  *
- * @param publicNames Names of machines, services and the like. A report must tell them apart, so no part of one is masked.
+ * @param publicNames Names of machines, services and the like. A report must tell them apart, even if one is a password.
  */
 export function addSecrets(values: readonly string[], publicNames: readonly string[] = []): void {
   const before = secrets.size + names.size;
@@ -28,11 +28,12 @@ export function addSecrets(values: readonly string[], publicNames: readonly stri
 
 export function knownSecrets(): KnownSecrets {
   if (patterns !== undefined) return patterns;
-  const allNames = [process.cwd(), ...names].join('\0');
-  const hidden = [...secrets].filter((secret) => !allNames.includes(secret));
+  const inNames = [process.cwd(), ...names].join('\0');
+  const isDistinct = (one: string): boolean =>
+    isDistinctive(one) && /\p{L}/u.test(one) && !inNames.includes(one);
   patterns = {
-    all: patternOf(hidden),
-    distinctive: patternOf(hidden.filter((one) => isDistinctive(one) && /\p{L}/u.test(one))),
+    all: patternOf([...secrets.difference(names)]),
+    distinctive: patternOf([...secrets].filter(isDistinct)),
   };
   return patterns;
 }

@@ -1,4 +1,5 @@
 import { DOMParser } from '@xmldom/xmldom';
+import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { addSecrets, forgetSecrets } from './known-secrets.ts';
@@ -35,7 +36,7 @@ test.for(['postgres://app:Zq2url%40Pass88@db/x', 'https://db/x?password=Zq2url%4
 );
 
 test('a password that is a word or a number changes no verdict, name or figure', () => {
-  addSecrets(['fail', '12345678', 'db-node-1'], ['db-node-1/postgres']);
+  addSecrets(['fail', '12345678', 'db-node-1'], ['db-node-1']);
   const event = { t: 0.12345678, type: 'fail', machine: 'db-node-1', because: 'pass: it can fail' };
   const error = { code: 'fail', message: 'wrong fail 12345678' };
   expect(inJson({ ...event, error })).toEqual({
@@ -43,6 +44,18 @@ test('a password that is a word or a number changes no verdict, name or figure',
     error: { code: 'fail', message: 'wrong *** ***' },
   });
   expect(masked('metrics.prom', 'rto{v="fail"} 12345678')).toBe('rto{v="fail"} 12345678');
+});
+
+test('JSON keeps its structure, whatever it contains', () => {
+  addSecrets(['Zq7any-77aa']);
+  const shape = (value: unknown): string =>
+    JSON.stringify(value, (_, one) => (typeof one === 'string' ? '' : one));
+  fc.assert(
+    fc.property(fc.jsonValue(), (value) => {
+      const given = { environment: value, line: 'Zq7any-77aa' };
+      expect(shape(inJson(given))).toBe(shape(given));
+    }),
+  );
 });
 
 test('a line is searched again once another secret is known', () => {

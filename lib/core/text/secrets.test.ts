@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { MASK, secretsIn, valueWithoutSecrets, withoutSecrets } from './secrets.ts';
 
 /** A secret that cannot occur in the surrounding text. */
@@ -142,36 +142,10 @@ test('a masked secret is not masked again', () => {
   );
 });
 
-describe('a JSON value', () => {
-  test('keeps its structure, whatever it contains', () => {
-    fc.assert(
-      fc.property(fc.jsonValue(), (value) => {
-        const shape = (one: unknown): unknown => {
-          if (Array.isArray(one)) return one.map(shape);
-          if (typeof one === 'string') return 'text';
-          if (typeof one !== 'object' || one === null) return one;
-          return Object.fromEntries(Object.entries(one).map(([key, inner]) => [key, shape(inner)]));
-        };
-        expect(shape(valueWithoutSecrets(value).value)).toEqual(shape(value));
-      }),
-    );
-  });
-
-  test('is masked by key name and by string content', () => {
-    const given = {
-      adminPassword: 'x',
-      'sentinel auth-pas': 'x',
-      lines: ['a = 1', 'password = y'],
-    };
-    expect(valueWithoutSecrets(given)).toEqual({
-      value: {
-        adminPassword: MASK,
-        'sentinel auth-pas': MASK,
-        lines: ['a = 1', `password = ${MASK}`],
-      },
-      found: ['a password', 'a password', 'a password'],
-    });
-  });
+test('the value of a setting is masked by its name and by its content', () => {
+  expect(valueWithoutSecrets('adminPassword', 'x')).toBe(MASK);
+  expect(valueWithoutSecrets('sentinel auth-pas', 'x')).toBe(MASK);
+  expect(valueWithoutSecrets('lines', 'a = 1\npassword = y')).toBe(`a = 1\npassword = ${MASK}`);
 });
 
 test('a secret from a file is masked everywhere else, unless it is an ordinary word', () => {

@@ -292,30 +292,9 @@ function maskAroundNonSecrets(text: string, some: readonly Pattern[], onSecret: 
   });
 }
 
-/** Masks the secrets in a JSON value, by key name and inside strings. */
-export function valueWithoutSecrets<T>(value: T): {
-  readonly value: T;
-  readonly found: readonly string[];
-} {
-  const found: string[] = [];
-  const walk = (one: unknown, key: string): unknown => {
-    if (typeof one === 'string') {
-      if (SECRET_NAME.test(key) && one !== '' && one !== MASK) {
-        found.push('a password');
-        return MASK;
-      }
-      const masked = withoutSecrets(one);
-      found.push(...masked.found);
-      return masked.text;
-    }
-    if (Array.isArray(one)) return one.map((item) => walk(item, key));
-    if (typeof one !== 'object' || one === null) return one;
-    return Object.fromEntries(
-      Object.entries(one).map(([name, inner]) => [name, walk(inner, name)]),
-    );
-  };
-  return { value: walk(value, '') as T, found };
-}
+/** Masks the value of a setting: all of it if the name is that of a secret. */
+export const valueWithoutSecrets = (name: string, value: string): string =>
+  SECRET_NAME.test(name) && value !== '' ? MASK : withoutSecrets(value).text;
 
 /**
  * Extracts the secret values of a text, so that they can be masked elsewhere. Ordinary words are

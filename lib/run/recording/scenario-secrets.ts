@@ -32,7 +32,7 @@ export function addSecretsOf({ name, topology, workloads, setup = [], schedule }
     [
       name,
       ...[...topology.systems, ...workloads].map((one) => one.name),
-      ...services.map(({ self, service }) => `${self.name}/${service.name}`),
+      ...services.flatMap(({ self, service }) => [self.name, service.name]),
     ],
   );
 }

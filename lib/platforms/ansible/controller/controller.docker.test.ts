@@ -8,7 +8,9 @@ import { deploymentTopology } from '../../../deployment/topology.ts';
 import { projectArms, projectScenariosIn } from '../../../features/gate/prepare/project-arms.ts';
 import { withTopologyOptions } from '../../../scenario/files/changed-scenario.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
+import { ensureDocker } from '../../docker/setup/ensure-docker.ts';
 import { setUp } from '../../docker/setup/set-up.ts';
+import { imageHas } from '../../docker/testing/image-has.ts';
 import { ansiblePlan, prepare } from '../platform.ts';
 import { ansibleDeployment } from '../project/index.ts';
 import { readProject } from '../project/read.ts';
@@ -78,8 +80,9 @@ test('the Ansible that a wrapper starts in an execution environment is as good a
 });
 
 /** A package that pip can build without an index. */
-const BACKEND = `import zipfile
+const BACKEND = `import os, zipfile
 def build_wheel(folder, *_):
+  assert "index.invalid" in os.environ["PIP_INDEX_URL"]
   with zipfile.ZipFile(folder + "/sitetool-1-py3-none-any.whl", "w") as wheel:
     wheel.writestr("sitetool.py", "shout = str.upper")
     wheel.writestr("sitetool-1.dist-info/METADATA", "Metadata-Version: 2.1\\nName: sitetool\\nVersion: 1")
@@ -87,12 +90,13 @@ def build_wheel(folder, *_):
     wheel.writestr("sitetool-1.dist-info/RECORD", "")
   return "sitetool-1-py3-none-any.whl"`;
 
-test('a filter gets the libraries of the requirements, and a script finds their virtual environment', () => {
+test('a filter gets the libraries of the requirements, a script finds their virtual environment, and the image has no password', async () => {
+  vi.stubEnv('PIP_INDEX_URL', 'https://me:made-up-Zq24xw@index.invalid/simple');
   const folder = temporaryFolder({
     ...FILTER,
     'tool/pyproject.toml': '[build-system]\nrequires=[]\nbuild-backend="own"\nbackend-path=["."]',
     'tool/own.py': BACKEND,
-    'requirements.txt': '--no-index\n./tool',
+    'requirements.txt': `--no-index\n./tool\n# made-up-Zq24xw ${crypto.randomUUID()}`,
     'site.yml': `- { hosts: all, vars: { word: "{{ 'hello' | shout }}" } }`,
   });
   const project = readProject({
@@ -101,6 +105,14 @@ test('a filter gets the libraries of the requirements, and a script finds their 
     command: '/opt/site/bin/python -m sitetool && ansible-playbook -i m1, site.yml',
   });
   expect(project.variable('word', [])).toBe('HELLO');
+  const { docker } = await ensureDocker({ env: process.env, progress: silent });
+  const images = await docker.listImages({
+    filters: { reference: ['blackstart-own/controller-*'] },
+  });
+  const [tag = ''] =
+    images.toSorted((one, other) => other.Created - one.Created)[0]?.RepoTags ?? [];
+  expect(await imageHas(docker, tag, 'made-up-Zq24xw')).toBe(false);
+  await docker.getImage(tag).remove();
 });
 
 const PLAYS = `

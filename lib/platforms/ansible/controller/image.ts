@@ -13,8 +13,16 @@ import { shortLine } from '../../../core/text/short-line.ts';
 import { filesBelow } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import type { Environment } from '../../docker/api/endpoint.ts';
-import { buildFromFiles } from '../../docker/images/build-files.ts';
-import { proxyVariables, trustedCertificates } from '../../docker/images/build-network.ts';
+import {
+  type BuildFilesOptions,
+  buildFromFiles,
+  buildInContainer,
+} from '../../docker/images/build-files.ts';
+import {
+  buildVariables,
+  proxyVariables,
+  trustedCertificates,
+} from '../../docker/images/build-network.ts';
 import { micromambaImage } from '../../docker/images/micromamba.ts';
 import { inUse, removeOlder } from '../../docker/images/older.ts';
 import { ensureOwnImage } from '../../docker/images/own-image.ts';
@@ -79,15 +87,12 @@ async function withRequirements(
   const copied = { ...provisioner, files: installedFiles(provisioner), emptyFolders: [] };
   const prefix = python === BUILT_IN_PYTHON ? '/opt/ansible' : '/opt/python';
   const folder = shellQuote(inProject(workingFolder));
-  const steps = `ARG ${PIP_VARIABLES.join('\nARG ')}
-ADD files.tar /
-RUN ${program('container')} link && mkdir -p ${folder} && cd ${folder} \\
+  const script = `${program('container')} link && mkdir -p ${folder} && cd ${folder} \\
  && ${PROGRAMS}/bin/install-requirements ${prefix} ${VIRTUAL_ENV} ${shellQuote(inProject(requirements))} \\
- && rm -r ${PROJECT} ${PROGRAMS} ${OWN}
-ENV VIRTUAL_ENV=${VIRTUAL_ENV} PATH=${VIRTUAL_ENV}/bin:$PATH`;
+ && rm -r ${PROJECT} ${PROGRAMS} ${OWN}`;
   // A new image replaces only the older ones from the same paths.
   const repository = `blackstart-own/controller-${digest([python, dirname(requirements), sources])}`;
-  const tag = `${repository}:${digest([builtIn, steps, copyDigest(copied)])}`;
+  const tag = `${repository}:${digest([builtIn, script, copyDigest(copied)])}`;
   if (await inUse(docker, tag)) return tag;
   const base = python === BUILT_IN_PYTHON ? builtIn : await withPython(python, options);
   const what = relative(workingFolder, requirements);
@@ -104,9 +109,16 @@ ENV VIRTUAL_ENV=${VIRTUAL_ENV} PATH=${VIRTUAL_ENV}/bin:$PATH`;
   addPrograms(archive, { links: linksOf(provisioner) });
   archive.entry({ name: `${OWN}/certificates` }, trustedCertificates(env));
   archive.finalize();
-  const files = { Dockerfile: `FROM ${base}\n${steps}`, 'files.tar': await buffer(archive) };
+  const ofPip = PIP_VARIABLES.flatMap((name) => (env[name] ? [[name, env[name]]] : []));
+  const step = {
+    base,
+    files: await buffer(archive),
+    script,
+    environment: { ...buildVariables(env), ...Object.fromEntries(ofPip) },
+    changes: [`ENV VIRTUAL_ENV=${VIRTUAL_ENV} PATH=${VIRTUAL_ENV}/bin:$PATH`],
+  };
   const hint = `Check the file, and that it fits Python ${python}. Without PyPI, set PIP_INDEX_URL, or add the lines \`--no-index\` and \`--find-links <folder of wheels>\` to it (${PAGE}).`;
-  await build(files, { tag, what, hint }, options);
+  await build((how) => buildInContainer(docker, step, how), { tag, what, hint }, options);
   return tag;
 }
 
@@ -122,22 +134,25 @@ RUN /tmp/conda/micromamba create --yes --quiet --no-pyc --root-prefix /tmp/conda
       --ssl-verify /tmp/conda/ca-certificates.crt --override-channels --channel conda-forge python=${version} \\
  && rm -r /tmp/conda`;
   const hint = 'Check `python` of `controller`. Containers must reach conda-forge (docs/hosts.md).';
-  await build({ Dockerfile: dockerfile }, { tag, what, hint }, options);
+  const buildArguments = proxyVariables(env);
+  await build(
+    (how) => buildFromFiles(docker, { Dockerfile: dockerfile }, { ...how, buildArguments }),
+    { tag, what, hint },
+    options,
+  );
   return tag;
 }
 
 async function build(
-  files: Parameters<typeof buildFromFiles>[1],
+  make: (how: BuildFilesOptions) => Promise<void>,
   { tag, what, hint }: Readonly<Record<'tag' | 'what' | 'hint', string>>,
-  { docker, env, signal }: ImageOptions,
+  { docker, signal }: ImageOptions,
 ): Promise<void> {
-  const ofPip = PIP_VARIABLES.flatMap((name) => (env[name] ? [[name, env[name]]] : []));
   const output: string[] = [];
   try {
-    await buildFromFiles(docker, files, {
+    await make({
       tag,
       signal,
-      buildArguments: { ...proxyVariables(env), ...Object.fromEntries(ofPip) },
       onMessage: ({ stream = '' }) => output.push(stream),
     });
   } catch (cause) {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto';
 import {
   existsSync,
   mkdirSync,
@@ -23,7 +23,10 @@ import type { Inventory } from './inventory.ts';
 import { type ErrorReply, errorOfReply } from './refusal.ts';
 import { vaultFiles } from './vault.ts';
 
-/** Ansible's answers. They have the values of the vault, so only their owner may read them. */
+/**
+ * Ansible's answers. They have the values of the vault, so each is encrypted with a key that is made from its inputs.
+ * The vault password is one of those.
+ */
 export const answersFolder = (): string =>
   join(process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'blackstart', 'inventories');
 
@@ -45,19 +48,20 @@ export const outlineOf = (provisioner: Provisioner, changed: readonly string[]):
   answerTo<{ outline: Outline }>({ provisioner, changed }).outline;
 
 function answerTo<Answer extends object>(question: Question): Answer {
-  const path = join(answersFolder(), `${keyOf(question)}.json`);
-  if (existsSync(path)) return JSON.parse(readFileSync(path, 'utf8'));
+  const key = keyOf(question);
+  const path = join(answersFolder(), `${createHash('sha256').update(key).digest('hex')}.enc`);
+  if (existsSync(path)) return JSON.parse(decrypted(readFileSync(path), key));
   const reply = refusals.get(path) ?? ask<Answer>('inventory', question);
   if ('code' in reply) {
     const error = errorOfReply(reply);
     if (error instanceof UsageError) refusals.set(path, reply);
     throw error;
   }
-  keep(path, reply);
+  keep(path, encrypted(JSON.stringify(reply), key));
   return reply;
 }
 
-function keyOf({ provisioner, wanted, changed }: Question): string {
+function keyOf({ provisioner, wanted, changed }: Question): Buffer {
   const { workingFolder, playbooks, commands, inventories, limit, environment } = provisioner;
   const texts = [join(IMAGES_FOLDER, 'ansible', 'Dockerfile'), ...vaultFiles(provisioner)].map(
     (path) => readFileSync(path, 'latin1'),
@@ -68,8 +72,21 @@ function keyOf({ provisioner, wanted, changed }: Question): string {
     // A command that misses an absolute path still has an answer.
     [copyDigest(provisioner), commands.length > 0 && linksOf(provisioner), wanted, changed],
   ];
-  return createHash('sha256').update(JSON.stringify(all)).digest('hex');
+  return createHash('sha256').update(JSON.stringify(all)).digest();
 }
+
+const CIPHER = 'aes-256-ctr';
+const NONCE_BYTES = 16;
+
+function encrypted(text: string, key: Buffer): Buffer {
+  const nonce = randomBytes(NONCE_BYTES);
+  return Buffer.concat([nonce, createCipheriv(CIPHER, key, nonce).update(text)]);
+}
+
+const decrypted = (bytes: Buffer, key: Buffer): string =>
+  createDecipheriv(CIPHER, key, bytes.subarray(0, NONCE_BYTES))
+    .update(bytes.subarray(NONCE_BYTES))
+    .toString();
 
 const imageIds = new Map<string, { readonly id: string }>();
 
@@ -100,15 +117,17 @@ function ask<Reply>(what: 'inventory' | 'image', question: Question): Reply | Er
   );
 }
 
-function keep(path: string, answer: object): void {
+function keep(path: string, answer: Buffer): void {
   const folder = answersFolder();
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   const draft = `${path}.${process.pid}`;
-  writeFileSync(draft, JSON.stringify(answer), { mode: 0o600, flush: true });
+  writeFileSync(draft, answer, { mode: 0o600, flush: true });
   renameSync(draft, path);
   const timeOf = (one: string) => statSync(one, { throwIfNoEntry: false })?.mtimeMs ?? 0;
   const newestFirst = readdirSync(folder)
     .map((name) => join(folder, name))
     .toSorted((one, other) => timeOf(other) - timeOf(one));
-  for (const old of newestFirst.slice(KEPT_ANSWERS)) rmSync(old, { force: true });
+  // Earlier releases have not encrypted theirs.
+  const plain = newestFirst.filter((one) => one.endsWith('.json'));
+  for (const old of [...plain, ...newestFirst.slice(KEPT_ANSWERS)]) rmSync(old, { force: true });
 }

@@ -22,7 +22,7 @@ export interface Inventory {
   readonly gaps: readonly string[];
   /** The same hosts by group. */
   readonly groups: Readonly<Record<string, readonly string[]>>;
-  /** The vault passwords, and every value that they decrypt. */
+  /** Every value of the vault, and those of its passwords that are in files. */
   readonly vaulted: readonly string[];
   /** The IPv4 addresses in the files and variables, also those of hosts outside the limit. */
   readonly addresses: readonly string[];

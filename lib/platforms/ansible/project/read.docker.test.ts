@@ -1,4 +1,12 @@
-import { chmodSync, cpSync, existsSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { yamlExamples } from '../../../cli/testing/manual-examples.ts';
@@ -94,6 +102,8 @@ test('Ansible reports the hosts and variables, and is asked again only after a c
     (name) => statSync(join(answersFolder(), name)).mode & 0o777,
   );
   expect(modes).toEqual([0o700, 0o600]);
+  const [kept = ''] = readdirSync(answersFolder());
+  expect(readFileSync(join(answersFolder(), kept), 'latin1')).not.toMatch(/open-sesame|rose-petal/);
 
   vi.stubEnv('DOCKER_HOST', `unix://${top}/absent.sock`);
   expect(inventoryOf(provisioner)).toEqual(inventory);

@@ -1,5 +1,5 @@
 import { rootCertificates } from 'node:tls';
-import { CA_BUNDLE, trustedCertificates } from '../../docker/images/build-network.ts';
+import { CA_BUNDLE, mirrorLogin, trustedCertificates } from '../../docker/images/build-network.ts';
 import { type Booted, inGuest } from './booted.ts';
 
 /** update-ca-certificates copies this file into the bundle, with its marks. */
@@ -15,7 +15,12 @@ find -L /etc/ssl/certs -samefile ${SOURCE} -exec rm {} + || true
 rm -f ${SOURCE}
 for bundle in ${BUNDLES}; do sed -i '/^${BEGIN}/,/^${END}/d' $bundle; done`;
 
-/** Makes the machines trust what this host trusts, such as a company's proxy, until `cleanUp`. */
+const LOGIN = '/etc/apt/auth.conf.d/blackstart.conf';
+
+/**
+ * Until `cleanUp`, the machines trust what this host trusts, such as a company's proxy, and have the login of its Debian
+ * mirror.
+ */
 export async function lendCertificates(
   { docker, guests, env }: Booted,
   cleanUp: AsyncDisposableStack,
@@ -26,7 +31,6 @@ export async function lendCertificates(
     /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g,
   );
   const own = [...new Set(all)].filter((one) => !usual.has(bare(one)));
-  if (own.length === 0) return;
   // A fault may have taken the power or the disk of a machine. Ansible then reports that.
   const onAll = async (script: string, input: string): Promise<void> => {
     await Promise.allSettled(
@@ -35,6 +39,12 @@ export async function lendCertificates(
       ),
     );
   };
+  const login = mirrorLogin(env);
+  if (login !== undefined) {
+    cleanUp.defer(() => onAll(`rm -f ${LOGIN}`, ''));
+    await onAll(`[ ! -d /etc/apt ] || cat > ${LOGIN}`, `${login}\n`);
+  }
+  if (own.length === 0) return;
   cleanUp.defer(() => onAll(REMOVE, ''));
   await onAll(ADD, [BEGIN, ...own, END, ''].join('\n'));
 }

@@ -59,7 +59,7 @@ export async function startClients({
       docker,
       onLine,
       environment,
-      onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
+      onLog: (line) => onLog({ machine: CLIENTS, service, line }),
     });
   };
 }

@@ -338,6 +338,6 @@ const clientStarter =
         // As in Docker, another entry point also drops the image's command.
         ...(command?.map(unescaped) ?? (entrypoint ? [] : (image.programs.Cmd ?? []))),
       ],
-      onLog: (line) => onLog({ machine: CLIENTS, service, line: plan.mask(line) }),
+      onLog: (line) => onLog({ machine: CLIENTS, service, line }),
     });
   };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
-import { debianMirror, proxyVariables } from './build-network.ts';
+import { buildVariables, debianMirror, proxyVariables, withoutLogin } from './build-network.ts';
 
 const withConfig = (config: object) => ({
   DOCKER_CONFIG: temporaryFolder({ 'config.json': JSON.stringify(config) }),
@@ -35,4 +35,12 @@ test('a mirror is a URL', () => {
   expect(() => debianMirror({ BLACKSTART_DEBIAN_MIRROR: 'http://m/$(id)#' })).toThrow(
     'expected an http:// or https:// URL',
   );
+});
+
+test('the login of a mirror travels apart from its URL, in an argument that no image keeps', () => {
+  const url = 'https://me:made%40up@m.example.com:8443/debian';
+  expect(withoutLogin(url)).toBe('https://m.example.com:8443/debian');
+  expect(buildVariables({ ...withConfig({}), BLACKSTART_DEBIAN_MIRROR: url })).toEqual({
+    FTP_PROXY: 'machine https://m.example.com:8443 login me password made@up',
+  });
 });

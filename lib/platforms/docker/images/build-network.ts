@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
+import { unescape as percentDecoded } from 'node:querystring';
 import { rootCertificates } from 'node:tls';
 import { UsageError } from '../../../core/errors/errors.ts';
 import { dockerSetting, type Environment } from '../api/endpoint.ts';
@@ -38,6 +39,25 @@ export function debianMirror(env: Environment): string | undefined {
       hint: 'For example https://mirror.example.com/debian.',
     },
   );
+}
+
+/** A URL that may be stored. */
+export const withoutLogin = (url: string): string => url.replace(/(?<=\/\/)[^/]*@/, '');
+
+/** The login of BLACKSTART_DEBIAN_MIRROR as a line of apt_auth.conf(5). Undefined if it has none. */
+export function mirrorLogin(env: Environment): string | undefined {
+  const { origin = '', username = '', password = '' } = URL.parse(debianMirror(env) ?? '') ?? {};
+  if (username + password === '') return undefined;
+  return percentDecoded(`machine ${origin} login ${username} password ${password}`);
+}
+
+/**
+ * The arguments of a build that may run apt. Only those of a proxy stay out of an image's history, so the one that
+ * nothing reads carries the mirror's login. package-index.ts makes apt use it.
+ */
+export function buildVariables(env: Environment): Record<string, string> {
+  const login = mirrorLogin(env);
+  return { ...proxyVariables(env), ...(login && { FTP_PROXY: login }) };
 }
 
 export const CA_BUNDLE = '/etc/ssl/certs/ca-certificates.crt';

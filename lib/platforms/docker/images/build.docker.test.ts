@@ -12,6 +12,7 @@ import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { builtInPlatform } from '../../built-in/platform.ts';
 import { runProgram } from '../host/run-program.ts';
 import { type Ready, setUp } from '../setup/set-up.ts';
+import { imageHas } from '../testing/image-has.ts';
 import { imageTag } from './build.ts';
 import { IMAGES_FOLDER } from './built-in.ts';
 import { findImage } from './find.ts';
@@ -46,7 +47,7 @@ async function listen(server: Server, address: string) {
   return `${address}:${(server.address() as AddressInfo).port}`;
 }
 
-test('a build uses the mirror through the proxy, trusts its private CA, and keeps no proxy', async () => {
+test('a build uses the mirror through the proxy, trusts its private CA, and keeps no password', async () => {
   const folder = temporaryFolder({});
   const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')];
   const request =
@@ -57,7 +58,9 @@ test('a build uses the mirror through the proxy, trusts its private CA, and keep
   const asked: string[] = [];
   const mirror = createTlsServer(
     { key: readFileSync(key), cert: readFileSync(cert) },
-    async ({ url = '' }, response) => {
+    async ({ url = '', headers }, response) => {
+      if (headers.authorization !== `Basic ${btoa('me:Tr0ub4dor@mirror')}`)
+        return void response.writeHead(401).end();
       asked.push(url);
       const answer = await fetch(`http://deb.debian.org${url}`);
       response.writeHead(answer.status).end(Buffer.from(await answer.arrayBuffer()));
@@ -78,7 +81,7 @@ test('a build uses the mirror through the proxy, trusts its private CA, and keep
   ]);
   const env = {
     HTTPS_PROXY: `http://me:Tr0ub4dor@${await listen(proxy, /via (\S+)/.exec(String(gateway))?.[1] ?? '127.0.0.1')}`,
-    BLACKSTART_DEBIAN_MIRROR: 'https://mirror.invalid/debian',
+    BLACKSTART_DEBIAN_MIRROR: 'https://me:Tr0ub4dor%40mirror@mirror.invalid/debian',
   };
   const install = 'RUN apt-get update && apt-get install -y --no-install-recommends tini';
   await expect(build(install, env)).rejects.toMatchObject({
@@ -86,8 +89,7 @@ test('a build uses the mirror through the proxy, trusts its private CA, and keep
   });
   const { tag } = await build(install, { ...env, NODE_EXTRA_CA_CERTS: cert });
   expect(asked).toContainEqual(expect.stringMatching(/^\/debian\/pool\/main\/t\/tini\//));
-  const image = ready.docker.getImage(tag);
-  expect(JSON.stringify([await image.inspect(), await image.history()])).not.toContain('Tr0ub4dor');
+  expect(await imageHas(ready.docker, tag, 'Tr0ub4dor')).toBe(false);
 });
 
 test('others are built beside the first image, and no more start once they are not needed', async () => {

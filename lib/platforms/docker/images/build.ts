@@ -27,7 +27,7 @@ import type { Environment } from '../api/endpoint.ts';
 import { followProgress } from '../api/follow-progress.ts';
 import { cgroupParent } from '../machines/cgroup-parent.ts';
 import { BUILD_SHARES, sharesOn } from '../machines/cpu-shares.ts';
-import { debianMirror, proxyVariables } from './build-network.ts';
+import { buildVariables, debianMirror } from './build-network.ts';
 import { type PlannedBuild, planBuilds } from './build-plan.ts';
 import { type BuildReport, reportBuilds } from './build-report.ts';
 import { hasLostTagRace, STABLE_IDS } from './containerd-store.ts';
@@ -190,7 +190,7 @@ async function build(
   const context = resolve(folder, folderOfImage(name));
   const version = versionOfImage(name);
   const buildargs = {
-    ...proxyVariables(env),
+    ...buildVariables(env),
     BASE: on.tag,
     ...(version && { VERSION: version }),
     ...(await micromambaArgument(context, { version, on }, options)),

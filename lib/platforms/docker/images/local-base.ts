@@ -12,7 +12,7 @@ import { runProgram } from '../host/run-program.ts';
 import { aptInstall } from '../setup/apt-install.ts';
 import { hostMirror } from '../setup/apt-mirror.ts';
 import { installerFacts, isDebian } from '../setup/ensure-docker.ts';
-import { debianMirror } from './build-network.ts';
+import { debianMirror, mirrorLogin } from './build-network.ts';
 
 /** The replacement for the official image if no registry is reachable. It has the same packages. */
 export const LOCAL_BASE = 'blackstart/base:debian-12';
@@ -30,6 +30,9 @@ const leaveOut = [
   `echo '${leftOut.map((path) => `path-exclude=${path}`).join('\n')}' > "$1/etc/dpkg/dpkg.cfg.d/left-out"`,
   `rm -rf ${leftOut.map((path) => `"$1"${path}`).join(' ')}`,
 ].join(' && ');
+
+/** Each build gets the login of BLACKSTART_DEBIAN_MIRROR anew. */
+const FORGET_LOGIN = `sed -i -E 's#//[^/]*@#//#' "$1/etc/apt/sources.list"`;
 
 export interface MakeBaseOptions {
   readonly docker: Docker;
@@ -68,8 +71,9 @@ export async function makeBase(options: MakeBaseOptions): Promise<void> {
   try {
     await inMemory(folder);
     const file = join(folder, 'base.tar');
+    const hooks = mirrorLogin(env) === undefined ? [] : [`--customize-hook=${FORGET_LOGIN}`];
     const { execa } = await import('execa');
-    const making = execa('mmdebstrap', argumentsFor(mirror, file), {
+    const making = execa('mmdebstrap', [...hooks, ...argumentsFor(mirror, file)], {
       env: { TMPDIR: folder },
       ...(signal === undefined ? {} : { cancelSignal: signal }),
     });

@@ -4,7 +4,12 @@ import { HarnessError } from '../../../core/errors/errors.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import type { Environment } from '../api/endpoint.ts';
 import { buildFromFiles } from './build-files.ts';
-import { debianMirror, proxyVariables, trustedCertificates } from './build-network.ts';
+import {
+  buildVariables,
+  debianMirror,
+  trustedCertificates,
+  withoutLogin,
+} from './build-network.ts';
 import type { ImageRef } from './find.ts';
 import { buildOutputTail } from './output-tail.ts';
 
@@ -12,7 +17,7 @@ const REPOSITORY = 'blackstart/package-index';
 
 /**
  * Configures apt like the official images: no fsync and no translations. apt parses its index only
- * once.
+ * once. The mirror's login (see `buildVariables`) is written only to /dev/shm, which no image keeps.
  */
 const FETCH_INDEX = `set -e
 echo force-unsafe-io > /etc/dpkg/dpkg.cfg.d/blackstart
@@ -25,6 +30,12 @@ if [ -s /tmp/mirror ]; then
   install -m 644 /tmp/certificates /etc/apt/certificates.pem
   echo 'Acquire::https::CAInfo "/etc/apt/certificates.pem";' >> /etc/apt/apt.conf.d/zz-blackstart
   find /etc/apt \\( -name '*.list' -o -name '*.sources' \\) -exec sed -i -E "s#https?://deb.debian.org/debian#$(cat /tmp/mirror)#" {} +
+fi
+if [ "\${FTP_PROXY%% *}" = machine ]; then
+  ln -sf /dev/shm/apt-login /etc/apt/auth.conf.d/blackstart-build.conf
+  for hook in Update Install; do
+    echo "APT::$hook::Pre-Invoke:: \\"printenv FTP_PROXY > /dev/shm/apt-login || true\\";"
+  done >> /etc/apt/apt.conf.d/zz-blackstart
 fi
 rm /tmp/mirror /tmp/certificates /tmp/fetch-index
 apt-get update --error-on=any
@@ -42,7 +53,7 @@ export async function withPackageIndex(
   { docker, env, signal }: PackageIndexOptions,
 ): Promise<ImageRef & AsyncDisposable> {
   const tag = `${REPOSITORY}:${randomBytes(5).toString('hex')}`;
-  const mirror = debianMirror(env) ?? '';
+  const mirror = withoutLogin(debianMirror(env) ?? '');
   const files = {
     Dockerfile: `FROM ${base.tag}\nCOPY mirror certificates fetch-index /tmp/\nRUN sh /tmp/fetch-index`,
     mirror,
@@ -53,7 +64,7 @@ export async function withPackageIndex(
   await buildFromFiles(docker, files, {
     tag,
     signal,
-    buildArguments: proxyVariables(env),
+    buildArguments: buildVariables(env),
     onMessage: ({ stream = '' }) => {
       output += stream;
     },

@@ -13,9 +13,7 @@ import type { Switch, SwitchOptions } from './switch.ts';
 
 export interface GatewaysOptions
   extends Pick<SwitchOptions, 'docker' | 'labels'>,
-    Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog'> {
-  readonly plan: { readonly mask: (text: string) => string };
-}
+    Pick<ProvisionOptions, 'progress' | 'signal' | 'onLog'> {}
 
 const FIRST_PORT = 7100;
 const USER = 7100;
@@ -39,7 +37,7 @@ export function gatewayStarter(networkSwitch: Switch, options: GatewaysOptions):
 async function start(
   { name, image, command, port }: GatewayPlan & Pick<Gateway, 'port'>,
   networkSwitch: Switch,
-  { docker, labels, plan, progress, signal, onLog }: GatewaysOptions,
+  { docker, labels, progress, signal, onLog }: GatewaysOptions,
 ): Promise<Gateway> {
   // A run has built it already. `init` learns only now that it needs it.
   const how = { folder: IMAGES_FOLDER, env: process.env, progress, signal };
@@ -60,7 +58,7 @@ async function start(
   const stream = await container.attach({ stream: true, stdout: true, stderr: true });
   for (const input of demultiplex(docker, stream))
     createInterface({ input }).on('line', (line) =>
-      onLog({ machine: CLIENTS, service: name, line: plan.mask(line) }),
+      onLog({ machine: CLIENTS, service: name, line }),
     );
   await container.start();
   return {

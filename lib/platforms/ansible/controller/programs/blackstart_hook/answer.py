@@ -90,7 +90,9 @@ def open_vaults(loader):
                 own = variables_in(plain) if text.startswith("$ANSIBLE_VAULT") else {}
                 variables.update(own)
                 vaulted.extend(own.values() or [plain])
-    vaulted.extend(secret.bytes.decode(errors="replace") for _, secret in loader._vault.secrets)
+    # The answer is cached under a key from the project's files. That cannot protect a password that a script fetches.
+    of_files = (secret for _, secret in loader._vault.secrets if "Script" not in type(secret).__name__)
+    vaulted.extend(secret.bytes.decode(errors="replace") for secret in of_files)
     return variables
 
 
