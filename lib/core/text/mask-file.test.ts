@@ -86,6 +86,7 @@ test.for([
 test('a masked scenario is YAML with the same structure, and says that it is masked', () => {
   const steps = (secret: string) => [
     { command: `mariadb -p${secret} -e "SELECT 1"`, withinMs: 5 },
+    { command: `run --ask-vault-password site.yml --requirepass ${secret} --port 1` },
     { command: ['redis-cli', '-a', secret, 'ping'] },
     { command: `printf 'AUTH ${secret}\\n'\necho done\n` },
     { environment: { API_KEY: secret, MODE: 'fast' }, password: secret },

@@ -146,7 +146,7 @@ const patterns: readonly Pattern[] = [
   },
   {
     what: 'a password',
-    find: /((?<![^\s'"])--(?:[\w-]{1,40}-)?(?:password|requirepass|masterauth|primaryauth)[ \t]+)(?!-|\*\*\*)(?:"[^"\n]*"|'[^'\n]*'|[^\s"']+)()/g,
+    find: /((?<![^\s'"])--(?!ask-|no-|skip-)(?:[\w-]{1,40}-)?(?:password|requirepass|masterauth|primaryauth)[ \t]+)(?!-|\*\*\*)(?:"[^"\n]*"|'[^'\n]*'|[^\s"']+)()/g,
   },
   // Commands that set a password, in steps and in the logs of their servers.
   {
