@@ -32,7 +32,7 @@ const leaveOut = [
 ].join(' && ');
 
 /** Each build gets the login of BLACKSTART_DEBIAN_MIRROR anew. */
-const FORGET_LOGIN = `sed -i -E 's#//[^/]*@#//#' "$1/etc/apt/sources.list"`;
+const FORGET_LOGIN = `find "$1/etc/apt" -name '*.list' -exec sed -i -E 's#//[^/]*@#//#' {} +`;
 
 export interface MakeBaseOptions {
   readonly docker: Docker;
