@@ -8,6 +8,8 @@ export function upgradeEvent(event: HistoryEvent): HistoryEvent {
     return { ...event, proofs: event.proofs.map(upgradeProof) };
   if (event.type === 'injection' && /\b(role replica|all replicas)\b/.test(event.target))
     return { isForReplicas: true, ...event };
+  if (event.type === 'phase' && event.fencingGap?.startsWith('diskless SBD'))
+    return { assumesWatchdog: true, ...event };
   if (event.type !== 'log' || event.service !== HARNESS_LOG_SERVICE) return event;
   const [, action] = event.line.split(' needed an operator: ');
   if (action === undefined) return event;

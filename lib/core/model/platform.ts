@@ -1,6 +1,7 @@
 import type { Clock } from '../async/clock.ts';
 import type { Progress } from '../async/progress.ts';
 import type { Capability } from '../cluster/capability.ts';
+import type { FencingGap } from '../cluster/fencing/cluster-manager.ts';
 import type { Machine } from '../cluster/machine.ts';
 import type { NetworkObserver } from '../cluster/network.ts';
 import type { RunPlaybook } from '../cluster/playbook.ts';
@@ -50,7 +51,7 @@ export interface Cluster extends AsyncDisposable {
   /** The services that run under an AppArmor profile of the host. */
   readonly confined?: readonly Confinement[] | undefined;
   /** Names a fence device that is configured now and cannot work in a run, and the remedy. */
-  readonly fencingGap?: (() => Promise<string | undefined>) | undefined;
+  readonly fencingGap?: (() => Promise<FencingGap | undefined>) | undefined;
   /** Rejects if the deployment now needs something that these machines lack, and that a server has. */
   readonly assertSupported?: (() => Promise<void>) | undefined;
   /** What a boot of these machines lacks. A run says it if something does not return from one. */

@@ -298,7 +298,7 @@ describe('shards of which only some have a replica', () => {
   test('pass only if the scenario allows that', async () => {
     expect(await run({ system, timing: { steadyWithinMs: 4_000 } })).toMatchObject({
       kind: 'unknown',
-      because: expect.stringContaining('name toy/shards in mayStayUnhealthy'),
+      because: expect.stringContaining('waive unhealthy on toy/shards'),
     });
     expect((await run(allowed)).kind).toBe('pass');
   });

@@ -96,7 +96,10 @@ test.for<readonly [NonNullable<MemoryRunOptions['dials']>, RegExp]>([
 ])(
   'a fence device that cannot work in a run explains only downtime: %j',
   async ([dials, words]) => {
-    const { verdict } = await runInMemory({ dials, fencingGap: async () => 'there is no PDU' });
+    const { verdict } = await runInMemory({
+      dials,
+      fencingGap: async () => ({ fencingGap: 'there is no PDU' }),
+    });
     expect(`${verdict.kind}: ${verdict.because}`).toMatch(words);
   },
 );
@@ -106,7 +109,7 @@ test('that device is named if the cluster was still down for the next fault', as
   const { verdict } = await runInMemory({
     dials: { recovery: 'never' },
     schedule: [at(0, fault, machine(1)), afterRecovery(fault, machine(2))],
-    fencingGap: async () => 'there is no PDU',
+    fencingGap: async () => ({ fencingGap: 'there is no PDU' }),
   });
   expect(`${verdict.kind}: ${verdict.because}`).toMatch(/^unknown: .*but there is no PDU/);
 });
@@ -114,7 +117,7 @@ test('that device is named if the cluster was still down for the next fault', as
 test('a missing watchdog explains split brain too', async () => {
   const { verdict } = await runInMemory({
     dials: { primaries: 'two' },
-    fencingGap: async () => 'diskless SBD lacks it',
+    fencingGap: async () => ({ fencingGap: 'diskless SBD lacks it', assumesWatchdog: true }),
   });
   expect(`${verdict.kind}: ${verdict.because}`).toMatch(
     /^unknown: .*two-primaries.*but diskless SBD/,

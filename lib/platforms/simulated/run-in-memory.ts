@@ -35,7 +35,7 @@ import { kill } from '../../scenario/faults/process/kill.ts';
 import { set } from '../../scenario/workloads/set.ts';
 import { healthySettings, ToyCluster, type ToySettings } from './toy-cluster.ts';
 import { deployedPlatform, deployedTopology, type ToyDeployment } from './toy-deployment.ts';
-import { type ToyPlaybook, toyPlatform } from './toy-platform.ts';
+import { type ToyPlatformOptions, type ToyPlaybook, toyPlatform } from './toy-platform.ts';
 import { toyTopology } from './toy-system.ts';
 import { virtualClock } from './virtual-clock.ts';
 
@@ -57,7 +57,7 @@ export interface MemoryRunOptions {
   readonly revisions?: Revisions;
   readonly askSettings?: AskSettings;
   readonly fencing?: System['fencing'];
-  readonly fencingGap?: () => Promise<string | undefined>;
+  readonly fencingGap?: ToyPlatformOptions['fencingGap'];
   readonly assertSupported?: () => Promise<void>;
   /** Replaces that of the topology. */
   readonly plan?: PlatformPlan;

@@ -68,6 +68,7 @@ export type PhaseDetails = Pick<
   | 'notes'
   | 'confined'
   | 'fencingGap'
+  | 'assumesWatchdog'
   | 'startedByOperator'
   | 'hostSyncs'
   | 'absent'

@@ -27,7 +27,7 @@ export async function final(
 ): Promise<FinalResults> {
   // Another revision may have other fence devices.
   const isRevised = context.scenario.schedule.some(({ fault }) => fault.kind === 'apply');
-  const fencingGap = isRevised && (await formed.cluster.fencingGap?.());
+  const fencingGap = isRevised ? await formed.cluster.fencingGap?.() : undefined;
   const hostSyncs = formed.cluster.hostSyncs?.map((time) => context.timeline.at(time)) ?? [];
   const startedByOperator = [...formed.expectedServices.keys()]
     .filter(({ restartPolicy }) => restartPolicy?.neededOperator)
@@ -37,7 +37,7 @@ export async function final(
     unhealthy: [...recovery.unhealthy],
     ...recordedAbsent(formed.roster),
     ...(hostSyncs.length > 0 && { hostSyncs }),
-    ...(fencingGap && { fencingGap }),
+    ...fencingGap,
     ...(startedByOperator.length > 0 && { startedByOperator }),
     ...ownCauses(context, formed, recovery),
   });

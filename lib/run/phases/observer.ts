@@ -275,7 +275,7 @@ function redundancyOf(
   const name = `${system.name}/shards`;
   return isExcepted(name, mayStayUnhealthy)
     ? { full: true, detail: `${found.detail}; the scenario allows that` }
-    : { full: false, detail: `${found.detail} (to accept that, name ${name} in mayStayUnhealthy)` };
+    : { full: false, detail: `${found.detail} (to accept that, waive unhealthy on ${name})` };
 }
 
 /** No wait is for a service outside all systems that may stay down. Their observations have a state for each. */

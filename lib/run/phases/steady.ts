@@ -48,7 +48,7 @@ export async function steady(context: RunContext, formed: FormedCluster): Promis
     ),
   );
   const virtualIps = onFailure.use(watchVirtualIps(formed.cluster.machines, context));
-  const details = { ...detailsOf(context, formed), ...(fencingGap && { fencingGap }) };
+  const details = { ...detailsOf(context, formed), ...fencingGap };
   enterPhase(context, 'steady', 'waiting for the cluster to be steady under load', details);
   const loadController = onFailure.use(startLoadController({ clock, timeline, recorder }));
   const later = formed.loads.filter(({ workload }) => isIdleAtFirst(workload, scenario));

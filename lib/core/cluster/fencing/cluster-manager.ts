@@ -24,8 +24,12 @@ export const NO_WATCHDOG = new RegExp(
 export const WATCHDOG_GAP =
   'SBD needs a watchdog, which the machines lack. Test with fence_ipmilan and `bmcs` (docs/fencing.md)';
 
-/** The id of the watchdog as a fence device. The `fencingGap` of a history begins with it. */
-export const DISKLESS_SBD = 'diskless SBD';
+/** A fence device that cannot work in a run, as a history records it. */
+export interface FencingGap {
+  /** A sentence with the remedy. */
+  readonly fencingGap: string;
+  readonly assumesWatchdog?: true;
+}
 
 /** A device in the configuration of a cluster. */
 export interface FenceDevice {
@@ -39,6 +43,8 @@ export interface FenceDevice {
   readonly targets?: readonly string[];
   /** Whether it uses no hardware: it or all fencing is disabled, or its agent switches nothing. */
   readonly isIdle?: boolean;
+  /** Set for diskless SBD: the other nodes only wait, and then assume that a node has reset itself. */
+  readonly assumesWatchdog?: true;
 }
 
 const names = z.array(z.string());

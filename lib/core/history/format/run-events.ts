@@ -140,6 +140,10 @@ export const phase = z.object({
     .array(z.string())
     .optional()
     .describe('In the final phase: the services of `operatorStarts` that Blackstart had to start.'),
+  assumesWatchdog: z
+    .literal(true)
+    .optional()
+    .describe('Set if `fencingGap` is about diskless SBD, which may also explain a split brain.'),
   fencingGap: z
     .string()
     .optional()

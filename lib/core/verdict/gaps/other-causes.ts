@@ -1,4 +1,4 @@
-import { DISKLESS_SBD, NO_WATCHDOG, WATCHDOG_GAP } from '../../cluster/fencing/cluster-manager.ts';
+import { NO_WATCHDOG, WATCHDOG_GAP } from '../../cluster/fencing/cluster-manager.ts';
 import type { History } from '../../history/events.ts';
 import { runLimitIn } from '../../history/run-limit.ts';
 import { ANY_AMOUNT, type Gap } from '../gap.ts';
@@ -39,11 +39,10 @@ const confinement = ({ events }: History): readonly Gap[] =>
  * With diskless SBD it may explain those too: the others only wait, and then assume that the node has reset itself.
  */
 function missingFencing({ events }: History): readonly Gap[] {
-  const because =
-    events.of('phase').find(({ fencingGap }) => fencingGap !== undefined)?.fencingGap ??
-    exitForSbdIn(events);
+  const found = events.of('phase').find(({ fencingGap }) => fencingGap !== undefined);
+  const because = found?.fencingGap ?? exitForSbdIn(events);
   if (because === undefined) return [];
-  return [{ ...cause('cannot-fence', because), ...(!because.startsWith(DISKLESS_SBD) && TIMES) }];
+  return [{ ...cause('cannot-fence', because), ...(!found?.assumesWatchdog && TIMES) }];
 }
 
 /** A container that has exited cannot be asked for its devices. */

@@ -72,7 +72,10 @@ test('a waived loss fails no sample', async () => {
 });
 
 test('every sample knows of a fence device that cannot work in a run', async () => {
-  const options = { dials: { electionMs: 4_000 }, fencingGap: async () => 'no PDU' };
+  const options = {
+    dials: { electionMs: 4_000 },
+    fencingGap: async () => ({ fencingGap: 'no PDU' }),
+  };
   const { trial } = await sampled([0, 0], options);
   const gaps = [{ code: 'cannot-fence', because: 'no PDU' }];
   const one = {

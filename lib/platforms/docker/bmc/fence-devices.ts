@@ -1,5 +1,5 @@
 import type { Element } from '@xmldom/xmldom';
-import { DISKLESS_SBD, type FenceDevice } from '../../../core/cluster/fencing/cluster-manager.ts';
+import type { FenceDevice } from '../../../core/cluster/fencing/cluster-manager.ts';
 import { elementsIn, text } from '../../../core/text/xml.ts';
 
 /** The names of fence_ipmilan, and the agent of cluster-glue. */
@@ -12,7 +12,8 @@ const SOFTWARE_AGENT =
 const USE_IPMI = 'test with fence_ipmilan and `bmcs`';
 
 const WATCHDOG: FenceDevice = {
-  id: DISKLESS_SBD,
+  id: 'diskless SBD',
+  assumesWatchdog: true,
   problem: 'needs a watchdog, which the machines of a run lack',
   remedy: USE_IPMI,
 };

@@ -27,7 +27,8 @@ function nodesWith(type: string, values: object = {}, options: object = {}): Pos
   return [...[1, 2].map((n) => printing(`node n${n}\n${xml}`, `m${n}`)), printing('', 'remote')];
 }
 
-const gapOf = (nodes: readonly PossibleNode[]) => fencingGapAmong(nodes, { bmcs });
+const gapOf = async (nodes: readonly PossibleNode[]) =>
+  (await fencingGapAmong(nodes, { bmcs }))?.fencingGap;
 
 test.each([
   ['fence_redfish', {}, /f uses fence_redfish.*test with fence_ipmilan/],
@@ -52,7 +53,9 @@ test.each([
 });
 
 test('IPMI needs `bmcs`, unless fencing is disabled', async () => {
-  expect(await fencingGapAmong(nodesWith('fence_ipmilan'), {})).toMatch(/f has no BMC.*add `bmcs`/);
+  expect((await fencingGapAmong(nodesWith('fence_ipmilan'), {}))?.fencingGap).toMatch(
+    /f has no BMC.*add `bmcs`/,
+  );
   const disabled = nodesWith('fence_ipmilan', {}, { 'stonith-enabled': false });
   expect(await fencingGapAmong(disabled, {})).toBeUndefined();
 });

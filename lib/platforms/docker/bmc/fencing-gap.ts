@@ -1,3 +1,4 @@
+import type { FencingGap } from '../../../core/cluster/fencing/cluster-manager.ts';
 import type { CommonPlan } from '../../../core/deployment/plan.ts';
 import { shortList } from '../../../core/text/short-list.ts';
 import { fenceDevicesAmong, type PossibleNode } from './ask-pacemaker.ts';
@@ -6,13 +7,26 @@ import { fenceDevicesAmong, type PossibleNode } from './ask-pacemaker.ts';
 export async function fencingGapAmong(
   nodes: readonly PossibleNode[],
   { bmcs = [] }: Pick<CommonPlan, 'bmcs'>,
-): Promise<string | undefined> {
-  for (const { id, problem, remedy, targets = [], isIdle } of await fenceDevicesAmong(nodes)) {
+): Promise<FencingGap | undefined> {
+  for (const {
+    id,
+    problem,
+    remedy,
+    targets = [],
+    isIdle,
+    assumesWatchdog,
+  } of await fenceDevicesAmong(nodes)) {
     if (isIdle) continue;
-    if (remedy !== undefined) return `${id} ${problem} (${remedy}: docs/fencing.md)`;
+    if (remedy !== undefined)
+      return {
+        fencingGap: `${id} ${problem} (${remedy}: docs/fencing.md)`,
+        ...(assumesWatchdog && { assumesWatchdog }),
+      };
     const lacking = targets.filter((one) => !bmcs.some(({ machine }) => machine === one));
     if (lacking.length > 0 || bmcs.length === 0)
-      return `${id} has no BMC for ${shortList(lacking) || 'any machine'} in this run (add \`bmcs\`: docs/fencing.md)`;
+      return {
+        fencingGap: `${id} has no BMC for ${shortList(lacking) || 'any machine'} in this run (add \`bmcs\`: docs/fencing.md)`,
+      };
   }
   return undefined;
 }

@@ -160,7 +160,14 @@ const tornIn = (isTorn: (key: TrialKey) => boolean): Case => ({
 /** Only the second query, which follows the release, finds the device. */
 function withNewPdu({ arm }: TrialKey): MemoryRunOptions {
   const answers = [undefined, 'there is no PDU'];
-  return arm === 'candidate' ? { fencingGap: async () => answers.shift() } : {};
+  return arm === 'candidate'
+    ? {
+        fencingGap: async () => {
+          const fencingGap = answers.shift();
+          return fencingGap === undefined ? undefined : { fencingGap };
+        },
+      }
+    : {};
 }
 
 test.for<readonly [string, Case, RegExp]>([
