@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { BulkData, Collection } from '../core/cluster/bulk-data.ts';
 import { afterPrevious, afterRecovery, at } from '../core/model/schedule.ts';
-import { ReadSkipped } from '../core/model/system.ts';
+import { type DataModel, ReadSkipped } from '../core/model/system.ts';
 import { all, named } from '../core/model/target.ts';
 import { reportOf } from '../core/verdict/report.ts';
 import { nothingLost, rpo, rto } from '../judge/measures/assertions.ts';
@@ -76,6 +76,20 @@ function quota(mib: number, refusals = Number.POSITIVE_INFINITY): NonNullable<Op
     },
   });
 }
+
+test.each([
+  [{}, 'fail'],
+  [{ isCache: true }, 'pass'],
+] as const)('a system with %j that forgets all writes gives %s', async (declared, kind) => {
+  const { verdict } = await runInMemory({
+    expect: [rto.all.atMost(9_000)],
+    system: (toy) => {
+      const set = { ...(toy.dataModels['set'] as DataModel), readAll: async () => [] };
+      return { ...toy, ...declared, dataModels: { set } };
+    },
+  });
+  expect(verdict.kind).toBe(kind);
+});
 
 describe('old data', () => {
   test('a pass names the nodes on which it is intact', async () => {

@@ -69,7 +69,7 @@ const limitLine = (seconds: number): string =>
 const NOTHING_LOST = '    - nothing-lost';
 
 const ONE_PRIMARY =
-  'two-primaries.never   # a primary that is cut off must refuse writes before the next one starts';
+  'two-primaries.never   # a primary that is cut off must refuse writes once there is a new one';
 
 /** A single server has no failover. The questions are whether it keeps its data, and when it is back. */
 const restartLines = (cluster: FoundCluster, target: string): readonly string[] =>

@@ -84,6 +84,21 @@ test.each([
   expect(`${verdict.kind}: ${verdict.because}`).toMatch(words);
 });
 
+test('a server that hangs some time after its return fails the watch', async () => {
+  const endsAt = (await run({})).history.events.of('phase').at(-1)?.t ?? 0;
+  const system = withModel(({ open }, clock) => ({
+    open: (...given) => {
+      const client = open(...given);
+      const hung = { type: 'info', error: { code: 'NO_ANSWER', message: 'no answer' } } as const;
+      const invoke: typeof client.invoke = async (operation) =>
+        clock.now() < endsAt + 12_000 ? client.invoke(operation) : hung;
+      return { ...client, invoke };
+    },
+  }));
+  const timing = { watchMs: 75_000, observeEveryMs: 500 };
+  expect((await run({ system, timing, deployment: {} })).verdict.kind).toBe('fail');
+});
+
 test('last operations that get no answer are no pass', async () => {
   const { history } = await run({});
   const endsAt = history.events.of('phase').at(-1)?.t ?? 0;
