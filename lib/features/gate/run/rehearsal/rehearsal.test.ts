@@ -263,7 +263,7 @@ test.for<readonly [string, Case, RegExp]>([
     'so does one that needs it after every release',
     {
       runbook,
-      planned: { hasRunbook: true },
+      planned: { hasRunbook: true, limits: [{ workload: 'set', atMostMs: 60_000 }] },
       apply: (on) => stop(on.machines),
       toy: () => ({ deployment: { restart: 'no' } }),
     },
