@@ -241,7 +241,10 @@ describe('what no run starts is not judged', () => {
     edit('.env', '/a', '/data');
     expect((await gate()).lines).toContain('not judged: services.a.tmpfs');
     edit(name, 'a:', 'b:');
-    expect(await gate()).toMatchObject({ status: 2, lines: [`not judged: ${name}`] });
+    expect(await gate()).toMatchObject({
+      status: 2,
+      lines: [`not judged: ${name}`, 'not judged: .env'],
+    });
   });
 
   test('a service in another profile, and its files', async () => {

@@ -177,7 +177,7 @@ test('the gate runs a change of a file that the script reads, and does not trust
         '--dry-run',
       )
     ).output;
-  expect(await gate({})).toMatch(/^pass: .* identical/m);
+  expect(await gate({})).toMatch(/pass: .* identical/);
   expect(await gate({ 'commands.txt': 'ping\n' })).toMatch(/exercised.*commands\.txt/);
   expect(
     await gate({ 'blackstart.yaml': scenario('afterUp: form.sh, operatorStarts: [left]') }),

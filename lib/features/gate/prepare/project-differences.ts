@@ -10,6 +10,7 @@ import { trackedChanges, unreadFiles } from '../diff/project/tracked-files.ts';
 import { describeAccepted, describeNotJudged, inOrder } from '../diff/summary.ts';
 import { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
 import type { ProjectArms } from './project-arms.ts';
+import { pathOf } from './project-scenarios.ts';
 
 interface AllDifferences {
   readonly differences: readonly Difference[];
@@ -27,7 +28,7 @@ export async function allDifferences(
   const own = found.filter(({ status }) => status !== 'shared');
   const tracked = trackedChanges(folders, [
     join(folders.candidate, PROJECT_FILE),
-    ...arms.flatMap(({ candidate }) => candidate.file ?? []),
+    ...arms.flatMap(({ candidate }) => pathOf(candidate) || []),
     ...compared.inputs.flatMap(({ baseline, candidate }) => [
       ...baseline.paths,
       ...candidate.paths,

@@ -19,6 +19,7 @@ import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { deploymentIn } from '../../../platforms/index.ts';
 import { documentOf } from '../../../scenario/files/document-of.ts';
 import { scenarioOf } from '../../../scenario/files/scenario-of.ts';
+import { splitReference } from '../../../scenario/files/several-scenarios.ts';
 import { documentSchema, type ScenarioDocument } from '../../../scenario/files/syntax/document.ts';
 import { isRetired } from './project-retired.ts';
 
@@ -233,3 +234,6 @@ function withOldOptions(
   for (const key of keys) if (undoing([...undone, key]) !== undefined) undone.push(key);
   return { scenario: undoing(undone), left: keys.filter((key) => !undone.includes(key)) };
 }
+
+/** The path of a scenario's file, without the name that selects it there. Empty for a scenario of a suite. */
+export const pathOf = ({ file = '' }: Scenario): string => splitReference(file)[0];

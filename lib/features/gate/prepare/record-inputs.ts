@@ -7,7 +7,7 @@ import { commitOf, git } from '../../../deployment/git.ts';
 import { inputRecord } from '../../../deployment/input-record.ts';
 import { sightingsOf } from '../../../deployment/sightings.ts';
 import { deploymentIn, deploymentOf } from '../../../platforms/index.ts';
-import { optionsOf } from './project-scenarios.ts';
+import { optionsOf, pathOf } from './project-scenarios.ts';
 
 /**
  * Lets `init` and `run` start the record of a project's inputs. Once blackstart.yaml is committed, only a gate changes
@@ -16,9 +16,9 @@ import { optionsOf } from './project-scenarios.ts';
 export async function recordInputs(scenarios: () => readonly Scenario[]): Promise<void> {
   try {
     const own = scenarios().filter(
-      ({ file = '', topology }) => basename(file) === PROJECT_FILE && deploymentOf(topology),
+      (one) => basename(pathOf(one)) === PROJECT_FILE && deploymentOf(one.topology),
     );
-    for (const [folder, some] of Map.groupBy(own, ({ file = '' }) => dirname(resolve(file)))) {
+    for (const [folder, some] of Map.groupBy(own, (one) => dirname(resolve(pathOf(one))))) {
       const record = inputRecord({ folder, version: commitOf(folder, 'HEAD') ?? null });
       const isCommitted = git(folder, ['cat-file', '-e', `HEAD:./${PROJECT_FILE}`]) !== undefined;
       if (isCommitted && !record.isEmpty) continue;
