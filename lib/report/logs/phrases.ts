@@ -31,7 +31,7 @@ export const REASONS = {
   invalid: anyOf(`
     invalid(?! argument), incompatible, unsupported, not supported, unrecogni*,
     unknown (?:option|variable|keyword|command|database|directive), mismatch*, wrong,
-    bad(?! file descriptor), illegal, syntax error,
+    bad(?! file descriptor), illegal, syntax error, unexpected (?:\\S+ ){1,6}expected,
     already (?:in use|exists|running|been), file exists,
     (?:does not|doesn't) (?:match|work), unsafe, not (?:be )?safe`),
   data: anyOf(`
