@@ -86,7 +86,7 @@ timing: { recoverWithinMs: 6s }
   ]);
   const slow = heldUpByHost(await judgeFile(join(cwd, 'reports/latest/history.jsonl')));
   if (status === 2 && slow !== undefined) skip(skipNotes.slowHost(slow));
-  expect(stdout).toContain('fail: not as healthy as before the faults: worker/worker');
+  expect(stdout).toContain('fail: not healthy at the end: worker/worker');
 });
 
 test('two owners of an address fail, unless it is on loopback', async () => {

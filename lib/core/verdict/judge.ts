@@ -136,7 +136,7 @@ function failed({ judgements }: Lists, history: History): Conclusion | undefined
 function describeFailure({ measure, finding, because }: Judgement, history: History): string {
   if (measure.name === 'failed-steps') return `${because}: ${finding.note}`;
   if (measure.name === 'lost-old-data') return `old data was lost: ${finding.note}`;
-  if (measure.name === 'unhealthy') return `not as healthy as before the faults: ${finding.note}`;
+  if (measure.name === 'unhealthy') return `not healthy at the end: ${finding.note}`;
   const down = downNodesIn(history);
   const nodes = down.length === 0 ? '' : `; ${summarizeDown(down)}`;
   return `${withSubject(because, finding.subject, history)}${nodes}`;

@@ -10,7 +10,9 @@ const STARTED_AFTER_MS = 10_000;
 
 /** The services that failed and were restarted under load, although no fault or step can have caused that. */
 export function ownExitsIn(history: History): readonly Unhealthy[] {
-  const { events } = history;
+  const { header, events } = history;
+  // In a manual session, the user may have restarted it.
+  if (header.schedule.length === events.of('ordered').length) return [];
   const steady = events.of('steadiness')[0];
   if (steady?.steady !== true) return [];
   const until = events.of('phase').find(({ phase }) => phase === 'final')?.t ?? events.endMs;

@@ -58,7 +58,7 @@ describe('a health check that passed before the fault', () => {
   test('fails the run if it does not pass again', async () => {
     expect(await run({ system: dead })).toMatchObject({
       kind: 'fail',
-      because: 'not as healthy as before the faults: web1/app: it answers 503',
+      because: 'not healthy at the end: web1/app: it answers 503',
       waitedSeconds: 12,
     });
   });
@@ -326,7 +326,7 @@ test('clients that are not served at the end fail a run without a limit on downt
       },
     }),
   });
-  expect(because).toMatch(/^not as healthy as before the faults: toy\/clients: .*read-only/);
+  expect(because).toMatch(/^not healthy at the end: toy\/clients: .*read-only/);
 });
 
 test('the load goes on after the end of a long fault that nobody has noticed', async () => {

@@ -92,3 +92,12 @@ test.for<[string, string, Restart[], number]>([
     { value: 0 },
   ]);
 });
+
+test('a restart in a manual session may be the user’s own', () => {
+  const events: HistoryEvent[] = [
+    steady,
+    { t: END, type: 'phase', phase: 'final', down: [], unhealthy: [] },
+    { t: END, type: 'end', outcome: 'complete', restarts: [exit(30_000, 137)] },
+  ];
+  expect(unhealthy.of(literalHistory(events, { schedule: [] }))).toMatchObject([{ value: 0 }]);
+});

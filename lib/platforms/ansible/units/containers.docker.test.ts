@@ -147,8 +147,8 @@ timing: { recoverWithinMs: 3s }
   } finally {
     report = (await runInProcess(['down'], { cwd, env })).stdout;
   }
-  expect(report.match(/not as healthy.*/g), report).toEqual([
-    'not as healthy as before the faults: web1/side: its health check exits with code 1',
+  expect(report.match(/not (?:as )?healthy.*/g), report).toEqual([
+    'not healthy at the end: web1/side: its health check exits with code 1',
   ]);
   const { restarts } = JSON.parse(readFileSync(join(cwd, 'reports/latest/results.json'), 'utf8'));
   expect(restarts[0]).toMatchObject({ service: 'side', inner: true });
