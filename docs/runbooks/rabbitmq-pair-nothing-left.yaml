@@ -46,3 +46,5 @@ expect:
   - no-phantoms
   - { measure: rto.all, atMost: 90s }
   - { measure: rto.redundancy, atMost: 120s }
+waivers:
+  - { measure: lost-writes, reason: No disk is left that has the messages. }
