@@ -76,7 +76,8 @@ test('a shard behind mongos rolls writes back with w: 1, and not by default', as
   });
   const partition = { lasts: '60s', shape: 'custom', cuts: 'a1 <> a2; a1 <> a3' };
   const schedule = [{ at: '1s', fault: { partition }, until: 'served', target: { named: ['a1'] } }];
-  const usual = await run({}, { ...SAFE, schedule });
+  const waivers = [{ measure: 'missed-load', reason: 'Both shards have the same settings.' }];
+  const usual = await run({}, { ...SAFE, schedule, waivers });
   expect(usual, usual.output).toMatchObject({
     verdict: 'pass',
     lost: 0,

@@ -34,6 +34,8 @@ export interface Count {
   readonly missing?: string | undefined;
   /** Why it could not have been more than 0. */
   readonly notApplicable?: string | undefined;
+  /** Why it violates no obligation, whatever its value. */
+  readonly harmless?: string;
   /** For `lost`: the lost acknowledged writes, from which the RPO is computed. */
   readonly gone?: readonly Probe[];
   /** For `lost`: how many of them some node still had when it was last read. */

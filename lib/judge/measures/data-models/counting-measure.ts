@@ -26,8 +26,8 @@ export function countingMeasure(
 
 /** If evidence is missing, a count above 0 is a lower bound, and a count of 0 is unknown. */
 function findingOf(count: Count, subject: Finding['subject']): Finding {
-  const { value, evidence, note, missing, notApplicable } = count;
-  const base = { subject, evidence, note };
+  const { value, evidence, note, missing, notApplicable, harmless } = count;
+  const base = { subject, evidence, note, ...(harmless && { harmless }) };
   if (missing === undefined) {
     // A count above 0 is always reported, even if the measure was declared not applicable.
     const why = value === 0 && notApplicable !== undefined ? { notApplicable } : {};

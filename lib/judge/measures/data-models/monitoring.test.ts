@@ -56,7 +56,7 @@ test('a sample that one server has is not lost', () => {
     { value: 1, note: 'of 4; missing in every server: #2 (at 200 ms)' },
   ]);
   expect(divergence.of(run)).toMatchObject([
-    { value: 1, note: 'missing only in a: #1 (at 100 ms)' },
+    { value: 1, note: 'missing only in a: #1 (at 100 ms)', harmless: expect.any(String) },
   ]);
 });
 

@@ -92,7 +92,11 @@ export const samples = defineChecks<Records<number>>({
           `missing only in ${machine}: ${rangesOf(own.map(({ probe }) => probe))}`,
       );
       const all = [...new Set(gaps.map(({ probe }) => probe))];
-      return { ...counted(all, '', records), note: notes.join('; ') };
+      return {
+        ...counted(all, '', records),
+        note: notes.join('; '),
+        harmless: 'each server scrapes for itself, and none copies from another',
+      };
     },
   },
 });
