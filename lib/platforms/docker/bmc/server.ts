@@ -26,8 +26,13 @@ export interface IpmiServer extends Disposable, Pick<MachineBmc, 'assertRunning'
 const ACTIONS: Readonly<Record<string, PowerAction>> = {
   'set power 0': 'off',
   'set power 1': 'on',
+  // ipmi_sim switches the power on again by itself.
+  cycle: 'off',
   'set reset 1': 'reboot',
 };
+
+/** By section 28.3 of IPMI 2.0, these do not start a machine that is off, and a BMC should answer with an error. */
+const NEED_POWER = ['cycle', 'set reset 1'];
 
 /** Starts images/bmc/bmc, and answers the requests of images/bmc/chassis. */
 export async function startServer(options: ServerOptions): Promise<IpmiServer> {
@@ -55,11 +60,16 @@ export async function startServer(options: ServerOptions): Promise<IpmiServer> {
   };
 }
 
-function answerTo(line: string, options: ServerOptions): string {
+/** The answer to a line of images/bmc/chassis. */
+export function answerTo(
+  line: string,
+  options: Pick<ServerOptions, 'chassis' | 'machineAt'>,
+): string {
   const [sender = '', request = ''] = line.split(/ (.*)/);
   const [chassis, action] = [options.chassis(), ACTIONS[request]];
   if (request === 'get power') return `power:${Number(chassis?.isOn() ?? true)}`;
   if (chassis === undefined || action === undefined) return 'refused';
+  if (NEED_POWER.includes(request) && !chassis.isOn()) return 'refused';
   chassis.order(action, options.machineAt(sender));
   return 'accepted';
 }
