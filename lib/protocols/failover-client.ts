@@ -6,15 +6,13 @@ import { mostTelling, wordsOf } from '../core/errors/client-errors.ts';
 import type { Client, IdleConnection, Operation, Outcome } from '../core/model/system.ts';
 
 /** One connection from a client to one machine. */
-export interface Session extends Pick<IdleConnection, 'sockets'> {
+export interface Session extends Pick<IdleConnection, 'sockets' | 'ping'> {
   /** Never rejects. The system classifies the driver's errors as outcomes. */
   execute(operation: Operation): Promise<Outcome>;
   /** Whether the connection is unusable, because it is lost or its server is not serving. */
   readonly broken: boolean;
   /** Why an operation may get no answer, if the driver knows that and keeps waiting. */
   whyWaiting?(): string | undefined;
-  /** A request that changes nothing, if connecting alone does not show that the server has accepted the client. */
-  ping?(): Promise<unknown>;
   /** Closes immediately, even with an operation in flight. */
   destroy(): void;
 }

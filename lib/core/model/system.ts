@@ -119,6 +119,8 @@ export interface IdleConnection {
   /** How many connections its server counts for it, if that is not one. */
   readonly sockets?: number | undefined;
   readonly broken: boolean;
+  /** A request that changes nothing. Without one, a connection whose server is gone may look open. */
+  ping?(): Promise<unknown>;
   destroy(): void;
 }
 

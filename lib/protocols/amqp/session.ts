@@ -20,6 +20,7 @@ export async function openSession(
       return amqp.lost !== undefined;
     },
     destroy: amqp.destroy,
+    ping: () => amqp.channel.prefetch(0),
     whyWaiting: () => amqp.blocked,
     execute: (operation) => execute(amqp, machine, operation, kib),
   };

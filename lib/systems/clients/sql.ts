@@ -75,7 +75,8 @@ async function greet(sql: Sql, host: Host, options: SqlClientOptions): Promise<S
   const { nameQuery } = options;
   const machine = nameQuery === undefined ? host.name : (await sql.query(nameQuery))[0]?.[0];
   for (const statement of options.greet ?? []) await sql.query(statement);
-  return sessionOver(sql, { machine: String(machine), execute: options.carry, classify });
+  const session = sessionOver(sql, { machine: String(machine), execute: options.carry, classify });
+  return Object.assign(session, { ping: () => sql.query('SELECT 1') });
 }
 
 /** Runs `work` on a connection of its own. */

@@ -51,6 +51,8 @@ const run = (options: MemoryRunOptions) =>
   });
 
 interface Server {
+  /** How many of the first connections go silent after their login, as when a virtual IP moves. */
+  readonly dead?: number;
   /** By the number of requests in the last second. */
   readonly responseMs?: (rate: number) => number;
   readonly messageMs?: number;
@@ -72,6 +74,7 @@ const served =
     code = 'NO',
     refusal = 'Too many connections',
     fails,
+    dead = 0,
   }: Server = {}) =>
   (toy: System, clock: Clock): System => {
     let recent: number[] = [];
@@ -91,10 +94,14 @@ const served =
         value: batch.map((one) => ({ value: one, redelivered: false })),
       };
     };
+    let opened = 0;
     const connect = async (): Promise<Session> => {
       if (sessions.size * sockets >= maxConnections) throw new Error(refusal);
+      opened += 1;
+      const [isDoomed, since] = [opened <= dead, clock.now()];
       const session: Session = {
         broken: false,
+        ping: async () => isDoomed && clock.now() > since && new Promise(() => undefined),
         sockets,
         execute,
         destroy: () => sessions.delete(session),
@@ -340,6 +347,15 @@ describe('connections', () => {
   test('that a server refuses are counted', async () => {
     const { verdict } = await run({ system, schedule, expect: [refusedConnections.atMost(0)] });
     expect(verdict).toMatchObject({ kind: 'fail', because: expect.stringContaining('is 153') });
+  });
+
+  test('that look open, and get no answer, are not counted', async () => {
+    const { verdict } = await run({
+      system: served({ dead: 83 }),
+      schedule,
+      expect: [refusedConnections.atMost(0)],
+    });
+    expect(verdict).toMatchObject({ kind: 'fail', because: expect.stringContaining('is 80') });
   });
 
   test('are counted as the server counts them', async () => {

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import type { Clock } from '../../../core/async/clock.ts';
+import { within } from '../../../core/async/within.ts';
 import { messageOf } from '../../../core/errors/errors.ts';
 import type { OpenedConnections } from '../../../core/history/step-result.ts';
 import type { Client, IdleConnection } from '../../../core/model/system.ts';
@@ -21,6 +22,9 @@ const RETRY_MS = 1_000;
 
 /** A full server may accept a connection, and close it at once. */
 const COUNT_AFTER_MS = 250;
+
+/** The next round of pings does not wait longer for connections that are dead. */
+const ROUND_MS = 100;
 
 export function openConnectionPool(
   { workload, dataModel, machines }: Load,
@@ -66,6 +70,26 @@ export function openConnectionPool(
     }
     if (wanted > 0) cancelRetry = clock.alarm(RETRY_MS, () => void fillTo(wanted));
   };
+  /** A connection to a virtual IP that has moved looks open until it is used. */
+  const countAnswering = async (): Promise<number> => {
+    const answers = async (one: IdleConnection): Promise<boolean> => {
+      const answer = await within(clock, timeoutMs, Promise.resolve(one.ping?.())).catch(
+        () => 'failed',
+      );
+      if (typeof answer === 'object') return true;
+      if (held.delete(one)) one.destroy();
+      refusal ??= 'the others got no answer to a request';
+      return false;
+    };
+    count();
+    const [all, asked] = [[...held], [] as Promise<boolean>[]];
+    while (all.length > 0) {
+      const round = all.splice(0, AT_ONCE).map(answers);
+      asked.push(...round);
+      await within(clock, ROUND_MS, Promise.all(round));
+    }
+    return (await Promise.all(asked)).filter(Boolean).length * sockets;
+  };
   const fillTo = (size: number, signal?: AbortSignal): Promise<unknown> => {
     wanted = size;
     count();
@@ -81,11 +105,12 @@ export function openConnectionPool(
       refusal = undefined;
       await fillTo(size, signal);
       if (size > 0) await clock.sleep(COUNT_AFTER_MS);
+      const open = await countAnswering();
       if (wanted < size || signal?.aborted)
         return 'the step was ended before its connections were counted';
-      if (count() >= size) return { wanted: size, open: size };
+      if (open >= size) return { wanted: size, open: size };
       const why = shortLine(withoutSecrets(refusal ?? 'the server closed them').text);
-      if (!OWN_LIMIT.test(refusal ?? '')) return { wanted: size, open: count(), refusal: why };
+      if (!OWN_LIMIT.test(refusal ?? '')) return { wanted: size, open, refusal: why };
       await fillTo(0);
       return `this host cannot open ${size} connections: ${why}`;
     },

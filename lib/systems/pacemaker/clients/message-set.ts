@@ -35,6 +35,7 @@ async function openSession(host: Host, withinMs: number): Promise<Session> {
       return closer.signal.aborted;
     },
     destroy: () => closer.abort(),
+    ping: () => channel.prefetch(0),
     execute: async ({ f, value }) => {
       try {
         if (f === 'read') return { type: 'ok', machine: host.name, value: await peek(channel) };

@@ -80,6 +80,7 @@ async function openSession(host: Host): Promise<Session> {
       return sql.lost;
     },
     destroy: sql.destroy,
+    ping: () => sql.query('SELECT 1'),
     execute: async ({ f, value }) => {
       try {
         if (f === 'read') return { type: 'ok', machine, value: await elementsIn(sql) };

@@ -87,6 +87,7 @@ export const openClientWith =
           return amqp.lost !== undefined;
         },
         destroy: amqp.destroy,
+        ping: () => amqp.channel.prefetch(0),
         execute: (operation) => execute(amqp, machine, operation),
       };
     });
