@@ -74,6 +74,8 @@ export interface CommandResult {
   readonly exitCode: number | undefined;
   /** The end of its standard output and standard error. */
   readonly output: string;
+  /** The files that an offline command has changed, and that the service will not see. */
+  readonly discarded?: readonly string[];
 }
 
 /** What one start of a service gets on top of its usual arguments and variables. */

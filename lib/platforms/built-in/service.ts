@@ -15,7 +15,7 @@ import { serviceStateOf } from '../docker/api/container-state.ts';
 import { imageSwitch } from '../docker/api/image-switch.ts';
 import { unlessAlready, unlessEnded } from '../docker/api/refusals.ts';
 import { type Following, followLogs } from '../docker/api/service-logs.ts';
-import { runUserCommand } from '../docker/api/user-command.ts';
+import { runUserCommand, runWithoutFiles } from '../docker/api/user-command.ts';
 import type { PoweredDisk } from '../docker/disks/disk.ts';
 import { containerControl } from '../docker/machines/container-control.ts';
 import { cpuShare, watchPulse } from '../docker/machines/heartbeat.ts';
@@ -34,8 +34,10 @@ export interface DockerServiceOptions extends ServiceContainerOptions {
   readonly onContainer: (id: string) => void;
   /** The tag of another image of this run, by its name. */
   readonly tagOf?: (name: string) => string | undefined;
-  /** The disk for the writable layers of its containers. Built-in products write only to their volumes. */
-  readonly layersOn?: Pick<PoweredDisk, 'takeLayers'> | undefined;
+  /** The disk of its machine, if the run needs one. */
+  readonly layers?: Pick<PoweredDisk, 'takeLayers' | 'handOverLayer'> | undefined;
+  /** Whether the writable layers of its containers belong on that disk. Built-in products write only to their volumes. */
+  readonly writesAnywhere?: boolean;
   /** For services that share a volume. Docker fills it from the image, and fails if it does that twice at once. */
   readonly inTurn?: InTurn | undefined;
 }
@@ -80,12 +82,17 @@ export function dockerService(options: DockerServiceOptions): DockerService {
   let power: 'on' | 'off' = 'on';
   let runsWithPower = false;
   let yields = false;
+  /** Its next start gets a new container with new files. */
   let isOutdated = false;
+  /** Its container has the arguments of one start. The next one gets its files. */
+  let hasChanges = false;
   let disk: Variation['disk'] = 'prepared';
   let offlineCommands = 0;
   let isLayerOnDisk = false;
-  const onCreated = async (fresh: Docker.Container): Promise<void> => {
-    isLayerOnDisk = (await options.layersOn?.takeLayers([fresh])) === true;
+  const onCreated = async (fresh: Docker.Container, old?: Docker.Container): Promise<void> => {
+    if (old && (await options.layers?.handOverLayer(old, fresh, 'give'))) return;
+    isLayerOnDisk =
+      options.writesAnywhere === true && (await options.layers?.takeLayers([fresh])) === true;
   };
   const lines: string[] = [];
   let logs: Following | undefined;
@@ -110,20 +117,21 @@ export function dockerService(options: DockerServiceOptions): DockerService {
       return;
     }
     const since = clock.wallTime() / 1_000;
-    if (container !== undefined && (isOutdated || changes) && !(await isRunning())) {
-      const old = container;
-      container = undefined;
-      await old.remove();
+    let old: Docker.Container | undefined;
+    if (container !== undefined && (isOutdated || hasChanges || changes) && !(await isRunning())) {
+      [old, container] = [container, undefined];
+      await old.rename({ name: `${options.containerName}.old` });
     }
     if (container === undefined) {
       forgetLines();
+      const giver = isOutdated ? undefined : old;
       container = await inTurn(async () =>
         startServiceContainer(
-          { ...options, image, onCreated },
+          { ...options, image, onCreated: (fresh) => onCreated(fresh, giver) },
           { shares: await sharesOf(docker, yields), disk, ...changes },
         ),
-      );
-      isOutdated = changes !== undefined;
+      ).finally(() => old?.remove());
+      [isOutdated, hasChanges] = [false, changes !== undefined];
       options.onContainer(container.id);
     } else {
       await container.start().then(forgetLines, unlessAlready);
@@ -200,11 +208,20 @@ export function dockerService(options: DockerServiceOptions): DockerService {
     run: async (command, how) => {
       if (how.offline !== true) return runUserCommand(docker, created(), command, how);
       offlineCommands += 1;
+      const containerName = `${options.containerName}.offline-${offlineCommands}`;
+      let hasFiles = false;
+      const borrowFiles = async (fresh: Docker.Container): Promise<void> => {
+        if (container === undefined || isOutdated) return;
+        hasFiles = (await options.layers?.handOverLayer(container, fresh, 'lend')) === true;
+      };
       const idle = await startServiceContainer(
-        { ...options, image, containerName: `${options.containerName}.offline-${offlineCommands}` },
+        { ...options, image, containerName, onCreated: borrowFiles },
         { shares: await sharesOf(docker, yields), disk, idle: true },
       );
-      return runUserCommand(docker, idle, command, how).finally(() => idle.remove({ force: true }));
+      const run = () => runUserCommand(docker, idle, command, how);
+      return (hasFiles ? run() : runWithoutFiles(idle, run)).finally(() =>
+        idle.remove({ force: true }),
+      );
     },
     reach: (port = plan.port) =>
       reach({ address: self.address, port }, { withinMs: REACH_WITHIN_MS }),

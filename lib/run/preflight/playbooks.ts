@@ -22,6 +22,11 @@ export function checkPlaybooks(scenario: Scenario): ReadonlyMap<string, Platform
         hint: 'Use one step for each.',
       });
     }
+    if ('recreate' in settings && own.refusePlaybook !== undefined) {
+      throw new UsageError('apply: expected `recreate` only in a Compose project', {
+        hint: 'To restart a unit, use the fault `restart`.',
+      });
+    }
     const plan = typeof revision === 'string' ? planIn(revision, own) : own;
     if (typeof revision === 'string') revisions.set(revision, plan);
     const refusal = typeof file === 'string' ? plan.refusePlaybook?.(file) : undefined;

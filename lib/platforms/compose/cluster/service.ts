@@ -7,6 +7,7 @@ import { RETIRED } from '../../../core/cluster/roster.ts';
 import type {
   OwnExit,
   RestartPolicy,
+  CommandResult,
   Service,
   StartChanges,
 } from '../../../core/cluster/service.ts';
@@ -15,7 +16,7 @@ import { imageSwitch } from '../../docker/api/image-switch.ts';
 import { prefixOf } from '../../docker/api/own-sync.ts';
 import { unlessAlready } from '../../docker/api/refusals.ts';
 import { BUSYBOX, withOurTools } from '../../docker/api/tools.ts';
-import { runUserCommand } from '../../docker/api/user-command.ts';
+import { runUserCommand, runWithoutFiles } from '../../docker/api/user-command.ts';
 import type { PoweredDisk } from '../../docker/disks/disk.ts';
 import { cpuShare } from '../../docker/machines/heartbeat.ts';
 import { giveWay } from '../../docker/machines/limits.ts';
@@ -36,7 +37,7 @@ export interface ProjectServiceOptions extends Template {
   /** Set if no system names the port, so that a revision may change it. */
   readonly isPortGuessed: boolean;
   readonly log: ContainerLog;
-  readonly disk: Pick<PoweredDisk, 'takeLayers'>;
+  readonly disk: Pick<PoweredDisk, 'takeLayers' | 'handOverLayer'>;
   /** Whether an exit with code 0 ends a one-off job, unless it has a port. Otherwise the service is down then. */
   readonly mayFinish: boolean;
   /** Set if an operator starts it. Resolves when it is its turn after a boot. */
@@ -108,7 +109,10 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
   let isFinished = mayFinish && info.State.Status === 'exited' && info.State.ExitCode === 0;
   /** A job with a new container is no target either, but it must succeed again. */
   let wasJob = false;
+  /** Its next start gets a new container with new files. */
   let isOutdated = false;
+  /** Its container has the arguments of one start. The next one gets its files. */
+  let hasChanges = false;
   let isRetired = false;
   let imageId = info.Image;
   let copies = 0;
@@ -124,12 +128,13 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       Cmd: [...(command ?? []), ...(changes?.arguments ?? [])],
       Env: withVariables(variables, changes?.environment ?? {}),
     });
+    const hasFiles = !isOutdated && (await options.disk.handOverLayer(container, created, 'give'));
     await container.remove({ force: true });
-    await options.disk.takeLayers([created]);
+    if (!hasFiles) await options.disk.takeLayers([created]);
     await created.rename({ name: containerName });
     found.container = created.id;
     options.onContainer(created.id);
-    isOutdated = changes !== undefined;
+    [isOutdated, hasChanges] = [false, changes !== undefined];
   };
   // Until it has its name, the new container cannot be asked for its state.
   const inTurn = serialQueue();
@@ -146,9 +151,24 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       return;
     }
     notRestarted = undefined;
-    if ((isOutdated || changes) && !(await state()).running) await inTurn(() => recreate(changes));
+    if ((isOutdated || hasChanges || changes) && !(await state()).running)
+      await inTurn(() => recreate(changes));
     await plain.start();
     onStart();
+  };
+  const runOffline = async (
+    runIn: (one: Docker.Container) => Promise<CommandResult>,
+  ): Promise<CommandResult> => {
+    // The command must change the files with which the service will start.
+    if (isOutdated) await inTurn(() => recreate(undefined));
+    const idle = await createIdle(await onImage(own, imageId), container, nextName());
+    try {
+      const hasFiles = await options.disk.handOverLayer(container, idle, 'lend');
+      await idle.start();
+      return await (hasFiles ? runIn(idle) : runWithoutFiles(idle, () => runIn(idle)));
+    } finally {
+      await idle.remove({ force: true });
+    }
   };
   const state: Service['state'] = async () => {
     const current = await inTurn(() => container.inspect());
@@ -194,7 +214,7 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
         if (options.isPortGuessed) port = declaredPorts.find((one) => one === port);
         mayFinish = mayBeJob();
         wasJob = mayFinish && (isFinished || wasJob);
-        [imageId, isOutdated, isFinished] = [next.Image, false, false];
+        [imageId, isOutdated, hasChanges, isFinished] = [next.Image, false, false, false];
         return true;
       }),
     containerId: () => found.container,
@@ -224,15 +244,10 @@ export function projectService(options: ProjectServiceOptions): ProjectService {
       notRestarted = undefined;
     },
     run: async (command, how) => {
-      const idle =
-        how.offline === true
-          ? await startIdle(await onImage(own, imageId), container, nextName())
-          : undefined;
-      const { exitCode, output } = await runUserCommand(docker, idle ?? container, command, {
-        ...how,
-        shell: [BUSYBOX, 'sh'],
-      }).finally(() => idle?.remove({ force: true }));
-      return { exitCode, output: options.mask(output) };
+      const runIn = (one: Docker.Container) =>
+        runUserCommand(docker, one, command, { ...how, shell: [BUSYBOX, 'sh'] });
+      const result = await (how.offline === true ? runOffline(runIn) : runIn(container));
+      return { ...result, output: options.mask(result.output) };
     },
     stop: (how) => {
       isEndedByUs = true;
@@ -313,18 +328,16 @@ const withVariables = (all: readonly string[], more: StartChanges['environment']
 ];
 
 /** Starts a container with the mounts and the network of a service, which only waits for commands. */
-async function startIdle(
+function createIdle(
   template: Template,
   from: Docker.Container,
   name: string,
 ): Promise<Docker.Container> {
-  const idle = await createLike(template, from, {
+  return createLike(template, from, {
     name,
     Entrypoint: [...prefixOf(template.info.Config), BUSYBOX],
     Cmd: ['sleep', '3650d'],
     Healthcheck: { Test: ['NONE'] },
     HostConfig: { RestartPolicy: { Name: 'no' } },
   });
-  await idle.start();
-  return idle;
 }

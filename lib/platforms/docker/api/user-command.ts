@@ -93,3 +93,23 @@ async function kill(
   const args = [...shell, '-c', 'kill -9 -"$0" || kill -9 "$0"', inside];
   await exec(docker, container, args, { user: '0' }).catch(() => 'the container has exited');
 }
+
+/** A boot may empty these folders, and no service reads its logs. */
+const SCRATCH = /^(\/var)?\/(tmp|run|log)(\/|$)/;
+
+/** Runs a command in a container whose files no service will get, and lists those that it changes. */
+export async function runWithoutFiles(
+  container: Docker.Container,
+  run: () => Promise<CommandResult>,
+): Promise<CommandResult> {
+  const changed = async (): Promise<readonly string[]> =>
+    (((await container.changes()) ?? []) as readonly { Path: string }[]).map(({ Path }) => Path);
+  const before = new Set(await changed());
+  const result = await run();
+  const all = await changed();
+  const discarded = all
+    .filter((path) => !before.has(path) && !SCRATCH.test(path))
+    // Docker also lists the folders above a file.
+    .filter((path) => !all.some((other) => other.startsWith(`${path}/`)));
+  return { ...result, ...(discarded.length > 0 && { discarded }) };
+}

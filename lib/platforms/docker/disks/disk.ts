@@ -19,7 +19,7 @@ import { TOOLS } from '../api/tools.ts';
 import { aheadOfServices } from '../machines/cpu-shares.ts';
 import { flushesOf } from './host-syncs.ts';
 import type { DiskStore } from './store.ts';
-import { moveLayers } from './writable-layers.ts';
+import { type Handover, handOverLayer, moveLayers } from './writable-layers.ts';
 
 export interface DockerDiskOptions {
   readonly docker: Docker;
@@ -69,6 +69,8 @@ export interface PoweredDisk extends Omit<MachineDisk, 'data'> {
    * false if this Docker daemon does not allow that.
    */
   takeLayers(containers: readonly Docker.Container[]): Promise<boolean>;
+  /** Passes the writable layer of a stopped container to a new one. Resolves to false in the same case. */
+  handOverLayer(from: Docker.Container, to: Docker.Container, how: Handover): Promise<boolean>;
 }
 
 const GONE_WITHIN_MS = 30_000;
@@ -167,6 +169,10 @@ export async function dockerDisk(options: DockerDiskOptions): Promise<PoweredDis
       const isMoved = await moveLayers(containers, { docker, image, labels, volume, mounts });
       await disk.flush();
       return isMoved;
+    },
+    handOverLayer: async (from, to, how) => {
+      const { output: mounts } = await inMounter(['cat', '/proc/mounts']);
+      return handOverLayer([from, to], how, { docker, image, labels, volume, mounts });
     },
     sync: async () => {
       // Without --file-system this would also flush the data that machines of other runs are about

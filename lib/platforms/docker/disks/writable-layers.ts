@@ -27,8 +27,24 @@ export interface LayerMoveOptions {
  *
  * @returns false if Docker's storage driver has no such folders, as with btrfs or zfs
  */
-export async function moveLayers(
+export const moveLayers = (
   containers: readonly Docker.Container[],
+  options: LayerMoveOptions,
+): Promise<boolean> => onLayers(containers, TO_DISK, options);
+
+/** How a new container gets the files of a stopped one: for as long as it exists, or for good. */
+export type Handover = 'lend' | 'give';
+
+/** Makes the writable layer of a stopped container that of a new one, which has the same image and has never run. */
+export const handOverLayer = (
+  [from, to]: readonly [from: Docker.Container, to: Docker.Container],
+  how: Handover,
+  options: LayerMoveOptions,
+): Promise<boolean> => onLayers([from, to], handOver(how), options);
+
+async function onLayers(
+  containers: readonly Docker.Container[],
+  script: string,
   { docker, image, labels, volume, mounts }: LayerMoveOptions,
 ): Promise<boolean> {
   const [, upper, work] =
@@ -44,44 +60,51 @@ export async function moveLayers(
     BindOptions: { NonRecursive: true, Propagation: '' as Docker.MountPropagation },
   };
   const { Mountpoint: disk } = await docker.getVolume(volume).inspect();
+  // At the same path, the links of the layers that are on the disk lead there.
   const mover = await docker.createContainer({
     Image: image,
     Labels: { ...labels },
-    ...withoutNetwork({ Binds: [`${volume}:/disk:nocopy`], Mounts: [layers] }),
+    ...withoutNetwork({ Binds: [`${volume}:${disk}:nocopy`], Mounts: [layers] }),
   });
   await mover.start();
   const names = [upper, work].map((path) => posix.basename(path));
   const { exitCode, output } = await exec(docker, mover, [
     'bash',
     '-c',
-    MOVE,
+    `${PREAMBLE}\n${script}`,
     'move',
     disk,
     ...names,
     ...ids,
   ]).finally(() => mover.remove({ force: true }));
   if (exitCode === 0) return true;
-  throw new HarnessError(
-    'DISK',
-    `a container's files could not be moved to its machine's disk: ${output.trim()}`,
-    { hint: 'A disk fault may be active on that machine. If not, run `blackstart doctor`.' },
-  );
+  throw new HarnessError('DISK', `a container's files could not be moved: ${output.trim()}`, {
+    hint: 'A disk fault may be active on that machine. If not, run `blackstart doctor`.',
+  });
 }
 
 const MARK = '.blackstart-layer-';
 
 /** Only a layer with the mark of one of the containers is touched. */
-const MOVE = `set -e; disk=$1 upper=$2 work=$3; shift 3
-for id; do
-  mark=$(echo /layers/*/$upper/${MARK}$id); layer=\${mark%/*/*}
-  rm "$mark"
-  mkdir /disk/layer-$id
+const PREAMBLE = `set -e; disk=$1 upper=$2 work=$3; shift 3
+layer_of() { mark=$(echo /layers/*/$upper/${MARK}$1); rm "$mark" && echo "\${mark%/*/*}"; }`;
+
+const TO_DISK = `for id; do
+  layer=$(layer_of $id)
+  mkdir "$disk/layer-$id"
   for name in $upper $work; do
-    mv "$layer/$name" /disk/layer-$id/
+    mv "$layer/$name" "$disk/layer-$id/"
     ln -s "$disk/layer-$id/$name" "$layer/$name"
   done
 done
-sync --file-system /disk`;
+sync --file-system "$disk"`;
+
+/** The giver keeps an empty layer, with which Docker can still remove it. */
+const handOver = (how: Handover): string => `from=$(layer_of $1); to=$(layer_of $2)
+for name in $upper $work; do
+  rm -r "$to/$name"
+  ${how === 'lend' ? 'ln -s "../$(basename "$from")/$name" "$to/$name"' : 'mv "$from/$name" "$to/" && mkdir "$from/$name"'}
+done`;
 
 /**
  * Writes a file by which its layer is found, because not every storage driver reports the path.

@@ -70,6 +70,10 @@ async function applyTo(
   let refusal = revision && revisions?.refusalOf(revision);
   for (const machine of [...machines, ...others])
     if (context.apply && !hasPower(machine)) refusal ??= `${machine.name} has no power`;
+  const containers = [...machines, ...others].flatMap(({ services }) => services.map(nameOf));
+  for (const name of settings.recreate?.split(' ') ?? [])
+    if (context.apply && !containers.includes(name))
+      refusal ??= `recreate names ${name}, which is no container of the cluster`;
   if (refusal !== undefined) return [{ machine: machines[0]?.name ?? '', ...refused(refusal) }];
   const outcomes = await (context.apply
     ? applyToContainers(context.apply, context, settings)
@@ -153,7 +157,11 @@ async function applyToContainers(
     return {
       machine,
       restarted: own(restarted),
-      recreated: own(applied.created.filter((one) => !members.added.includes(one))),
+      recreated: own(
+        applied.created.filter(
+          (one) => !members.added.includes(one) && !roster?.isAbsent(nameOf(one)),
+        ),
+      ),
       added: own(members.added),
       removed: own(members.removed),
       newStorage: mounts(applied.newStorage),

@@ -4,6 +4,7 @@ import type { Service } from '../../../core/cluster/service.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { formatMs } from '../../../core/text/duration.ts';
+import { shortList } from '../../../core/text/short-list.ts';
 import {
   commandOf,
   commandOptions,
@@ -98,6 +99,10 @@ async function runIn(
   const fields = fieldsOf(result);
   if (couldNotRun(result, settings)) {
     const why = `the command could not be run (exit code ${exitCode})`;
+    return { ...fields, ...failed(why), notTried: true };
+  }
+  if (result.discarded !== undefined) {
+    const why = `the service will not get the changes of ${shortList(result.discarded)}`;
     return { ...fields, ...failed(why), notTried: true };
   }
   if (hasSucceeded(result, settings)) return { ...fields, observed: `exit code ${exitCode}` };

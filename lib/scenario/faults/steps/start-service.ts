@@ -4,7 +4,7 @@ import type { Service, StartChanges } from '../../../core/cluster/service.ts';
 import { type FaultContext, type FaultSpec, fault } from '../../../core/model/fault.ts';
 import { recipe } from '../../../core/schema/recipe.ts';
 import { proofOfStart } from '../proofs.ts';
-import { failed, nothingToHeal, type Outcome, stepInServices } from './step.ts';
+import { failed, nothingToHeal, type Outcome, stepInServices, unneeded } from './step.ts';
 
 /** Starts stopped services. It does not wait until they are ready. */
 export const startService = recipe({
@@ -74,7 +74,7 @@ async function start(
     // `systemctl start` succeeds too. Changes, however, would silently have no effect.
     return hasChanges(settings)
       ? failed('the service is running already')
-      : { observed: 'it was running already' };
+      : unneeded('it was running already');
   }
   await (hasChanges(settings) ? service.startWith?.(changesOf(settings)) : service.start());
   if (!expectedServices.has(service)) expectedServices.set(service, before);

@@ -60,6 +60,7 @@ export function activeStep(
     ],
     perform: async () => {
       outcomes = await work();
+      if (outcomes.length === 0) outcomes = machines.map(({ name }) => withoutService(name));
       return outcomes.map(({ observed: _, notTried: __, ...result }) => result);
     },
     proveHealed: async () =>
@@ -71,6 +72,15 @@ export function activeStep(
       })),
   };
 }
+
+const withoutService = (machine: string): MachineOutcome => ({
+  machine,
+  ...failed('it has no service for this step'),
+  notTried: true,
+});
+
+/** A step that found its work done. Reports show the output. */
+export const unneeded = (why: string): Outcome => ({ observed: why, output: why });
 
 /** A step that failed for this reason. */
 export const failed = (failure: string): Outcome => ({ failure, observed: failure });

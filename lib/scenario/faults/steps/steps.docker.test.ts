@@ -98,6 +98,7 @@ test.for(Object.entries(topologies))('steps work on a %s topology', async ([kind
     [exec(['id', '-u'], { user: 'nobody' }), 2, /^65534/],
     [exec('seq 200000'), 2, /^[\d\n]{7993}200000\n$/],
     [exec(`echo moved > ${DATA}/mark`), 2],
+    [exec('echo online > /etc/kept; touch /etc/stale', { user: '0' }), 2],
     ['step: stop-service', 2],
     ['step: { wait: { until: stopped } }', 2],
     [
@@ -105,6 +106,7 @@ test.for(Object.entries(topologies))('steps work on a %s topology', async ([kind
       2,
       /^ledger-2\nmoved\n$/,
     ],
+    [exec('echo offline >> /etc/kept; rm /etc/stale', { offline: true, user: '0' }), 2],
     ['step: stop-service', 3],
     ['step: { move-disk: { from: ledger-2 } }', 3],
     [exec(`ls -A ${DATA}`, { offline: true }), 2, /^$/],
@@ -116,7 +118,16 @@ test.for(Object.entries(topologies))('steps work on a %s topology', async ([kind
       : []),
     ['fault: restart', 3],
     [exec('echo "[$MODE]"'), 3, /^\[(usual)?]/],
-    ['step: start-service', 2],
+    ['step: { start-service: { environment: { MODE: once } } }', 2],
+    [exec('cat /etc/kept; ! test -e /etc/stale'), 2, /^online\noffline\n$/],
+    ...(kind === 'Compose'
+      ? ([
+          ['fault: { disk-wipe: { offFor: 1s, services: stopped } }', 2],
+          [exec('echo new >> /etc/kept', { offline: true, user: '0' }), 2],
+          ['step: start-service', 2],
+          [exec('cat /etc/kept'), 2, /^new\n$/],
+        ] as const)
+      : []),
     [`step: { wait: { command: 'echo >> /tmp/tries; test $(wc -l < /tmp/tries) = 3' } }`, 2],
     [exec('(sleep 2; touch /tmp/survived) & sleep 60', { withinMs: '500ms' }), 2],
   ]);

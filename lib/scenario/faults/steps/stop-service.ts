@@ -11,6 +11,7 @@ import {
   nothingToHeal,
   type Outcome,
   stepInServices,
+  unneeded,
   withinOption,
   withinSetting,
 } from './step.ts';
@@ -47,7 +48,7 @@ async function stop(
   expectedServices.delete(service);
   const before = await service.state();
   // Docker may be waiting to restart it.
-  if (before.startedAt === undefined) return { observed: 'it was never started' };
+  if (before.startedAt === undefined) return unneeded('it was never started');
   const from = clock.now();
   const wasKilled = await service.stop({ withinMs }).then(
     () => false,
@@ -60,5 +61,7 @@ async function stop(
     return { ...failed(`it did not exit within ${formatMs(withinMs)}`), timedOut: true };
   const { running, exitCode } = await service.state();
   if (running) return { ...failed('it still runs'), notTried: true };
-  return { observed: before.running ? `it ended with code ${exitCode}` : 'it was not running' };
+  return before.running
+    ? { observed: `it ended with code ${exitCode}` }
+    : unneeded('it was not running');
 }

@@ -21,6 +21,7 @@ import {
   nothingToHeal,
   type Outcome,
   stepInServices,
+  unneeded,
   withinOption,
   withinSetting,
 } from './step.ts';
@@ -123,7 +124,7 @@ async function poll(
     };
   }
   if (until === 'listening') {
-    if (service.port === undefined) return { observed: 'it runs, and has no port' };
+    if (service.port === undefined) return unneeded('it runs, and has no port');
     const answer = await service.reach();
     const observed = `port ${service.port} ${answer}`;
     return answer === 'accepts' ? { observed } : failed(observed);
