@@ -3,7 +3,7 @@ import type { Host } from '../core/cluster/machine.ts';
 import { firstOf } from './servers.ts';
 
 /** Under load a healthy replica is always a little behind, and the nodes are not polled at the same instant. */
-const LAGS_AFTER_MS = 2_000;
+export const LAGS_AFTER_MS = 2_000;
 
 /** How far a replica is in the log of its source. */
 export interface Positions {

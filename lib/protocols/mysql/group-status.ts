@@ -23,6 +23,8 @@ export interface GroupStatus {
   readonly onBoot?: 'nothing' | 'joins' | 'bootstraps';
   /** The transactions that a `RECOVERING` member has applied. */
   readonly catchingUp?: number;
+  /** The transactions of the group that a serving member has applied. */
+  readonly applied?: number;
   /** Fetched only if the group has asynchronous replicas. */
   readonly replication?: Replication | undefined;
 }
@@ -68,12 +70,25 @@ export async function fetchGroupStatus(sql: SqlConnection): Promise<GroupStatus>
 }
 
 /** The number of transactions that a member has applied. */
-export async function countApplied(sql: Sql): Promise<number> {
-  const ranges = String(await sql.query('SELECT @@global.gtid_executed')).matchAll(
-    /:(\d+)(?:-(\d+))?/g,
+export const countApplied = async (sql: Sql): Promise<number> =>
+  countIn(String(await sql.query('SELECT @@global.gtid_executed')));
+
+/** The same without those that it has written outside its group, so that members can be compared. */
+export async function countOfGroup(sql: Sql): Promise<number> {
+  const [[group, executed] = []] = await sql.query(
+    'SELECT @@group_replication_group_name, @@global.gtid_executed',
   );
-  return sum([...ranges], ([, first, last = first]) => Number(last) - Number(first) + 1);
+  const own = String(executed)
+    .split(',')
+    .filter((set) => set.trim().startsWith(String(group).toLowerCase()));
+  return countIn(own.join());
 }
+
+const countIn = (gtids: string): number =>
+  sum(
+    [...gtids.matchAll(/:(\d+)(?:-(\d+))?/g)],
+    ([, first, last = first]) => Number(last) - Number(first) + 1,
+  );
 
 /** Without the plugin, the variables do not exist. */
 async function fetchOnBoot(sql: Sql): Promise<NonNullable<GroupStatus['onBoot']>> {
@@ -135,6 +150,7 @@ export function groupRedundancy(
   const members = [...observations].filter(([name]) => isMember(name));
   const ofMember = ({ role, state, members: reached }: Observation): string | undefined => {
     if (role === 'none') return `is ${state['state']}`;
+    if (state['lags']) return 'has stopped applying';
     const absent = members.flatMap(([name, { reachable }]) =>
       !reachable || reached.includes(name) ? [] : name,
     );

@@ -3,7 +3,7 @@ import type { Server } from '../servers.ts';
 import { sqlClient } from './client.ts';
 import type { SqlConnection } from './connection.ts';
 import { classify } from './errors.ts';
-import { absenceOf, fetchGroupStatus, type GroupStatus } from './group-status.ts';
+import { absenceOf, countOfGroup, fetchGroupStatus, type GroupStatus } from './group-status.ts';
 import { sqlView } from './view.ts';
 
 /** Each view lists the members by name, and an unreachable one in upper case. All are writable, and have no role, as in MySQL 5.7. */
@@ -92,4 +92,9 @@ test('a rollback by the group is a conflict only if the member is known to be st
   expect(await through('MySQL', code)).toEqual(['fail', 6]);
   expect(await through('MySQL', code, 'left')).toEqual(['info', 1]);
   expect(await through('(ProxySQL)', code)).toEqual(['info', 1]);
+});
+
+test('transactions from outside the group are not compared', async () => {
+  const sql = { query: async () => [['AA-1', 'aa-1:1-5:8,\nbb-2:1-90']] };
+  expect(await countOfGroup(sql as unknown as SqlConnection)).toBe(6);
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lagTracker } from '../lag.ts';
 import type { MemberChanges } from '../members.ts';
 import type { SqlStatus } from './status.ts';
 import { sqlView } from './view.ts';
@@ -91,4 +92,30 @@ test('a late view that has a retired Galera node does not make it an absent arbi
   const view = sqlView({ nodes: [{ machine: 'a' }], changes });
   view.observe('a', galera(2, 'x 1'));
   expect(view.redundancy(new Map([['a', view.observe('a', galera(1, 'x 2'))]])).full).toBe(true);
+});
+
+const member = (id: string): SqlStatus => ({
+  kind: 'group',
+  id,
+  serves: true,
+  isPrimary: id === 'a',
+  state: 'ONLINE',
+  reached: [...'ab'].map((one) => ({ id: one, host: one })),
+});
+
+test.for([
+  ['Galera', () => galera(2, 'x 7')],
+  ['Group Replication', member],
+] as const)('a member of %s is not redundant while it has stopped applying', ([, statusOf]) => {
+  let second = 0;
+  const tracker = lagTracker({ now: () => second * 1_000 });
+  const view = sqlView({ nodes: [{ machine: 'a' }, { machine: 'b' }] }, tracker);
+  const poll = (machine: string, applied: number) =>
+    [machine, view.observe(machine, Object.assign(statusOf(machine), { applied }))] as const;
+  // The cluster is idle from the tenth second.
+  const full = [0, 0, 1, 1, 1, 1, 1, 6, 7, 8, 9, 9, 9, 9].map((ofB, index) => {
+    second = index;
+    return view.redundancy(new Map([poll('a', Math.min(second, 9)), poll('b', ofB)])).full;
+  });
+  expect(full.map((one) => (one ? '.' : 'x')).join('')).toBe('....xxx.......');
 });

@@ -16,6 +16,8 @@ export interface GaleraStatus {
   readonly size: number;
   /** Equal for the nodes of one component. */
   readonly view: string;
+  /** The number of the last transaction that it has committed. */
+  readonly applied?: number;
   readonly catchingUp?: number;
   readonly isDonor?: true;
 }
@@ -69,6 +71,7 @@ export async function fetchSqlStatus(sql: SqlConnection): Promise<SqlStatus> {
     size: Number(wsrep('cluster_size')),
     serves: isServing(variables),
     view: `${wsrep('cluster_state_uuid')} ${wsrep('cluster_conf_id')}`,
+    ...(isServing(variables) && { applied: committedIn(variables) }),
     ...transferProgress(variables),
   };
 }

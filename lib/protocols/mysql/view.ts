@@ -6,6 +6,7 @@ import type { Server } from '../servers.ts';
 import type { SqlConnection } from './connection.ts';
 import {
   absenceOf,
+  countOfGroup,
   fetchGroupStatus,
   type GroupStatus,
   groupObservation,
@@ -50,12 +51,24 @@ export function sqlView(
   // The host names that members report need not be known in the project.
   const machineWith = ({ id }: { readonly id: string }): string =>
     [...group].find(([, other]) => other.id === id)?.[0] ?? id;
+  /** A member receives every write or is expelled. But it may stop applying them, as behind a lock. */
+  const lagOf = (
+    machine: string,
+    { applied }: Pick<GroupStatus, 'applied'>,
+    peers: readonly Pick<GroupStatus, 'applied'>[],
+  ): { readonly lags?: true } => {
+    if (applied === undefined) return {};
+    const received = Math.max(...peers.map((one) => one.applied ?? 0));
+    tracker.wrote(machine, received);
+    return tracker.lags(machine, machine, { received, applied }) ? { lags: true } : {};
+  };
   let hasReplicas = false;
   return {
     isInGroup,
     fetch: async (sql, machine) => {
       if (!isInGroup(machine)) return fetchSqlStatus(sql);
-      const status = await fetchGroupStatus(sql);
+      const member = await fetchGroupStatus(sql);
+      const status = member.serves ? { ...member, applied: await countOfGroup(sql) } : member;
       return hasReplicas ? { ...status, replication: await fetchReplication(sql) } : status;
     },
     observe: (machine, status) => {
@@ -66,8 +79,10 @@ export function sqlView(
         group.set(machine, status);
         const { serverId = '', written } = status.replication ?? {};
         if (written !== undefined) tracker.wrote(serverId, written);
+        const seen = groupObservation(status, machineWith);
         return {
-          ...groupObservation(status, machineWith),
+          ...seen,
+          state: { ...seen.state, ...lagOf(machine, status, [...group.values()]) },
           ...absenceOf(status, [...group.values()]),
         };
       }
@@ -85,13 +100,14 @@ export function sqlView(
           name === machine || other.size + size > voters || (size > 1 && other.view === view),
       );
       const members = size === voters ? [...views.keys()] : together.map(([name]) => name);
+      const peers = [...views.values()].filter((other) => other.view === view);
       return {
         reachable: true,
         role: serves ? 'primary' : 'none',
         members: members.toSorted(),
         ...(catchingUp !== undefined && { catchingUp }),
         ...(isDonor && { isDonor }),
-        state: { state, size },
+        state: { state, size, ...lagOf(machine, status, peers) },
       };
     },
     redundancy: (observations) => {
@@ -121,12 +137,13 @@ function galeraRedundancy(
   );
   const absent = voters - Math.min(voters, ...sizes);
   return {
-    full: sizes.length === seen.length && absent === 0,
+    full: sizes.length === seen.length && absent === 0 && !seen.some(({ state }) => state['lags']),
     detail: [
       `${sizes.length} of ${seen.length} nodes synced`,
       ...(absent === 0 ? [] : [`${absent} of ${voters} voters absent`]),
       ...[...observations].flatMap(([name, { reachable, role, state }]) => {
         if (reachable && role === 'none') return `${name} is ${state['state']}`;
+        if (state['lags']) return `${name} has stopped applying`;
         return state['size'] === 1 && sizes.length > 1 ? `${name} is a cluster of its own` : [];
       }),
     ].join(', '),

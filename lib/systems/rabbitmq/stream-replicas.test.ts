@@ -12,12 +12,13 @@ const joined = seeing('a', 'b');
 async function poll(
   observations: Observation[],
   answers: boolean[],
-  { isDeclared = true, isMissing = async () => false } = {},
+  { isDeclared = true, checks = [] as boolean[] } = {},
 ) {
   const [left, toGive] = [[...observations], [...answers]];
   const ask = vi.fn(async () => {
     if (!toGive.shift()) throw new Error('no running replica');
   });
+  let checked = 0;
   await using watcher = withStreamReplica(
     {
       observe: async () => left.shift() ?? unreachable,
@@ -27,17 +28,20 @@ async function poll(
       clock: { now: () => (observations.length - left.length) * 400 },
       nodes: 2,
       isDeclared: () => isDeclared,
-      ask,
-      isMissing,
+      ask: async (withinMs) => {
+        if (withinMs < 2_000) return ask();
+        checked += 1;
+        if (checks.shift() === false) throw new Error('no new message');
+      },
     },
   );
   const found = [];
   while (left.length > 0) found.push((await watcher.observe()).state['streamInSync']);
-  return { found, queries: ask.mock.calls.length };
+  return { found, queries: ask.mock.calls.length, checked };
 }
 
 test('a node is asked for its replica until that is in sync', async () => {
-  expect(await poll([joined, joined, joined], [false, true])).toEqual({
+  expect(await poll([joined, joined, joined], [false, true])).toMatchObject({
     found: [false, true, true],
     queries: 2,
   });
@@ -47,30 +51,25 @@ test.for([
   ['was unreachable', unreachable],
   ['lost a peer', seeing('a')],
 ] as const)('a node that %s is asked again when it has rejoined', async ([, apart]) => {
-  expect(await poll([joined, apart, joined], [true, false])).toEqual({
+  expect(await poll([joined, apart, joined], [true, false])).toMatchObject({
     found: [true, undefined, false],
     queries: 2,
   });
 });
 
-test('a replica that goes missing is not in sync until it has caught up again', async () => {
-  const isMissing = vi.fn(async () => false).mockResolvedValueOnce(true);
-  const polls = Array.from({ length: 4 }, () => joined);
-  expect(await poll(polls, [true, false, true], { isMissing })).toEqual({
-    found: [true, true, false, true],
-    queries: 3,
-  });
+test('a replica that lags or goes missing is not in sync until it has caught up again', async () => {
+  const polls = Array.from({ length: 6 }, () => joined);
+  const { found } = await poll(polls, [true, false, true], { checks: [false] });
+  expect(found.join(' ')).toMatch(/^(true )+false( true)+$/);
 });
 
-test('a replica that is in sync is checked once a second, without a marker', async () => {
-  const isMissing = vi.fn(async () => false);
+test('a replica that is in sync is checked once a second', async () => {
   const polls = Array.from({ length: 7 }, () => joined);
-  expect((await poll(polls, [true], { isMissing })).queries).toBe(1);
-  expect(isMissing).toHaveBeenCalledTimes(2);
+  expect(await poll(polls, [true])).toMatchObject({ queries: 1, checked: 2 });
 });
 
 test('without a stream, no node is asked', async () => {
-  expect(await poll([joined], [], { isDeclared: false })).toEqual({
+  expect(await poll([joined], [], { isDeclared: false })).toMatchObject({
     found: [undefined],
     queries: 0,
   });

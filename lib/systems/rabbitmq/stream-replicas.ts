@@ -1,35 +1,42 @@
 import type { Clock } from '../../core/async/clock.ts';
 import type { Observation, Redundancy, Watcher } from '../../core/model/system.ts';
 import { seesAll } from '../../protocols/amqp/watch.ts';
+import { LAGS_AFTER_MS } from '../../protocols/lag.ts';
 
-/** How often a replica that was in sync is checked for still running. */
+/** How often a replica that was in sync is checked again. */
 const CHECK_EVERY_MS = 1_000;
+
+/** A poll waits for this query. */
+const CAUGHT_UP_WITHIN_MS = 500;
 
 export interface ReplicaQuery {
   readonly clock: Pick<Clock, 'now'>;
   /** The size of the cluster. */
   readonly nodes: number;
   readonly isDeclared: () => boolean;
-  /** Rejects unless the node's replica is in sync. */
-  readonly ask: () => Promise<void>;
-  /** Whether the node says that it runs no replica. This appends nothing, and does not reject. */
-  readonly isMissing: () => Promise<boolean>;
+  /** Rejects unless the node's replica delivers a new message within that time. */
+  readonly ask: (withinMs: number) => Promise<void>;
 }
 
 /**
  * Adds whether the node's replica of the stream is in sync. RabbitMQ may start it up to 10 s after the node has rejoined.
- * Every query appends a marker to the stream, so the node is asked only from the moment that it sees all
- * others again until it says yes. After that, a check in the background notices a replica that stops or is deleted.
+ * From the moment that the node sees all others again, each poll asks it, until it says yes. After that, a check in the
+ * background notices a replica that lags, stops or is deleted.
  */
 export function withStreamReplica(
   node: Watcher,
-  { clock, nodes, isDeclared, ask, isMissing }: ReplicaQuery,
+  { clock, nodes, isDeclared, ask }: ReplicaQuery,
 ): Watcher {
   let isInSync = false;
   let checkDueAt = Number.NEGATIVE_INFINITY;
   let checking: Promise<void> | undefined;
+  const delivers = (withinMs: number): Promise<boolean> =>
+    ask(withinMs).then(
+      () => true,
+      () => false,
+    );
   const check = async (): Promise<void> => {
-    if (await isMissing()) isInSync = false;
+    if (!(await delivers(LAGS_AFTER_MS))) isInSync = false;
     [checking, checkDueAt] = [undefined, clock.now() + CHECK_EVERY_MS];
   };
   return {
@@ -40,10 +47,7 @@ export function withStreamReplica(
         return seen;
       }
       if (isInSync && clock.now() >= checkDueAt) checking ??= check();
-      isInSync ||= await ask().then(
-        () => true,
-        () => false,
-      );
+      isInSync ||= await delivers(CAUGHT_UP_WITHIN_MS);
       return { ...seen, state: { ...seen.state, streamInSync: isInSync } };
     },
     [Symbol.asyncDispose]: async () => {

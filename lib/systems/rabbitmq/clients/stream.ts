@@ -14,9 +14,6 @@ import { openClientWith, rabbitmqQueue } from './queue.ts';
 const STREAM = 'blackstart-stream';
 const PREFETCH = 1_000;
 const CONNECT_WITHIN_MS = 20_000;
-const IN_SYNC_WITHIN_MS = 500;
-/** PRECONDITION_FAILED: a node without a running replica refuses a consumer with this code. */
-const NO_REPLICA = 'AMQP_406';
 
 /**
  * The `set` data model on a stream, as oslo.messaging uses one for fanouts. An add is a confirmed message. A read
@@ -56,28 +53,11 @@ async function readAll(machine: Host): Promise<number[]> {
  * Rejects unless the node's replica of the stream runs and has caught up. A node delivers only from its own replica. The
  * management API does not tell: it lists a member as online as soon as its node runs.
  */
-export async function expectInSync(machine: Host): Promise<void> {
-  const amqp = await connectAmqp(machine, IN_SYNC_WITHIN_MS);
+export async function expectInSync(machine: Host, withinMs: number): Promise<void> {
+  const amqp = await connectAmqp(machine, withinMs);
   const reading = readToEnd(amqp, 'next').finally(amqp.close);
-  if ((await within(monotonicClock, IN_SYNC_WITHIN_MS, reading).finally(amqp.destroy)) === 'late')
-    throw new Error(`${machine.name} did not deliver a new message within ${IN_SYNC_WITHIN_MS} ms`);
-}
-
-/** Whether the node refuses a consumer because it runs no replica. No answer is no evidence of that. */
-export async function lacksReplica(machine: Host): Promise<boolean> {
-  try {
-    const amqp = await connectAmqp(machine, IN_SYNC_WITHIN_MS);
-    const consuming = consumeNothing(amqp).finally(amqp.close);
-    await within(monotonicClock, IN_SYNC_WITHIN_MS, consuming).finally(amqp.destroy);
-    return false;
-  } catch (thrown) {
-    return classify(thrown).error.code === NO_REPLICA;
-  }
-}
-
-async function consumeNothing({ channel }: Amqp): Promise<void> {
-  await channel.prefetch(1);
-  await channel.consume(STREAM, () => undefined, { arguments: { 'x-stream-offset': 'next' } });
+  if ((await within(monotonicClock, withinMs, reading).finally(amqp.destroy)) === 'late')
+    throw new Error(`${machine.name} did not deliver a new message within ${withinMs} ms`);
 }
 
 const read = (amqp: Amqp, { name: machine }: Host): Promise<Outcome> =>
