@@ -5,7 +5,7 @@ import { UsageError } from '../core/errors/errors.ts';
 import type { DataModel, Observation, Redundancy } from '../core/model/system.ts';
 import type { Members, ProtocolSystem } from '../protocols/members.ts';
 import type { SystemOptions } from '../protocols/options.ts';
-import { allUp, CONTAINER_POLL_MS, unreachable } from '../protocols/polling.ts';
+import { allUp, CONTAINER_POLL_MS, failedCheck, unreachable } from '../protocols/polling.ts';
 import type { Protocol } from '../protocols/protocol.ts';
 import { firstOf, type Server, serverOn } from '../protocols/servers.ts';
 import { virtualTraffic } from './traffic.ts';
@@ -55,7 +55,7 @@ export function systemOf(
     ...(inspect && { inspect: (machines) => inspect(alone(machines)) }),
     ...(product && { product: (machine) => product(asServer(machine)) }),
     watch: (machine) => ({
-      observe: () => observe(machine).catch(() => unreachable),
+      observe: () => observe(machine).catch(failedCheck),
       [Symbol.asyncDispose]: async () => undefined,
     }),
     minPollIntervalMs: CONTAINER_POLL_MS,

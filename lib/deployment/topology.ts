@@ -12,6 +12,7 @@ import type { ServicePlan, Topology } from '../core/model/topology.ts';
 import { type Builder, recipe } from '../core/schema/recipe.ts';
 import { shortList } from '../core/text/short-list.ts';
 import { allUp, CONTAINER_POLL_MS, watchContainers } from '../protocols/polling.ts';
+import { serverOn } from '../protocols/servers.ts';
 import { fenceByBmcs } from '../scenario/faults/power/bmc-fencing.ts';
 import { systemOf } from './active-passive.ts';
 import { type Deployed, withRevisions } from './applied-revisions.ts';
@@ -105,10 +106,14 @@ function topologyOf(planned: Deployed): Topology {
   const systems = planned.systems.map(({ members, options: own }, index): System => {
     const protocol = protocolOf(own);
     const system = withMaskedErrors(systemOf(protocol, members, own), members.mask);
-    const { logIn: _, inspect: __, connect: ___, ...rest } = system;
+    const { logIn, inspect: _, connect: __, ...rest } = system;
+    const logInAt: System['logInAt'] = async (machine) =>
+      logIn?.(serverOn([...members.nodes, ...members.monitors], machine), machine);
     return {
       traffic: trafficOf(members),
       ...rest,
+      // The login of an active/passive system goes to whichever node is active.
+      ...(logIn && !own.activePassive && { logInAt }),
       ...('preloadMiB' in own && { preloadMiB: own.preloadMiB }),
       ...(own.cache && { isCache: true }),
       healthChecks: healthChecksOf({ members, system }),

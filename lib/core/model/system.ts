@@ -219,6 +219,8 @@ export interface Traffic {
 /** How to run one product: form a cluster, poll the state of its nodes, and send it operations. */
 export interface System {
   readonly name: string;
+  /** Logs in at the node on a machine, as a client does. A node that accepts this is not down, even without a status. */
+  readonly logInAt?: (machine: Machine) => Promise<unknown>;
   /**
    * The systems that must be running before it is formed, and that are stopped after it. By
    * default, all systems before it in the topology.

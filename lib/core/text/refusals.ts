@@ -23,5 +23,8 @@ export function withRefusal(
 }
 
 /** What follows the name of a node that gave no status. */
-export const describeUnreachable = (check?: StatusCheck): string =>
-  refusalIn(check) === undefined ? 'is down' : 'refuses status checks';
+export function describeUnreachable({ error }: StatusCheck = {}): string {
+  const kind = error === undefined ? undefined : kindOf(error);
+  if (kind === 'access') return 'refuses status checks';
+  return kind === 'server' ? 'gives no status' : 'is down';
+}

@@ -4,7 +4,7 @@ import type { KeySettings } from '../../core/model/system.ts';
 
 /** The queue's state as one node reports it. */
 export interface QueueStatus {
-  /** The machine that has the queue's leader. */
+  /** The machine that has the queue's leader. Empty if there is none. */
   readonly leader: string;
   /** The online machines that have a copy, including the leader. */
   readonly copies: readonly string[];
@@ -53,7 +53,8 @@ const queueSchema = z.object({
   /** Only for mirrored queues. */
   slave_nodes: z.array(z.string()).optional(),
   synchronised_slave_nodes: z.array(z.string()).default([]),
-  leader: z.string().optional(),
+  /** Null while the last known leader of a quorum queue does not run. */
+  leader: z.string().nullish(),
   members: z.array(z.string()).default([]),
   online: z.array(z.string()).default([]),
 });
@@ -91,7 +92,7 @@ export async function fetchQueueStatus({
   if (queue.leader !== undefined) {
     const online = queue.online.map(machineOf);
     return {
-      leader: machineOf(queue.leader),
+      leader: queue.leader === null ? '' : machineOf(queue.leader),
       copies: online,
       synchronised: online,
       voters: queue.members.length,

@@ -2,7 +2,7 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
 import { unreachable } from '../polling.ts';
-import { type ClusterStatus, fetchClusterStatus, type QueueStatus } from './node-status.ts';
+import { type ClusterStatus, fetchClusterStatus, fetchQueueStatus, type QueueStatus } from './node-status.ts';
 import {
   isIsolatedLeader,
   observationOf,
@@ -56,6 +56,14 @@ test.each<[string, Partial<QueueStatus>, ClusterStatus | undefined, boolean]>([
 ])('whether the leader of %s is isolated', (_, more, seen, alone) => {
   expect(isIsolatedLeader({ role: 'primary' }, { ...mirrored, ...more }, seen, 3)).toBe(alone);
   expect(isIsolatedLeader({ role: 'replica' }, { ...mirrored, ...more }, seen, 3)).toBe(false);
+});
+
+test('the nodes of a quorum queue without a running member are up, and say so', async () => {
+  const answer = { state: 'live', leader: null, members: ['rabbit@gone'], online: [] };
+  const api = { get: async () => answer, queuePath: '%2f/q', machineOf: String };
+  const seen = all(await fetchQueueStatus({ ...api, exec: () => expect.unreachable() }));
+  expect(seen.get('rabbitmq-1')).toMatchObject({ reachable: true, role: 'none' });
+  expect(rabbitmqRedundancy(3)(seen).detail).toContain('the queue has no running member');
 });
 
 test('a node that does not know the queue reports no role', () => {

@@ -165,9 +165,13 @@ export const rabbitmqRedundancy =
     const leaders = nodes.filter(({ role }) => role === 'primary');
     const [leader] = leaders;
     const synchronised = wordsOf(leader?.state['synchronised']).length;
-    const queue = nodes.every(({ reachable, state }) => reachable && state['copies'] === null)
+    const allReport = (found: string | null): boolean =>
+      nodes.every(({ reachable, state }) => reachable && state['copies'] === found);
+    const queue = allReport(null)
       ? 'but the queue does not exist'
-      : `${plural(leaders.length, 'leader')}, ${synchronised} of ${Math.max(copies, synchronised)} copies in sync`;
+      : allReport('')
+        ? 'but the queue has no running member'
+        : `${plural(leaders.length, 'leader')}, ${synchronised} of ${Math.max(copies, synchronised)} copies in sync`;
     return {
       full: together === nodes.length && leaders.length === 1 && synchronised >= copies,
       detail: `${together} of ${nodes.length} nodes see all, ${queue}`,

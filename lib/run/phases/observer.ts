@@ -1,5 +1,6 @@
 import type { Clock } from '../../core/async/clock.ts';
 import { type UnreadableSeries, unreadableSeries } from '../../core/async/unreadable-series.ts';
+import { within } from '../../core/async/within.ts';
 import { ATTACHED_SYSTEM as OTHERS } from '../../core/cluster/attached-project.ts';
 import { isExcepted } from '../../core/cluster/health-check.ts';
 import type { Machine } from '../../core/cluster/machine.ts';
@@ -15,6 +16,9 @@ import { trackStall } from './stall.ts';
 
 /** An unchanged redundancy is recorded again after this time, so that its duration is known. */
 const REPEAT_MS = 500;
+
+/** A node that hangs must not delay the end of a run. */
+const LOGIN_WITHIN_MS = 2_000;
 
 export interface ObserverOptions {
   readonly clock: Clock;
@@ -41,6 +45,8 @@ export interface Observer extends AsyncDisposable {
   readonly latest: ReadonlyMap<string, Observation>;
   /** The clock time since which a machine has been unreachable, or has lost its role. */
   downSince(machine: string): number | undefined;
+  /** Whether a machine gives no status, and yet accepts a client's login. Only the check has failed then. */
+  lacksOnlyStatus?(machine: string): Promise<boolean>;
   /** For how long redundancy has been full, in ms; 0 while it is not. */
   fullForMs(): number;
   /** For how long it has lacked redundancy while all nodes answered, and none made progress, in ms. */
@@ -144,6 +150,14 @@ export function startObserver(options: ObserverOptions): Observer {
     system: system.name,
     latest,
     downSince: (machine) => downSince.get(machine),
+    lacksOnlyStatus: async (name) => {
+      const [machine, seen] = [machines.find((one) => one.name === name), latest.get(name)];
+      if (!machine || !seen || !isUnanswered(seen) || !system.logInAt) return false;
+      return within(clock, LOGIN_WITHIN_MS, system.logInAt(machine)).then(
+        (answer) => answer !== 'late',
+        () => false,
+      );
+    },
     fullForMs: () => {
       if (machines.length === 0) return Number.POSITIVE_INFINITY;
       if (reported?.full !== true) return 0;
@@ -301,7 +315,7 @@ function namingUnanswered(
   if (redundancy.full) return redundancy;
   const words = redundancy.detail.split(/[\s,;:()]+/);
   const unanswered = [...observations]
-    .filter(([, { reachable, state }]) => !reachable && Object.keys(state).length === 0)
+    .filter(([, seen]) => isUnanswered(seen))
     .map(([name]) => name)
     .filter((name) => !words.includes(name));
   const named = unanswered.length === 0 ? '' : `; no status from ${shortList(unanswered)}`;
@@ -311,3 +325,6 @@ function namingUnanswered(
       : `${redundancy.detail}${named}`;
   return { ...redundancy, detail: withRefusal(detail, observations) };
 }
+
+const isUnanswered = ({ reachable, state }: Observation): boolean =>
+  !reachable && Object.keys(state).length === 0;

@@ -45,7 +45,7 @@ export async function settle(
     // Until the limit, a node may still be starting.
     if (!steady) for (const observer of load.observers) observer.assertReadable?.('atLimit');
     // A cluster that is driven by hand may never have been healthy.
-    underLoad = steady || !load.health.steady ? [] : failedUnderLoad(context, formed, load);
+    underLoad = steady || !load.health.steady ? [] : await failedUnderLoad(context, formed, load);
     return steady;
   };
   const findDown = (): Promise<Recovery['down']> =>
@@ -106,7 +106,7 @@ export async function settle(
 }
 
 function recorded(
-  { name, problem, code, needs }: FailedCheck,
+  { name, problem, code, isUnseen, needs }: FailedCheck,
   down: Recovery['down'],
   { failing }: Baseline,
 ): Unhealthy {
@@ -116,6 +116,7 @@ function recorded(
     name,
     problem,
     ...(code && { code }),
+    ...(isUnseen && { isUnseen }),
     ...(fromStart && { fromStart }),
     ...(lacks.length > 0 && { lacks }),
   };

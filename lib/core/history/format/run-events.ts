@@ -87,6 +87,10 @@ export const unhealthySchema = z.object({
     .describe(
       'Set if a slow host cannot explain it. refused: it answers with an error. refused-token: it rejects a valid token. failed: a process or a unit has ended. stalled: all nodes answer, and none makes progress.',
     ),
+  isUnseen: z
+    .literal(true)
+    .optional()
+    .describe('Its health is unknown, because a node that accepts clients gives no status.'),
   fromStart: z
     .literal(true)
     .optional()

@@ -28,6 +28,10 @@ export const unhealthy: Measure = {
     const final = history.events.recorded('phase').find(({ event }) => event.unhealthy);
     if (final === undefined) return [];
     const all = countedIn(history).map(({ name, problem }) => `${name}: ${problem}`);
+    if (all.length > 0 && countedIn(history).every(({ isUnseen }) => isUnseen)) {
+      const reason = all.join('; ');
+      return [{ status: 'unknown', subject: {}, evidence: [final.position], note: '', reason }];
+    }
     const more = all.length > NAMED ? [`and ${all.length - NAMED} more`] : [];
     return [
       {
@@ -47,6 +51,7 @@ interface Counted {
   readonly problem: string;
   /** A slow host can explain a timeout, but never a refusal. */
   readonly isCertain: boolean;
+  readonly isUnseen?: true | undefined;
 }
 
 function countedIn(history: History): readonly Counted[] {
@@ -60,9 +65,10 @@ function countedIn(history: History): readonly Counted[] {
         problem: howDown(node),
         isCertain: node.isRefused === true,
       })),
-    ...unhealthyPartsIn(history).map(({ name, problem, code }) => ({
+    ...unhealthyPartsIn(history).map(({ name, problem, code, isUnseen }) => ({
       name,
       problem,
+      isUnseen,
       isCertain: code !== undefined || areClientsRefused(name, history),
     })),
   ].filter(({ name }) => !isExcepted(name, history.header.mayStayUnhealthy));

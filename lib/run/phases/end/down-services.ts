@@ -69,7 +69,7 @@ export async function downAmong(
     })),
   );
   const bySystem = Map.groupBy(own, ({ service }) => `${service.machine} ${service.system}`);
-  const down = [...bySystem.values()].flatMap((services) => {
+  const downOn = async (services: typeof own) => {
     const [first] = services;
     if (first === undefined) return [];
     const { machine, system } = first.service;
@@ -78,12 +78,13 @@ export async function downAmong(
     const troubled = services.flatMap(({ service, found }) =>
       found === undefined ? [] : [{ service, ...found, since: observed?.since ?? found.since }],
     );
+    if (troubled.length > 0 || observed === undefined) return troubled;
+    if (await observer?.lacksOnlyStatus?.(machine)) return [];
     // An observer sees a system on a machine as a whole, so the problem is attributed to its first
     // service.
-    return troubled.length > 0 || observed === undefined
-      ? troubled
-      : [{ service: first.service, ...observed }];
-  });
+    return [{ service: first.service, ...observed }];
+  };
+  const down = (await allAfterSettled([...bySystem.values()].map(downOn))).flat();
   return allAfterSettled(
     down
       // The cluster itself has ordered a fenced machine to be off.

@@ -8,6 +8,8 @@ import {
 } from '../../../core/cluster/health-check.ts';
 import type { Service } from '../../../core/cluster/service.ts';
 import { exceptionsOf } from '../../../core/model/scenario.ts';
+import type { Unhealthy } from '../../../core/history/format/run-events.ts';
+import { shortLine } from '../../../core/text/short-line.ts';
 import type { RunContext } from '../context.ts';
 import type { FormedCluster } from '../form.ts';
 import {
@@ -17,11 +19,13 @@ import {
   PATIENCE,
   type RecoveryWait,
 } from '../health.ts';
+import type { Observer } from '../observer.ts';
 import type { RunningLoad } from '../steady.ts';
 import { assertCheckReadable } from '../unreadable.ts';
 
 export type FailedCheck = Pick<HealthCheck, 'name' | 'needs'> &
-  Pick<HealthProblem, 'problem' | 'code'>;
+  Pick<HealthProblem, 'problem' | 'code'> &
+  Pick<Unhealthy, 'isUnseen'>;
 
 export interface CheckResults {
   readonly failed: readonly FailedCheck[];
@@ -83,11 +87,11 @@ async function failingAmong(
 const STALLED_AFTER_MS = 20_000;
 
 /** The workloads that are not served now, and the systems that lack their redundancy. */
-export function failedUnderLoad(
+export async function failedUnderLoad(
   { timing, scenario: { workloads } }: RunContext,
   { cluster }: FormedCluster,
   { generators, observers }: RunningLoad,
-): readonly FailedCheck[] {
+): Promise<readonly FailedCheck[]> {
   const forMs = healthyForMs(timing);
   const clients = workloads.flatMap(({ name, system }) =>
     generators
@@ -98,13 +102,27 @@ export function failedUnderLoad(
   const redundancy = observers
     // Of the services outside all systems, only the processes are observed.
     .filter((one) => one.system !== OTHERS && one.fullForMs() < forMs)
-    .map((one) => ({
+    .map(async (one) => ({
       name: `${one.system}/redundancy`,
       needs: services.filter(({ system }) => system === one.system).map(pathOf),
       problem: describeRedundancy(one),
       ...((one.stalledForMs?.() ?? 0) >= STALLED_AFTER_MS && { code: 'stalled' as const }),
+      ...(await unseenIn(one)),
     }));
-  return [...clients, ...redundancy];
+  return [...clients, ...(await Promise.all(redundancy))];
+}
+
+/** Without the status of a node that serves, the redundancy is not known to be reduced. */
+async function unseenIn(observer: Observer): Promise<Partial<FailedCheck>> {
+  const found = await Promise.all(
+    [...observer.latest].map(async ([machine, { error = 'no answer' }]) =>
+      (await observer.lacksOnlyStatus?.(machine))
+        ? `${machine} accepts clients, but its status check got: ${shortLine(error)}`
+        : undefined,
+    ),
+  );
+  const problem = found.find(Boolean);
+  return problem === undefined ? {} : { problem, isUnseen: true };
 }
 
 /** Leaves out the checks that need a service which a runbook has left stopped, or whose machine is kept fenced. */

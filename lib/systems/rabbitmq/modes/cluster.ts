@@ -2,10 +2,12 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Machine } from '../../../core/cluster/machine.ts';
 import type { System } from '../../../core/model/system.ts';
 import type { Topology } from '../../../core/model/topology.ts';
+import { connectAmqp } from '../../../protocols/amqp/connection.ts';
 import { rabbitmqRedundancy } from '../../../protocols/amqp/watch.ts';
+import { CONNECT_WITHIN_MS } from '../../../protocols/members.ts';
 import { rabbitmqQueue } from '../clients/queue.ts';
 import { rabbitmqRouting } from '../clients/routing.ts';
-import { expectInSync, lacksReplica, rabbitmqStream } from '../clients/stream.ts';
+import { expectInSync, rabbitmqStream } from '../clients/stream.ts';
 import { RABBITMQ } from '../constants.ts';
 import { areOneCluster, formByDiscovery, formRabbitmq, stopRabbitmq } from '../form.ts';
 import { rabbitmqChecks, watchRabbitmq } from '../management.ts';
@@ -37,13 +39,13 @@ export function cluster(
     name: RABBITMQ,
     form: isPrepared ? formRabbitmq : formByDiscovery(ramNodes),
     stop: stopRabbitmq,
+    logInAt: async (machine) => (await connectAmqp(machine, CONNECT_WITHIN_MS)).close(),
     watch: (machine, all) =>
       withStreamReplica(watchRabbitmq(machine, all), {
         clock: monotonicClock,
         nodes: all.length,
         isDeclared: () => all.some((one) => withStream.has(one)),
-        ask: () => expectInSync(machine),
-        isMissing: () => lacksReplica(machine),
+        ask: (withinMs) => expectInSync(machine, withinMs),
       }),
     redundancy: (seen) => withAllReplicas(rabbitmqRedundancy(copies)(seen), seen),
     redundancyWithoutLoad: areOneCluster,
