@@ -2,7 +2,12 @@ import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import type { Observation } from '../../core/model/system.ts';
 import { unreachable } from '../polling.ts';
-import { type ClusterStatus, fetchClusterStatus, fetchQueueStatus, type QueueStatus } from './node-status.ts';
+import {
+  type ClusterStatus,
+  fetchClusterStatus,
+  fetchQueueStatus,
+  type QueueStatus,
+} from './node-status.ts';
 import {
   isIsolatedLeader,
   observationOf,

@@ -5,9 +5,9 @@ import { OWN_IMAGE } from '../../../core/cluster/image-name.ts';
 import type { PowerOnOptions } from '../../../core/cluster/machine.ts';
 import { RETIRED } from '../../../core/cluster/roster.ts';
 import type {
+  CommandResult,
   OwnExit,
   RestartPolicy,
-  CommandResult,
   Service,
   StartChanges,
 } from '../../../core/cluster/service.ts';

@@ -7,8 +7,8 @@ import {
   isExcepted,
 } from '../../../core/cluster/health-check.ts';
 import type { Service } from '../../../core/cluster/service.ts';
-import { exceptionsOf } from '../../../core/model/scenario.ts';
 import type { Unhealthy } from '../../../core/history/format/run-events.ts';
+import { exceptionsOf } from '../../../core/model/scenario.ts';
 import { shortLine } from '../../../core/text/short-line.ts';
 import type { RunContext } from '../context.ts';
 import type { FormedCluster } from '../form.ts';
