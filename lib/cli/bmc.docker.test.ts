@@ -43,7 +43,7 @@ topology:
 workloads: [cache: { on: loaded, ratePerSecond: 20 }]
 schedule: [{ at: 0, step: { exec: { script: power.sh } }, target: { named: [peer] } }]
 expect: []
-timing: { steadyMs: 500ms, stabilityMs: 200ms, watchMs: 0 }`,
+timing: { steadyMs: 500ms, stabilityMs: 200ms }`,
   });
   const { history, output } = await runIn(cwd);
   const lines = history.events.of('healed')[0]?.results?.[0]?.output?.trim().split('\n');

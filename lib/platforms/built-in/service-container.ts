@@ -60,7 +60,7 @@ export async function startServiceContainer(
   if (plan.sharedMemoryMiB !== undefined)
     service.withSharedMemorySize(plan.sharedMemoryMiB * 2 ** 20);
   if (idle) service.withEntrypoint(['sleep']);
-  else service.containerCreated = async (id) => options.onCreated?.(docker.getContainer(id));
+  service.containerCreated = async (id) => options.onCreated?.(docker.getContainer(id));
   const { Config: ofImage } = await docker.getImage(image).inspect();
   const started = await service
     .withShares(shares, await cgroupParent(docker))

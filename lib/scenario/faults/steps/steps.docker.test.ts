@@ -122,6 +122,7 @@ test.for(Object.entries(topologies))('steps work on a %s topology', async ([kind
     [exec('cat /etc/kept; ! test -e /etc/stale'), 2, /^online\noffline\n$/],
     ...(kind === 'Compose'
       ? ([
+          [exec(`echo wiped > ${DATA}/mark; sync`), 2],
           ['fault: { disk-wipe: { offFor: 1s, services: stopped } }', 2],
           [exec('echo new >> /etc/kept', { offline: true, user: '0' }), 2],
           ['step: start-service', 2],
