@@ -107,6 +107,10 @@ test.for(Object.entries(topologies))('steps work on a %s topology', async ([kind
       /^ledger-2\nmoved\n$/,
     ],
     [exec('echo offline >> /etc/kept; rm /etc/stale', { offline: true, user: '0' }), 2],
+    ['step: { start-service: { environment: { MODE: once } } }', 2],
+    [exec('cat /etc/kept; ! test -e /etc/stale'), 2, /^online\noffline\n$/],
+    ['step: wait', 2],
+    ['step: stop-service', 2],
     ['step: stop-service', 3],
     ['step: { move-disk: { from: ledger-2 } }', 3],
     [exec(`ls -A ${DATA}`, { offline: true }), 2, /^$/],
@@ -118,8 +122,7 @@ test.for(Object.entries(topologies))('steps work on a %s topology', async ([kind
       : []),
     ['fault: restart', 3],
     [exec('echo "[$MODE]"'), 3, /^\[(usual)?]/],
-    ['step: { start-service: { environment: { MODE: once } } }', 2],
-    [exec('cat /etc/kept; ! test -e /etc/stale'), 2, /^online\noffline\n$/],
+    ['step: start-service', 2],
     ...(kind === 'Compose'
       ? ([
           [exec(`echo wiped > ${DATA}/mark; sync`), 2],
