@@ -51,6 +51,7 @@ const OPAQUE = [
   'elements',
   'expect',
   'ownAddresses',
+  'owners',
   'expectation',
   'options',
   'services',

@@ -2,6 +2,7 @@ import type { MatcherState } from 'vitest';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { Assertion } from '../../core/history/format/assertion.ts';
 import { formatMs } from '../../core/text/duration.ts';
+import { inconclusive, rulesOutPass } from '../../core/verdict/gap.ts';
 import { judge } from '../../core/verdict/judge.ts';
 import type { Subject } from '../../core/verdict/measure.ts';
 import type { Report } from '../../core/verdict/report.ts';
@@ -114,7 +115,7 @@ function matcherResult(
 
 /** Judges a report against one assertion, for the selected subjects. */
 function judgeAssertion(
-  { history, measurements, verdict: { gaps } }: Report,
+  { history, measurements, verdict }: Report,
   assertion: Assertion,
   isMeant: (subject: Subject) => boolean = () => true,
 ): Verdict {
@@ -123,5 +124,8 @@ function judgeAssertion(
     ...measure,
     of: () => findings.filter(({ subject }) => isMeant(subject)),
   }));
+  // A program may have added reasons of its own.
+  const added = verdict.inconclusiveReasons.slice(verdict.gaps.filter(rulesOutPass).length);
+  const gaps = [...verdict.gaps, ...added.map((because) => inconclusive('unproven', because))];
   return judge({ history, measures, gaps, expect: [assertion], waivers: [] });
 }

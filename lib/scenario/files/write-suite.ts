@@ -42,7 +42,7 @@ export function suiteOf({ document, written }: BothForms): string {
     `schedule: ${list(injections)},`,
     `expect: ${list(expect.map((one) => assertionCode(one, use)))},`,
     ...(document.waivers
-      ? [`waivers: ${list(document.waivers.map((one) => literal(waiverOf(one), undefined, use)))},`]
+      ? [`waivers: ${list(document.waivers.map((one) => literal(waiverOf(one), one, use)))},`]
       : []),
     ...(document.mayStayUnhealthy
       ? [`mayStayUnhealthy: ${list(document.mayStayUnhealthy.map(text))},`]
