@@ -26,7 +26,8 @@ const WITHIN_MS = 30_000;
 const FURTHER = 'preloaded-1';
 
 test('a quorum queue’s backlog is read in full, a member that lags is found, and a publisher that began during an election is confirmed while the old leader is still down', async () => {
-  const topology = rabbitmq({ queue: 'quorum' });
+  // The API of 3.10 lacks the positions of the members, so it needs the check by a command.
+  const topology = rabbitmq({ queue: 'quorum', version: '3.10' });
   const ready = await setUpFor([topology], { env: process.env, progress: silent });
   await using cluster = await builtInPlatform({ ...ready, keep: 'no' }).provision(topology, {
     run: helperRun('session').run,
