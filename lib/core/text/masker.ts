@@ -70,7 +70,7 @@ export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(plain) || /_PWD$|(^|_)(PASS|PW|KEY|AUTH|SALT|PIN)$/i.test(plain);
 }
 
-/** The distinctive secrets in variables that nobody has declared as secret. A path only names one. */
+/** The distinctive secrets in variables that are not declared as secret. A path only names one. */
 export const secretsInVariables = (
   variables: readonly (readonly [name: string, value: string])[],
 ): readonly string[] =>
