@@ -1,9 +1,10 @@
 // Builds the npm package. It has the layout of this checkout, with JavaScript and type declarations
 // in place of TypeScript. `npm run build` writes to dist, `npm run build -- <folder>` elsewhere.
-import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { execaSync } from 'execa';
+import { installedFrom, shareableUrl } from '../lib/cli/installed-from.ts';
+import { commitOf } from '../lib/cli/version.ts';
 
 /** The files that the code reads at run time, and the documentation. */
 const copied = [
@@ -43,33 +44,26 @@ const testData = [
 const root = dirname(import.meta.dirname);
 
 /** Builds the package in a folder, which is emptied first. `url` is the git URL that npm is installing. */
-export async function build(target, url) {
+export function build(target, url) {
   rmSync(target, { recursive: true, force: true });
   mkdirSync(target, { recursive: true });
   compile(target);
   for (const path of copied) {
     cpSync(join(root, path), join(target, path), { recursive: true, filter: belongs });
   }
-  const fields = manifest();
-  const write = (value) =>
-    writeFileSync(join(target, 'package.json'), `${JSON.stringify(value, null, 2)}\n`);
-  // The built files can be imported only with a package.json.
-  write(fields);
-  write({ ...fields, ...(await origin(target, url)) });
+  const fields = { ...manifest(), ...origin(url) };
+  writeFileSync(join(target, 'package.json'), `${JSON.stringify(fields, null, 2)}\n`);
 }
 
 /** The commit for `blackstart --version`, and the source for the pipelines of `blackstart init`. */
-async function origin(target, url) {
-  const { installedFrom, shareableUrl } = await import(
-    pathToFileURL(join(target, 'lib', 'cli', 'installed-from.js'))
-  );
+function origin(url) {
   return url === undefined
-    ? { commit: checkedOut(), installedFrom: installedFrom(root) }
+    ? { commit: commitOf(root), installedFrom: installedFrom(root) }
     : { commit: /#([0-9a-f]{12})[0-9a-f]*$/.exec(url)?.[1], installedFrom: shareableUrl(url) };
 }
 
 function compile(target) {
-  const { status } = spawnSync(
+  const { failed } = execaSync(
     process.execPath,
     [
       join(root, 'node_modules', 'typescript', 'bin', 'tsc'),
@@ -80,9 +74,9 @@ function compile(target) {
       '--outDir',
       target,
     ],
-    { stdio: 'inherit' },
+    { stdio: 'inherit', reject: false },
   );
-  if (status === 0) return;
+  if (!failed) return;
   console.error('blackstart: the package was not built\n  next: npm run check');
   process.exit(1);
 }
@@ -112,14 +106,6 @@ function manifest() {
   return { ...kept, exports: Object.fromEntries(built) };
 }
 
-/** The commit as `blackstart --version` prints it; undefined without git. */
-function checkedOut() {
-  if (!existsSync(join(root, '.git'))) return undefined;
-  const args = ['describe', '--always', '--dirty', '--abbrev=12', '--exclude=*'];
-  const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' });
-  return status === 0 ? stdout.trim() : undefined;
-}
-
 if (import.meta.main) {
-  await build(resolve(process.argv[2] ?? join(root, 'dist')));
+  build(resolve(process.argv[2] ?? join(root, 'dist')));
 }

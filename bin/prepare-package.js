@@ -32,7 +32,7 @@ async function becomePackage() {
   const { build } = await import('./build.js');
   const dist = join(root, 'dist');
   // The URL that npm is preparing ends with the commit. A clone from GitHub has no .git to ask.
-  await build(dist, process.env._PACOTE_NO_PREPARE_?.split('\n').at(-1));
+  build(dist, process.env._PACOTE_NO_PREPARE_?.split('\n').at(-1));
   const kept = ['.git', 'dist', 'node_modules'];
   for (const name of readdirSync(root).filter((one) => !kept.includes(one))) {
     rmSync(join(root, name), { recursive: true });

@@ -57,7 +57,6 @@ const subLayers: Readonly<Record<string, readonly string[]>> = {
 const owners: Readonly<Record<string, readonly string[]>> = {
   dockerode: ['platforms'],
   testcontainers: ['platforms'],
-  execa: ['platforms'],
   commander: ['cli'],
   ora: ['cli'],
   'restore-cursor': ['cli'],
@@ -242,6 +241,24 @@ test('a package is imported only by its owner', () => {
     );
   });
   expect(named(wrong)).toEqual([]);
+});
+
+const programs = globSync('{bin,lib,suites}/**/*.{ts,js}', { cwd: packageFolder })
+  .filter((file) => file !== 'lib/tidy.test.ts')
+  .map((file) => ({ file, text: readFileSync(join(packageFolder, file), 'utf8') }));
+
+const programsWith = (pattern: RegExp): readonly string[] =>
+  programs.flatMap(({ file, text }) => (pattern.test(text) ? file : [])).toSorted();
+
+test('execa starts every child process, except the npm that installs it', () => {
+  expect(programsWith(/['"](?:node:)?child_process['"]/)).toEqual(['bin/prepare.js']);
+});
+
+test('only the commands that start a program load execa', () => {
+  const eager = imports.filter(
+    ({ file, from, isType }) => from === 'execa' && !isType && !isTestHelper(file),
+  );
+  expect(eager.map(({ file }) => file)).toEqual(['core/run-program.ts']);
 });
 
 test('the large drivers are loaded only on demand', () => {

@@ -1,4 +1,3 @@
-import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
   globSync,
@@ -12,6 +11,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa, execaSync } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import {
@@ -40,16 +40,18 @@ expect: [nothing-lost]
 `;
 
 const sh = (script: string, cwd: string) =>
-  execFileSync('bash', ['-ec', script], { cwd, env: userEnv, encoding: 'utf8', stdio: 'pipe' });
+  execaSync('bash', ['-ec', script], { cwd, env: userEnv, extendEnv: false }).stdout;
 
 function blackstart(line: string, cwd: string) {
-  const child = spawn(process.execPath, ['node_modules/.bin/blackstart', ...line.split(' ')], {
+  const child = execa(process.execPath, ['node_modules/.bin/blackstart', ...line.split(' ')], {
     cwd,
     env: { ...userEnv, DOCKER_HOST: `unix://${socket}`, XDG_STATE_HOME: join(home, 'state') },
-    stdio: ['ignore', 'pipe', 'pipe'],
-  });
+    stdin: 'ignore',
+    reject: false,
+    extendEnv: false,
+  }).nodeChildProcess;
   let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (text) => (output += text));
   return {
     child,
     output: () => output,

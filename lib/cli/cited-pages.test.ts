@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import { USERS_PACKAGE } from '../core/pages.ts';
@@ -41,9 +41,8 @@ test('any printed line gets the full path of a page, but the user’s own paths 
   const program = `import { filterConsoleOutput } from '${import.meta.resolve('./terminal/printable.ts')}';
     filterConsoleOutput();
     console.log('${own} (docs/hosts.md#company-networks).');`;
-  const output = execFileSync(process.execPath, ['--input-type=module', '-e', program], {
+  const output = execaSync(process.execPath, ['--input-type=module', '-e', program], {
     cwd: temporaryFolder({ 'docs/gate.md': '' }),
-    encoding: 'utf8',
-  });
-  expect(output).toBe(`${own} (${packageFolder}/docs/hosts.md#company-networks).\n`);
+  }).stdout;
+  expect(output).toBe(`${own} (${packageFolder}/docs/hosts.md#company-networks).`);
 });

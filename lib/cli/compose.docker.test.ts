@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
+import { execaSync } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
@@ -389,7 +389,7 @@ describe('init', () => {
     'writes the pipeline for %s at the top of the repository',
     async ([service = '', path = '']) => {
       const cwd = copyOf('redis');
-      execFileSync('git', ['init', '-q', join(cwd, '..')]);
+      execaSync('git', ['init', '-q', join(cwd, '..')]);
       await runInProcess(['init', '--ci', service], { cwd });
       const text = readFileSync(join(cwd, '..', path), 'utf8');
       const { env, variables } = parse(text);
@@ -415,10 +415,9 @@ test('the gate passes only an identical project without a run, and shows no secr
     ),
   });
   const git = (...words: string[]) =>
-    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...words], {
+    execaSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...words], {
       cwd,
-      stdio: 'pipe',
-    }).toString();
+    }).stdout;
   git('init');
   git('add', '--all');
   git('commit', '-m', 'today');

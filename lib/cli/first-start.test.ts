@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
@@ -23,12 +23,18 @@ async function interruptedBy(signal: NodeJS.Signals) {
   });
   chmodSync(join(folder, 'npm'), 0o755);
   const env = { PATH: `${folder}:/usr/bin:/bin` };
-  const start = () => spawn(process.execPath, ['bin/prepare.mjs'], { cwd: folder, env });
+  const start = () =>
+    execa(process.execPath, ['bin/prepare.mjs'], {
+      cwd: folder,
+      env,
+      reject: false,
+      extendEnv: false,
+    });
   const isNpmRunning = () => existsSync(join(folder, 'busy'));
   const first = start();
   await expect.poll(isNpmRunning, { timeout: 20_000 }).toBe(true);
   first.kill(signal);
-  const [code] = await once(first, 'exit');
+  const [code] = await once(first.nodeChildProcess, 'exit');
   return { folder, start, isNpmRunning, code };
 }
 
@@ -42,6 +48,6 @@ test('the next command waits for the npm of a killed one, and then installs', as
   const next = start();
   expect(String(await once(next.stderr, 'data'))).toContain('waiting until');
   writeFileSync(join(folder, 'finish'), '');
-  expect(await once(next, 'exit')).toEqual([0, null]);
+  expect(await once(next.nodeChildProcess, 'exit')).toEqual([0, null]);
   expect(existsSync(join(folder, 'node_modules/.blackstart-lock'))).toBe(true);
 });

@@ -1,7 +1,6 @@
-// bin/build.js imports the built copy of this file, which cannot find any dependency.
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { programOutput } from '../core/run-program.ts';
 
 /**
  * The git URL and commit from which another host can install the Blackstart in this folder. A checkout
@@ -11,7 +10,7 @@ export function installedFrom(folder: string): string | undefined {
   if (!existsSync(join(folder, '.git')))
     return JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')).installedFrom;
   const git = (...args: readonly string[]): string =>
-    spawnSync('git', args, { cwd: folder, encoding: 'utf8' }).stdout?.trim() ?? '';
+    programOutput('git', args, { cwd: folder }) ?? '';
   if (git('for-each-ref', '--contains=HEAD', 'refs/remotes/origin') === '') return undefined;
   return shareableUrl(`${git('config', 'remote.origin.url')}#${git('rev-parse', 'HEAD')}`);
 }

@@ -1,8 +1,7 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa, execaSync } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 import { storedLine } from '../history/history.ts';
@@ -36,15 +35,15 @@ test.each([
   // Loads the modules of all commands with Node's own loader.
   ['completion', ['completion', 'bash'], { status: 0, stdout: 'complete -o', stderr: '' }],
 ])('%s has the right exit code and output on each stream', (_, args, expected) => {
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [join(packageFolder, 'bin', 'blackstart.js'), ...args],
-    {
-      encoding: 'utf8',
-      cwd: folder,
-      env: { ...process.env, NO_COLOR: '1', DOCKER_HOST: 'unix:///nonexistent/docker.sock' },
-    },
-  );
+  const {
+    exitCode: status,
+    stdout,
+    stderr,
+  } = execaSync(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...args], {
+    cwd: folder,
+    env: { NO_COLOR: '1', DOCKER_HOST: 'unix:///nonexistent/docker.sock' },
+    reject: false,
+  });
   const words = {
     status,
     stdout: part(stdout, expected.stdout),
@@ -62,18 +61,18 @@ describe('output that is larger than the pipe buffer', () => {
   });
 
   test('is written completely before the process exits', () => {
-    const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+    const { exitCode: status, stdout } = execaSync(process.execPath, args, {
+      cwd: folder,
+      reject: false,
+    });
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject([{ title: expect.stringMatching(/^x+$/) }]);
   });
 
   test('is not a failure if the reader exits early', async () => {
-    const child = spawn(process.execPath, args, { cwd: folder });
-    const output: string[] = [];
-    child.stderr.on('data', (text) => output.push(String(text)));
+    const child = execa(process.execPath, args, { cwd: folder, reject: false });
     child.stdout.once('data', () => child.stdout.destroy());
-    expect(await once(child, 'close')).toEqual([0, null]);
-    expect(output).toEqual([]);
+    expect(await child).toMatchObject({ exitCode: 0, stderr: '' });
   });
 });
 
@@ -82,7 +81,7 @@ test('a title can neither control the terminal nor flood it', () => {
   const title = `"\\0a\\e[2J${'x'.repeat(10_000)}"`;
   writeFileSync(join(folder, 'steers.yaml'), `name: steers\ntitle: ${title}\n${rest}`);
   const args = [join(packageFolder, 'bin', 'blackstart.js'), 'list', 'steers.yaml'];
-  const { stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+  const { stdout } = execaSync(process.execPath, args, { cwd: folder, reject: false });
   expect(stdout).toContain('\\x00a\\x1b[2Jxxx');
   expect(stdout.length).toBeLessThan(500);
 });
@@ -117,10 +116,10 @@ describe('a mistake in a user’s file is reported as wrong usage, with its loca
     const own = mkdtempSync(join(folder, 'own-'));
     for (const [file, text] of Object.entries(texts)) writeFileSync(join(own, file), text);
     writeFileSync(join(own, 'blackstart.config.ts'), `import './${name}';\n`);
-    const { status, stderr } = spawnSync(
+    const { exitCode: status, stderr } = execaSync(
       process.execPath,
       [join(packageFolder, 'bin', 'blackstart.js'), 'list'],
-      { encoding: 'utf8', cwd: own },
+      { cwd: own, reject: false },
     );
     expect({ status, said: part(stderr, output) }).toEqual({ status: 64, said: output });
     expect(stderr).not.toContain('bug in Blackstart');
@@ -137,7 +136,7 @@ test.each([
   writeFileSync(join(own, name), text);
   const from = import.meta.resolve('../core/user-files/import.ts');
   const script = `import('${from}').then((it) => it.importUserFile('${name}')).catch(({ hint }) => console.log(hint))`;
-  const { stdout } = spawnSync(process.execPath, ['-e', script], { encoding: 'utf8', cwd: own });
+  const { stdout } = execaSync(process.execPath, ['-e', script], { cwd: own, reject: false });
   expect(stdout).toContain(hint);
 });
 
@@ -146,9 +145,10 @@ test('the command refuses a Node that is older than package.json requires', () =
   const oldest = Number(engines.node.replace('>=', ''));
   const script = `Object.defineProperty(process.versions, 'node', { value: '${oldest - 1}.9.0' });
     import('${import.meta.resolve('../../bin/blackstart.js')}')`;
-  const { status, stderr } = spawnSync(process.execPath, ['-e', script], {
-    encoding: 'utf8',
+  const { exitCode: status, stderr } = execaSync(process.execPath, ['-e', script], {
     env: {},
+    reject: false,
+    extendEnv: false,
   });
   expect(status).toBe(3);
   expect(stderr).toContain(`expected Node ${oldest} or later, found ${oldest - 1}.9.0`);

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { afterEach, expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import { setUpCompose } from './testing/compose-examples.ts';
@@ -66,7 +66,7 @@ test('no secret of a project is in the reports of its run, of its replay, or in 
   // Its first step fails unless it gets the real password.
   await blackstart('replay reports/latest');
   await blackstart('bundle reports/latest --output run.tar.gz');
-  execFileSync('tar', ['-xzf', 'run.tar.gz', '--one-top-level=reports/bundle'], { cwd });
+  execaSync('tar', ['-xzf', 'run.tar.gz', '--one-top-level=reports/bundle'], { cwd });
   await blackstart(`list ${globSync('reports/bundle/*/scenario.yaml', { cwd })}`);
 
   const texts = globSync(join(cwd, 'reports/**'))

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import config from '../../vitest.config.ts';
 
@@ -15,7 +15,7 @@ console.log(Math.min(...sizes.slice(25)))`;
 /** The size of the young generation. A collection's pause grows with it. */
 const youngMiB = (...flags: string[]) =>
   Number.parseInt(
-    `${execFileSync(process.execPath, [...flags, '-e', KEEPS_MUCH], { env: {} })}`,
+    execaSync(process.execPath, [...flags, '-e', KEEPS_MUCH], { env: {}, extendEnv: false }).stdout,
     10,
   ) /
   2 ** 20;
@@ -42,8 +42,8 @@ useRealTimePriority();
 console.log(JSON.stringify({ asLibrary, asCommand, besideCluster: await collects() }));`;
 
 test('only a command collects garbage in advance, and not while it measures', () => {
-  const output = execFileSync(process.execPath, ['--input-type=module', '-e', COLLECTS_AHEAD]);
-  expect(JSON.parse(`${output}`)).toEqual({
+  const output = execaSync(process.execPath, ['--input-type=module', '-e', COLLECTS_AHEAD]).stdout;
+  expect(JSON.parse(output)).toEqual({
     asLibrary: false,
     asCommand: true,
     besideCluster: false,

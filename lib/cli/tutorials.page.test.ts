@@ -1,13 +1,12 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
+import { runProgram } from '../core/run-program.ts';
 import { connectDocker } from '../platforms/docker/api/client.ts';
 import { resolveEndpoint } from '../platforms/docker/api/endpoint.ts';
-import { runProgram } from '../platforms/docker/host/run-program.ts';
 import { clusters } from '../tools/by-hand/clusters.ts';
 import { EXAMPLES, setUpCompose } from './testing/compose-examples.ts';
 import { commandsOf, firstMissingText, type PageCommand } from './testing/executable-page.ts';
@@ -49,7 +48,7 @@ afterAll(async () => {
 
 /** Runs a command in a shell. If it hangs, its whole process group is killed. */
 async function runInShell({ text }: PageCommand, folder: string) {
-  const child = spawn('bash', ['-c', text], {
+  const child = execa('bash', ['-c', text], {
     cwd: folder,
     env: {
       ...given,
@@ -57,15 +56,16 @@ async function runInShell({ text }: PageCommand, folder: string) {
       NO_COLOR: '1',
       PATH: `${programsIn(folder)}:${given['PATH']}`,
     },
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdin: 'ignore',
     detached: true,
+    reject: false,
+    extendEnv: false,
+    all: true,
+    stripFinalNewline: false,
   });
-  const output: string[] = [];
-  child.stdout.on('data', (words) => output.push(String(words)));
-  child.stderr.on('data', (words) => output.push(String(words)));
   const hanging = setTimeout(() => process.kill(-(child.pid ?? 0), 'SIGKILL'), COMMAND_WITHIN_MS);
-  const [code] = await once(child, 'close').finally(() => clearTimeout(hanging));
-  return { code, output: output.join('') };
+  const { exitCode, all } = await child.finally(() => clearTimeout(hanging));
+  return { code: exitCode, output: all };
 }
 
 /** Runs the commands of a tutorial in an empty folder, checks their output, and returns the folder. */

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import Docker from 'dockerode';
+import { execaSync } from 'execa';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { monotonicClock as clock } from '../core/async/clock.ts';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
@@ -57,15 +57,14 @@ describe('a bug in a run', SLOW, () => {
   test('names a command that bundles the stack, from any folder', async () => {
     const { report, folder } = await buggyRun();
     const [, command] = /`blackstart (.*)`/.exec(report.verdict.hint ?? '') ?? [];
-    const words = execFileSync('sh', ['-c', `printf '%s\\n' ${command}`], { encoding: 'utf8' });
+    const words = execaSync('sh', ['-c', `printf '%s\\n' ${command}`]).stdout;
     const cwd = temporaryFolder();
     const { status, stderr } = await runInProcess(words.trim().split('\n'), { cwd });
     expect(status, stderr).toBe(0);
     const name = basename(folder);
-    const history = execFileSync('tar', ['-xzOf', `${name}.tar.gz`, `${name}/history.jsonl`], {
+    const history = execaSync('tar', ['-xzOf', `${name}.tar.gz`, `${name}/history.jsonl`], {
       cwd,
-      encoding: 'utf8',
-    });
+    }).stdout;
     expectMaskedStack(JSON.parse(history.trim().split('\n').at(-1) ?? '').error.stack);
   });
 

@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { versionOf } from './version.ts';
 
@@ -17,12 +17,7 @@ const writeManifest = (manifest: object) =>
 /** Runs git with a dummy identity and returns its output. */
 function git(...args: readonly string[]): string {
   const author = ['-c', 'user.name=a', '-c', 'user.email=a@example.org'];
-  const { status, stdout, stderr } = spawnSync('git', [...author, ...args], {
-    cwd: folder,
-    encoding: 'utf8',
-  });
-  expect(status, stderr).toBe(0);
-  return stdout.trim();
+  return execaSync('git', [...author, ...args], { cwd: folder }).stdout;
 }
 
 test('a package prints its version and the commit that it was built from', () => {

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Command, CommanderError } from 'commander';
 import { packageFolder } from '../core/package-folder.ts';
+import { programOutput } from '../core/run-program.ts';
 
 /** Adds `--version`. The version is looked up only if the option is used. */
 export function withVersion(program: Command): Command {
@@ -32,6 +32,5 @@ const manifestOf = (folder: string): { readonly version: string; readonly commit
 /** The checked-out commit, with `-dirty` if files differ from it. Undefined without git. */
 function checkedOut(folder: string): string | undefined {
   const args = ['describe', '--always', '--dirty', '--abbrev=12', '--exclude=*'];
-  const { status, stdout } = spawnSync('git', args, { cwd: folder, encoding: 'utf8' });
-  return status === 0 ? stdout.trim() : undefined;
+  return programOutput('git', args, { cwd: folder });
 }

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { temporaryFolder } from '../core/testing/temporary-folder.ts';
 import type { Ready } from '../platforms/docker/setup/set-up.ts';
@@ -10,8 +10,7 @@ import { setUpCompose } from './testing/compose-examples.ts';
 import { leftBehind } from './testing/left-behind.ts';
 import { runInProcess } from './testing/run-in-process.ts';
 
-const sh = (script: string, input = '') =>
-  execFileSync('bash', ['-ec', script], { input, stdio: 'pipe' });
+const sh = (script: string, input = '') => execaSync('bash', ['-ec', script], { input });
 const install = (packages: string) =>
   `RUN apt-get update && apt-get install -y --no-install-recommends ${packages}`;
 

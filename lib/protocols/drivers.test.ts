@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../core/package-folder.ts';
 
@@ -13,11 +13,7 @@ process.on('exit', () => console.error([...names].join(' ')));`;
 function importsOf(...args: readonly string[]): readonly string[] {
   const hook = `--import=data:text/javascript,${encodeURIComponent(PRINT_IMPORTS)}`;
   const program = join(packageFolder, 'bin', 'blackstart.js');
-  const { status, stderr } = spawnSync(process.execPath, [hook, program, ...args], {
-    encoding: 'utf8',
-  });
-  expect(status, stderr).toBe(0);
-  return stderr.split(/\s/);
+  return execaSync(process.execPath, [hook, program, ...args]).stderr.split(/\s/);
 }
 
 const DRIVERS = ['mysql2', 'ioredis', 'amqplib', 'pg', 'mongodb', 'etcd3', '@aws-sdk/client-s3'];

@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { dryRunOf, type YamlExample } from '../cli/testing/manual-examples.ts';
@@ -18,10 +18,10 @@ const manual: readonly YamlExample[] = parse(read('manual.yaml'));
 
 /** In a process of its own, because a product stays defined for the rest of the process. */
 const blackstart = (args: readonly string[], cwd = packageFolder) =>
-  spawnSync(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...args], {
+  execaSync(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...args], {
     cwd,
-    env: { ...process.env, ...env },
-    encoding: 'utf8',
+    env: env,
+    reject: false,
   });
 
 test('every name is exported by the same entry point', async () => {
@@ -49,7 +49,7 @@ test.for(['program', 'examples/etcd'])(
   { timeout: 60_000 },
   (folder) => {
     const args = ['run', '--suites', '.', '--seed', '7', '--dry-run', '--json'];
-    const { status, stdout, stderr } = blackstart(args, join(release, folder));
+    const { exitCode: status, stdout, stderr } = blackstart(args, join(release, folder));
     expect(status, stderr).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject(JSON.parse(read(`${folder}/plans.json`)));
   },

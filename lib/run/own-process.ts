@@ -1,7 +1,7 @@
-import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { HarnessError, receivedError } from '../core/errors/errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
+import { loadExeca } from '../core/run-program.ts';
 import type { ErrorDescription } from '../core/text/describe-error.ts';
 import type { Phase } from '../history/history.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
@@ -31,11 +31,16 @@ export async function inOwnProcess<Update, Result>(
   { env, signal, onUpdate }: OwnProcessOptions<Update>,
 ): Promise<Result> {
   signal?.throwIfAborted();
-  const child = fork(join(packageFolder, 'bin', 'blackstart.js'), ['trial'], {
-    env: { ...env },
-    execArgv: [],
-    serialization: 'advanced',
-    stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+  const script = join(packageFolder, 'bin', 'blackstart.js');
+  const { nodeChildProcess: child } = loadExeca().execa(process.execPath, [script, 'trial'], {
+    env,
+    extendEnv: false,
+    ipc: true,
+    stdio: ['ignore', 'ignore', 'pipe'],
+    buffer: false,
+    reject: false,
+    // The child stops by itself if this process ends.
+    cleanup: false,
   });
   const errors: string[] = [];
   child.stderr?.on('data', (text) => errors.push(String(text)));

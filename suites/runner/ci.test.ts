@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { chmodSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../lib/core/package-folder.ts';
 import { temporaryFolder } from '../../lib/core/testing/temporary-folder.ts';
@@ -10,8 +10,12 @@ function ci(shard = '') {
   const programs = temporaryFolder({ npm: '#!/bin/sh\necho "npm $*"\n' });
   chmodSync(join(programs, 'npm'), 0o755);
   const PATH = `${programs}${delimiter}${process.env['PATH']}`;
-  const env = { ...process.env, PATH, BLACKSTART_CI_SHARD: shard };
-  return spawnSync('bash', [join(packageFolder, '.ci', 'run')], { env, encoding: 'utf8' });
+  const env = { PATH, BLACKSTART_CI_SHARD: shard };
+  return execaSync('bash', [join(packageFolder, '.ci', 'run')], {
+    env,
+    reject: false,
+    stripFinalNewline: false,
+  });
 }
 
 test('one commit gets different shards, and each run prints the shard that it runs', () => {
@@ -30,7 +34,7 @@ test('BLACKSTART_CI_SHARD repeats a shard', () => {
 
 test.for(['0', '99', '7/30', 'seven'])('the shard %s is refused before any test runs', (shard) => {
   expect(ci(shard)).toMatchObject({
-    status: 64,
+    exitCode: 64,
     stdout: '',
     stderr: expect.stringContaining('expected a number from 1 to'),
   });

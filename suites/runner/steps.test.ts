@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { globSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../lib/core/package-folder.ts';
 import { selectionFrom } from './selection.ts';
@@ -17,9 +17,7 @@ function filesRunBy(...args: string[]): string[] {
     .flatMap(({ command }) => {
       const words = command.slice(2).filter((word) => !word.startsWith('--reporter'));
       const list = [vitest, 'list', ...words, '--filesOnly', '--json'];
-      return JSON.parse(
-        execFileSync(process.execPath, list, { cwd: packageFolder, encoding: 'utf8' }),
-      );
+      return JSON.parse(execaSync(process.execPath, list, { cwd: packageFolder }).stdout);
     })
     .map(({ file }) => relative(packageFolder, file));
 }

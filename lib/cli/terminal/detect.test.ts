@@ -1,5 +1,5 @@
-import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { packageFolder } from '../../core/package-folder.ts';
 import { mayRedraw } from './detect.ts';
@@ -41,10 +41,10 @@ describe('a run that cannot start, on a pseudo-terminal', () => {
   ) {
     const quoted = [process.execPath, ...words].map((word) => `'${word}'`).join(' ');
     const { CI: _, NO_COLOR: __, ...here } = process.env;
-    const { stdout, status } = spawnSync(
+    const { stdout, exitCode: status } = execaSync(
       'script',
       ['-qec', `stty cols 80 rows 24; ${quoted}`, '/dev/null'],
-      { encoding: 'utf8', input, env: { ...here, TERM: 'xterm', ...env } },
+      { input, env: { ...here, TERM: 'xterm', ...env }, reject: false, extendEnv: false },
     );
     return { stdout, status };
   }

@@ -1,7 +1,7 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
+import { runProgram } from '../../core/run-program.ts';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
-import { runProgram } from '../../platforms/docker/host/run-program.ts';
 
 /** Commits a folder of examples to a new repository, and applies a change to one. Resolves to its folder. */
 export async function changedExample(

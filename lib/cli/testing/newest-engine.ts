@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packageFolder } from '../../core/package-folder.ts';
-import { runProgram } from '../../platforms/docker/host/run-program.ts';
+import { runProgram } from '../../core/run-program.ts';
 import { saveImages } from '../../platforms/docker/images/archive.ts';
 import { copyPackage } from '../../platforms/docker/images/runner.ts';
 import { type HostContainer, hostContainers } from '../../tools/shards/testing/host-containers.ts';

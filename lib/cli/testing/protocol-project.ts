@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { appendFileSync, chmodSync, cpSync, mkdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, onTestFinished } from 'vitest';
 import type { CommonOptions } from '../../clusters/project/options.ts';
 import { type PlannedProject, planProject } from '../../clusters/project/plan.ts';
@@ -49,7 +49,7 @@ export function writeCertificates(cwd: string, names: readonly string[]): void {
   mkdirSync(cwd, { recursive: true });
   const create = (name: string, ...more: readonly string[]): void => {
     const command = `req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=${name} -keyout ${name}.key -out ${name}.pem`;
-    execFileSync('openssl', [command, ...more].join(' ').split(' '), { cwd, stdio: 'pipe' });
+    execaSync('openssl', [command, ...more].join(' ').split(' '), { cwd });
   };
   create('ca');
   create(

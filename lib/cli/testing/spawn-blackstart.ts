@@ -1,6 +1,6 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
+import { execa, type Subprocess } from 'execa';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import { HarnessError } from '../../core/errors/errors.ts';
@@ -9,7 +9,7 @@ import { unwrapped } from './unwrapped.ts';
 
 /** The command line as a child process, for tests that interrupt or kill it. */
 export interface SpawnedBlackstart {
-  readonly child: ChildProcess;
+  readonly child: Subprocess['nodeChildProcess'];
   /** Its exit code (null if a signal ended it) and its output on both streams. */
   readonly ended: Promise<{ readonly code: number | null; readonly output: string }>;
   /** Waits until the output contains this text. Rejects if the process exits first. */
@@ -29,15 +29,18 @@ export function spawnBlackstart(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): SpawnedBlackstart {
-  const child = spawn(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...args], {
+  const script = join(packageFolder, 'bin', 'blackstart.js');
+  const { nodeChildProcess: child } = execa(process.execPath, [script, ...args], {
     env: { ...environment, NO_COLOR: '1', ...env },
-    stdio: ['ignore', 'pipe', 'pipe'],
+    extendEnv: false,
+    stdin: 'ignore',
+    reject: false,
     timeout: ENDS_WITHIN_MS,
     killSignal: 'SIGKILL',
   });
   const reported: string[] = [];
-  child.stdout.on('data', (text) => reported.push(String(text)));
-  child.stderr.on('data', (text) => reported.push(String(text)));
+  child.stdout?.on('data', (text) => reported.push(String(text)));
+  child.stderr?.on('data', (text) => reported.push(String(text)));
   const ended = once(child, 'exit').then(([code]) => ({
     code,
     output: unwrapped(reported.join('')),

@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync } from 'node:fs';
 import { delimiter, join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { execaSync } from 'execa';
 import { packageFolder } from '../../core/package-folder.ts';
 import { unwrapped } from './unwrapped.ts';
 
@@ -43,7 +43,12 @@ export interface ShellResult {
 
 /** Runs a user's commands until one fails. */
 export function inShell(cwd: string, script: string, variables: Variables = {}): ShellResult {
-  const { status, stdout, stderr, error } = spawnSync('bash', ['-e', '-c', script], {
+  const {
+    exitCode: status,
+    stdout,
+    stderr,
+    message,
+  } = execaSync('bash', ['-e', '-c', script], {
     cwd,
     env: {
       ...userEnv,
@@ -57,11 +62,13 @@ export function inShell(cwd: string, script: string, variables: Variables = {}):
       npm_config_nodedir: '/nonexistent',
       ...variables,
     },
-    stdio: ['ignore', 'pipe', 'pipe'],
-    encoding: 'utf8',
+    extendEnv: false,
+    stdin: 'ignore',
+    stripFinalNewline: false,
+    reject: false,
     timeout: 1_200_000,
   });
-  if (error !== undefined) throw error;
+  if (status === undefined) throw new Error(message);
   return { status, stdout, output: unwrapped(`${stdout}${stderr}`) };
 }
 

@@ -1,5 +1,5 @@
 // Queries git. Outside a repository, nothing is tracked, ignored or committed.
-import { spawnSync } from 'node:child_process';
+import { loadExeca } from '../../core/run-program.ts';
 
 interface GitOptions {
   readonly env?: Readonly<Record<string, string>>;
@@ -12,13 +12,13 @@ export function git(
   words: readonly string[],
   { env = {}, input = '' }: GitOptions = {},
 ): string | undefined {
-  const { status, stdout } = spawnSync('git', ['-C', folder, ...words], {
-    env: { ...process.env, ...env },
+  const { exitCode, stdout } = loadExeca().execaSync('git', ['-C', folder, ...words], {
+    env,
     input,
-    encoding: 'utf8',
-    maxBuffer: 2 ** 26,
+    reject: false,
+    stripFinalNewline: false,
   });
-  return status === 0 ? stdout : undefined;
+  return exitCode === 0 ? stdout : undefined;
 }
 
 /** The paths that git prints with `-z`. */

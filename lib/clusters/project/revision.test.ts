@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { execaSync } from 'execa';
 import { afterEach, expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
 import { checkOut } from './revision.ts';
@@ -15,11 +15,8 @@ test('a revision has its own files, and the ignored ones of the work tree', () =
     'ha/keys/key': 'key',
   });
   const git = (...words: string[]) =>
-    execFileSync(
-      'git',
-      ['-C', top, '-c', 'user.name=t', '-c', 'user.email=t@localhost', ...words],
-      { stdio: 'pipe' },
-    ).toString();
+    execaSync('git', ['-C', top, '-c', 'user.name=t', '-c', 'user.email=t@localhost', ...words])
+      .stdout;
   git('init');
   git('add', '--all');
   git('commit', '-m', 'old');

@@ -16,6 +16,12 @@ export function namesFile(pattern: string, file: string): boolean {
   );
 }
 
+/** Matches a glob against a text that is no path, so a wildcard also matches a slash, a leading dot or an empty text. */
+export function matchesText(text: string, glob: string): boolean {
+  const asName = (one: string): string => `_${one.replaceAll('/', '\u2215')}`;
+  return matchesGlob(asName(text), asName(glob));
+}
+
 /**
  * The patterns of documentation and editor settings. They include no folder, because `docs` may
  * also hold a template or a script.

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import nodeModule, { type ModuleHooks } from 'node:module';
 import { basename, resolve, sep } from 'node:path';
@@ -6,6 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { HarnessError, messageOf, UsageError } from '../errors/errors.ts';
 import { displayPath, userLocationIn, userLocationOf } from '../errors/stack-traces.ts';
 import { packageFolder } from '../package-folder.ts';
+import { loadExeca } from '../run-program.ts';
 
 /**
  * Imports a file of the user's project, such as a suite.
@@ -68,8 +68,8 @@ const isCommonJs = ({ stack = '' }: SyntaxError): boolean => stack.includes('mod
  */
 function placeByNode(path: string, thrown: unknown): string | undefined {
   if (!(thrown instanceof SyntaxError)) return undefined;
-  const { stderr } = spawnSync(process.execPath, [resolve(path)], {
-    encoding: 'utf8',
+  const { stderr = '' } = loadExeca().execaSync(process.execPath, [resolve(path)], {
+    reject: false,
     timeout: 10_000,
   });
   return userLocationIn(stderr);

@@ -1,7 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { packageFolder } from '../../core/package-folder.ts';
-import { runProgram } from '../../platforms/docker/host/run-program.ts';
+import { runProgram } from '../../core/run-program.ts';
 import type { Arm } from '../diff/arms.ts';
 
 /** The paths behind a mutation's `example`. */

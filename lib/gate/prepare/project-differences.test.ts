@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { execaSync } from 'execa';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { inputRecord, sightingsOf } from '../../clusters/project/input-record.ts';
 import { checkOut } from '../../clusters/project/revision.ts';
@@ -48,9 +48,8 @@ async function project(start: 'init' | 'fresh') {
       .filter((path) => existsSync(path)),
   });
   const git = (...words: string[]) =>
-    execFileSync('git', ['-c', 'user.name=t', '-c', 'user.email=t@localhost', ...words], {
+    execaSync('git', ['-c', 'user.name=t', '-c', 'user.email=t@localhost', ...words], {
       cwd: top,
-      stdio: 'pipe',
     });
   const commit = () => {
     git('add', '--all');

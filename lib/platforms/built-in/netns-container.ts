@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
 import { GenericContainer } from 'testcontainers';
+import { isOlder } from '../../core/text/versions.ts';
 import type { Host } from '../../model/cluster/machine.ts';
 import { withoutLabel } from '../docker/api/container-options.ts';
 import type { Network } from '../docker/network/create.ts';
@@ -85,7 +86,7 @@ function cardSettings({ ApiVersion, Version }: Docker.DockerVersion): {
   readonly ofEndpoint?: Docker.EndpointSettings;
 } {
   if (Version === '26.0.0') return {};
-  if (Number(ApiVersion.split('.')[1]) < 46) return { ofContainer: deviceSysctls('eth0') };
+  if (isOlder(ApiVersion, '1.46')) return { ofContainer: deviceSysctls('eth0') };
   const list = Object.entries(deviceSysctls('IFNAME')).map((entry) => entry.join('='));
   return { ofEndpoint: { DriverOpts: { 'com.docker.network.endpoint.sysctls': list.join(',') } } };
 }

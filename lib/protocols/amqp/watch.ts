@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Clock, monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import { type UnreadableAnswer, unreadableIn } from '../../core/errors/unreadable-answer.ts';
+import { isOlder } from '../../core/text/versions.ts';
 import { plural } from '../../core/text/wording.ts';
 import type { Observation, Redundancy, Watcher } from '../../model/scenario/system.ts';
 import { failedCheck, unreachable } from '../polling.ts';
@@ -234,11 +235,11 @@ const SETTINGS = `{application:get_key(rabbit, vsn), application:get_env(rabbit,
 export async function pausesWithinMs({ exec }: Pick<ManagementApi, 'exec'>): Promise<number> {
   const asked = exec(['rabbitmqctl', 'eval', SETTINGS]);
   const answer = await within(monotonicClock, ANSWER_WITHIN_MS, asked).catch(() => 'late' as const);
-  const [, major, minor, connectSeconds] =
-    /"(\d+)\.(\d+)[^"]*"\},\s*pause_minority,\s*([\d.]+)\}/.exec(
+  const [, version, connectSeconds] =
+    /"(\d[^"]*)"\},\s*pause_minority,\s*([\d.]+)\}/.exec(
       answer === 'late' ? '' : answer.value.output,
     ) ?? [];
-  const connects = Number(major) > 3 || Number(minor) >= 12;
+  const connects = version !== undefined && !isOlder(version, '3.12');
   return STOPS_WITHIN_MS + (connects ? 2 * Number(connectSeconds) * 1_000 : 0);
 }
 

@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execaSync } from 'execa';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { formOf } from '../../clusters/project/form.ts';
 import { monotonicClock as clock } from '../../core/async/clock.ts';
@@ -240,7 +240,7 @@ test('the login file is read again after a refusal', async () => {
 test('a proxy may end TLS, and its certificate is checked against cacert and the name in the URL', async () => {
   const command =
     'req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -subj /CN=api.test -keyout -';
-  const pem = execFileSync('openssl', command.split(' '), { stdio: 'pipe', encoding: 'utf8' });
+  const pem = execaSync('openssl', command.split(' ')).stdout;
   const form = (host: string, line: string) =>
     formed(
       {

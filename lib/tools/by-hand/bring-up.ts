@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join, resolve } from 'node:path';
@@ -12,6 +11,7 @@ import { monotonicClock } from '../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../core/async/eventually.ts';
 import { HarnessError, UsageError } from '../../core/errors/errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
+import { detachedWithLog, loadExeca } from '../../core/run-program.ts';
 import type { Json } from '../../history/format/values.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
@@ -128,10 +128,10 @@ const LISTENS_WITHIN_MS = 30_000;
  */
 export async function startDaemon(place: string, env: Environment): Promise<void> {
   const log = openSync(daemonLogIn(place), 'a', 0o600);
-  const daemon = spawn(
+  const { nodeChildProcess: daemon } = loadExeca().execa(
     process.execPath,
     [join(packageFolder, 'bin', 'blackstart.js'), 'keeper', place],
-    { detached: true, env: { ...env }, stdio: ['ignore', log, log] },
+    { env, extendEnv: false, ...detachedWithLog(log) },
   );
   closeSync(log);
   let ended: string | undefined;

@@ -1,9 +1,6 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
 import { packageFolder } from '../../core/package-folder.ts';
+import { loadExeca } from '../../core/run-program.ts';
 import { printedErrorIn } from '../../core/text/describe-error.ts';
 import { exitCodes } from '../../judge/verdict/verdict.ts';
 
@@ -30,21 +27,23 @@ const LAST_LINES = 12;
  */
 export const callCommand: CallCommand = async (args, { signal, onProgress }) => {
   signal.throwIfAborted();
-  const child = spawn(process.execPath, [join(packageFolder, 'bin', 'blackstart.js'), ...args], {
-    stdio: ['ignore', 'pipe', 'pipe'],
+  const script = join(packageFolder, 'bin', 'blackstart.js');
+  const child = loadExeca().execa(process.execPath, [script, ...args], {
+    stdin: 'ignore',
     // Do not install Docker by default: there is no terminal to ask for permission on.
     env: { BLACKSTART_INSTALL_ENGINE: '0', ...process.env, NO_COLOR: '1' },
+    cancelSignal: signal,
+    killSignal: 'SIGINT',
+    forceKillAfterDelay: false,
+    reject: false,
   });
-  const interrupt = () => child.kill('SIGINT');
-  signal.addEventListener('abort', interrupt, { once: true });
   const lines: string[] = [];
-  createInterface({ input: child.stderr }).on('line', (line) => {
+  for await (const line of child.iterable({ from: 'stderr' })) {
     lines.push(line);
     onProgress(line);
-  });
-  const [output, [code]] = await Promise.all([text(child.stdout), once(child, 'close')]);
-  signal.removeEventListener('abort', interrupt);
+  }
+  const { exitCode = exitCodes.error, stdout = '' } = await child;
   const errorLines = printedErrorIn(lines.join('\n'))?.split('\n').length ?? 0;
   const stderrTail = lines.slice(-LAST_LINES - errorLines).join('\n');
-  return { exitCode: code ?? exitCodes.error, output: output.trimEnd(), stderrTail };
+  return { exitCode, output: stdout.trimEnd(), stderrTail };
 };

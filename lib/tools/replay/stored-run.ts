@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
+import { split } from 'shlex';
 import type { Configs } from '../../clusters/config-files/with-config.ts';
 import { UsageError } from '../../core/errors/errors.ts';
 import type { History } from '../../history/events.ts';
@@ -88,7 +89,7 @@ export interface RunArguments {
 
 /** Reads the line that `headerOf` writes: `blackstart run galera-kill --seed 7 --profile kolla`. */
 export function parseReplay(line: string): RunArguments {
-  const [, , scenario = '', ...rest] = argumentsOf(line);
+  const [, , scenario = '', ...rest] = split(line);
   const valuesOf = (flag: string): readonly string[] =>
     rest.filter((_, index) => rest[index - 1] === flag);
   const [suites] = valuesOf('--suites');
@@ -102,9 +103,3 @@ export function parseReplay(line: string): RunArguments {
     config: Object.fromEntries(configs),
   };
 }
-
-/** Splits a line into words like a shell. Supports only single quotes. */
-const argumentsOf = (line: string): readonly string[] =>
-  (line.match(/(?:'[^']*'|\\'|[^\s'])+/g) ?? []).map((word) =>
-    word.replaceAll(/'([^']*)'|\\'/g, (_, quoted: string | undefined) => quoted ?? "'"),
-  );

@@ -1,7 +1,7 @@
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { packageFolder } from '../../../lib/core/package-folder.ts';
-import { runProgram } from '../../../lib/platforms/docker/host/run-program.ts';
+import { runProgram } from '../../../lib/core/run-program.ts';
 
 export const PROGRAM = join(packageFolder, 'bin', 'blackstart.js');
 

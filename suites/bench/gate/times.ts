@@ -5,7 +5,7 @@ import { setUpCompose } from '../../../lib/cli/testing/compose-examples.ts';
 import { UsageError } from '../../../lib/core/errors/errors.ts';
 import { sum } from '../../../lib/core/lists.ts';
 import { fixtureFolder } from '../../../lib/core/package-folder.ts';
-import { runProgram } from '../../../lib/platforms/docker/host/run-program.ts';
+import { runProgram } from '../../../lib/core/run-program.ts';
 import { newRunId } from '../../../lib/run/run-id.ts';
 import { floorOf } from './floor.ts';
 import { gateProfile, PARTS } from './profile.ts';

@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { execaSync } from 'execa';
 import { NOT_MUTATED, PARTS, type Part } from './parts.ts';
 
 /** A mutant in Stryker's JSON report. */
@@ -61,9 +61,9 @@ function runStryker({ name, sources, tests }: Part): void {
   const file = `${FOLDER}/stryker.json`;
   writeFileSync(file, JSON.stringify(options));
   const command = ['--yes', '--package', STRYKER, 'stryker', 'run', file];
-  const { status, error } = spawnSync('npx', command, { stdio: 'inherit' });
-  if (error !== undefined) throw error;
-  if (status !== 0) process.exit(status ?? 1);
+  const { exitCode, shortMessage } = execaSync('npx', command, { stdio: 'inherit', reject: false });
+  if (exitCode === undefined) throw new Error(shortMessage);
+  if (exitCode !== 0) process.exit(exitCode);
 }
 
 /** Unlike Stryker's score, this counts no timeout as a kill: a busy host can cause one. */

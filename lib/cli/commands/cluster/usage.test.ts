@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { thisProcess } from '../../../platforms/docker/api/owner.ts';
 import { reserveName, writeDaemon } from '../../../tools/by-hand/clusters.ts';
@@ -109,8 +109,8 @@ describe('completion', () => {
   });
   const completed = (words: readonly string[]): readonly string[] => {
     const ask = `COMP_WORDS=(${words.map((word) => `'${word}'`).join(' ')}); COMP_CWORD=${words.length - 1}; _blackstart; echo "\${COMPREPLY[@]}"`;
-    const { stdout: replies, stderr } = spawnSync('bash', ['-c', `${stdout}\n${ask}`], {
-      encoding: 'utf8',
+    const { stdout: replies, stderr } = execaSync('bash', ['-c', `${stdout}\n${ask}`], {
+      reject: false,
     });
     expect(stderr).toBe('');
     return replies.trim().split(' ');

@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
@@ -14,8 +14,8 @@ import { runInProcess } from '../../testing/run-in-process.ts';
 
 /** The arguments that a shell makes of a line. It throws if the line has a syntax error. */
 const wordsOf = (line: string): readonly string[] =>
-  execFileSync('sh', ['-c', `printf '%s\\0' ${line}`], { encoding: 'utf8' })
-    .split('\0')
+  execaSync('sh', ['-c', `printf '%s\\0' ${line}`])
+    .stdout.split('\0')
     .slice(1, -1);
 
 /** The options that the real parser finds in a line. No command is run. */

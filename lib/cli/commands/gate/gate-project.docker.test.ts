@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { execaSync } from 'execa';
 import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import type { Difference } from '../../../core/user-files/difference.ts';
@@ -41,7 +41,7 @@ const composeWith = (a: string, more = '') => `services:
 ${more}`;
 
 const git = (cwd: string, ...words: string[]) =>
-  execFileSync(
+  execaSync(
     'git',
     [
       '-c',
@@ -52,7 +52,7 @@ const git = (cwd: string, ...words: string[]) =>
       'protocol.file.allow=always',
       ...words,
     ],
-    { cwd, stdio: 'pipe' },
+    { cwd },
   );
 
 function commit(cwd: string): void {

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { runInProcess } from '../../../cli/testing/run-in-process.ts';
 import { silent } from '../../../core/async/progress.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
-import { runProgram } from '../../../platforms/docker/host/run-program.ts';
 import { micromambaImage } from '../../../platforms/docker/images/micromamba.ts';
 import { setUpFor } from '../../../run/preflight/set-up-docker.ts';
 

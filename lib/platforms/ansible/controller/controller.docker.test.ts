@@ -1,6 +1,6 @@
-import { execSync } from 'node:child_process';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { deploymentTopology } from '../../../clusters/project/topology.ts';
 import { silent } from '../../../core/async/progress.ts';
@@ -186,9 +186,9 @@ test('in the gate, the project’s own path leads to each version’s files', ()
     join(folder, 'blackstart.yaml'),
     JSON.stringify({ topology: { ansible }, scenarios: [scenario] }),
   );
-  execSync('git init && git add . && git -c user.name=t -c user.email=t@localhost commit -m a', {
+  execaSync('git init && git add . && git -c user.name=t -c user.email=t@localhost commit -m a', {
     cwd: folder,
-    stdio: 'pipe',
+    shell: true,
   });
   writeFileSync(join(folder, 'hosts'), 'new1');
   const { arms } = projectArms(projectScenariosIn(folder), { baseline: 'HEAD', candidate: folder });

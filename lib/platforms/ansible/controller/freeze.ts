@@ -3,7 +3,9 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { parseEnv } from 'node:util';
 import { z } from 'zod';
+import { isOlder } from '../../../core/text/versions.ts';
 import { smallTextAt } from '../../../core/user-files/mounted-files.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { pathFrom } from '../project/config.ts';
@@ -33,8 +35,8 @@ export function freeze(virtualEnv: string): Frozen {
 
 /** Up to 3.11, each virtual environment gets setuptools from Python itself. The sources of pip may lack that version. */
 function bundledWith(virtualEnv: string, python: string): readonly string[] {
-  const home = /^home *= *(.+)/m.exec(smallTextAt(join(virtualEnv, 'pyvenv.cfg')) ?? '')?.[1];
-  if (home === undefined || Number(python.split('.')[1]) > 11) return [];
+  const { home } = parseEnv(smallTextAt(join(virtualEnv, 'pyvenv.cfg')) ?? '');
+  if (home === undefined || !isOlder(python, '3.12')) return [];
   const wheels = `{lib*/python${python}/ensurepip/_bundled,share/python*-wheels}/setuptools-*`;
   return globSync(wheels, { cwd: dirname(home) }).map((path) =>
     basename(path).split('-', 2).join('=='),

@@ -1,6 +1,7 @@
 import { HarnessError } from '../../../core/errors/errors.ts';
 import { distinct } from '../../../core/lists.ts';
 import { shortList } from '../../../core/text/wording.ts';
+import { matchesText } from '../../../core/user-files/file-patterns.ts';
 import { type Booted, inGuest } from '../provisioning/booted.ts';
 import { PAGE } from './device-names.ts';
 
@@ -134,7 +135,8 @@ function applied(device: Device, lines: readonly string[]): readonly string[] {
     if (pairs.some(({ key, value }) => key === 'LABEL' && value === label)) label = undefined;
     const applies = pairs.every(({ key, operator, value }) =>
       operator === '==' || operator === '!='
-        ? matches(value, properties[key] ?? '') === (operator === '==')
+        ? value.split('|').some((glob) => matchesText(properties[key] ?? '', glob)) ===
+          (operator === '==')
         : key !== 'PROGRAM',
     );
     if (label !== undefined || !applies) continue;
@@ -144,12 +146,4 @@ function applied(device: Device, lines: readonly string[]): readonly string[] {
       if (isProperty && operator === '=') properties[key] = /[$%]/.test(value) ? '' : value;
   }
   return found;
-}
-
-/** A pattern has `*`, `?`, `[...]` and `|`. */
-function matches(pattern: string, text: string): boolean {
-  const source = pattern.replaceAll(/\[[!^]?[\w-]+\]|[^\w|]/g, (part) =>
-    part.length > 1 ? part.replace('!', '^') : ({ '*': '.*', '?': '.' }[part] ?? `\\${part}`),
-  );
-  return new RegExp(`^(${source})$`).test(text);
 }

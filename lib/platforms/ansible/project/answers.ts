@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { createCipheriv, createDecipheriv, createHash, randomBytes } from 'node:crypto';
 import {
   existsSync,
@@ -13,6 +12,7 @@ import {
 import { homedir } from 'node:os';
 import { extname, join } from 'node:path';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { loadExeca } from '../../../core/run-program.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import type { Outline } from '../changes/outline.ts';
 import { linksOf, programFiles } from '../controller/contents.ts';
@@ -126,16 +126,16 @@ function ask<Reply>(
   questions: readonly Question[],
 ): readonly [Reply | ErrorReply, ...(Reply | ErrorReply)[]] {
   const main = join(import.meta.dirname, `ask-main${extname(import.meta.filename)}`);
-  const { status, signal, stdout } = spawnSync(process.execPath, [main, what], {
+  const { exitCode, signal, stdout } = loadExeca().execaSync(process.execPath, [main, what], {
     input: JSON.stringify(questions),
-    stdio: ['pipe', 'pipe', 'inherit'],
-    encoding: 'utf8',
+    stderr: 'inherit',
+    reject: false,
     maxBuffer: 2 ** 28,
   });
-  if (status === 0) return JSON.parse(stdout);
+  if (exitCode === 0) return JSON.parse(stdout);
   throw new HarnessError(
     'INVENTORY',
-    `the process that asks Ansible for the inventory ended with ${signal ?? `code ${status}`}`,
+    `the process that asks Ansible for the inventory ended with ${signal ?? `code ${exitCode}`}`,
     { hint: '`blackstart doctor` checks Docker.' },
   );
 }

@@ -1,4 +1,3 @@
-import { execSync } from 'node:child_process';
 import {
   chmodSync,
   mkdirSync,
@@ -9,6 +8,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { checkOut } from '../../../clusters/project/revision.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
@@ -109,12 +109,12 @@ test('a revision has the modes and empty folders of the work tree, but its own e
   onTestFinished(() => void vi.unstubAllEnvs());
   const [top, outside] = [temporaryFolder({ 'files/key': '' }), temporaryFolder({ a: '' })];
   symlinkSync(outside, join(top, 'linked'));
-  execSync('git init && git add . && git -c user.name=t -c user.email=t@localhost commit -m a', {
+  execaSync('git init && git add . && git -c user.name=t -c user.email=t@localhost commit -m a', {
     cwd: top,
-    stdio: 'pipe',
+    shell: true,
   });
   const baselineAfter = (command: string): string => {
-    execSync(command, { cwd: top });
+    execaSync(command, { cwd: top, shell: true });
     return checkOut('HEAD', top).folder;
   };
   for (const command of ['chmod 600 files/key', 'chmod 700 files', 'mkdir -p files/a/b'])

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { ANSIBLE_EXAMPLES } from '../../../cli/testing/ansible-examples.ts';
@@ -42,7 +42,7 @@ test('init writes a file that run and gate take, for any names and several subne
     '.gitignore': 'reports\n',
   });
   const git = (...words: string[]) =>
-    execFileSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@localhost', ...words], { cwd });
+    execaSync('git', ['-c', 'user.name=a', '-c', 'user.email=a@localhost', ...words], { cwd });
   const blackstart = async (...words: string[]) => {
     const { status, stdout, stderr } = await runInProcess(words, { cwd });
     expect(status, stdout + stderr).toBe(0);

@@ -1,5 +1,6 @@
 import type Docker from 'dockerode';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { matchesText } from '../../../core/user-files/file-patterns.ts';
 
 /** A host outside the deployment. In `packageSources`, its name may begin with `*.`. */
 export interface Source {
@@ -47,8 +48,7 @@ function withRegistry(image: string): string {
 /** Whether an entry of `containerImages` means this tagged image. Without a tag, it means all tags. */
 export function isImageOf(pattern: string, image: string): boolean {
   const tagged = /:[^/]+$/.test(pattern) ? pattern : `${pattern}:*`;
-  const source = withRegistry(tagged).replaceAll('.', '\\.').replaceAll('*', '.*');
-  return new RegExp(`^${source}$`).test(withRegistry(image));
+  return matchesText(withRegistry(image), withRegistry(tagged));
 }
 
 /**

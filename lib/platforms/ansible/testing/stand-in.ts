@@ -1,5 +1,5 @@
 import { silent } from '../../../core/async/progress.ts';
-import { runProgram } from '../../docker/host/run-program.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { ensureImages } from '../../docker/images/build.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import type { Ready } from '../../docker/setup/set-up.ts';

@@ -4,8 +4,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import { runInProcess } from '../../../cli/testing/run-in-process.ts';
 import { spawnBlackstart } from '../../../cli/testing/spawn-blackstart.ts';
 import { silent } from '../../../core/async/progress.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
-import { runProgram } from '../../docker/host/run-program.ts';
 import { IMAGES_FOLDER } from '../../docker/images/built-in.ts';
 import { setUp } from '../../docker/setup/set-up.ts';
 

@@ -1,4 +1,4 @@
-import { runProgram } from '../../docker/host/run-program.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import type { ComposePlan, Definition } from '../project/plan.ts';
 import {
   composeCommand,

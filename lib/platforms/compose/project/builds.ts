@@ -201,20 +201,22 @@ export interface IgnoreRules {
 export function ignoreRulesOf(context: string, dockerfile?: string): IgnoreRules {
   const text =
     (dockerfile && textAt(`${dockerfile}.dockerignore`)) || textAt(join(context, '.dockerignore'));
+  return { hasExceptions: /^\s*!/m.test(text), ignores: matcherOf(text) };
+}
+
+/** Tests a path against Docker's patterns, one on each line. A pattern also matches all below a folder. */
+function matcherOf(patterns: string): (path: string) => boolean {
   const create: (options: { ignorecase: boolean }) => Ignore = createRequire(import.meta.url)(
     '@balena/dockerignore',
   );
-  const matcher = create({ ignorecase: false }).add(forMatcher(text));
-  return {
-    hasExceptions: /^\s*!/m.test(text),
-    ignores: (path) => {
-      try {
-        return path !== '' && matcher.ignores(path);
-      } catch {
-        // The build reports a malformed pattern.
-        return false;
-      }
-    },
+  const matcher = create({ ignorecase: false }).add(forMatcher(patterns));
+  return (path) => {
+    try {
+      return path !== '' && matcher.ignores(path);
+    } catch {
+      // The build reports a malformed pattern.
+      return false;
+    }
   };
 }
 
@@ -254,28 +256,13 @@ export function buildDigest(build: BuildSettings, alsoTaken: readonly string[] =
   return digest([text, build.args, build['target'], taken.map(filesDigest), others]);
 }
 
-/** A variable in a path may have any value, so it matches too much rather than too little. */
-const WILDCARD = /(\$\{[^}]*\}|\$\w+|\*\*\/?|\*|\?|\[[!^]?(?:0-9|a-z|A-Z|[\w.])+\])/;
-
 /** The files of a context that a source of `COPY` names, and that .dockerignore lets through. */
 function matching(context: string, source: string, { ignores }: IgnoreRules): readonly InputFile[] {
-  const [start = '', wildcard] = cleaned(source).split(WILDCARD);
-  const below =
-    wildcard === undefined ? start : start.slice(0, Math.max(0, start.lastIndexOf('/')));
-  const wanted = patternOf(source);
-  return filesBelow(context, below).filter(([name]) => wanted.test(name) && !ignores(name));
+  // A variable may have any value, so it matches too much rather than too little.
+  const pattern = cleaned(source).replaceAll(/\$\{[^}]*\}|\$\w+/g, '***');
+  const below = pattern.replace(/\/?[^/]*[*?[].*/, '');
+  const isWanted = pattern === below ? () => true : matcherOf(pattern.replace(/^[!#]/, '[$&]'));
+  return filesBelow(context, below).filter(([name]) => isWanted(name) && !ignores(name));
 }
 
 const cleaned = (path: string): string => posix.join('/', path).replaceAll(/^\/|\/$/g, '');
-
-/** Matches the paths that a source of `COPY` names, and all below them. Unlike a shell's, `*` matches a leading dot. */
-function patternOf(path: string): RegExp {
-  const parts = cleaned(path)
-    .split(WILDCARD)
-    .map((part, index) => {
-      if (index % 2 === 0) return RegExp.escape(part);
-      if (part.startsWith('[')) return part.replace(/^\[!/, '[^');
-      return { '**/': '(.*/)?', '*': '[^/]*', '?': '[^/]' }[part] ?? '.*';
-    });
-  return new RegExp(cleaned(path) === '' ? '' : `^${parts.join('')}(/|$)`);
-}

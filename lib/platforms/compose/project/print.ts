@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { parseDocument } from 'yaml';
 import { z } from 'zod';
+import { loadExeca } from '../../../core/run-program.ts';
 import type { ComposeSource, Definition } from './plan.ts';
 import { composeCommand, composeInput, composeSurroundings, messagesIn } from './program.ts';
 
@@ -93,20 +93,21 @@ export function composeConfig(
     ...options,
   ];
   const { cwd, env } = composeSurroundings(source);
-  const { status, stdout, stderr, error } = spawnSync(program, words, {
+  const { exitCode, stdout, stderr, originalMessage } = loadExeca().execaSync(program, words, {
     cwd,
     env: { ...env, ...variables },
     input: override,
-    encoding: 'utf8',
+    reject: false,
+    stripFinalNewline: false,
     timeout: RESOLVES_WITHIN_MS,
     maxBuffer: MAX_OUTPUT_BYTES,
   });
   const messages = messagesIn(stderr ?? '');
   const unset = messages.flatMap((line) => /"(\w+)" variable is not set/.exec(line)?.[1] ?? []);
-  const why = error?.message ?? messages.filter((line) => !/is obsolete/.test(line)).join('; ');
+  const why = originalMessage || messages.filter((line) => !/is obsolete/.test(line)).join('; ');
   return {
     text: stdout ?? '',
-    failure: status === 0 ? undefined : why,
+    failure: exitCode === 0 ? undefined : why,
     unset: [...new Set(unset)].toSorted(),
   };
 }

@@ -1,7 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { programOutput } from '../../../core/run-program.ts';
+import { isOlder } from '../../../core/text/versions.ts';
 import { isWithin } from '../../../core/user-files/paths.ts';
 import { PROJECT_FILE } from '../../../core/user-files/project-file.ts';
 import { STABLE_IDS } from '../../docker/images/image-store.ts';
@@ -14,23 +15,16 @@ const PROGRAMS: readonly (readonly [string, ...string[]])[] = [
 ];
 
 /** The first version with `include`. */
-const OLDEST = { major: 2, minor: 20 };
+const OLDEST = '2.20';
 
 let found: readonly [string, ...string[]] | undefined;
 
 /** The command that starts a recent enough Compose on this host; undefined if there is none. */
 export function findCompose(): readonly [string, ...string[]] | undefined {
   found ??= PROGRAMS.find(([program, ...words]) => {
-    const { status, stdout } = spawnSync(program, [...words, 'version', '--short'], {
-      encoding: 'utf8',
-    });
-    if (status !== 0) return false;
+    const version = programOutput(program, [...words, 'version', '--short']);
     // A build without a version number, such as conda-forge's, prints `dev`.
-    const version = /(\d+)\.(\d+)/.exec(stdout);
-    if (version === null) return true;
-    const [major = 0, minor = 0] = version.slice(1).map(Number);
-
-    return major > OLDEST.major || (major === OLDEST.major && minor >= OLDEST.minor);
+    return version !== undefined && !isOlder(version, OLDEST);
   });
   return found;
 }
@@ -43,12 +37,9 @@ export function findCompose(): readonly [string, ...string[]] | undefined {
 export function composeCommand(source: ComposeSource): readonly [string, ...string[]] {
   const program = findCompose();
   if (program === undefined) {
-    throw new UsageError(
-      `expected Docker Compose ${OLDEST.major}.${OLDEST.minor} or later, found none`,
-      {
-        hint: 'Install the package docker-compose (Debian 13), docker-compose-v2 (Ubuntu) or docker-compose-plugin (from Docker). Only the first docker-compose in PATH is tried.',
-      },
-    );
+    throw new UsageError(`expected Docker Compose ${OLDEST} or later, found none`, {
+      hint: 'Install the package docker-compose (Debian 13), docker-compose-v2 (Ubuntu) or docker-compose-plugin (from Docker). Only the first docker-compose in PATH is tried.',
+    });
   }
   return [
     ...program,

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { loadExeca } from '../../../core/run-program.ts';
 import type { Environment } from './endpoint.ts';
 
 /** Whether the program `docker` is installed. Blackstart can do without it on the host of Docker. */
@@ -23,7 +24,7 @@ export async function runDockerCli(
   args: readonly string[],
   { onLine, env = {}, signal }: DockerCliOptions,
 ): Promise<void> {
-  const { execa } = await import('execa');
+  const { execa } = loadExeca();
   const running = execa('docker', args, {
     env,
     all: true,

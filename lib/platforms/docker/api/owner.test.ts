@@ -1,7 +1,7 @@
-import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
+import { execa } from 'execa';
 import { expect, test, vi } from 'vitest';
 import { ownerState, thisProcess } from './owner.ts';
 
@@ -15,7 +15,9 @@ test('a process that reuses the pid of a dead owner is not the owner', () => {
 });
 
 test('a zombie process is dead', async () => {
-  const parent = spawn('sh', ['-c', 'sleep 0.2 & echo $!; exec sleep 30']);
+  const parent = execa('sh', ['-c', 'sleep 0.2 & echo $!; exec sleep 30'], {
+    reject: false,
+  });
   const [text] = await once(parent.stdout, 'data');
   const pid = String(text).trim();
   const stat = () => readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1]?.split(' ') ?? [];

@@ -1,6 +1,4 @@
-import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { once } from 'node:events';
 import {
   existsSync,
   mkdtempDisposableSync,
@@ -14,10 +12,10 @@ import type Docker from 'dockerode';
 import type { Progress } from '../../../core/async/progress.ts';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
+import { loadExeca, runProgram } from '../../../core/run-program.ts';
 import { hasDockerCli } from '../api/cli.ts';
 import { connectDocker, ping } from '../api/client.ts';
 import { type Environment, resolveEndpoint } from '../api/endpoint.ts';
-import { runProgram } from '../host/run-program.ts';
 import { proxyVariables, trustedCertificates } from '../images/build-network.ts';
 import { IMAGES_FOLDER, RUNNER } from '../images/built-in.ts';
 import { copyPackage } from '../images/runner.ts';
@@ -174,16 +172,17 @@ async function onTerminal(
     ...command,
   ];
   // A signal must end the command, and not `docker`, which would leave it running.
-  const child = spawn('docker', args, {
+  const child = loadExeca().execa('docker', args, {
     stdio: [process.stdin.isTTY && !isTerminal ? 'ignore' : 'inherit', 'inherit', 'inherit'],
     detached: !isTerminal && process.platform !== 'win32',
-    env: { ...process.env, ...variables },
+    env: variables,
+    reject: false,
   });
   const forward = (signal: NodeJS.Signals): void =>
     void runProgram('docker', ['exec', id, 'beside', 'signal', name, signal], { reject: false });
   const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
   for (const signal of signals) process.on(signal, forward);
-  await once(child, 'close');
+  await child;
   for (const signal of signals) process.off(signal, forward);
 }
 
@@ -268,7 +267,7 @@ async function send(
   what: readonly string[],
   receiver: readonly string[],
 ): Promise<void> {
-  const { execa } = await import('execa');
+  const { execa } = loadExeca();
   // The tar of macOS would add a file of metadata for each file.
   const packing = execa('tar', ['-cf', '-', ...what], {
     cwd: folder,

@@ -1,7 +1,7 @@
-import { execFile } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { sum } from '../../../core/lists.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { cpuTimes, type ProcessStat, processStat, TICK_MS } from './cpu-times.ts';
 
 /** The measured CPU capacity of this host. Percentages are relative to one CPU. */
@@ -89,14 +89,13 @@ while [ $n -lt ${PIECES} ]; do
 done
 times`;
 
-function work(): Promise<Work> {
-  const since = monotonicClock.now();
-  const limits = { timeout: WORK_WITHIN_MS, killSignal: 'SIGKILL' } as const;
-  return new Promise((resolve) => {
-    execFile('sh', ['-c', SCRIPT], limits, (_, output) =>
-      resolve({ usedMs: cpuMsIn(output), tookMs: monotonicClock.now() - since }),
-    );
+async function work(): Promise<Work> {
+  const { stdout, durationMs } = await runProgram('sh', ['-c', SCRIPT], {
+    timeout: WORK_WITHIN_MS,
+    killSignal: 'SIGKILL',
+    reject: false,
   });
+  return { usedMs: cpuMsIn(String(stdout)), tookMs: durationMs };
 }
 
 /**

@@ -1,6 +1,6 @@
-import { spawnSync } from 'node:child_process';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { programOutput } from '../../../core/run-program.ts';
 
 /** The number of running clusters of this process. */
 let runningClusters = 0;
@@ -41,14 +41,8 @@ export function mayUseRealTimePriority(): boolean {
  * get normal scheduling.
  */
 function schedule(policy: '--rr' | '--other', priority: number): boolean {
-  const { status } = spawnSync(
-    'chrt',
-    ['--all-tasks', '--reset-on-fork', policy, '--pid', `${priority}`, `${process.pid}`],
-    {
-      stdio: 'ignore',
-    },
-  );
-  return status === 0;
+  const args = ['--all-tasks', '--reset-on-fork', policy, '--pid', `${priority}`, `${process.pid}`];
+  return programOutput('chrt', args) !== undefined;
 }
 
 /**

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -6,11 +5,12 @@ import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { silent } from '../../../core/async/progress.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { temporaryFolder } from '../../../core/testing/temporary-folder.ts';
 import { builtInPlatform } from '../../built-in/platform.ts';
-import { runProgram } from '../host/run-program.ts';
 import { type Ready, setUp } from '../setup/set-up.ts';
 import { imageHas } from '../testing/image-has.ts';
 import { imageTag } from './build.ts';
@@ -52,7 +52,7 @@ test('a build uses the mirror through the proxy, trusts its private CA, and keep
   const [key, cert] = [join(folder, 'key.pem'), join(folder, 'cert.pem')];
   const request =
     'req -x509 -newkey rsa:2048 -nodes -subj /CN=mirror.invalid -addext subjectAltName=DNS:mirror.invalid';
-  execFileSync('openssl', [...request.split(' '), '-keyout', key, '-out', cert], {
+  execaSync('openssl', [...request.split(' '), '-keyout', key, '-out', cert], {
     stdio: 'ignore',
   });
   const asked: string[] = [];

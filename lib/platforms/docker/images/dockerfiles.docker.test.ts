@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { silent } from '../../../core/async/progress.ts';
-import { runProgram } from '../host/run-program.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { type Ready, setUp } from '../setup/set-up.ts';
 import { buildFromFiles } from './build-files.ts';
 import { builtInImages, IMAGES_FOLDER, RUNNER } from './built-in.ts';

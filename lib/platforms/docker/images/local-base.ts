@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import type Docker from 'dockerode';
 import type { Progress } from '../../../core/async/progress.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
+import { loadExeca, runProgram } from '../../../core/run-program.ts';
 import { withoutSecrets } from '../../../core/text/secrets.ts';
 import type { Environment } from '../api/endpoint.ts';
 import { followProgress } from '../api/output.ts';
-import { runProgram } from '../host/run-program.ts';
 import { aptInstall, hostMirror } from '../setup/apt.ts';
 import { installerFacts, isDebian } from '../setup/ensure-docker.ts';
 import { debianMirror, mirrorLogin } from './build-network.ts';
@@ -71,7 +71,7 @@ export async function makeBase(options: MakeBaseOptions): Promise<void> {
     await inMemory(folder);
     const file = join(folder, 'base.tar');
     const hooks = mirrorLogin(env) === undefined ? [] : [`--customize-hook=${FORGET_LOGIN}`];
-    const { execa } = await import('execa');
+    const { execa } = loadExeca();
     const making = execa('mmdebstrap', [...hooks, ...argumentsFor(mirror, file)], {
       env: { TMPDIR: folder },
       ...(signal === undefined ? {} : { cancelSignal: signal }),

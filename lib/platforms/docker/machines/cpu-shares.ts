@@ -1,4 +1,5 @@
 import type Docker from 'dockerode';
+import { isOlder } from '../../../core/text/versions.ts';
 
 /** The default CPU shares of a program or a container. */
 const PROGRAM = 1_024;
@@ -59,7 +60,7 @@ export async function sharesOn(docker: Docker, shares: number): Promise<number> 
 const LINEAR_DEFAULT = 2_598;
 
 export function sharesFactor(cgroup: string | undefined, runc: string | undefined): number {
-  const isLinear = runc !== undefined && runc.localeCompare('1.3.2', 'en', { numeric: true }) < 0;
+  const isLinear = runc !== undefined && isOlder(runc, '1.3.2');
   return cgroup === '2' && isLinear ? LINEAR_DEFAULT / PROGRAM : 1;
 }
 

@@ -4,7 +4,7 @@ import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../../core/async/eventually.ts';
 import type { Progress } from '../../../core/async/progress.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
-import { runProgram } from '../host/run-program.ts';
+import { runProgram } from '../../../core/run-program.ts';
 
 /** How long to wait for apt's locks. A host that has just booted often runs its daily upgrade. */
 const LOCK_WITHIN_MS = 15 * 60_000;

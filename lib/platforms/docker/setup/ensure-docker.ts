@@ -1,16 +1,16 @@
-import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, existsSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { parseEnv } from 'node:util';
 import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { eventually, type PollResult } from '../../../core/async/eventually.ts';
 import type { Progress } from '../../../core/async/progress.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
+import { detachedWithLog, loadExeca, runProgram } from '../../../core/run-program.ts';
 import { assertPermitted, connectDocker, ping } from '../api/client.ts';
 import { type Endpoint, type Environment, resolveEndpoint } from '../api/endpoint.ts';
 import { processStat } from '../host/cpu-times.ts';
 import { readIfThere } from '../host/read-if-there.ts';
-import { runProgram } from '../host/run-program.ts';
 import { aptInstall } from './apt.ts';
 
 export interface DockerConnection {
@@ -106,9 +106,8 @@ export const isDockerInstalled = (env: Environment): boolean => isOnPath('docker
 
 /** Whether os-release(5) reports Debian or a derivative. */
 export function isDebian(): boolean {
-  const file = '/etc/os-release';
-  if (!existsSync(file)) return false;
-  return /^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(readFileSync(file, 'utf8'));
+  const { ID = '', ID_LIKE = '' } = parseEnv(readIfThere('/etc/os-release') ?? '');
+  return /\b(debian|ubuntu)\b/.test(`${ID} ${ID_LIKE}`);
 }
 
 function isOnPath(program: string, env: Environment): boolean {
@@ -171,13 +170,16 @@ async function startDocker({ docker, progress }: StartOptions): Promise<void> {
 const dockerFailed = (message: string, cause?: unknown): HarnessError =>
   new HarnessError('NO_ENGINE', message, { hint: `The end of its log:\n${lastLines()}`, cause });
 
-function startDetached(): ChildProcess {
+function startDetached(): { readonly exitCode: number | null } {
   for (const file of PID_FILES) removeIfStale(file);
   const log = openSync(LOG_FILE, 'a');
   // Docker starts several short-lived programs per container. With this, they exit before Go's
   // first garbage collection.
   const env = { GOGC: '400', ...process.env };
-  const daemon = spawn('dockerd', { env, detached: true, stdio: ['ignore', log, log] });
+  const { nodeChildProcess: daemon } = loadExeca().execa('dockerd', {
+    env,
+    ...detachedWithLog(log),
+  });
   daemon.unref();
   closeSync(log);
   return daemon;

@@ -2,7 +2,7 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 import { readText } from '../../../clusters/config-files/read.ts';
 import { HarnessError, messageOf, UsageError } from '../../../core/errors/errors.ts';
-import { runProgram } from '../../../platforms/docker/host/run-program.ts';
+import { runProgram } from '../../../core/run-program.ts';
 
 export interface KubectlOptions {
   readonly input?: string;

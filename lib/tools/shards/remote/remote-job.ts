@@ -10,10 +10,10 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import type { Progress } from '../../../core/async/progress.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { printedErrorIn } from '../../../core/text/describe-error.ts';
 import { digest } from '../../../core/text/digest.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
-import { runProgram } from '../../../platforms/docker/host/run-program.ts';
 import { makeFolder } from '../../../run/record-run.ts';
 import { newRunId } from '../../../run/run-id.ts';
 import { jobOf } from '../job.ts';

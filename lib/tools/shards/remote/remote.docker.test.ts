@@ -1,8 +1,8 @@
-import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execa, execaSync } from 'execa';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { userEnv, userManifest } from '../../../cli/testing/user-project.ts';
 import { packageFolder } from '../../../core/package-folder.ts';
@@ -30,20 +30,21 @@ expect: [nothing-lost]
 `;
 
 const sh = (script: string, env = {}) =>
-  execFileSync('bash', ['-ec', script], {
+  execaSync('bash', ['-ec', script], {
     cwd: project,
     env: { ...userEnv, ...env },
-    encoding: 'utf8',
-    stdio: 'pipe',
-  });
+    extendEnv: false,
+  }).stdout;
 
 function blackstart(line: string, env: object) {
-  const child = spawn(process.execPath, ['node_modules/.bin/blackstart', ...line.split(' ')], {
+  const child = execa(process.execPath, ['node_modules/.bin/blackstart', ...line.split(' ')], {
     cwd: project,
     env: { ...userEnv, ...env },
-  });
+    reject: false,
+    extendEnv: false,
+  }).nodeChildProcess;
   let output = '';
-  for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (output += text));
+  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (text) => (output += text));
   const ended = once(child, 'close').then(([code]) => ({ code, output }));
   onTestFinished(async () => {
     child.kill('SIGTERM');

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { readText } from '../../../clusters/config-files/read.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { shortLines } from '../../../core/text/short-line.ts';
-import { runProgram } from '../../../platforms/docker/host/run-program.ts';
 import { writeReportFile } from '../../../run/store/report-file.ts';
 import { ATTEMPTS, exitCodeOf, type RemoteJob, type RemoteOptions, SENT } from './remote-job.ts';
 

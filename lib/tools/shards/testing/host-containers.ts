@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { silent } from '../../../core/async/progress.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { helperRun } from '../../../platforms/docker/api/labels.ts';
 import { removeRun } from '../../../platforms/docker/cleanup/leftovers.ts';
-import { runProgram } from '../../../platforms/docker/host/run-program.ts';
 import { ensureImages } from '../../../platforms/docker/images/build.ts';
 import { IMAGES_FOLDER } from '../../../platforms/docker/images/built-in.ts';
 import { findImage } from '../../../platforms/docker/images/find.ts';

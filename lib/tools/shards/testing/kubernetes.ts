@@ -1,6 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { runProgram } from '../../../platforms/docker/host/run-program.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { saveImages } from '../../../platforms/docker/images/archive.ts';
 import type { HostContainer, HostContainers } from './host-containers.ts';
 

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { silent } from '../../../core/async/progress.ts';
-import { runProgram } from '../../../platforms/docker/host/run-program.ts';
+import { runProgram } from '../../../core/run-program.ts';
 import { aptInstall } from '../../../platforms/docker/setup/apt.ts';
 import type { HostContainer, HostContainers } from './host-containers.ts';
 

@@ -1,3 +1,4 @@
+import { isOlder } from '../../../../core/text/versions.ts';
 import type { ParseProblem } from '../../../../model/product/parsed-setting.ts';
 
 /** haproxy.cfg without its inactive branches, and the conditional lines that HAProxy rejects. */
@@ -103,19 +104,11 @@ const PREDICATES: Readonly<Record<string, Predicate>> = {
   feature: ([name = '']) => FEATURES.has(name),
   streq: ([one, other]) => one === other,
   strneq: ([one, other]) => one !== other,
-  version_atleast: ([version = '']) => isAtLeast(version),
-  version_before: ([version = '']) => !isAtLeast(version),
+  version_atleast: ([version = '']) => !isOlder(VERSION, version),
+  version_before: ([version = '']) => isOlder(VERSION, version),
 };
 
-const VERSION = [2, 6, 12];
-
-/** `2.6`, `2.6.12`, `2.6-dev5`, which came before 2.6.0. */
-function isAtLeast(version: string): boolean {
-  const [, major = 0, minor = 0, patch = 0] = /^(\d+)(?:\.(\d+))?(?:\.(\d+))?/.exec(version) ?? [];
-  const wanted = [major, minor, patch].map(Number);
-  const differs = VERSION.findIndex((one, index) => one !== wanted[index]);
-  return differs < 0 || (VERSION[differs] ?? 0) > (wanted[differs] ?? 0);
-}
+const VERSION = '2.6.12';
 
 /** `haproxy -vv`, "Feature list". */
 const FEATURES = new Set([

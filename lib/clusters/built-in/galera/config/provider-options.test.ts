@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { packageFolder } from '../../../../core/package-folder.ts';
@@ -52,8 +52,8 @@ function foundAtFirstStart(...output: readonly string[]): string {
   const [reading = ''] = /^said_of\(\).*$/m.exec(script) ?? [];
   const [, pattern = ''] = /^ *provider=\$\(said_of '(.*)'\)$/m.exec(script) ?? [];
   const run = `my_print_defaults() { echo "$SAID"; }\n${reading}\nsaid_of '${pattern}'`;
-  const env = { ...process.env, SAID: output.join('\n') };
-  return execFileSync('bash', ['-c', run], { encoding: 'utf8', env }).trimEnd();
+  const env = { SAID: output.join('\n') };
+  return execaSync('bash', ['-c', run], { env }).stdout.trimEnd();
 }
 
 test.each([

@@ -1,8 +1,8 @@
 // A program for `npm run test:hosts`. It prints the AppArmor profiles of systemd and /usr/sbin/mysqld in a machine, and
 // what that program can read. Then it does so again, after the command in its argument has run on the host.
 
-import { execSync } from 'node:child_process';
 import { silent } from '../../../../core/async/progress.ts';
+import { runProgram } from '../../../../core/run-program.ts';
 import { IMAGES_FOLDER } from '../../../docker/images/built-in.ts';
 import { setUp } from '../../../docker/setup/set-up.ts';
 import { literalGuests } from './literal-guests.ts';
@@ -20,5 +20,5 @@ const SCRIPT =
 const print = async () => console.log((await guests[0]?.exec(['sh', '-c', SCRIPT]))?.output.trim());
 
 await print();
-execSync(process.argv[2] ?? '');
+await runProgram('sh', ['-c', process.argv[2] ?? '']);
 await print();

@@ -3,11 +3,11 @@ import { buffer } from 'node:stream/consumers';
 import { parseArgs } from 'node:util';
 import type Docker from 'dockerode';
 import { messageOf } from '../../../../core/errors/errors.ts';
+import { runProgram } from '../../../../core/run-program.ts';
 import type { PlannedContainer } from '../../../../model/deployment/plan.ts';
 import { demultiplex } from '../../../docker/api/output.ts';
 import { createExec } from '../../../docker/api/own-sync.ts';
 import { BUSYBOX } from '../../../docker/api/tools.ts';
-import { runProgram } from '../../../docker/host/run-program.ts';
 import type { ComposePlan } from '../../project/plan.ts';
 import { serviceIn } from '../../project/project.ts';
 
