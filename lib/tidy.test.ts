@@ -399,7 +399,7 @@ const WRITES = new RegExp(
   [
     String.raw`^import \{[^}]*\b(?:(?:write|writev|writeFile|appendFile|copyFile|cp|link)(?:Sync)?|createWriteStream|open|promises)\b[^}]*\} from 'node:fs`,
     String.raw`^import [^{;]* from 'node:fs|import\('node:fs`,
-    String.raw`\bopenSync\((?![^)]*'r'\))|\b(?:replaceFile|openAppendedFile)\(`,
+    String.raw`\bopenSync\((?![^)]*'r'\))|\b(?:replaceFile|openAppendedFile|appendLines)\(`,
   ].join('|'),
   'm',
 );

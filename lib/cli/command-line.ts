@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
 import { Command, CommanderError } from 'commander';
 import { UsageError } from '../core/errors/errors.ts';
+import { takeWriteError } from '../core/errors/write-errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { USERS_PACKAGE, withPagePaths } from '../core/pages.ts';
 import { describeError } from '../core/text/describe-error.ts';
@@ -22,6 +23,13 @@ const HELP_COLUMNS = 100;
 
 /** Runs a command line and returns its exit code. */
 export async function commandLine(argv: readonly string[]): Promise<number> {
+  const code = await runCommand(argv);
+  const unwritten = takeWriteError();
+  // Standard output has the result, so this error is never JSON.
+  return unwritten === undefined ? code : reportError(unwritten, false);
+}
+
+async function runCommand(argv: readonly string[]): Promise<number> {
   let code = 0;
   const exit = (of: number) => {
     code = of;

@@ -71,7 +71,7 @@ async function plantedRun(reports: string) {
   const config = { redis: join(project, 'redis') };
   const scenario = configured(wanted, { config });
   const line = `refused ${PLANTED.slice(0, 4).join(' ')}`;
-  const folder = await recordRun(
+  const { folder } = await recordRun(
     {
       wanted,
       scenario,
@@ -85,10 +85,10 @@ async function plantedRun(reports: string) {
     { reports },
   );
   {
-    await using logs = withLogFiles({ record: () => {} }, folder, scenario.topology);
+    await using logs = withLogFiles({ record: () => {} }, folder, scenario.topology, () => {});
     logs.record({ t: 1, type: 'log', machine: 'redis-1', service: 'redis', line });
   }
-  await reportRun(folder, { env: {} });
+  await reportRun({ folder }, { env: {} });
   return { folder, wanted };
 }
 

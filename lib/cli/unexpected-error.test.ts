@@ -186,7 +186,7 @@ async function buggyRun(): Promise<RunResult> {
     workloads: [set({ on: 'toy' })],
   };
   const env = { XDG_STATE_HOME: temporaryFolder() };
-  const folder = await recordRun(
+  const recorded = await recordRun(
     {
       wanted,
       scenario,
@@ -200,5 +200,5 @@ async function buggyRun(): Promise<RunResult> {
     },
     { reports: join(temporaryFolder(), 'my reports'), env },
   );
-  return reportRun(folder, { env });
+  return reportRun(recorded, { env });
 }

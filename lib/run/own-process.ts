@@ -1,17 +1,23 @@
 import { join } from 'node:path';
 import { HarnessError, receivedError } from '../core/errors/errors.ts';
+import { postponeWriteError } from '../core/errors/write-errors.ts';
 import { packageFolder } from '../core/package-folder.ts';
 import { loadExeca } from '../core/run-program.ts';
 import type { ErrorDescription } from '../core/text/describe-error.ts';
 import type { Phase } from '../history/history.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import type { Environment } from '../platforms/docker/api/endpoint.ts';
+import type { RecordedRun } from './record-run.ts';
 import type { RunOptions } from './run-scenario.ts';
 
 /** A message from the process of a run. It sends any number of `update`, and then one of the others. */
 export type ProcessMessage<Update, Result> =
   | { readonly type: 'update'; readonly update: Update }
-  | { readonly type: 'ended'; readonly result: Result }
+  | {
+      readonly type: 'ended';
+      readonly result: Result;
+      readonly writeError?: ErrorDescription | undefined;
+    }
   | ({ readonly type: 'failed' } & ErrorDescription);
 
 export interface OwnProcessOptions<Update> {
@@ -52,7 +58,10 @@ export async function inOwnProcess<Update, Result>(
     return await new Promise<Result>((resolve, reject) => {
       child.on('message', (message: ProcessMessage<Update, Result>) => {
         if (message.type === 'update') onUpdate(message.update)?.then(send, reject);
-        if (message.type === 'ended') resolve(message.result);
+        if (message.type === 'ended') {
+          postponeWriteError(message.writeError && receivedError(message.writeError));
+          resolve(message.result);
+        }
         if (message.type === 'failed') reject(receivedError(message));
       });
       child.once('error', reject);
@@ -87,7 +96,7 @@ export type RecordUpdate =
   /** How many such clusters fit, if this one has been the only one. */
   | { readonly type: 'capacity'; readonly clusters: number };
 
-/** Records a run in a child process, which loads the scenario by its file or name. Resolves to the run's folder. */
+/** Records a run in a child process, which loads the scenario by its file or name. */
 export function recordInChild(
   { file, name }: Scenario,
   {
@@ -101,7 +110,7 @@ export function recordInChild(
     signal,
   }: RunOptions,
   onUpdate?: (update: RecordUpdate) => void,
-): Promise<string> {
+): Promise<RecordedRun> {
   const request: RecordRequest = {
     scenario: file ?? name,
     suites,
@@ -111,7 +120,7 @@ export function recordInChild(
     seed,
     reports,
   };
-  return inOwnProcess<RecordUpdate, string>(request, {
+  return inOwnProcess<RecordUpdate, RecordedRun>(request, {
     env,
     signal,
     onUpdate: (update) => void onUpdate?.(update),

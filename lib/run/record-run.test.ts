@@ -34,8 +34,8 @@ async function preparedRun(): Promise<PreparedRun> {
 }
 
 test('a skipped run gives its reason, and can be read and replayed', async () => {
-  const folder = await recordRun(await preparedRun(), { seed: 7, reports });
-  const { report, files } = await reportRun(folder, { env: {} });
+  const { folder } = await recordRun(await preparedRun(), { seed: 7, reports });
+  const { report, files } = await reportRun({ folder }, { env: {} });
   expect(report.verdict).toMatchObject({ kind: 'skipped', hint: 'Buy one.' });
   expect(report.verdict.because).toContain('lacks a clock');
   expect(report.history.header).toMatchObject({
@@ -48,10 +48,10 @@ test('a skipped run gives its reason, and can be read and replayed', async () =>
 });
 
 test('the caller can supply the replay command', async () => {
-  const folder = await recordRun(await preparedRun(), {
+  const { folder } = await recordRun(await preparedRun(), {
     reports,
     replay: (made) => `inspect ${made}`,
   });
-  const { report } = await reportRun(folder, { env: {} });
+  const { report } = await reportRun({ folder }, { env: {} });
   expect(report.history.header.replay).toBe(`inspect ${folder}`);
 });

@@ -1,11 +1,13 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { productNamed } from '../clusters/built-in/index.ts';
 import { checkedOutIn } from '../clusters/project/git.ts';
 import { awaitedTimers } from '../configuration/predict/periodic-timers.ts';
 import { predictRecoveries } from '../configuration/predict/predict-recoveries.ts';
 import type { Progress } from '../core/async/progress.ts';
-import { messageOf, UsageError } from '../core/errors/errors.ts';
+import { HarnessError, UsageError } from '../core/errors/errors.ts';
+import { makeFolder } from '../core/errors/write-errors.ts';
+import { describeError, type ErrorDescription } from '../core/text/describe-error.ts';
 import { faultsAndSteps } from '../faults/index.ts';
 import type { Header } from '../history/format/header.ts';
 import type { Recorder } from '../history/history.ts';
@@ -64,37 +66,59 @@ export interface StartingRun {
   readonly lacking: ReadonlyMap<Capability, string>;
 }
 
+/** A run that has ended. It is plain data, so that another process can report it. */
+export interface RecordedRun {
+  readonly folder: string;
+  /** Set if a write to its history or its logs has failed. */
+  readonly unwritten?: Unwritten | undefined;
+}
+
+export interface Unwritten {
+  readonly error: Omit<ErrorDescription, 'stack'>;
+  /** The last events, which history.jsonl lacks. */
+  readonly rest: string;
+}
+
 /**
- * Executes a run and records it in a new folder, which it returns. Failures are recorded. Only a
- * usage error rejects, and it leaves no folder.
+ * Executes a run and records it in a new folder. Failures are recorded. It rejects only for a usage error, or if the
+ * run's files cannot be created, and then leaves no folder.
  */
 export async function recordRun(
   prepared: PreparedRun,
-  {
-    seed = newSeed(),
-    suites,
-    keep = 'no',
-    reports = 'reports',
-    env = process.env,
-    progress = () => undefined,
-    watch,
-    signal,
-    driver,
-    idle,
-    replay,
-  }: RecordOptions = {},
-): Promise<string> {
-  const { wanted, scenario, config, profile, platform, needs, offered, skipped } = prepared;
+  { seed = newSeed(), reports = 'reports', ...options }: RecordOptions = {},
+): Promise<RecordedRun> {
   const now = new Date();
   const run = newRunId(now);
-  const folder = resolve(reports, `${run}-${scenario.name}`);
+  const folder = resolve(reports, `${run}-${prepared.scenario.name}`);
   makeFolder(folder);
-  addSecretsOf(scenario);
-  saveScenario(savedScenarioPath(folder), wanted, [
-    `The scenario of run ${run}, as it was requested.`,
-  ]);
+  try {
+    addSecretsOf(prepared.scenario);
+    saveScenario(savedScenarioPath(folder), prepared.wanted, [
+      `The scenario of run ${run}, as it was requested.`,
+    ]);
+    const header = headerFor(prepared, { ...options, run, folder, seed, now });
+    return { folder, unwritten: await recordInto(folder, prepared, { ...options, header }) };
+  } catch (error) {
+    if (error instanceof HarnessError)
+      await rm(folder, { recursive: true }).catch(() => 'it has become read-only');
+    throw error;
+  }
+}
+
+function headerFor(
+  prepared: PreparedRun,
+  {
+    run,
+    folder,
+    seed,
+    now,
+    suites,
+    replay,
+  }: RecordOptions & Omit<StartingRun, 'lacking'> & { readonly seed: number; readonly now: Date },
+): Header {
+  const { scenario, config, profile } = prepared;
   const { configuration, ownSettings } = configurationOf(scenario.topology);
-  const header = headerOf(scenario, {
+  return headerOf(scenario, {
     run,
     seed,
     configuration,
@@ -109,30 +133,83 @@ export async function recordRun(
     moreFlags: [...versionFlags(prepared.versions), ...(prepared.continues ? ['--continue'] : [])],
     startedAt: now.getTime(),
   });
-  await using file = createHistoryFile(join(folder, 'history.jsonl'), header);
-  await using kept = withLogFiles(file, folder, scenario.topology);
-  const settings = watchSettings(scenario);
-  const recorder = teeRecorder(kept, settings, watch?.(header));
-  if (platform === undefined) {
-    recorder.record({ t: 0, type: 'end', outcome: 'skipped', error: skipped });
-    return folder;
+}
+
+/**
+ * Executes a run with its files open. A failed write stops the run, unless it has reached its last phase: what is
+ * left of that fits into memory, and the run keeps its verdict.
+ */
+async function recordInto(
+  folder: string,
+  prepared: PreparedRun,
+  { header, ...options }: RecordOptions & { readonly header: Header },
+): Promise<Unwritten | undefined> {
+  const stop = new AbortController();
+  let failure: HarnessError | undefined;
+  let isFinal = false;
+  const onFailure = (error: HarnessError): void => {
+    failure ??= error;
+    if (!isFinal) stop.abort(error);
+  };
+  const history = createHistoryFile(join(folder, 'history.jsonl'), header, onFailure);
+  {
+    await using file = history;
+    await using kept = withLogFiles(file, folder, prepared.scenario.topology, onFailure);
+    stop.signal.throwIfAborted();
+    const recorder = teeRecorder(kept, options.watch?.(header), {
+      record: (event) => {
+        isFinal ||= event.type === 'phase' && event.phase === 'final';
+      },
+    });
+    const { run, seed } = header;
+    await execute(prepared, { ...options, run, seed, folder, recorder, failed: stop.signal });
   }
+  return failure && { error: describeError(failure), rest: history.rest() };
+}
+
+interface Execution extends RecordOptions, Omit<StartingRun, 'lacking'> {
+  readonly seed: number;
+  readonly recorder: Recorder;
+  /** Ends the run with the verdict `error`. */
+  readonly failed: AbortSignal;
+}
+
+async function execute(
+  { scenario, platform, needs, offered, skipped, medium }: PreparedRun,
+  {
+    run,
+    folder,
+    seed,
+    recorder,
+    failed,
+    keep = 'no',
+    env = process.env,
+    progress = () => undefined,
+    signal,
+    driver,
+    idle,
+  }: Execution,
+): Promise<void> {
+  if (platform === undefined)
+    return recorder.record({ t: 0, type: 'end', outcome: 'skipped', error: skipped });
   const { name } = platformPlanOf(scenario.topology);
   const lasting = platform.lasting && { platform: name, record: platform.lasting };
   await using journal = await openJournal(journalFolder(env), run, lasting);
   const subnet = env['BLACKSTART_SUBNET'];
   const { lacking, degrader } = offered;
+  const settings = watchSettings(scenario);
+  const opened = platform.open({ journal, keep, subnet, degrader, diskStore: medium });
   await runPhases(scenario, {
     run,
     folder,
     seed,
     faults: faultsAndSteps,
-    recorder,
+    recorder: teeRecorder(recorder, settings),
     progress,
     signal,
     idle,
     probes: probesFor(scenario),
-    platform: platform.open({ journal, keep, subnet, degrader, diskStore: prepared.medium }),
+    platform: { ...opened, failed: AbortSignal.any([opened.failed ?? [], failed].flat()) },
     needs: new Set([...needs].filter((need) => !lacking.has(need))),
     driver: driver?.({ run, folder, lacking }),
     askSettings: settings.ask,
@@ -144,11 +221,8 @@ export async function recordRun(
     ),
   }).catch((error: unknown) => {
     // Failures are recorded and appear in the report. A usage error does not count as a run.
-    if (!(error instanceof UsageError)) return;
-    rmSync(folder, { recursive: true });
-    throw error;
+    if (error instanceof UsageError) throw error;
   });
-  return folder;
 }
 
 /**
@@ -161,18 +235,6 @@ const teeRecorder = (kept: Recorder, ...watchers: readonly (Recorder | undefined
     for (const watcher of watchers) watcher?.record(event);
   },
 });
-
-/** Creates a folder for reports. Throws a UsageError if that fails. */
-export function makeFolder(folder: string): void {
-  try {
-    mkdirSync(folder, { recursive: true });
-  } catch (cause) {
-    throw new UsageError(`reports: expected a folder that can be written, ${messageOf(cause)}`, {
-      hint: 'Choose another folder with --reports.',
-      cause,
-    });
-  }
-}
 
 /** The `versions` of a run's header. They are known before it starts. */
 export const versionsOf = ({ scenario, ready, platform }: PreparedRun): Header['versions'] => ({

@@ -1,6 +1,5 @@
 // A group is a set of runs that share the host, each in its own process.
 
-import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Progress } from '../core/async/progress.ts';
 import { sum } from '../core/lists.ts';
@@ -11,8 +10,9 @@ import type { Scenario } from '../model/scenario/scenario.ts';
 import { isStep } from '../model/scenario/step.ts';
 import { type Confirm, ensureDocker } from '../platforms/docker/setup/ensure-docker.ts';
 import { recordInChild } from './own-process.ts';
+import type { RecordedRun } from './record-run.ts';
+import { judgeRecorded } from './report-run.ts';
 import type { RunOptions } from './run-scenario.ts';
-import { judgeFile } from './store/judge-file.ts';
 
 /** One of several runs. */
 export interface Job {
@@ -46,8 +46,7 @@ const clusterOf = ({ topology }: Scenario) => [
 const rateOf = ({ workloads }: Scenario): number => sum(workloads, (one) => one.ratePerSecond);
 
 /** A run that has no report files yet. */
-export interface Recorded {
-  readonly folder: string;
+export interface Recorded extends RecordedRun {
   readonly report: Report;
   /** How a slow host has affected the run, if it has. */
   readonly slowHost: string | undefined;
@@ -94,15 +93,15 @@ export async function recordGroup<J extends Job>(
     signal,
     record: async ({ scenario, seed }, onCapacity) => {
       using row = shown.add(scenario);
-      const folder = await recordInChild(scenario, { ...options, seed }, (update) => {
+      const recorded = await recordInChild(scenario, { ...options, seed }, (update) => {
         if (update.type === 'progress') row.progress(update.activity, update.detail);
         if (update.type === 'phase') row.begin(update.phase);
         if (update.type === 'note') shown.note(`${scenario.name}: ${update.text}`);
         if (update.type === 'capacity') onCapacity(update.clusters);
       });
-      const report = await judgeFile(join(folder, 'history.jsonl'));
+      const report = await judgeRecorded(recorded);
       shown.note(`${scenario.name}: ended as ${report.verdict.kind}`);
-      return { folder, report, slowHost: slowHostIn(report) };
+      return { ...recorded, report, slowHost: slowHostIn(report) };
     },
   });
 }

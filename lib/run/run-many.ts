@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
+import { makeFolder } from '../core/errors/write-errors.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { recordInChild } from './own-process.ts';
-import { makeFolder } from './record-run.ts';
 import { type RunResult, reportRun } from './report-run.ts';
 import { type GroupOptions, type Job, recordGroup } from './run-group.ts';
 import { newRunId } from './run-id.ts';

@@ -58,7 +58,7 @@ async function run(endings: Record<string, Ending | undefined>, stop?: 'signal' 
     alone: async ({ name }, seed) => {
       if (stop === 'error') throw new Error('stopped');
       log.push(`alone ${name}, seed ${seed}`);
-      return reportRun(recorded(`${name}-alone`, {}).folder);
+      return reportRun(recorded(`${name}-alone`, {}));
     },
   });
   let error: string | undefined;

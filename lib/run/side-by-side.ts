@@ -1,9 +1,10 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '../core/errors/errors.ts';
+import { storingResult, writing } from '../core/errors/write-errors.ts';
 import { type RunResult, reportRun } from './report-run.ts';
 import { type Attempt, type Job, mayJoin } from './run-group.ts';
-import { writeReportFiles } from './store/write.ts';
+import { reportFiles, writeReportFiles } from './store/write.ts';
 
 /**
  * How a job ended. A run that started always has a result, even with the verdict `error`. The field `error` is for a
@@ -66,7 +67,7 @@ export async function* runSideBySide<J extends Job>(
     if (result !== undefined) yield { job, ...result, note: attempt && setAside(attempt, result) };
     else if (attempt === undefined) continue;
     else if ('error' in attempt) stop ??= { job, error: attempt.error };
-    else yield { job, ...(await reportRun(attempt.folder)), note: noteOn(attempt) };
+    else yield { job, ...(await reportRun(attempt)), note: noteOn(attempt) };
   }
   if (stop !== undefined) yield stop;
 }
@@ -89,10 +90,14 @@ function setAside(attempt: Attempt, { folder }: RunResult): string {
   const intro = 'this run was repeated alone. Beside other scenarios';
   if ('error' in attempt) return `${intro}, it had no result: ${messageOf(attempt.error)}`;
   const kept = join(folder, 'side-by-side');
-  renameSync(attempt.folder, kept);
-  const { html } = writeReportFiles(attempt.report, kept);
+  const error = storingResult(() => writing(kept, () => renameSync(attempt.folder, kept)));
+  const isStored =
+    error === undefined &&
+    !attempt.unwritten?.rest &&
+    writeReportFiles(attempt.report, kept) === undefined;
   const { kind, because, damage = [] } = attempt.report.verdict;
-  return `${intro}, it was ${kind}: ${[because, ...damage].join('; ')}. See ${html}`;
+  const see = isStored ? `. See ${reportFiles(kept).html}` : '';
+  return `${intro}, it was ${kind}: ${[because, ...damage].join('; ')}${see}`;
 }
 
 function noteOn({

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { measures } from '../judge/measures/index.ts';
 import { reportOf } from '../judge/verdict/report.ts';
 import { announceRun, RUN_LIST } from '../run/store/announce.ts';
-import { writeReports } from '../run/store/write.ts';
+import { reportFiles, writeReportFiles } from '../run/store/write.ts';
 import { runInMemory } from '../testing/simulated/run-in-memory.ts';
 import { BlackstartReporter } from './reporter.ts';
 
@@ -26,7 +26,8 @@ afterEach(() => {
 async function run(electionMs: number): Promise<void> {
   const folder = mkdtempSync(join(home, 'run-'));
   const { history } = await runInMemory({ dials: { electionMs } });
-  const files = writeReports(reportOf(history, measures), folder);
+  writeReportFiles(reportOf(history, measures), folder);
+  const files = reportFiles(folder);
   announceRun({ folder, files }, { env: process.env, progress: () => undefined });
 }
 

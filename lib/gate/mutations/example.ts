@@ -1,5 +1,6 @@
-import { cpSync, mkdirSync, mkdtempSync } from 'node:fs';
+import { cpSync, mkdtempSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { makeFolder, writing } from '../../core/errors/write-errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { runProgram } from '../../core/run-program.ts';
 import type { Arm } from '../diff/arms.ts';
@@ -19,11 +20,12 @@ export async function writeExample(
   reports: string,
 ): Promise<Readonly<Record<Arm, string>>> {
   const { patch, project } = exampleOf(example);
-  mkdirSync(reports, { recursive: true });
-  const top = mkdtempSync(resolve(reports, 'example-'));
+  makeFolder(reports);
+  const prefix = resolve(reports, 'example-');
+  const top = writing(prefix, () => mkdtempSync(prefix));
   const copy = (arm: Arm): string => {
     // The examples of a platform share their images.
-    cpSync(dirname(project), join(top, arm), { recursive: true });
+    writing(join(top, arm), () => cpSync(dirname(project), join(top, arm), { recursive: true }));
     return join(top, arm, basename(project));
   };
   const folders = { baseline: copy('baseline'), candidate: copy('candidate') };

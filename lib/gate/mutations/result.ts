@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
 import { UsageError } from '../../core/errors/errors.ts';
+import { makeFolder } from '../../core/errors/write-errors.ts';
 import { tryParseJson } from '../../core/text/json.ts';
 import { type Current, mutationNames } from '../../history/stored-names.ts';
 import { appendToReportFile } from '../../run/store/report-file.ts';
@@ -53,10 +54,6 @@ export function readResults(path: string): readonly MutationResult[] {
 
 /** Appends a result at once, in one write, so that several processes can share the file. */
 export function addResult(path: string, result: MutationResult): void {
-  mkdirSync(dirname(path), { recursive: true });
-  const isTorn = existsSync(path) && /[^\n]$/.test(readFileSync(path, 'utf8'));
-  appendToReportFile(
-    path,
-    `${isTorn ? '\n' : ''}${JSON.stringify(mutationNames.toStored(result))}\n`,
-  );
+  makeFolder(dirname(path), 'choose another file with --results');
+  appendToReportFile(path, `${JSON.stringify(mutationNames.toStored(result))}\n`);
 }

@@ -1,4 +1,3 @@
-import { mkdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, relative } from 'node:path';
 import { distinct } from '../../core/lists.ts';
@@ -90,7 +89,6 @@ function partsOf(
   // Each run is a process of its own, which reads its scenario from a file.
   const save = (scenario: Scenario, arm: string, name: string, file = arm): string => {
     const path = join(folder, scenario.name, `${file}.yaml`);
-    mkdirSync(join(path, '..'), { recursive: true });
     saveScenario(path, scenario, [`On the project of the ${arm}: ${name.replaceAll('\n', ' ')}.`]);
     return path;
   };

@@ -10,7 +10,7 @@ import {
 } from '../../report/document/document.ts';
 import { toHtml } from '../../report/document/html.ts';
 import { toMarkdown } from '../../report/document/markdown.ts';
-import { writeReportFile } from '../../run/store/report-file.ts';
+import { writeResultFile } from '../../run/store/report-file.ts';
 import { RUN_IT_AS_IT_IS } from '../diff/summary.ts';
 import { type SyntaxCheck, syntaxLines } from '../diff/syntax/result.ts';
 import type { VerdictWithoutRuns } from '../diff/verdict-without-runs.ts';
@@ -77,8 +77,8 @@ export function filesVerdict(
  */
 export function writeFilesVerdict(reports: FilesVerdict, folder: string): Omit<GateFiles, 'patch'> {
   const files = gateFiles(folder);
-  writeReportFile(files.html, reports.html);
-  writeReportFile(files.json, `${reports.json}\n`);
-  writeReportFile(files.summary, `${reports.markdown}\n`);
+  writeResultFile(files.html, reports.html);
+  writeResultFile(files.json, `${reports.json}\n`);
+  writeResultFile(files.summary, `${reports.markdown}\n`);
   return files;
 }

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { writeReportFile } from '../../run/store/report-file.ts';
+import { writeResultFile } from '../../run/store/report-file.ts';
 import { gateHtml, gateMarkdown } from './document.ts';
 import { gateJson } from './json.ts';
 import type { GateReport } from './report.ts';
@@ -14,10 +14,10 @@ export interface GateFiles {
 /** Writes a gate's reports into its folder. */
 export function writeGateReports(report: GateReport, folder: string): GateFiles {
   const files = gateFiles(folder);
-  writeReportFile(files.html, gateHtml(report));
-  writeReportFile(files.json, `${JSON.stringify(gateJson(report), null, 2)}\n`);
-  writeReportFile(files.summary, gateMarkdown(report));
-  writeReportFile(files.patch, `${report.changes.map(({ patch }) => patch).join('\n')}\n`);
+  writeResultFile(files.html, gateHtml(report));
+  writeResultFile(files.json, `${JSON.stringify(gateJson(report), null, 2)}\n`);
+  writeResultFile(files.summary, gateMarkdown(report));
+  writeResultFile(files.patch, `${report.changes.map(({ patch }) => patch).join('\n')}\n`);
   return files;
 }
 

@@ -5,6 +5,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { cpus } from 'node:os';
 import { basename, isAbsolute, join } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
+import { storingResult, writing } from '../../core/errors/write-errors.ts';
 import { originOf } from '../../core/schema/recipe.ts';
 import { digest } from '../../core/text/digest.ts';
 import { restoreInfinity, storeInfinity, tryParseJson } from '../../core/text/json.ts';
@@ -16,7 +17,7 @@ import type { Scenario } from '../../model/scenario/scenario.ts';
 import { deploymentOf } from '../../platforms/index.ts';
 import { type PreparedRun, prepareRun } from '../../run/prepare-run.ts';
 import { versionsOf } from '../../run/record-run.ts';
-import { writeReportFile } from '../../run/store/report-file.ts';
+import { writeResultFile } from '../../run/store/report-file.ts';
 import { headerOf } from '../../scenario/header.ts';
 import type { GatePlan } from '../plan/plan.ts';
 import type { GateRun } from '../verdict/gate-run.ts';
@@ -68,10 +69,11 @@ export function baselineStore(reports: string): BaselineStore {
       const isPrecise = [first, ...first.samples].every(({ heldUp }) => heldUp === undefined);
       if (run.verdict !== 'pass' || !isPrecise || first.samples.length !== faults) return;
       for (const path of pathsOf(run.scenario))
-        if (recentIn(path) === undefined) rmSync(path, { force: true });
+        if (recentIn(path) === undefined)
+          storingResult(() => writing(path, () => rmSync(path, { force: true })));
       const entry: Stored = { storedAt: monotonicClock.wallTime(), setUp, trial: first };
       const stored = maskValue(JSON.parse(JSON.stringify(entry, storeInfinity)));
-      writeReportFile(
+      writeResultFile(
         join(folder, `${digest(run.scenario)}-${digest(setUp)}.json`),
         `${JSON.stringify({ digest: digest(stored), stored })}\n`,
       );

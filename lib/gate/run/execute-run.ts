@@ -5,6 +5,7 @@ import {
 import { monotonicClock } from '../../core/async/clock.ts';
 import { withDetail } from '../../core/async/progress.ts';
 import { withWaits } from '../../core/async/waits.ts';
+import { storingResult } from '../../core/errors/write-errors.ts';
 import type { Injection } from '../../model/scenario/schedule.ts';
 import { type PreparedRun, prepareRun } from '../../run/prepare-run.ts';
 import { recordRun, versionsOf } from '../../run/record-run.ts';
@@ -73,7 +74,7 @@ async function takeSamples(
     control,
     timersOf,
   });
-  const folder = await recordRun(
+  const recorded = await recordRun(
     { ...prepared, scenario },
     {
       ...options,
@@ -88,12 +89,14 @@ async function takeSamples(
       },
     },
   );
-  const { report } = await reportRun(folder, options);
+  const { report, folder } = await reportRun(recorded, options);
   if (taken.length > 0) {
     // `replay` and `advise` match the faults of this file with those of the history.
     const schedule = taken.map(({ injection }) => injection);
     const asRun = { ...prepared.wanted, schedule, expect: report.history.header.expect };
-    saveScenario(savedScenarioPath(folder), asRun, ['The faults as the gate injected them.']);
+    storingResult(() =>
+      saveScenario(savedScenarioPath(folder), asRun, ['The faults as the gate injected them.']),
+    );
   }
   return sampledRunOf(report, { key, folder, samples: taken.map(({ sample }) => sample) });
 }

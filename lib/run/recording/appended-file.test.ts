@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
-import { openAppendedFile, withBufferedWrites } from './appended-file.ts';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { smallDisk } from '../../core/testing/small-disk.ts';
+import { appendLines, openAppendedFile, withBufferedWrites } from './appended-file.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -13,7 +14,7 @@ afterEach(() => rmSync(folder, { recursive: true }));
 test('appends are written in call order, synced or not, and are complete when the file is closed', async () => {
   const path = join(folder, 'file');
   {
-    await using file = openAppendedFile(path, { flags: 'wx' });
+    await using file = openAppendedFile(path, { flags: 'ax' });
     file.append('1 ');
     const synced = file.appendAndSync('2 ');
     file.append('3');
@@ -23,17 +24,45 @@ test('appends are written in call order, synced or not, and are complete when th
   expect(readFileSync(path, 'utf8')).toBe('1 2 3');
 });
 
-test('a full disk is reported by the next call and on closing', async () => {
-  const file = openAppendedFile('/dev/full', { flags: 'a' });
-  await expect(file.appendAndSync('lost')).rejects.toThrow('ENOSPC');
-  expect(() => file.append('lost, too')).toThrow('ENOSPC');
-  await expect(file[Symbol.asyncDispose]()).rejects.toThrow('ENOSPC');
+test('a full disk is reported once, rejects each sync, and loses no line', async () => {
+  const onFailure = vi.fn();
+  const file = openAppendedFile('/dev/full', { flags: 'a', onFailure });
+  await expect(file.appendAndSync('1\n')).rejects.toThrow('in /dev: the disk is full (ENOSPC)');
+  file.append('2\n');
+  await expect(file.appendAndSync('3\n')).rejects.toThrow('ENOSPC');
+  await file[Symbol.asyncDispose]();
+  expect(onFailure).toHaveBeenCalledOnce();
+  expect(file.rest()).toBe('1\n2\n3\n');
+});
+
+test('a line is never glued to one that a crash has truncated', () => {
+  const path = join(folder, 'file');
+  writeFileSync(path, 'whole\nhal');
+  appendLines(path, 'next\n');
+  expect(readFileSync(path, 'utf8')).toBe('whole\nhal\nnext\n');
+});
+
+test('a disk that fills in the middle of a line leaves whole lines', async (context) => {
+  const disk = smallDisk(context);
+  const [shared, own] = [join(disk.path, 'shared'), join(disk.path, 'own')];
+  const long = `${'x'.repeat(100_000)}\n`;
+  for (const path of [shared, own]) appendLines(path, '1\n');
+  disk.fill();
+  expect(() => appendLines(shared, `2\n${long}`)).toThrow('ENOSPC');
+  const file = openAppendedFile(own, { flags: 'a' });
+  await expect(file.appendAndSync(`2\n${long}`)).rejects.toThrow('ENOSPC');
+  file.append('4\n');
+  for (const path of [shared, own]) expect(readFileSync(path, 'utf8')).toBe('1\n2\n');
+  disk.free();
+  await file[Symbol.asyncDispose]();
+  expect([readFileSync(own, 'utf8'), file.rest()]).toEqual([`1\n2\n${long}4\n`, '']);
 });
 
 function gathering() {
   const writes: string[] = [];
   const file = withBufferedWrites({
     append: (text) => void writes.push(text),
+    rest: () => '',
     appendAndSync: async (text) => void writes.push(`${text}, synced`),
     [Symbol.asyncDispose]: async () => void writes.push('closed'),
   });
@@ -56,8 +85,9 @@ test('a sync and closing flush the buffer in order', async () => {
   expect(writes).toEqual(['ab, synced', 'c', 'closed']);
 });
 
-test('a full disk is reported on closing', async () => {
-  const file = withBufferedWrites(openAppendedFile('/dev/full', { flags: 'a' }));
+test('a full disk is reported without a sync', async () => {
+  const onFailure = vi.fn();
+  await using file = withBufferedWrites(openAppendedFile('/dev/full', { flags: 'a', onFailure }));
   file.append('a');
-  await expect(file[Symbol.asyncDispose]()).rejects.toThrow('ENOSPC');
+  await expect.poll(() => onFailure).toHaveBeenCalled();
 });

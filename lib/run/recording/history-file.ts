@@ -1,43 +1,49 @@
 import { createReadStream } from 'node:fs';
-import { UsageError } from '../../core/errors/errors.ts';
+import { type HarnessError, UsageError } from '../../core/errors/errors.ts';
 import type { History } from '../../history/events.ts';
 import type { Header } from '../../history/format/header.ts';
 import type { HistoryEvent, Recorder } from '../../history/history.ts';
 import { storedLine } from '../../history/history.ts';
 import { HistoryParser } from '../../history/parse.ts';
-import { openReportFile } from '../store/report-file.ts';
-import { withBufferedWrites } from './appended-file.ts';
+import { appendToReportFile, openReportFile } from '../store/report-file.ts';
+import { type AppendedFile, withBufferedWrites } from './appended-file.ts';
 
 /** A recorder that writes to a file. An event is buffered for at most 100 ms. */
-export interface HistoryFile extends Recorder, AsyncDisposable {}
+export interface HistoryFile extends Recorder, AsyncDisposable, Pick<AppendedFile, 'rest'> {}
 
 /** Events after which the file is synced, because the measures cannot do without them. */
 const synced: ReadonlySet<HistoryEvent['type']> = new Set(['phase', 'injected', 'healed', 'end']);
 
-/** Creates a history file. If the harness is killed, only the last few events are lost. */
-export function createHistoryFile(path: string, header: Header): HistoryFile {
-  const opened = openReportFile(path, { flags: 'wx' });
-  opened.append(lineOf(header));
-  const file = withBufferedWrites(opened);
-  const syncing = new Set<Promise<void>>();
+/**
+ * Creates a history file. If the harness is killed, only the last few events are lost.
+ *
+ * @param onFailure gets the first failure to write an event
+ * @throws HarnessError if the header cannot be written
+ */
+export function createHistoryFile(
+  path: string,
+  header: Header,
+  onFailure: (error: HarnessError) => void = () => {},
+): HistoryFile {
+  const file = withBufferedWrites(openReportFile(path, { flags: 'ax', onFailure }));
+  try {
+    appendToReportFile(path, lineOf(header));
+  } catch (error) {
+    void file[Symbol.asyncDispose]();
+    throw error;
+  }
   let closed = false;
   return {
     record: (event) => {
       // A last log line may still arrive when the run is over and its containers are gone.
       if (closed) return;
       if (!synced.has(event.type)) return file.append(lineOf(event));
-      const sync = file.appendAndSync(lineOf(event));
-      syncing.add(sync);
-      // A failure is thrown when the file is closed.
-      sync.then(
-        () => syncing.delete(sync),
-        () => undefined,
-      );
+      file.appendAndSync(lineOf(event)).catch(() => 'onFailure has got it');
     },
+    rest: file.rest,
     [Symbol.asyncDispose]: async () => {
-      await using _ = file;
       closed = true;
-      await Promise.all(syncing);
+      await file[Symbol.asyncDispose]();
     },
   };
 }
@@ -48,15 +54,19 @@ const lineOf = (line: Header | HistoryEvent): string => `${storedLine(line)}\n`;
 const CHUNK_BYTES = 2 ** 20;
 const LINE_END = 0x0a;
 
-/** Reads a history file in chunks. See `HistoryParser` for damaged files. */
-export async function readHistoryFile(path: string): Promise<History> {
+/**
+ * Reads a history file in chunks. See `HistoryParser` for damaged files.
+ *
+ * @param rest the end of the history, if the file could not take it
+ */
+export async function readHistoryFile(path: string, rest = ''): Promise<History> {
   const parser = new HistoryParser(path);
-  for await (const text of wholeLines(path)) parser.push(text);
+  for await (const text of wholeLines(path, rest)) parser.push(text);
   return parser.finish();
 }
 
 /** Yields chunks that end at a line end. The last chunk ends at the end of the file. */
-async function* wholeLines(path: string): AsyncGenerator<string> {
+async function* wholeLines(path: string, rest: string): AsyncGenerator<string> {
   let begun: Buffer[] = [];
   for await (const chunk of chunksOf(path)) {
     const end = chunk.lastIndexOf(LINE_END);
@@ -67,7 +77,7 @@ async function* wholeLines(path: string): AsyncGenerator<string> {
     yield Buffer.concat([...begun, chunk.subarray(0, end)]).toString('utf8');
     begun = [chunk.subarray(end + 1)];
   }
-  const last = Buffer.concat(begun);
+  const last = Buffer.concat([...begun, Buffer.from(rest.trimEnd())]);
   if (last.length > 0) yield last.toString('utf8');
 }
 

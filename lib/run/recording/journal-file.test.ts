@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { hostname, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { smallDisk } from '../../core/testing/small-disk.ts';
 import { kill } from '../../faults/process/kill.ts';
 import { literalMachine, literalProject } from '../../model/testing/literal-project.ts';
 import { deadJournals, openJournal, removeDeadJournals } from './journal-file.ts';
@@ -64,4 +65,21 @@ test('the journal of a dead attached run is kept, with all faults that it had no
   expect(deadJournals(folder)).toEqual([
     { path: written, lasting, inForce: [{ ...entry, id: 'run_1' }] },
   ]);
+});
+
+test('on a full disk, a fault is refused, and the heal of an earlier one succeeds', async (context) => {
+  const disk = smallDisk(context);
+  {
+    await using journal = await openJournal(disk.path, 'full');
+    await journal.begin(entry);
+    disk.fill();
+    await expect(journal.begin({ ...entry, id: 'x'.repeat(100_000) })).rejects.toMatchObject({
+      message: `cannot write full.jsonl in ${disk.path}: the disk is full (ENOSPC)`,
+      hint: expect.stringContaining('XDG_STATE_HOME'),
+    });
+    await journal.finish(entry.id);
+  }
+  disk.fill();
+  await expect(openJournal(disk.path, 'next')).rejects.toThrow('the disk is full');
+  expect(readdirSync(disk.path)).toEqual(['filler']);
 });

@@ -1,8 +1,9 @@
-import { mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { readdirSync, rmSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import { makeFolder } from '../../core/errors/write-errors.ts';
 import { tryParseJson } from '../../core/text/json.ts';
 import type { Journal, JournalEntry } from '../../model/scenario/journal.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
@@ -24,7 +25,7 @@ export interface Lasting {
 /**
  * Opens a run's journal, a JSON Lines file. It records the owning process, the lasting machines if
  * any, and then each fault before its injection and after its heal. Every line is synced before the
- * run continues.
+ * run continues. If that fails, `begin` rejects, so the fault is not injected. `finish` never rejects.
  *
  * The file is deleted once the run has healed everything. If a heal failed, it stays until
  * `blackstart clean` has dealt with the fault.
@@ -37,35 +38,34 @@ export async function openJournal(
   const path = join(folder, `${run}.jsonl`);
   const file = openFile(folder, path);
   const write = (line: object) => file.appendAndSync(`${JSON.stringify(line)}\n`);
+  const inForce = new Set<string>();
+  await using onFailure = new AsyncDisposableStack();
+  onFailure.defer(async () => {
+    await file[Symbol.asyncDispose]();
+    // A file that stays counts as the journal of a dead process, and the next run removes it.
+    if (inForce.size === 0) await rm(path).catch(() => 'the folder has become read-only');
+  });
   await write({ run, owner: thisProcess() });
   if (lasting !== undefined) await write({ [lasting.platform]: lasting.record });
-  const inForce = new Set<string>();
+  const cleanUp = onFailure.move();
   return {
     begin: async (entry) => {
-      inForce.add(entry.id);
       await write({ begin: entry });
+      inForce.add(entry.id);
     },
     finish: async (id) => {
-      await write({ finish: id });
+      await write({ finish: id }).catch(() => 'a fault may be healed twice');
       inForce.delete(id);
     },
-    [Symbol.asyncDispose]: async () => {
-      await file[Symbol.asyncDispose]();
-      if (inForce.size === 0) rmSync(path);
-    },
+    [Symbol.asyncDispose]: () => cleanUp.disposeAsync(),
   };
 }
 
+const REMEDY = 'set XDG_STATE_HOME to another folder for the journal of faults';
+
 function openFile(folder: string, path: string): AppendedFile {
-  try {
-    mkdirSync(folder, { recursive: true });
-    return openAppendedFile(path, { flags: 'ax', mode: 0o600 });
-  } catch (cause) {
-    throw new UsageError(`journal: expected a folder that can be written, ${messageOf(cause)}`, {
-      hint: 'Set XDG_STATE_HOME to a writable folder. Each fault is recorded there before it is injected.',
-      cause,
-    });
-  }
+  makeFolder(folder, REMEDY);
+  return openAppendedFile(path, { flags: 'ax', mode: 0o600, remedy: REMEDY });
 }
 
 /**

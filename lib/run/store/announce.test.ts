@@ -7,7 +7,7 @@ import { reportOf } from '../../judge/verdict/report.ts';
 import { resultsSchema } from '../../report/results-schema.ts';
 import { runInMemory } from '../../testing/simulated/run-in-memory.ts';
 import { announceRun } from './announce.ts';
-import { type ReportFiles, writeReports } from './write.ts';
+import { type ReportFiles, reportFiles, writeReportFiles } from './write.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
 const folder = mkdtempSync(join(home, 'run-'));
@@ -15,7 +15,8 @@ let files: ReportFiles;
 
 beforeAll(async () => {
   const { history } = await runInMemory();
-  files = writeReports(reportOf(history, measures), folder);
+  writeReportFiles(reportOf(history, measures), folder);
+  files = reportFiles(folder);
 });
 afterAll(() => rmSync(home, { recursive: true }));
 

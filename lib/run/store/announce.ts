@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import type { Progress } from '../../core/async/progress.ts';
 import { messageOf } from '../../core/errors/errors.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
@@ -31,6 +31,7 @@ export function announceRun(
   { folder, files }: Announced,
   { env, progress }: AnnounceOptions,
 ): void {
+  if (!existsSync(files.summary)) return;
   for (const [name, textOf] of [
     [STEP_SUMMARY, () => `${readFileSync(files.summary, 'utf8')}\n`],
     [RUN_LIST, () => `${folder}\n`],

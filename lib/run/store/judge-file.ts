@@ -6,8 +6,9 @@ import { readHistoryFile } from '../recording/history-file.ts';
  * Judges a stored history with the current measures. It needs no containers.
  *
  * @param path a run's `history.jsonl`
+ * @param rest the end of the history, if the file could not take it
  * @throws UsageError if there is no history to read. A damaged one gives an inconclusive report.
  */
-export async function judgeFile(path: string): Promise<Report> {
-  return reportOf(await readHistoryFile(path), measures);
+export async function judgeFile(path: string, rest?: string): Promise<Report> {
+  return reportOf(await readHistoryFile(path, rest), measures);
 }

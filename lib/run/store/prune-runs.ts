@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync, rmSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { monotonicClock } from '../../core/async/clock.ts';
+import { writing } from '../../core/errors/write-errors.ts';
 
 /** Which run folders to keep: the newest so many, or those that started within a time. */
 export type Keep = { readonly newest: number } | { readonly withinMs: number };
@@ -21,6 +22,8 @@ export interface PruneOptions {
   readonly keep: Keep;
   /** `find` removes nothing. */
   readonly mode: 'remove' | 'find';
+  /** If set, no other folder is removed. */
+  readonly only?: ReadonlySet<string> | undefined;
   /** Milliseconds since the Unix epoch. */
   readonly now?: number;
 }
@@ -32,7 +35,7 @@ export interface PruneOptions {
  */
 export function pruneRuns(
   reports: string,
-  { keep, mode, now = monotonicClock.wallTime() }: PruneOptions,
+  { keep, mode, only, now = monotonicClock.wallTime() }: PruneOptions,
 ): Pruning {
   const candidates = readdirSync(reports, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && RUN_FOLDER_NAME.test(entry.name))
@@ -43,9 +46,11 @@ export function pruneRuns(
   const latest = latestOf(reports);
   const old = runs.filter(({ startedAt }, index) => !isKept(keep, index, now - startedAt));
   const removed = old
-    .filter(({ folder }) => folder !== latest)
+    .filter(({ folder }) => folder !== latest && only?.has(folder) !== false)
     .map(({ folder }) => ({ folder, bytes: sizeOf(join(reports, folder)) }));
-  if (mode === 'remove') for (const { folder } of removed) remove(join(reports, folder));
+  if (mode === 'remove')
+    for (const path of removed.map(({ folder }) => join(reports, folder)))
+      writing(path, () => remove(path));
   const undated = candidates.filter(({ startedAt }) => startedAt === undefined);
   return {
     removed,
@@ -57,6 +62,9 @@ export function pruneRuns(
       ...old
         .filter(({ folder }) => folder === latest)
         .map(({ folder }) => ({ folder, why: 'latest points to it' })),
+      ...old
+        .filter(({ folder }) => folder !== latest && only?.has(folder) === false)
+        .map(({ folder }) => ({ folder, why: 'runs.jsonl could not take its results' })),
     ],
   };
 }

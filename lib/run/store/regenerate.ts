@@ -5,8 +5,8 @@ import type { Report } from '../../judge/verdict/report.ts';
 import { pageWithoutHistory } from '../../report/html/index.ts';
 import { judgeFile } from './judge-file.ts';
 import { withLastPass } from './last-pass.ts';
-import { writeReportFile } from './report-file.ts';
-import { writeReportFiles } from './write.ts';
+import { writeResultFile } from './report-file.ts';
+import { reportFiles, writeReportFiles } from './write.ts';
 
 /**
  * The result of regenerating a run's reports. `report` is undefined if the folder has no readable
@@ -29,15 +29,16 @@ export interface RegeneratedReports {
  */
 export async function regenerateReports(folder: string): Promise<RegeneratedReports> {
   const files = filesOf(folder);
+  const { html } = reportFiles(folder);
   try {
     const report = await withLastPass(await judgeFile(join(folder, 'history.jsonl')), folder);
-    return { html: writeReportFiles(report, folder).html, report, because: undefined };
+    writeReportFiles(report, folder);
+    return { html, report, because: undefined };
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     const because = messageOf(error);
-    const html = join(folder, 'report.html');
     const run = basename(resolve(folder));
-    writeReportFile(html, pageWithoutHistory({ run, because, files }));
+    writeResultFile(html, pageWithoutHistory({ run, because, files }));
     return { html, report: undefined, because };
   }
 }

@@ -1,5 +1,7 @@
-import { appendFileSync, mkdirSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
+import type { HarnessError } from '../../core/errors/errors.ts';
+import { storingResult, writing } from '../../core/errors/write-errors.ts';
 import { addSecrets, withoutAnySecret } from '../../core/text/known-secrets.ts';
 import { maskFile } from '../../core/text/mask-file.ts';
 import { secretsIn } from '../../core/text/secrets.ts';
@@ -7,23 +9,31 @@ import { keepUnmasked } from '../../core/user-files/unmasked-copies.ts';
 import {
   type AppendedFile,
   type AppendedFileOptions,
+  appendLines,
   openAppendedFile,
 } from '../recording/appended-file.ts';
 import { replaceFile } from './replace-file.ts';
 
 // Every file in a reports folder is written here, with its secrets masked. lib/tidy.test.ts allows no other way.
+// A write that fails leaves no half-written file or line, and its error names the folder and the cause.
 
 /** Writes a file atomically, and creates its folder. A scenario that loses a secret still runs on this host. */
 export function writeReportFile(path: string, text: string): void {
   const masked = maskFile(path, text).text;
-  mkdirSync(dirname(path), { recursive: true });
-  replaceFile(path, masked);
+  writing(path, () => {
+    mkdirSync(dirname(path), { recursive: true });
+    replaceFile(path, masked);
+  });
   if (masked !== text && extname(path) === '.yaml') keepUnmasked(path, text);
 }
 
+/** Writes a file that shows a result. A failure does not keep the command from printing that result, and is returned. */
+export const writeResultFile = (path: string, text: string): HarnessError | undefined =>
+  storingResult(() => writeReportFile(path, text));
+
 /** Appends whole lines in one write. */
 export const appendToReportFile = (path: string, lines: string): void =>
-  appendFileSync(path, maskFile(path, lines).text);
+  writing(path, () => appendLines(path, maskFile(path, lines).text));
 
 /** Opens a file to which whole lines are appended in the background. */
 export function openReportFile(path: string, options: AppendedFileOptions): AppendedFile {

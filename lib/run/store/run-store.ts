@@ -1,21 +1,12 @@
-import {
-  closeSync,
-  existsSync,
-  fstatSync,
-  openSync,
-  readdirSync,
-  readFileSync,
-  readSync,
-  renameSync,
-  rmSync,
-} from 'node:fs';
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { messageOf } from '../../core/errors/errors.ts';
+import { writing } from '../../core/errors/write-errors.ts';
 import { runsToRead } from '../../report/trend/nights.ts';
 import { parseStoreLine } from '../../report/trend/parse-store.ts';
 import type { StoredRun } from '../../report/trend/stored-run.ts';
 import { appendToReportFile, writeReportFile } from './report-file.ts';
-import { LINE_FEED, openStore, readIndex, removeIndex, type StoreIndex } from './store-index.ts';
+import { openStore, readIndex, removeIndex, type StoreIndex } from './store-index.ts';
 
 /**
  * The file in a reports folder that has the results of all its runs, one line each. The run folders
@@ -62,7 +53,7 @@ export function rebuildStore(reports: string): Store {
   const old = gone.length === 0 ? undefined : cleanUp.use(openStore(path));
   for (const place of gone) appendToReportFile(made, `${old?.read(place).toString().trimEnd()}\n`);
   const { added, unreadable } = addFolders(reports, { known: new Set(), to: made });
-  renameSync(made, path);
+  writing(path, () => renameSync(made, path));
   removeIndex(path);
   return { ...withRuns(path, readIndex(path)), added, damage: unreadable };
 }
@@ -120,25 +111,5 @@ function lineOf(folder: string): string {
   return JSON.stringify({ folder: basename(folder), results });
 }
 
-/**
- * Appends a line in one write, so that two runs that end at once do not interleave. A line that a
- * crash truncated is terminated first, so that it does not corrupt the new one.
- *
- * There is no fsync, because a lost line is rebuilt from the run's folder.
- */
-function append(path: string, line: string): void {
-  appendToReportFile(path, `${endsMidLine(path) ? '\n' : ''}${line}\n`);
-}
-
-/** Whether a file ends in the middle of a line. */
-function endsMidLine(path: string): boolean {
-  if (!existsSync(path)) return false;
-  const file = openSync(path, 'r');
-  try {
-    const last = Buffer.alloc(1);
-    const { size } = fstatSync(file);
-    return readSync(file, last, 0, 1, Math.max(0, size - 1)) === 1 && last[0] !== LINE_FEED;
-  } finally {
-    closeSync(file);
-  }
-}
+/** There is no fsync, because a lost line is rebuilt from the run's folder. */
+const append = (path: string, line: string): void => appendToReportFile(path, `${line}\n`);

@@ -1,4 +1,5 @@
 import { closeSync, existsSync, openSync, readFileSync, readSync, rmSync } from 'node:fs';
+import { writeErrorOf, writing } from '../../core/errors/write-errors.ts';
 import { entryOf, type RunEntry } from '../../report/trend/nights.ts';
 import { parseStoreLine } from '../../report/trend/parse-store.ts';
 import { appendToReportFile } from './report-file.ts';
@@ -34,7 +35,8 @@ type Row =
 
 const indexPath = (store: string): string => store.replace(/\.jsonl$/, '.index');
 
-export const removeIndex = (store: string): void => rmSync(indexPath(store), { force: true });
+export const removeIndex = (store: string): void =>
+  writing(indexPath(store), () => rmSync(indexPath(store), { force: true }));
 
 /**
  * Lists the runs of a store without reading it, because a year of large nightly runs is several gigabytes. The index
@@ -58,7 +60,8 @@ export function readIndex(store: string): StoreIndex {
     // Another process may still be writing a line without its end.
     if (bytes.at(-1) === LINE_FEED) text += `${JSON.stringify(row)},\n`;
   }
-  if (text !== '') appendToReportFile(indexPath(store), text);
+  // A folder that is full or read-only can be read without this cache.
+  if (text !== '') writeErrorOf(() => appendToReportFile(indexPath(store), text));
   return indexOf(rows);
 }
 
@@ -111,7 +114,7 @@ function indexOf(rows: readonly Row[]): StoreIndex {
   return { entries, damage };
 }
 
-export const LINE_FEED = 10;
+const LINE_FEED = 10;
 const CHUNK_BYTES = 2 ** 22;
 
 export interface StoreFile extends Disposable {

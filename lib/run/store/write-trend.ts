@@ -15,11 +15,15 @@ export interface WrittenTrend {
 }
 
 /** Writes the trend page for all runs in a reports folder, atomically. */
-export function writeTrend(reports: string, { runs, entries, damage }: Store): WrittenTrend {
+export function writeTrend(
+  reports: string,
+  { runs, entries, damage }: Store,
+  write: (path: string, text: string) => void = writeReportFile,
+): WrittenTrend {
   const trend = trendOf(runs, entries);
   const html = join(reports, 'index.html');
   const hasPage = (folder: string) => existsSync(join(reports, folder, 'report.html'));
-  writeReportFile(html, trendPage(trend, { damage, hasPage }));
+  write(html, trendPage(trend, { damage, hasPage }));
   return { trend, html };
 }
 

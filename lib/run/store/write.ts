@@ -1,12 +1,14 @@
-import { existsSync, lstatSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+import { existsSync, lstatSync, renameSync, rmSync, symlinkSync, unlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import type { HarnessError } from '../../core/errors/errors.ts';
+import { writing } from '../../core/errors/write-errors.ts';
 import type { Report } from '../../judge/verdict/report.ts';
 import { htmlReport } from '../../report/html/index.ts';
 import { jsonReport } from '../../report/json.ts';
 import { junitReport } from '../../report/junit.ts';
 import { openMetricsReport } from '../../report/metrics/openmetrics.ts';
 import { markdownReport } from '../../report/run/document.ts';
-import { writeReportFile } from './report-file.ts';
+import { writeResultFile } from './report-file.ts';
 
 export interface ReportFiles {
   readonly html: string;
@@ -16,23 +18,20 @@ export interface ReportFiles {
   readonly metrics: string;
 }
 
-/** Writes a run's reports into its folder, and points reports/latest to it. */
-export function writeReports(report: Report, folder: string): ReportFiles {
-  const files = writeReportFiles(report, folder);
-  pointLatestTo(folder);
-  return files;
-}
+/** The paths of the reports in a run's folder. */
+export const reportFiles = (folder: string): ReportFiles => ({
+  html: join(folder, names.html),
+  json: join(folder, names.json),
+  junit: join(folder, names.junit),
+  summary: join(folder, names.summary),
+  metrics: join(folder, names.metrics),
+});
 
-/** Writes a run's reports into its folder, replacing existing ones. */
-export function writeReportFiles(report: Report, folder: string): ReportFiles {
-  const texts = reportTexts(report);
-  const written = Object.entries(names).map(([kind, name]) => {
-    const path = join(folder, name);
-    writeReportFile(path, texts[name] ?? '');
-    return [kind, path];
-  });
-  return Object.fromEntries(written);
-}
+/** Writes as many of a run's reports as its folder takes, replacing existing ones. Returns the first failure. */
+export const writeReportFiles = (report: Report, folder: string): HarnessError | undefined =>
+  Object.entries(reportTexts(report))
+    .map(([name, text]) => writeResultFile(join(folder, name), text))
+    .find((error) => error !== undefined);
 
 const names = {
   html: 'report.html',
@@ -51,12 +50,21 @@ export const reportTexts = (report: Report): Readonly<Record<string, string>> =>
   [names.metrics]: openMetricsReport(report),
 });
 
-/** Replaces the link atomically, because two runs may end at the same time. */
-function pointLatestTo(folder: string): void {
+/** Points reports/latest to a run's folder. It replaces the link atomically, because two runs may end at the same time. */
+export function pointLatestTo(folder: string): void {
   const [made, latest] = [`${folder}.latest`, join(dirname(folder), 'latest')];
-  // A CI's artifact has a copy of the run in place of the link.
-  if (existsSync(join(latest, names.json)) && lstatSync(latest).isDirectory())
-    rmSync(latest, { recursive: true, force: true });
-  symlinkSync(basename(folder), made);
-  renameSync(made, latest);
+  writing(latest, () => {
+    // A CI's artifact has a copy of the run in place of the link.
+    if (existsSync(join(latest, names.json)) && lstatSync(latest).isDirectory())
+      rmSync(latest, { recursive: true, force: true });
+    try {
+      symlinkSync(basename(folder), made);
+      renameSync(made, latest);
+    } catch (error) {
+      // The old link would show the verdict of an earlier run as that of this one.
+      for (const path of [made, latest])
+        if (lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) unlinkSync(path);
+      throw error;
+    }
+  });
 }

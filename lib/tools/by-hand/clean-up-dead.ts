@@ -57,5 +57,5 @@ async function reportOfDead(
   if (folder === undefined || !existsSync(join(folder, 'history.jsonl'))) return undefined;
   // Imported lazily: it is rarely needed, and is half of the code that `clean` would load.
   const { reportRun } = await import('../../run/report-run.ts');
-  return reportRun(folder, surroundings);
+  return reportRun({ folder }, surroundings);
 }

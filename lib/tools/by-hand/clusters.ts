@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:f
 import { join } from 'node:path';
 import { z } from 'zod';
 import { codeOf, HarnessError, messageOf, UsageError } from '../../core/errors/errors.ts';
+import { writing } from '../../core/errors/write-errors.ts';
 import { printedErrorIn } from '../../core/text/describe-error.ts';
 import { attachedProjectSchema } from '../../model/cluster/attached-project.ts';
 import type { Environment } from '../../platforms/docker/api/endpoint.ts';
@@ -37,8 +38,18 @@ const daemonSchema = z.object({
   folder: z.string().optional(),
 });
 
+/** What a run could not write. See `Unwritten`. */
+export const unwrittenSchema = z.object({
+  error: z.object({ code: z.string(), message: z.string(), hint: z.string() }),
+  rest: z.string(),
+});
+
 /** Why a run ended while no command was waiting for it. */
-const endedSchema = z.object({ message: z.string(), hint: z.string() });
+const endedSchema = z.object({
+  message: z.string(),
+  hint: z.string(),
+  unwritten: unwrittenSchema.optional(),
+});
 
 export type ClusterSpec = z.infer<typeof clusterSpecSchema>;
 export type Daemon = z.infer<typeof daemonSchema>;
@@ -116,7 +127,7 @@ export function reserveName(
     });
   }
   const spec: ClusterSpec = { ...asked, protocol: PROTOCOL, owner: thisProcess() };
-  replaceFile(join(place, SPEC_FILE), JSON.stringify(spec));
+  writeState(join(place, SPEC_FILE), spec);
   return place;
 }
 
@@ -133,11 +144,18 @@ function nameTakenError(name: string, cluster: Cluster | undefined): UsageError 
 
 /** Stores the daemon's process and its run. */
 export const writeDaemon = (place: string, daemon: Daemon): void =>
-  replaceFile(join(place, DAEMON), JSON.stringify(daemon));
+  writeState(join(place, DAEMON), daemon);
 
 /** Stores why the run ended, for the next command to report. */
 export const writeEnded = (place: string, ended: Ended): void =>
-  replaceFile(join(place, ENDED), JSON.stringify(ended));
+  writeState(join(place, ENDED), ended);
+
+const writeState = (path: string, value: object): void =>
+  writing(
+    path,
+    () => replaceFile(path, JSON.stringify(value)),
+    'set XDG_STATE_HOME to another folder',
+  );
 
 /** Deletes a cluster's state folder, which frees its name. */
 export const removeClusterState = (place: string): void =>

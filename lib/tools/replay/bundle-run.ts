@@ -1,9 +1,11 @@
-import { createWriteStream, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, extname, join, relative } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
 import { pack } from 'tar-stream';
-import { messageOf, UsageError } from '../../core/errors/errors.ts';
+import { UsageError } from '../../core/errors/errors.ts';
+import { writingChosen } from '../../core/errors/write-errors.ts';
 import { maskFile, maskPackets } from '../../core/text/mask-file.ts';
 import type { History } from '../../history/events.ts';
 import type { Header } from '../../history/format/header.ts';
@@ -14,6 +16,7 @@ import { imageName } from '../../model/cluster/image-name.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { plannedServices } from '../../run/preflight/planned-services.ts';
 import { readHistoryFile } from '../../run/recording/history-file.ts';
+import { replaceFile } from '../../run/store/replace-file.ts';
 import { reportTexts } from '../../run/store/write.ts';
 import { currentSetUp, fullScenario } from './current-set-up.ts';
 import { readStoredRun } from './stored-run.ts';
@@ -33,7 +36,8 @@ export interface Bundle {
  * Packs a run into one archive for sharing: history, logs, configuration, versions, captures and
  * reports. Secrets that are recognised by name or format are masked.
  *
- * @throws UsageError if the history can't be read, or the archive can't be written
+ * @throws UsageError if the history can't be read, or the path is wrong
+ * @throws HarnessError if the archive can't be written
  */
 export async function bundleRun(folder: string, path: string): Promise<Bundle> {
   const { header } = await readHistoryFile(join(folder, 'history.jsonl'));
@@ -50,22 +54,15 @@ export async function bundleRun(folder: string, path: string): Promise<Bundle> {
     { name: 'bundle.json', contents: Buffer.from(`${JSON.stringify(about, null, 2)}\n`) },
     ...entries,
   ];
-  try {
-    await writeTarFile(
-      path,
-      files.map((entry) => ({ ...entry, name: `${name}/${entry.name}` })),
-      { mtime: new Date(header.startedAt) },
-    );
-  } catch (cause) {
-    throw new UsageError(`${path}: expected a file that can be written, ${messageOf(cause)}`, {
-      hint: 'Choose another path with --output.',
-      cause,
-    });
-  }
+  const archive = await archiveOf(
+    files.map((entry) => ({ ...entry, name: `${name}/${entry.name}` })),
+    { mtime: new Date(header.startedAt) },
+  );
+  writingChosen(path, () => replaceFile(path, archive), 'choose another path with --output');
   return {
     run: header.run,
     path,
-    bytes: statSync(path).size,
+    bytes: archive.length,
     files: files.map((entry) => entry.name),
     masked,
     captures,
@@ -232,18 +229,14 @@ interface TarEntry {
   readonly contents: Buffer;
 }
 
-/**
- * Writes a .tar.gz from memory, so that only masked content reaches the disk. The same entries and
- * time give the same bytes.
- */
-async function writeTarFile(
-  path: string,
+/** A .tar.gz in memory. The same entries and time give the same bytes. */
+function archiveOf(
   entries: readonly TarEntry[],
   { mtime }: { readonly mtime: Date },
-): Promise<void> {
+): Promise<Buffer> {
   const archive = pack();
-  const written = pipeline(archive, createGzip(), createWriteStream(path));
+  const packed = pipeline(archive, createGzip(), buffer);
   for (const { name, contents } of entries) archive.entry({ name, mtime, mode: 0o644 }, contents);
   archive.finalize();
-  await written;
+  return packed;
 }

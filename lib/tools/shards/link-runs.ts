@@ -8,6 +8,7 @@ import {
   rmSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { storingResult, writing } from '../../core/errors/write-errors.ts';
 
 /**
  * Puts the folders of runs into another folder, and leaves the originals as they are. Files are hard links if both
@@ -19,10 +20,16 @@ export function linkRuns(runs: readonly string[], into: string): void {
     if (existsSync(target)) continue;
     // A half-copied folder must not look like a run.
     const partial = join(into, '.partial', basename(run));
-    rmSync(partial, { recursive: true, force: true });
-    linkFolder(run, partial);
-    renameSync(partial, target);
-    rmSync(dirname(partial), { recursive: true });
+    const link = (): void => {
+      rmSync(partial, { recursive: true, force: true });
+      try {
+        linkFolder(run, partial);
+        renameSync(partial, target);
+      } finally {
+        rmSync(dirname(partial), { recursive: true, force: true });
+      }
+    };
+    if (storingResult(() => writing(target, link)) !== undefined) return;
   }
 }
 

@@ -3,12 +3,12 @@ import { hostname } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { monotonicClock } from '../../core/async/clock.ts';
+import { makeFolder, storingResult } from '../../core/errors/write-errors.ts';
 import { exitCodes, type VerdictKind } from '../../judge/verdict/verdict.ts';
 import { PRODUCT_VERSION } from '../../model/cluster/versions.ts';
 import type { Shard } from '../../model/scenario/shard.ts';
 import { ownerState, thisProcess } from '../../platforms/docker/api/owner.ts';
 import type { Results as RunResults } from '../../report/results-schema.ts';
-import { makeFolder } from '../../run/record-run.ts';
 import { newRunId } from '../../run/run-id.ts';
 import type { Job } from './job.ts';
 import {
@@ -80,17 +80,18 @@ export function openShard<Results>(options: OpenShardOptions): OpenShard<Results
     folder,
     host,
     earlier: before?.results as Results | undefined,
-    save: (results) => write(results),
+    save: (results) => void storingResult(() => write(results)),
     finish: (verdict, results) => {
-      write(results, verdict);
+      const error = storingResult(() => write(results, verdict));
       say(`shard ${shard.index} of ${shard.count}: ${verdict}. This is only its share of the job.`);
-      say(
-        `  folder: ${shown}\n  next: blackstart merge <the folders of all ${shard.count} shards>`,
-      );
+      if (error === undefined)
+        say(
+          `  folder: ${shown}\n  next: blackstart merge <the folders of all ${shard.count} shards>`,
+        );
       return exitCodes[verdict];
     },
     [Symbol.dispose]: () => {
-      if (written.verdict === undefined) write(written.results, 'error');
+      if (written.verdict === undefined) storingResult(() => write(written.results, 'error'));
     },
   };
 }

@@ -19,5 +19,5 @@ export async function readGate(
   const gate = gateNames.fromStored(stored);
   const runs = new Set([...gate.runs, ...gate.doneAgain].flatMap((run) => run.folder ?? []));
   const paths = [...runs].map((run) => join(folder, 'runs', basename(run), 'history.jsonl'));
-  return { gate, histories: await Promise.all(paths.map(readHistoryFile)) };
+  return { gate, histories: await Promise.all(paths.map((path) => readHistoryFile(path))) };
 }

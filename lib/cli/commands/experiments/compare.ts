@@ -1,5 +1,4 @@
 import { availableParallelism } from 'node:os';
-import { relative } from 'node:path';
 import { Command } from 'commander';
 import { exitCodes } from '../../../judge/verdict/verdict.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
@@ -25,6 +24,7 @@ import { openShard } from '../../../tools/shards/open-shard.ts';
 import { atLeastOne } from '../../options/numbers.ts';
 import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
 import { showInterruptible } from '../../terminal/activity.ts';
+import { printPage } from '../../terminal/print-page.ts';
 
 interface CompareFlags extends ShardFlags {
   readonly only: readonly string[];
@@ -81,11 +81,8 @@ export function compareCommand(exit: (code: number) => void): Command {
       });
       const verdict = verdictOf(results);
       const { json, page } = writeComparison(results, { folder, verdict });
-      console.log(
-        flags.json
-          ? json
-          : `${comparisonConsole(results)}\n  page: ${relative(process.cwd(), page)}`,
-      );
+      console.log(flags.json ? json : comparisonConsole(results));
+      if (!flags.json) printPage('page', page);
       exit(exitCodes[verdict]);
     });
   return withShardOptions(command);

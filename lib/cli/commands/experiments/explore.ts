@@ -8,13 +8,13 @@ import {
 } from '../../../clusters/config-files/with-config.ts';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { makeFolder } from '../../../core/errors/write-errors.ts';
 import type { SurvivalPromise } from '../../../model/product/survival-promise.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { isInShard, type Shard } from '../../../model/scenario/shard.ts';
-import { makeFolder } from '../../../run/record-run.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import { inSeries, makeSeriesFolder, runMany } from '../../../run/run-many.ts';
-import { writeReportFile } from '../../../run/store/report-file.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
 import { type ExploreOptions, explore } from '../../../tools/search/explore.ts';
 import { withUnpromisedMoves } from '../../../tools/search/moves.ts';
 import {
@@ -82,7 +82,7 @@ export function exploreCommand(exit: (code: number) => void): Command {
         folder: makeSeriesFolder('explore', flags.reports),
       });
       const json = JSON.stringify(exploreJson(report), null, 2);
-      writeReportFile(join(report.folder, 'explore.json'), `${json}\n`);
+      writeResultFile(join(report.folder, 'explore.json'), `${json}\n`);
       console.log(flags.json === true ? json : exploreReport(report));
       exit(exploreExitCode(report));
     });

@@ -2,7 +2,7 @@ import { join, relative } from 'node:path';
 import { Command } from 'commander';
 import { exitCodes } from '../../../judge/verdict/verdict.ts';
 import { runScenario } from '../../../run/run-scenario.ts';
-import { writeReportFile } from '../../../run/store/report-file.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
 import { compareRuns } from '../../../tools/replay/compare-runs.ts';
 import { currentSetUp, fullScenario } from '../../../tools/replay/current-set-up.ts';
 import { differencesOf } from '../../../tools/replay/differences.ts';
@@ -106,7 +106,7 @@ async function replay(
     differences: differencesOf(stored.report.history.header, header),
     comparison: compareRuns(stored.report, report),
   };
-  writeReportFile(
+  writeResultFile(
     join(folder, 'replay.json'),
     `${JSON.stringify(replayJson(compared), null, 2)}\n`,
   );

@@ -5,7 +5,7 @@ import { UsageError } from '../../../core/errors/errors.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import { inSeries, makeSeriesFolder, runMany } from '../../../run/run-many.ts';
 import { saveScenario } from '../../../run/selection/save.ts';
-import { writeReportFile } from '../../../run/store/report-file.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { headerOf } from '../../../scenario/header.ts';
 import { findRun } from '../../../tools/replay/find-run.ts';
@@ -58,7 +58,7 @@ export function shrinkCommand(exit: (code: number) => void): Command {
     .action(async (wanted: string, flags: ShrinkFlags) => {
       const report = await shrunk(await subjectOf(wanted, flags), flags);
       const json = JSON.stringify(shrinkJson(report), null, 2);
-      writeReportFile(join(report.folder, 'shrink.json'), `${json}\n`);
+      writeResultFile(join(report.folder, 'shrink.json'), `${json}\n`);
       console.log(flags.json === true ? json : shrinkReport(report));
       exit(report.outcome === 'shrunk' ? 0 : 2);
     });

@@ -1,4 +1,4 @@
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { Command, Option } from 'commander';
 import { assertConfigurable } from '../../../clusters/config-files/with-config.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
@@ -6,7 +6,7 @@ import { exitCodes } from '../../../judge/verdict/verdict.ts';
 import { newSeed } from '../../../run/run-id.ts';
 import { makeSeriesFolder } from '../../../run/run-many.ts';
 import { namedScenarios } from '../../../run/selection/from-arguments.ts';
-import { writeReportFile } from '../../../run/store/report-file.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
 import { fullScenario } from '../../../tools/replay/current-set-up.ts';
 import type { RunArguments } from '../../../tools/replay/stored-run.ts';
 import { planSweep, type SweepOptions, type SweepPlan } from '../../../tools/sweep/plan.ts';
@@ -17,6 +17,7 @@ import { runSweep } from '../../../tools/sweep/run.ts';
 import { configOption, profileOption } from '../../options/config.ts';
 import { atLeastOne, timeSpan, wholeNumber } from '../../options/numbers.ts';
 import { showInterruptible } from '../../terminal/activity.ts';
+import { printPage } from '../../terminal/print-page.ts';
 
 interface SweepFlags extends Omit<SweepOptions, 'seed'>, Omit<RunArguments, 'scenario'> {
   readonly seed?: number;
@@ -70,11 +71,10 @@ export function sweepCommand(exit: (code: number) => void): Command {
       const folder = makeSeriesFolder('sweep', flags.reports);
       const report = await runAndReport(plan, folder, flags);
       const [json, page] = [JSON.stringify(sweepJson(report), null, 2), join(folder, 'sweep.html')];
-      writeReportFile(join(folder, 'sweep.json'), `${json}\n`);
-      writeReportFile(page, sweepHtml(report, folder));
-      console.log(
-        flags.json ? json : `${sweepConsole(report)}\n  page: ${relative(process.cwd(), page)}`,
-      );
+      writeResultFile(join(folder, 'sweep.json'), `${json}\n`);
+      writeResultFile(page, sweepHtml(report, folder));
+      console.log(flags.json ? json : sweepConsole(report));
+      if (!flags.json) printPage('page', page);
       exit(exitCodes[report.verdict]);
     });
 }

@@ -18,7 +18,7 @@ import type { Outcome } from '../../../gate/verdict/outcome.ts';
 import { formatSubject } from '../../../judge/verdict/format-subject.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { configurationOf } from '../../../run/recording/configuration.ts';
-import { writeConfigFolder, writeReportFile } from '../../../run/store/report-file.ts';
+import { writeConfigFolder, writeResultFile } from '../../../run/store/report-file.ts';
 import { advise } from '../../../tools/advice/advise.ts';
 import { inconclusiveReasonOf, measuredOutages } from '../../../tools/advice/outages.ts';
 import { adviceConsole, adviceHtml } from '../../../tools/advice/report/document.ts';
@@ -32,6 +32,7 @@ import { fullScenario } from '../../../tools/replay/current-set-up.ts';
 import { findRun } from '../../../tools/replay/find-run.ts';
 import { readStoredRun, type StoredRun } from '../../../tools/replay/stored-run.ts';
 import { atLeastOne } from '../../options/numbers.ts';
+import { printPage } from '../../terminal/print-page.ts';
 import { withProgress } from './gate-output.ts';
 
 interface AdviseFlags {
@@ -75,9 +76,10 @@ export function adviseCommand(): Command {
         advice,
       };
       const page = join(stored.folder, 'advice.html');
-      writeReportFile(page, adviceHtml(report, stored.folder));
-      if (flags.json === true) console.log(JSON.stringify(adviceJson(report), null, 2));
-      else console.log(`${adviceConsole(report)}\n\n  page: ${relative(process.cwd(), page)}`);
+      writeResultFile(page, adviceHtml(report, stored.folder));
+      if (flags.json === true) return console.log(JSON.stringify(adviceJson(report), null, 2));
+      console.log(`${adviceConsole(report)}\n`);
+      printPage('page', page);
     });
 }
 

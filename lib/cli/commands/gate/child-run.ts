@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { Command } from 'commander';
 import { UsageError } from '../../../core/errors/errors.ts';
+import { takeWriteError } from '../../../core/errors/write-errors.ts';
 import { describeError } from '../../../core/text/describe-error.ts';
 import { executeRun } from '../../../gate/run/execute-run.ts';
 import type { RunControl, RunMessage, RunNext, RunStart } from '../../../gate/run/run-control.ts';
@@ -28,7 +29,10 @@ export function childRunCommand(): Command {
         ? executeRun(request, parentAsControl(request, signal), signal)
         : recordForParent(request, (update) => void sendToParent(update), signal);
     await work.then(
-      (result) => send({ type: 'ended', result }),
+      (result) => {
+        const error = takeWriteError();
+        return send({ type: 'ended', result, writeError: error && describeError(error) });
+      },
       (error: unknown) => send({ type: 'failed', ...describeError(error) }),
     );
     process.off('disconnect', stopWithParent);

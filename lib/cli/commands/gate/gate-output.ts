@@ -1,4 +1,4 @@
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { HarnessError } from '../../../core/errors/errors.ts';
 import {
   type CompareOptions,
@@ -34,6 +34,7 @@ import type { ShardFlags } from '../../options/shards.ts';
 import { choicesOf } from '../../options/versions.ts';
 import { showActivity } from '../../terminal/activity.ts';
 import { useColour } from '../../terminal/detect.ts';
+import { printPage } from '../../terminal/print-page.ts';
 
 export interface GateFlags extends ShardFlags {
   readonly baseline?: string;
@@ -111,7 +112,7 @@ function writeWithoutRuns(
   const files = writeFilesVerdict(reported, folder);
   const env = { [STEP_SUMMARY]: process.env[STEP_SUMMARY] };
   announceRun({ folder, files }, { env, progress: console.error });
-  if (format === 'console') console.log(`  report: ${relative(process.cwd(), files.html)}`);
+  if (format === 'console') printPage('report', files.html);
 }
 
 export const formats: Readonly<Record<Format, (report: GateReport) => string>> = {
@@ -186,6 +187,6 @@ export async function runToVerdict(prepared: PreparedGate, flags: CandidateFlags
   );
   if (flags.collect === undefined) console.log(formats[format](report));
   else flags.collect(report);
-  if (format === 'console') console.log(`  report: ${relative(process.cwd(), files.html)}`);
+  if (format === 'console') printPage('report', files.html);
   return gateExitCodes[report.judgement.kind];
 }

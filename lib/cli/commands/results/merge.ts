@@ -1,11 +1,13 @@
-import { readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { Command } from 'commander';
 import { exitCodes } from '../../../judge/verdict/verdict.ts';
 import { toConsole } from '../../../report/document/console.ts';
+import { toHtml } from '../../../report/document/html.ts';
+import { toMarkdown } from '../../../report/document/markdown.ts';
 import { announceRun, STEP_SUMMARY } from '../../../run/store/announce.ts';
 import { type Merged, mergeShards } from '../../../tools/shards/merge/merge.ts';
-import { mergeDocument } from '../../../tools/shards/merge/report.ts';
+import { mergeDocument, mergeJson } from '../../../tools/shards/merge/report.ts';
 
 export interface MergeFlags {
   readonly reports: string;
@@ -47,11 +49,12 @@ export function printMerged(
     { folder, files },
     { env: { [STEP_SUMMARY]: process.env[STEP_SUMMARY] }, progress: console.error },
   );
-  const file = { json: files.json, markdown: files.summary, html: files.html }[format];
-  console.log(
-    file === undefined
-      ? toConsole(mergeDocument(report, relative(process.cwd(), files.html)).content)
-      : readFileSync(file, 'utf8').trimEnd(),
-  );
+  const page = existsSync(files.html) ? relative(process.cwd(), files.html) : undefined;
+  const formats: Readonly<Record<string, () => string>> = {
+    json: () => JSON.stringify(mergeJson(report), null, 2),
+    markdown: () => toMarkdown(mergeDocument(report)).trimEnd(),
+    html: () => toHtml(mergeDocument(report)).trimEnd(),
+  };
+  console.log(formats[format]?.() ?? toConsole(mergeDocument(report, page).content));
   return exitCodes[report.verdict];
 }

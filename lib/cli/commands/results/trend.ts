@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
-import { relative } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
-import { messageOf, UsageError } from '../../../core/errors/errors.ts';
+import { UsageError } from '../../../core/errors/errors.ts';
+import { writeErrorOf } from '../../../core/errors/write-errors.ts';
 import { sum } from '../../../core/lists.ts';
 import { shortList } from '../../../core/text/wording.ts';
 import { exitCodes } from '../../../judge/verdict/verdict.ts';
@@ -10,8 +10,11 @@ import { checkTrend, type TrendCheck } from '../../../report/trend/check.ts';
 import { trendReport } from '../../../report/trend/console.ts';
 import { trendJson } from '../../../report/trend/json.ts';
 import { type Keep, type Pruning, pruneRuns } from '../../../run/store/prune-runs.ts';
-import { readStore, rebuildStore, type Store } from '../../../run/store/run-store.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
+import { readStore, rebuildStore, type Store, storePath } from '../../../run/store/run-store.ts';
+import { readIndex } from '../../../run/store/store-index.ts';
 import { writeTrend } from '../../../run/store/write-trend.ts';
+import { printPage } from '../../terminal/print-page.ts';
 
 interface TrendFlags {
   readonly reports: string;
@@ -37,12 +40,11 @@ export function trendCommand(exit: (code: number) => void): Command {
     .option('--json', 'print the summary as JSON')
     .addHelpText('after', EXAMPLES)
     .action((flags: TrendFlags) => {
-      const { reports, keep, json } = flags;
+      const { reports, json } = flags;
       assertValidFlags(flags);
-      const store = storeOf(flags);
       const mode = flags.dryRun === true ? 'find' : 'remove';
-      const pruning = keep === undefined ? undefined : pruneRuns(reports, { keep, mode });
-      const { trend, html } = writing(reports, () => writeTrend(reports, store));
+      const { store, pruning } = readAndPrune(flags, mode);
+      const { trend, html } = writeTrend(reports, store, writeResultFile);
       const check = flags.check === true ? checkTrend(trend) : undefined;
       exit(exitCodes[check?.verdict ?? 'pass']);
       if (json === true) {
@@ -59,7 +61,7 @@ export function trendCommand(exit: (code: number) => void): Command {
       for (const damage of store.damage) console.log(`not read: ${damage}`);
       if (pruning !== undefined) printPruning(pruning, mode);
       console.log(trendReport(trend));
-      console.log(`  page: ${relative(process.cwd(), html) || html}`);
+      printPage('page', html);
       if (store.damage.length > 0) console.log('  next: blackstart trend --rebuild');
       if (check !== undefined) printCheck(check);
     });
@@ -91,27 +93,29 @@ function assertValidFlags({ reports, keep, dryRun }: TrendFlags): void {
   );
 }
 
+/** On a full disk, the store cannot take the runs that it lacks. Removing those that it has may make room for them. */
+function readAndPrune(
+  flags: TrendFlags,
+  mode: 'remove' | 'find',
+): { readonly store: Store; readonly pruning: Pruning | undefined } {
+  const { reports, keep } = flags;
+  if (keep === undefined) return { store: storeOf(flags), pruning: undefined };
+  let store: Store | undefined;
+  const error = writeErrorOf(() => {
+    store = storeOf(flags);
+  });
+  const only = error && new Set(readIndex(storePath(reports)).entries.map(({ folder }) => folder));
+  const pruning = pruneRuns(reports, { keep, mode, only });
+  return { store: store ?? storeOf(flags), pruning };
+}
+
 function storeOf({ reports, rebuild }: TrendFlags): Store {
-  const store = writing(reports, () =>
-    rebuild === true ? rebuildStore(reports) : readStore(reports),
-  );
+  const store = rebuild === true ? rebuildStore(reports) : readStore(reports);
   if (store.runs.length > 0) return store;
   const why = store.damage.length > 0 ? `: ${store.damage.join('; ')}` : '';
   throw new UsageError(`--reports: expected a folder with runs, found none in ${reports}${why}`, {
     hint: 'Run a scenario first (blackstart run galera-kill), or name another folder.',
   });
-}
-
-/** Runs a write to the reports folder, and turns its failure into a usage error. */
-function writing<T>(reports: string, write: () => T): T {
-  try {
-    return write();
-  } catch (cause) {
-    throw new UsageError(`--reports: expected a folder that can be written, ${messageOf(cause)}`, {
-      hint: `Check the permissions and the free space of ${reports}.`,
-      cause,
-    });
-  }
 }
 
 function printCheck({ verdict, worse, unknown, failing }: TrendCheck): void {

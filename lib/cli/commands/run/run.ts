@@ -39,6 +39,7 @@ import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
 import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
 import { choicesOf, withVersionOptions } from '../../options/versions.ts';
 import { useColour } from '../../terminal/detect.ts';
+import { printPage } from '../../terminal/print-page.ts';
 import { askExplicitly } from '../../terminal/prompt.ts';
 import { showGroup } from '../../terminal/show-group.ts';
 import { type ShownTrial, showTrial } from '../../terminal/show-trial.ts';
@@ -276,7 +277,7 @@ Examples:
 function print({ report, folder, files }: RunResult, { keep, verbose }: RunFlags): void {
   const here = (path: string) => relative(process.cwd(), path) || path;
   console.log(consoleReport(report, { colour: useColour(process.stdout), verbose }));
-  console.log(`  report: ${here(files.html)}`);
+  printPage('report', files.html);
   if (verbose) console.log(`  history and logs: ${here(folder)}`);
   if (keep === true)
     console.log('  kept: the containers are still there; remove them with `blackstart clean`');

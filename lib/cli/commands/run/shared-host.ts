@@ -9,7 +9,7 @@ import { busyHostIn } from '../../../judge/verdict/host-overload.ts';
 import type { Report } from '../../../judge/verdict/report.ts';
 import type { RecordRequest, RecordUpdate } from '../../../run/own-process.ts';
 import { prepareRun } from '../../../run/prepare-run.ts';
-import { recordRun } from '../../../run/record-run.ts';
+import { type RecordedRun, recordRun } from '../../../run/record-run.ts';
 import { watchCapacity } from '../../../run/recording/watch-capacity.ts';
 import { namedScenarios } from '../../../run/selection/from-arguments.ts';
 
@@ -18,7 +18,7 @@ export async function recordForParent(
   { scenario: named, ...request }: RecordRequest,
   send: (update: RecordUpdate) => void,
   signal: AbortSignal,
-): Promise<string> {
+): Promise<RecordedRun> {
   const [scenario] = await namedScenarios([named], request.suites);
   if (scenario === undefined) throw new RangeError(`${named} is not a scenario`);
   using repeated = withWaits(monotonicClock, (activity, detail) =>

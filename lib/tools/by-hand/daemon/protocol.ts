@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { stepResultSchema } from '../../../history/step-result.ts';
+import { unwrittenSchema } from '../clusters.ts';
 
 /** The requests that the daemon accepts. Each connection carries one request, as a line of JSON. */
 export const requestSchema = z.discriminatedUnion('order', [
@@ -51,7 +52,7 @@ export const responseSchemas = {
   heal: z.array(faultStatus),
   'load-start': z.array(z.string()),
   'load-stop': z.array(z.string()),
-  down: z.object({ folder: z.string() }),
+  down: z.object({ folder: z.string(), unwritten: unwrittenSchema.optional() }),
 } satisfies Readonly<Record<DaemonRequest['order'], z.ZodType>>;
 
 export type DaemonResponse<Name extends DaemonRequest['order']> = z.infer<

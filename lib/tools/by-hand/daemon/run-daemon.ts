@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import type { Progress } from '../../../core/async/progress.ts';
 import { HarnessError, UsageError } from '../../../core/errors/errors.ts';
@@ -10,7 +11,7 @@ import { thisProcess } from '../../../platforms/docker/api/owner.ts';
 import { liveRun } from '../../../report/live/live-run.ts';
 import type { LiveState, RunState } from '../../../report/live/state.ts';
 import { prepareRun } from '../../../run/prepare-run.ts';
-import { recordRun, type StartingRun } from '../../../run/record-run.ts';
+import { type RecordedRun, recordRun, type StartingRun } from '../../../run/record-run.ts';
 import { type RunResult, reportRun } from '../../../run/report-run.ts';
 import {
   type ClusterSpec,
@@ -101,7 +102,7 @@ function startSession(
   const broadcast: Progress = (text) => {
     for (const listener of listeners) listener(text);
   };
-  const run = async (): Promise<RunResult> => {
+  const run = async (): Promise<Ending & RecordedRun> => {
     const common = {
       env,
       progress: broadcast,
@@ -121,10 +122,10 @@ function startSession(
       idle,
       replay,
     });
-    return reportRun(recorded, common);
+    return endOf(await reportRun(recorded, common), recorded);
   };
   const running = run();
-  const ending = running.then(endOf, describeError);
+  const ending: Promise<Ending> = running.catch((error: unknown) => describeError(error));
 
   const stand = async () => {
     const standing = opened.promise.then((one) => one.running());
@@ -139,7 +140,8 @@ function startSession(
     else cancellation.abort(cancelledError(spec.name));
     await ending;
     isReported = true;
-    return { folder: (await running).folder };
+    const { folder, unwritten } = await running;
+    return { folder, unwritten };
   };
   return {
     answer: async (order, onProgress) => {
@@ -184,12 +186,18 @@ interface Ending extends Ended {
   readonly code: string;
 }
 
-function endOf({ report, folder }: RunResult): Ending {
+function endOf(
+  { report, files, writeError }: RunResult,
+  recorded: RecordedRun,
+): Ending & RecordedRun {
   const error = report.history.events.of('end').at(-1)?.error;
+  const page = existsSync(files.html) ? ` Its report: ${files.html}.` : '';
   return {
+    folder: recorded.folder,
+    unwritten: recorded.unwritten ?? (writeError && { error: describeError(writeError), rest: '' }),
     code: error?.code ?? 'ENDED',
     message: error?.message ?? 'it was taken down',
-    hint: `${error?.hint ?? ''} Its report: ${folder}/report.html.`.trim(),
+    hint: `${error?.hint ?? ''}${page}`.trim(),
   };
 }
 

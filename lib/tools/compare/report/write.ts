@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { VerdictKind } from '../../../judge/verdict/verdict.ts';
 import { toHtml } from '../../../report/document/html.ts';
 import { toMarkdown } from '../../../report/document/markdown.ts';
-import { writeReportFile } from '../../../run/store/report-file.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
 import type { ComparisonResults } from '../results.ts';
 import { comparisonDocument } from './document.ts';
 import { COMPARISON_STYLE } from './plots.ts';
@@ -15,8 +15,8 @@ export function writeComparison(
   const json = JSON.stringify({ verdict, ...results }, null, 2);
   const document = comparisonDocument(results);
   const page = join(folder, 'compare.html');
-  writeReportFile(join(folder, 'compare.json'), `${json}\n`);
-  writeReportFile(join(folder, 'compare.md'), toMarkdown(document));
-  writeReportFile(page, toHtml(document, { style: COMPARISON_STYLE }));
+  writeResultFile(join(folder, 'compare.json'), `${json}\n`);
+  writeResultFile(join(folder, 'compare.md'), toMarkdown(document));
+  writeResultFile(page, toHtml(document, { style: COMPARISON_STYLE }));
   return { json, page };
 }

@@ -2,7 +2,7 @@ import { basename, join, relative } from 'node:path';
 import { exitCodes, type VerdictKind, worst } from '../../../judge/verdict/verdict.ts';
 import type { SurvivalPromise } from '../../../model/product/survival-promise.ts';
 import { code, section } from '../../../report/document/document.ts';
-import { writeReportFile } from '../../../run/store/report-file.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
 import { coverageOf, type Tried } from '../../search/coverage.ts';
 import type { Explored } from '../../search/explore.ts';
 import {
@@ -55,7 +55,7 @@ export const combineExplorations: Combine<ShardExploration> = (shards, options) 
     ),
     tookMs: Math.max(...shards.map(({ durationMs }) => durationMs)),
   };
-  writeReportFile(
+  writeResultFile(
     join(folder, 'explore.json'),
     `${JSON.stringify(exploreJson(report), null, 2)}\n`,
   );

@@ -22,7 +22,7 @@ import { measures } from '../../../judge/measures/index.ts';
 import { type Report, reportOf } from '../../../judge/verdict/report.ts';
 import type { VerdictKind } from '../../../judge/verdict/verdict.ts';
 import { isInShard } from '../../../model/scenario/shard.ts';
-import { writeReports } from '../../../run/store/write.ts';
+import { pointLatestTo, writeReportFiles } from '../../../run/store/write.ts';
 import { runInMemory } from '../../../testing/simulated/run-in-memory.ts';
 import { openShard } from '../open-shard.ts';
 import type { ShardFile } from '../shard-file.ts';
@@ -99,7 +99,8 @@ test('such a copy in the reports is not stored, and the next run replaces it by 
   await merge();
   expect(read('reports/runs.jsonl').trimEnd().split('\n')).toHaveLength(7);
   mkdirSync(join(cwd, 'reports/next'));
-  writeReports(passing, join(cwd, 'reports/next'));
+  writeReportFiles(passing, join(cwd, 'reports/next'));
+  pointLatestTo(join(cwd, 'reports/next'));
   expect(readlinkSync(join(cwd, 'reports/latest'))).toBe('next');
 });
 

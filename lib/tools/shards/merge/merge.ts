@@ -1,9 +1,10 @@
 import { join } from 'node:path';
+import { storingResult } from '../../../core/errors/write-errors.ts';
 import { type VerdictKind, worst } from '../../../judge/verdict/verdict.ts';
 import { toHtml } from '../../../report/document/html.ts';
 import { toMarkdown } from '../../../report/document/markdown.ts';
 import { makeSeriesFolder } from '../../../run/run-many.ts';
-import { writeReportFile } from '../../../run/store/report-file.ts';
+import { writeResultFile } from '../../../run/store/report-file.ts';
 import { readStore } from '../../../run/store/run-store.ts';
 import { writeTrend } from '../../../run/store/write-trend.ts';
 import type { Combine, Conclusion } from '../commands/combined.ts';
@@ -53,7 +54,7 @@ export function mergeShards(folders: readonly string[], reports: string): Merged
   const combined = combine(shards, { folder, incomplete, conclude });
   const runs = shards.flatMap((shard) => runFoldersIn(shard.folder));
   linkRuns(runs, reports);
-  if (runs.length > 0) writeTrend(reports, readStore(reports));
+  if (runs.length > 0) storingResult(() => writeTrend(reports, readStore(reports)));
   const report = { ...checked, ...combined, differences: hostDifferences(combined.times ?? []) };
   const files = {
     html: join(folder, 'merge.html'),
@@ -61,9 +62,9 @@ export function mergeShards(folders: readonly string[], reports: string): Merged
     summary: join(folder, 'merge.md'),
   };
   const document = mergeDocument(report);
-  writeReportFile(files.html, toHtml(document));
-  writeReportFile(files.json, `${JSON.stringify(mergeJson(report), null, 2)}\n`);
-  writeReportFile(files.summary, toMarkdown(document));
+  writeResultFile(files.html, toHtml(document));
+  writeResultFile(files.json, `${JSON.stringify(mergeJson(report), null, 2)}\n`);
+  writeResultFile(files.summary, toMarkdown(document));
   return { report, folder, files };
 }
 

@@ -10,11 +10,11 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import type { Progress } from '../../../core/async/progress.ts';
+import { makeFolder, writing } from '../../../core/errors/write-errors.ts';
 import { runProgram } from '../../../core/run-program.ts';
 import { printedErrorIn } from '../../../core/text/describe-error.ts';
 import { digest } from '../../../core/text/digest.ts';
 import { shellQuote } from '../../../core/text/shell-quote.ts';
-import { makeFolder } from '../../../run/record-run.ts';
 import { newRunId } from '../../../run/run-id.ts';
 import { jobOf } from '../job.ts';
 import { isFinal, isRecent, readShard, shardFoldersIn } from '../shard-file.ts';
@@ -68,9 +68,11 @@ export async function openRemoteJob(
     (index) => !hasVerdict({ folder }, index),
   );
   for (const index of pending) {
-    mkdirSync(join(folder, 'shards', `${index}`), { recursive: true, mode: 0o700 });
-    for (const name of ['attempts', 'exit-code'])
-      rmSync(join(folder, 'shards', `${index}`, name), { force: true });
+    const own = join(folder, 'shards', `${index}`);
+    writing(own, () => {
+      mkdirSync(own, { recursive: true, mode: 0o700 });
+      for (const name of ['attempts', 'exit-code']) rmSync(join(own, name), { force: true });
+    });
   }
   const { path: outbox, remove } = mkdtempDisposableSync(join(tmpdir(), 'blackstart-job-'));
   using onFailure = new DisposableStack();
