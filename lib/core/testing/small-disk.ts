@@ -1,7 +1,7 @@
-import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { execaSync } from 'execa';
 import type { TestContext } from 'vitest';
 import { codeOf } from '../errors/errors.ts';
 
@@ -22,13 +22,15 @@ export interface SmallDisk {
 export function smallDisk({ skip, onTestFinished }: TestContext): SmallDisk {
   const path = mkdtempSync(join(tmpdir(), 'blackstart-test-'));
   if (
-    spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=8m,nr_inodes=200', 'tmpfs', path]).status !== 0
+    execaSync('mount', ['-t', 'tmpfs', '-o', 'size=8m,nr_inodes=200', 'tmpfs', path], {
+      reject: false,
+    }).failed
   ) {
     rmdirSync(path);
     skip('missing mount: this user cannot mount a tmpfs');
   }
   onTestFinished(() => {
-    execFileSync('umount', ['--lazy', path]);
+    execaSync('umount', ['--lazy', path]);
     rmdirSync(path);
   });
   const fits = (name: string, bytes: number): boolean => {
@@ -48,6 +50,6 @@ export function smallDisk({ skip, onTestFinished }: TestContext): SmallDisk {
       for (let index = 0; fits(`filler-${index}`, 0);) index += 1;
       for (let index = 0; index < count; index += 1) rmSync(join(path, `filler-${index}`));
     },
-    makeReadOnly: () => void execFileSync('mount', ['-o', 'remount,ro', path]),
+    makeReadOnly: () => void execaSync('mount', ['-o', 'remount,ro', path]),
   };
 }

@@ -54,7 +54,7 @@ export async function runDaemon(place: string, options: DaemonOptions): Promise<
     await using _ = await serveRequests(socketIn(place), kept.answer);
     await kept.over;
   }
-  if (kept.wasReported()) removeClusterState(place);
+  if (kept.wasReported() || options.interruption.aborted) removeClusterState(place);
   else writeEnded(place, await kept.ending);
 }
 
@@ -130,10 +130,12 @@ function startSession(
   const stand = async () => {
     const standing = opened.promise.then((one) => one.running());
     const failed = ending.then(({ code, message, hint }) => {
-      isReported = true;
       throw new HarnessError(code, message, { hint });
     });
-    return Promise.race([standing, failed]);
+    return Promise.race([standing, failed]).catch((error: unknown) => {
+      isReported = true;
+      throw error;
+    });
   };
   const down = async () => {
     if (watched.isRunning()) control?.end();
