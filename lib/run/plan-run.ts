@@ -35,7 +35,7 @@ import { unappliedSettings } from './preflight/unapplied-settings.ts';
 import { configured } from './prepare-run.ts';
 import { newSeed } from './run-id.ts';
 import { type VersionChoices, versionFlags } from './selection/with-versions.ts';
-import { type EarlierRuns, earlierRuns } from './store/earlier-runs.ts';
+import { type EarlierRuns, type EarlierRunsFinder, earlierRunsIn } from './store/earlier-runs.ts';
 
 /** The plan for one fault. */
 export interface FaultPlan {
@@ -77,7 +77,8 @@ export interface PlanOptions {
   readonly config?: Configs | undefined;
   readonly profile?: string | undefined;
   readonly versions?: VersionChoices | undefined;
-  readonly reports?: string;
+  /** Several plans can share one finder, so that each stored run is read only once. */
+  readonly findEarlier?: EarlierRunsFinder;
   readonly env?: Environment;
   /** Several plans can share one checker, so that the host is checked only once. */
   readonly checkCapabilities?: CapabilityChecker;
@@ -92,7 +93,7 @@ export async function planRun(
     config = {},
     profile,
     versions,
-    reports = 'reports',
+    findEarlier = earlierRunsIn('reports'),
     env = process.env,
     checkCapabilities = capabilityChecker(env),
   }: PlanOptions = {},
@@ -142,7 +143,7 @@ export async function planRun(
     memoryMiB,
     host: await checkCapabilities(needs),
     spans: phaseSpans(scenario, jitters),
-    earlier: await earlierRuns(reports, { scenario: scenario.name, topology: topology.name }),
+    earlier: findEarlier({ scenario: scenario.name, topology: topology.name }),
   };
 }
 
@@ -199,7 +200,7 @@ export function estimateOf({ spans, earlier }: Pick<RunPlan, 'spans' | 'earlier'
         : [`${runs(same.runs)} on this host took ${formatMs(same.medianMs)} (median)`]),
       'the minimum assumes immediate recovery, and the maximum that every wait times out',
       around === undefined
-        ? 'forming and the final reads are not included, because no run on this host has measured them yet'
+        ? 'forming and the final reads are not included, because no recent run on this host has measured them'
         : `forming ${formatMs(around.formMs)} and final reads ${formatMs(around.finalMs)}, the median of ${runs(around.runs)} of this topology on this host`,
     ].join('; '),
   };

@@ -1,3 +1,4 @@
+import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../core/testing/temporary-folder.ts';
@@ -6,20 +7,20 @@ import { nothingLost, rto } from '../../judge/measures/assertions.ts';
 import { type MemoryRunOptions, runInMemory } from '../../testing/simulated/run-in-memory.ts';
 import { regenerateReports } from './regenerate.ts';
 
-test.for<[string, MemoryRunOptions, string | undefined]>([
-  [
-    'a loss is compared with the last pass',
-    { dials: { replication: 'late' }, expect: [nothingLost] },
-    'the last pass',
-  ],
+const LOSS: MemoryRunOptions = { dials: { replication: 'late' }, expect: [nothingLost] };
+
+test.for<[string, MemoryRunOptions, string | undefined, number?]>([
+  ['a loss is compared with the last pass', LOSS, 'the last pass'],
   [
     'a pass that would fail the current limit is no reference',
     { expect: [rto.all.atMost(1)] },
     undefined,
   ],
-])('%s', async ([, options, name]) => {
+  ['a pass 100 runs ago is found', LOSS, 'the last pass', 99],
+  ['the runs before those are not read', LOSS, undefined, 100],
+])('%s', async ([, options, name, between = 0]) => {
   const runs = [(await runInMemory()).history, (await runInMemory(options)).history];
-  const names = runs.map(({ header }, at) => `${at}-${header.scenario}`);
+  const names = runs.map(({ header }, at) => `${2 * at}-${header.scenario}`);
   const reports = temporaryFolder(
     Object.fromEntries(
       runs.map(({ header, events }, at) => [
@@ -28,6 +29,8 @@ test.for<[string, MemoryRunOptions, string | undefined]>([
       ]),
     ),
   );
+  for (let at = 0; at < between; at += 1)
+    mkdirSync(join(reports, `1-${at}-${runs[0]?.header.scenario}`));
   const results = [];
   for (const folder of names) results.push((await regenerateReports(join(reports, folder))).report);
   expect(results.map((one) => one?.verdict.kind)).toEqual(['pass', 'fail']);

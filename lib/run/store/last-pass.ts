@@ -3,7 +3,10 @@ import { measures } from '../../judge/measures/index.ts';
 import { type Report, reportOf } from '../../judge/verdict/report.ts';
 import { failureOf } from '../../report/facts/failure.ts';
 import { readHistoryFile } from '../recording/history-file.ts';
-import { foldersOf, resultsIn } from './earlier-runs.ts';
+import { resultsIn, runFoldersIn } from './earlier-runs.ts';
+
+/** A scenario that is expected to fail never has a pass, so the search needs an end. */
+const MAX_RUNS_READ = 100;
 
 /**
  * Gives a failed run the last pass of its scenario to compare with, from the folders beside its own. A pass that had
@@ -13,8 +16,10 @@ export async function withLastPass(report: Report, folder: string): Promise<Repo
   const { scenario, topology, expect } = report.history.header;
   if (failureOf(report) === undefined) return report;
   const own = resolve(folder);
-  const passed = foldersOf(dirname(own))
-    .filter((other) => basename(other) < basename(own) && other.endsWith(`-${scenario}`))
+  const passed = runFoldersIn(dirname(own))
+    .filter((name) => name.endsWith(`-${scenario}`) && name < basename(own))
+    .slice(-MAX_RUNS_READ)
+    .map((name) => join(dirname(own), name))
     .findLast((other) =>
       resultsIn(other).some(
         (run) =>

@@ -14,14 +14,18 @@ const isRun = (folder: string): boolean =>
  * @throws UsageError that lists the newest runs
  */
 export function findRun(wanted: string, reports: string): string {
-  const below = existsSync(reports)
-    ? readdirSync(reports).filter((name) => isRun(join(reports, name)))
-    : [];
+  const below = existsSync(reports) ? readdirSync(reports) : [];
   const byId = below.filter((name) => name.startsWith(wanted) && wanted !== '');
   const candidates = [wanted, join(reports, wanted), ...byId.map((name) => join(reports, name))];
   const found = candidates.find(isRun) ?? movedRun(basename(wanted), reports);
   if (found !== undefined) return found;
-  const newest = below.toSorted().reverse().slice(0, SHOWN);
+  const newest = below
+    .toSorted()
+    .reverse()
+    .values()
+    .filter((name) => isRun(join(reports, name)))
+    .take(SHOWN)
+    .toArray();
   throw new UsageError(
     `expected a run: a folder with a history.jsonl, or its name in ${reports}, found '${wanted}'`,
     {

@@ -14,6 +14,7 @@ import type { Scenario } from '../../../model/scenario/scenario.ts';
 import { isStep, isUntargeted } from '../../../model/scenario/step.ts';
 import { estimateOf, type FaultPlan, planRun, type RunPlan } from '../../../run/plan-run.ts';
 import { type CapabilityStatus, capabilityChecker } from '../../../run/preflight/capabilities.ts';
+import { earlierRunsIn } from '../../../run/store/earlier-runs.ts';
 import { choicesOf, type VersionFlags } from '../../options/versions.ts';
 
 export interface DryRunFlags extends VersionFlags {
@@ -29,6 +30,7 @@ export interface DryRunFlags extends VersionFlags {
 export async function dryRun(scenarios: readonly Scenario[], flags: DryRunFlags): Promise<void> {
   const { seed, config, profile, suites, reports, json } = flags;
   const checkCapabilities = capabilityChecker(process.env);
+  const findEarlier = earlierRunsIn(reports);
   const plans = [];
   for (const scenario of scenarios) {
     plans.push(
@@ -37,7 +39,7 @@ export async function dryRun(scenarios: readonly Scenario[], flags: DryRunFlags)
         config,
         profile,
         suites,
-        reports,
+        findEarlier,
         versions: choicesOf(flags),
         checkCapabilities,
       }),

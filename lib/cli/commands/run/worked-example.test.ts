@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { packageFolder } from '../../../core/package-folder.ts';
 import { planRun } from '../../../run/plan-run.ts';
+import { earlierRunsIn } from '../../../run/store/earlier-runs.ts';
 import { documentOf } from '../../../scenario/files/document-of.ts';
 import { readScenario } from '../../../scenario/files/read-scenario.ts';
 import { encodeDocument, yamlOf } from '../../../scenario/files/write-scenario.ts';
@@ -28,7 +29,10 @@ afterAll(() => {
 
 test('the dry run shown in docs/scenarios.md matches its scenario file', async () => {
   writeFileSync('frozen-node.yaml', block('yaml'));
-  const plan = await planRun(readScenario('frozen-node.yaml'), { seed: 7, reports: 'none' });
+  const plan = await planRun(readScenario('frozen-node.yaml'), {
+    seed: 7,
+    findEarlier: earlierRunsIn('none'),
+  });
   expect(block('text')).toBe(`${planReport(plan)}\n`);
 });
 
