@@ -20,7 +20,7 @@ const measured = {
     '--no-concurrent-sparkplug',
   ],
   // Each file has a worker of its own; later workers reuse what the first ones compiled.
-  setupFiles: 'lib/cli/compile-cache.ts',
+  setupFiles: 'lib/cli/compile-cache.js',
   testTimeout: 600_000,
   hookTimeout: 600_000,
 };

@@ -21,10 +21,14 @@ if (existsSync(source) && import.meta.dirname.split(sep).includes('node_modules'
 }
 
 if (process.env.npm_lifecycle_event === 'start') process.on('exit', suggestInstalling);
-await import(existsSync(source) ? source : built).catch((error) => {
+try {
+  // Node compiles all static imports of a module before it runs the first one.
+  await import('../lib/cli/compile-cache.js');
+  await import(existsSync(source) ? source : built);
+} catch (error) {
   console.error('blackstart: the command line cannot be loaded\n ', error);
   process.exit(ERROR);
-});
+}
 
 /** The output of `npm start` suggests commands, which a checkout alone does not put into PATH. */
 function suggestInstalling() {

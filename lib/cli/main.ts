@@ -1,5 +1,5 @@
 import './short-pauses.ts';
-import './compile-cache.ts';
+import './compile-cache.js';
 import { commandLine, reportError } from './command-line.ts';
 import { filterConsoleOutput } from './terminal/printable.ts';
 

@@ -1,7 +1,7 @@
-import { Agent } from 'node:http';
 import { connect, type Socket } from 'node:net';
 import { type ConnectionOptions, connect as connectTls } from 'node:tls';
 import type { Host } from '../model/cluster/machine.ts';
+import { Agent } from './http/node-http.ts';
 
 /** The host and port that a client connects to. */
 export interface Endpoint extends Host {

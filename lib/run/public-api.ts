@@ -1,4 +1,5 @@
 // The exported functions that return or take a report. They convert it from and to its public form.
+// Every suite imports this file, so the code that runs a scenario is loaded only when it is called.
 
 import { isBuiltIn } from '../clusters/built-in/index.ts';
 import type { CommonOptions } from '../clusters/project/options.ts';
@@ -17,8 +18,7 @@ import * as slowHost from '../judge/verdict/slow-host.ts';
 import type { Scenario } from '../model/scenario/scenario.ts';
 import { ansibleDeployment, composeDeployment } from '../platforms/index.ts';
 import * as terminal from '../report/run/document.ts';
-import * as run from './run-scenario.ts';
-import * as store from './store/judge-file.ts';
+import type * as run from './run-scenario.ts';
 
 /** The options of `runScenario`. */
 export interface RunOptions extends Omit<run.RunOptions, 'watch' | 'driver' | 'offer'> {
@@ -39,7 +39,8 @@ export async function runScenario(
   scenario: Scenario,
   { watch, ...options }: RunOptions = {},
 ): Promise<RunResult> {
-  const result = await run.runScenario(scenario, {
+  const runner = await import('./run-scenario.ts');
+  const result = await runner.runScenario(scenario, {
     ...options,
     watch:
       watch &&
@@ -56,8 +57,10 @@ export async function runScenario(
  *
  * @throws UsageError if there is no history to read. A damaged one gives an inconclusive report.
  */
-export const judgeFile = async (path: string): Promise<PublicReport> =>
-  toPublicReport(await store.judgeFile(path));
+export async function judgeFile(path: string): Promise<PublicReport> {
+  const store = await import('./store/judge-file.ts');
+  return toPublicReport(await store.judgeFile(path));
+}
 
 /** A run as text for the terminal. */
 export const consoleReport = (report: AnyReport, options: terminal.ConsoleOptions): string =>

@@ -72,6 +72,10 @@ function problemOf(issue: z.core.$ZodIssue, given: unknown): string | undefined 
 /** The line of the stack that has the call. */
 function callerOf(callee: Call['callee']): string {
   const trace = { stack: '' };
+  const { stackTraceLimit } = Error;
+  // The built-in suites make thousands of calls, and each further frame is formatted too.
+  Error.stackTraceLimit = 1;
   Error.captureStackTrace(trace, callee);
+  Error.stackTraceLimit = stackTraceLimit;
   return trace.stack.split('\n')[1] ?? '';
 }

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import amqplib, { type ChannelModel, type ConfirmChannel } from 'amqplib';
+import type { ChannelModel, ConfirmChannel } from 'amqplib';
 import { monotonicClock } from '../../core/async/clock.ts';
 import { within } from '../../core/async/within.ts';
 import type { Host } from '../../model/cluster/machine.ts';
@@ -60,7 +60,8 @@ export async function connectAmqp(
 }
 
 async function open(host: Host, timeoutMs: number, login: AmqpLogin): Promise<Amqp> {
-  const model = await amqplib.connect(
+  const { connect } = await import('amqplib');
+  const model = await connect(
     {
       protocol: login.tls === undefined ? 'amqp' : 'amqps',
       hostname: host.address,

@@ -1,6 +1,6 @@
-import { Agent } from 'node:http';
 import type { Socket } from 'node:net';
 import { connectTo, type Endpoint } from '../endpoint.ts';
+import { Agent } from './node-http.ts';
 import { type HttpRequest, type HttpResponse, requestHttp } from './request.ts';
 
 /** One connection for sequential requests. */

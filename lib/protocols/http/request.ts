@@ -1,7 +1,8 @@
-import { Agent, type IncomingHttpHeaders, request } from 'node:http';
+import type { IncomingHttpHeaders } from 'node:http';
 import type { z } from 'zod';
 import { parseJsonAnswer } from '../../core/errors/unreadable-answer.ts';
 import { shortLine } from '../../core/text/short-line.ts';
+import { Agent, request } from './node-http.ts';
 
 /** An HTTP request. The default method is GET. */
 export interface HttpRequest {

@@ -1,4 +1,4 @@
-import stringWidth from 'string-width';
+import { stringWidth } from '../../core/text/string-width.ts';
 
 /** The size that a failure should fit into, from its verdict on. */
 export const SCREEN = { rows: 24, columns: 100 } as const;

@@ -1,7 +1,7 @@
 import { styleText } from 'node:util';
 import ConsoleTable from 'cli-table3';
-import stringWidth from 'string-width';
 import { sum } from '../../core/lists.ts';
+import { stringWidth } from '../../core/text/string-width.ts';
 import { labelled, SCREEN, screenOf, wrapped } from '../console/screen.ts';
 import { symbols } from '../text/format.ts';
 import {

@@ -5,7 +5,7 @@ import { PROJECT_FILE } from '../../core/user-files/project-file.ts';
 import type { Scenario } from '../../model/scenario/scenario.ts';
 import { readScenarios } from '../../scenario/files/read-scenario.ts';
 import { isFileReference } from '../../scenario/files/several-scenarios.ts';
-import { chooseScenarios, loadScenarios } from './suites.ts';
+import { chooseScenarios, loadScenarios, loadScenariosNamed } from './suites.ts';
 
 /**
  * The scenarios on a command line, in its order. Each argument is a scenario name, a YAML or JSON
@@ -18,7 +18,8 @@ export async function namedScenarios(
 ): Promise<readonly Scenario[]> {
   const hasProject = suites === undefined && existsSync(PROJECT_FILE);
   if (names.length === 0) return hasProject ? readScenarios(PROJECT_FILE) : loadScenarios(suites);
-  const known = names.every(isPath) ? [] : await loadScenarios(suites);
+  const bare = names.filter((name) => !isPath(name));
+  const known = bare.length === 0 ? [] : await loadScenariosNamed(bare, suites);
   return eachOf(names, (name) => {
     if (known.some((scenario) => scenario.name === name)) return chooseScenarios(known, [name]);
     return (

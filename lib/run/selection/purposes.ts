@@ -15,11 +15,17 @@ export interface Purpose {
 /** Generated from the tests of the suites, which the package does not contain. */
 export const EXPECTED_FAILURES: string = join(packageFolder, 'fixtures', 'expected-failures.json');
 
-/** The purpose of each built-in scenario. A user's scenario has none, even if it has the same name. */
-export async function builtInPurposes(): Promise<ReadonlyMap<Scenario, Purpose>> {
+/** Returns a function that gives `expectedToFail` for the name of a built-in scenario. */
+export function expectedFailures(): (scenario: string) => readonly string[] {
   const failures: Record<string, readonly string[]> = JSON.parse(
     readFileSync(EXPECTED_FAILURES, 'utf8'),
   );
+  return (scenario) => failures[scenario] ?? [];
+}
+
+/** The purpose of each built-in scenario. A user's scenario has none, even if it has the same name. */
+export async function builtInPurposes(): Promise<ReadonlyMap<Scenario, Purpose>> {
+  const failuresOf = expectedFailures();
   const ofGate = await scenariosOfSuite('gate');
   const ofLedger = await scenariosOfSuite('ledger');
   return new Map(
@@ -31,7 +37,7 @@ export async function builtInPurposes(): Promise<ReadonlyMap<Scenario, Purpose>>
           : ofLedger.includes(scenario)
             ? 'self-test'
             : 'product',
-        expectedToFail: failures[scenario.name] ?? [],
+        expectedToFail: failuresOf(scenario.name),
       },
     ]),
   );

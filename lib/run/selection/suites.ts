@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../core/errors/errors.ts';
 import { packageFolder } from '../../core/package-folder.ts';
 import { suggestion } from '../../core/text/suggest.ts';
@@ -15,6 +15,25 @@ export async function loadScenarios(folder: string = ownSuites): Promise<readonl
   const scenarios = modules.flatMap((exported) => Object.values(exported).filter(isScenario));
   assertDistinct(scenarios, folder);
   return scenarios;
+}
+
+/**
+ * Scenarios among which are these names, or all scenarios if a name is unknown. Importing a suite builds all of its
+ * scenarios, so the built-in suites are imported one by one, beginning with the system with which a name begins.
+ */
+export async function loadScenariosNamed(
+  names: readonly string[],
+  folder: string | undefined,
+): Promise<readonly Scenario[]> {
+  if (folder !== undefined) return loadScenarios(folder);
+  const isLikely = (file: string): boolean => names.some((name) => name.startsWith(dirname(file)));
+  const files = suiteFiles(ownSuites);
+  const found: Scenario[] = [];
+  for (const file of new Set([...files.filter(isLikely), ...files])) {
+    found.push(...Object.values(await importUserFile(join(ownSuites, file))).filter(isScenario));
+    if (names.every((name) => found.some((scenario) => scenario.name === name))) return found;
+  }
+  return loadScenarios();
 }
 
 /** The scenarios of one folder of the built-in suites. */

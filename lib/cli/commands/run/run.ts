@@ -1,58 +1,22 @@
-import { relative } from 'node:path';
 import { Command } from 'commander';
 import { assertConfigurable } from '../../../clusters/config-files/with-config.ts';
 import { UsageError } from '../../../core/errors/errors.ts';
-import { recordInputs } from '../../../gate/prepare/record-inputs.ts';
-import { storeAsBaseline } from '../../../gate/run/baseline-store.ts';
-import type { Report } from '../../../judge/verdict/report.ts';
 import type { Scenario } from '../../../model/scenario/scenario.ts';
-import { type EndedRun, endedRunOf, ending, scenarioList } from '../../../report/console/ending.ts';
-import { concludeTrials, trialsReport } from '../../../report/console/trials.ts';
-import { toConsole } from '../../../report/document/console.ts';
-import type { Content } from '../../../report/document/document.ts';
-import { jsonReport } from '../../../report/json.ts';
-import type { Place } from '../../../report/live/state.ts';
-import { consoleReport } from '../../../report/run/document.ts';
 import { refusalOf } from '../../../run/preflight/check-scenario.ts';
 import { configured } from '../../../run/prepare-run.ts';
-import type { RunResult } from '../../../run/report-run.ts';
-import type { GroupDisplay } from '../../../run/run-group.ts';
-import { type Job, runMany } from '../../../run/run-many.ts';
 import { meansAllBuiltIn, namedScenarios } from '../../../run/selection/from-arguments.ts';
-import { builtInPurposes } from '../../../run/selection/purposes.ts';
 import {
   assertVersioned,
   withUpgrades,
   withVersions,
 } from '../../../run/selection/with-versions.ts';
-import { runShardTrials, type ShardTrial } from '../../../tools/shards/commands/run.ts';
-import { jobOf, scenarioParts } from '../../../tools/shards/job.ts';
-import { openShard } from '../../../tools/shards/open-shard.ts';
-import { type Interruption, onInterruption } from '../../interruption.ts';
-import {
-  type ContinueFlags,
-  configOption,
-  continueOption,
-  profileOption,
-} from '../../options/config.ts';
+import { configOption, continueOption, profileOption } from '../../options/config.ts';
 import { atLeastOne, wholeNumber } from '../../options/numbers.ts';
-import { runOn, type ShardFlags, withShardOptions } from '../../options/shards.ts';
+import { runOn, withShardOptions } from '../../options/shards.ts';
 import { choicesOf, withVersionOptions } from '../../options/versions.ts';
-import { useColour } from '../../terminal/detect.ts';
-import { printPage } from '../../terminal/print-page.ts';
 import { askExplicitly } from '../../terminal/prompt.ts';
-import { showGroup } from '../../terminal/show-group.ts';
-import { type ShownTrial, showTrial } from '../../terminal/show-trial.ts';
-import { type DryRunFlags, dryRun } from './dry-run.ts';
-import { slowHostIn } from './shared-host.ts';
-
-interface RunFlags extends DryRunFlags, ShardFlags, ContinueFlags {
-  readonly trials: number;
-  readonly keep?: true;
-  readonly dryRun?: true;
-  readonly live: boolean;
-  readonly verbose?: true;
-}
+import { dryRun } from './dry-run.ts';
+import type { RunFlags } from './run-trials.ts';
 
 /** `blackstart run`: runs scenarios on real containers, and writes their reports. */
 export function runCommand(exit: (code: number) => void): Command {
@@ -90,35 +54,9 @@ export function runCommand(exit: (code: number) => void): Command {
         for (const one of chosen) assertNotRefused(configured(one, { ...flags, versions }));
       if (flags.on !== undefined) return exit(await runOn(own, chosen.length * flags.trials));
       if (flags.dryRun === true) return dryRun(chosen, flags);
-      using display = showRuns(flags);
-      const trials = await trialsOf(chosen, flags);
-      const { shard } = flags;
-      if (shard === undefined) {
-        const code = await runAll(trials, display, flags);
-        await recordInputs(() => chosen);
-        return exit(code);
-      }
-      const job = jobOf({
-        ...(await scenarioParts(
-          chosen.map((one) => configured(one, { ...flags, versions })),
-          flags,
-        )),
-        'number of trials': flags.trials,
-        seed: flags.seed,
-      });
-      using open = openShard<readonly ShardTrial[]>({
-        command: 'run',
-        shard,
-        job,
-        reports: flags.reports,
-      });
-      exit(
-        await runShardTrials(open, {
-          shard,
-          trials,
-          run: (own, reports) => runTrials(own, display, { ...flags, reports }),
-        }),
-      );
+      // A dry run needs none of the code that starts a cluster and writes its reports.
+      const { runChosen } = await import('./run-trials.ts');
+      exit(await runChosen(chosen, flags));
     });
   return withShardOptions(withVersionOptions(command));
 }
@@ -139,123 +77,6 @@ function assertNotRefused(scenario: Scenario): void {
     throw new UsageError(`${scenario.name}: ${cause.message}`, { hint: cause.hint, cause });
 }
 
-interface Trial extends Job {
-  readonly place: Place;
-  readonly expectedToFail: readonly string[] | undefined;
-}
-
-/** All trials in order, grouped by scenario. */
-async function trialsOf(
-  scenarios: readonly Scenario[],
-  flags: RunFlags,
-): Promise<readonly Trial[]> {
-  const { trials, seed, config, profile, suites } = flags;
-  // With the user's files or versions, a failure of a built-in scenario is a finding about those.
-  const isAsShipped =
-    (profile ?? suites) === undefined &&
-    Object.keys({ ...config, ...choicesOf(flags) }).length === 0;
-  const hasBuiltIn = isAsShipped && scenarios.some(({ file }) => file === undefined);
-  const purposes = hasBuiltIn ? await builtInPurposes() : undefined;
-  return scenarios.flatMap((scenario, index) =>
-    Array.from({ length: trials }, (_, trial) => ({
-      scenario,
-      seed: seed === undefined ? undefined : seed + trial,
-      place: { scenario: index + 1, scenarios: scenarios.length, trial: trial + 1, trials },
-      expectedToFail: purposes?.get(scenario)?.expectedToFail,
-    })),
-  );
-}
-
-interface Display extends Interruption {
-  readonly showTrial: (trial: Trial) => ShownTrial;
-  readonly showGroup: () => GroupDisplay;
-}
-
-/** Shows what is running. Ctrl-C ends the running trials and all later ones, and is confirmed in the newest view. */
-function showRuns({ live }: RunFlags): Display {
-  const as = live ? 'live' : 'plain';
-  let newest: Pick<ShownTrial, 'note'> = { note: (text) => console.error(`\n${text}`) };
-  const asNewest = <View extends typeof newest>(view: View): View => {
-    newest = view;
-    return view;
-  };
-  return {
-    ...onInterruption((text) => newest.note(text)),
-    showTrial: ({ scenario, place }) => asNewest(showTrial(scenario, { place, as })),
-    showGroup: () => asNewest(showGroup(as)),
-  };
-}
-
-/** Runs trials, side by side if possible, and prints their results in order. */
-async function* runTrials(
-  trials: readonly Trial[],
-  display: Display,
-  flags: RunFlags,
-): AsyncGenerator<RunResult & { readonly job: Trial; readonly end: EndedRun }> {
-  const { suites, config, profile, reports } = flags;
-  const mayShare = flags.shard === undefined && !staysInTurn(flags, process.env);
-  const outcomes = runMany(trials, {
-    suites,
-    config,
-    profile,
-    reports,
-    versions: choicesOf(flags),
-    continues: flags.continue,
-    keep: flags.keep === true ? 'yes' : 'no',
-    signal: display.signal,
-    show: display.showTrial,
-    sideBySide: mayShare ? { showGroup: display.showGroup, slowHostIn } : undefined,
-  });
-  for await (const outcome of outcomes) {
-    if ('error' in outcome) throw outcome.error;
-    const { job, report, note } = outcome;
-    storeAsBaseline(job.scenario, report, reports);
-    if (flags.json !== true) print(outcome, flags);
-    if (note !== undefined) printerOf(flags)(`  ${job.scenario.name}: ${note}`);
-    yield { ...outcome, end: endedRunOf(report, job.expectedToFail) };
-  }
-}
-
-/**
- * Whether the runs must not share the host. Trials must be independent samples, a kept cluster goes on using the host,
- * and a fixed subnet holds only one cluster.
- */
-export const staysInTurn = (
-  { trials, keep, continue: continues }: Pick<RunFlags, 'trials' | 'keep' | 'continue'>,
-  env: NodeJS.ProcessEnv,
-): boolean =>
-  trials > 1 || keep === true || continues === true || env['BLACKSTART_SUBNET'] !== undefined;
-
-async function runAll(
-  trials: readonly Trial[],
-  display: Display,
-  flags: RunFlags,
-): Promise<number> {
-  const reports: Report[] = [];
-  const ended: EndedRun[] = [];
-  const colour = useColour(flags.json ? process.stderr : process.stdout);
-  const printEnd = (content: Content) => printerOf(flags)(`\n${toConsole(content, { colour })}`);
-  try {
-    for await (const { job, report, end } of runTrials(trials, display, flags)) {
-      reports.push(report);
-      ended.push(end);
-      if (flags.json !== true && flags.trials > 1 && job.place.trial === flags.trials)
-        console.log(`\n${trialsReport(reports.slice(-flags.trials))}`);
-    }
-  } catch (error) {
-    // The error is the verdict, but it must not hide the failures before it.
-    if (ended.length > 0) printEnd(scenarioList(ended));
-    throw error;
-  }
-  if (flags.json === true) console.log(JSON.stringify(reports.map(jsonReport), null, 2));
-  const code = concludeTrials(reports, printerOf(flags));
-  if (ended.length > 1) printEnd(ending(ended));
-  return code;
-}
-
-/** With `--json`, standard output has nothing else. */
-const printerOf = ({ json }: RunFlags) => (json ? console.error : console.log);
-
 const EXAMPLES = `
 Examples:
   blackstart run galera-kill               run one scenario
@@ -273,12 +94,3 @@ Examples:
   blackstart run incident.yaml --trials 1000 --on hosts.txt
                                            divide the trials among hosts (docs/shards.md)
   blackstart run --json > results.json     run all scenarios and save the results as JSON`;
-
-function print({ report, folder, files }: RunResult, { keep, verbose }: RunFlags): void {
-  const here = (path: string) => relative(process.cwd(), path) || path;
-  console.log(consoleReport(report, { colour: useColour(process.stdout), verbose }));
-  printPage('report', files.html);
-  if (verbose) console.log(`  history and logs: ${here(folder)}`);
-  if (keep === true)
-    console.log('  kept: the containers are still there; remove them with `blackstart clean`');
-}

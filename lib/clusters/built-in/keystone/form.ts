@@ -1,4 +1,3 @@
-import { Agent } from 'node:http';
 import { allAfterSettled } from '../../../core/async/all-after-settled.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
 import { lastException } from '../../../core/errors/stack-traces.ts';
@@ -12,6 +11,7 @@ import {
   untilRedundant,
 } from '../../../model/scenario/forming.ts';
 import type { FormOptions, Observation, Redundancy } from '../../../model/scenario/system.ts';
+import { Agent } from '../../../protocols/http/node-http.ts';
 import { type HttpRequest, requestHttp } from '../../../protocols/http/request.ts';
 import { keystoneRedundancy } from '../../../protocols/openstack/keystone/watch.ts';
 import { issueToken } from './clients/login.ts';

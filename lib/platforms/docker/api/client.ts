@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import Docker from 'dockerode';
+import type Docker from 'dockerode';
 import { monotonicClock } from '../../../core/async/clock.ts';
 import { within, withTimeout } from '../../../core/async/within.ts';
 import { HarnessError, messageOf } from '../../../core/errors/errors.ts';
@@ -20,25 +21,30 @@ export function connectDocker({ host, certificates, explicit }: Endpoint): Docke
   }
   // Ryuk, the reaper of testcontainers, needs an image from a registry. Our own clean-up does not.
   process.env['TESTCONTAINERS_RYUK_DISABLED'] ??= 'true';
-  return new Client(connection(host, certificates));
+  return newClient(connection(host, certificates));
 }
 
-class Client extends Docker {
-  /**
-   * Handles SELinux for all callers. Compose and testcontainers have their own clients, so their callers need
-   * `withoutLabel`.
-   */
-  override createContainer(options: Docker.ContainerCreateOptions): Promise<Docker.Container> {
-    return super.createContainer(forSelinux(options));
-  }
+/** dockerode is loaded on demand, because it brings SSH and gRPC with it, and many commands do not connect. */
+function newClient(connecting: Docker.DockerOptions): Docker {
+  const Dockerode: typeof Docker = createRequire(import.meta.url)('dockerode');
+  class Client extends Dockerode {
+    /**
+     * Handles SELinux for all callers. Compose and testcontainers have their own clients, so their callers need
+     * `withoutLabel`.
+     */
+    override createContainer(options: Docker.ContainerCreateOptions): Promise<Docker.Container> {
+      return super.createContainer(forSelinux(options));
+    }
 
-  override info(): ReturnType<Docker['info']> {
-    return inTime(super.info(), 'Docker to describe itself');
-  }
+    override info(): ReturnType<Docker['info']> {
+      return inTime(super.info(), 'Docker to describe itself');
+    }
 
-  override listNetworks(options: object = {}): Promise<Docker.NetworkInspectInfo[]> {
-    return inTime(super.listNetworks(options), 'Docker to list its networks');
+    override listNetworks(options: object = {}): Promise<Docker.NetworkInspectInfo[]> {
+      return inTime(super.listNetworks(options), 'Docker to list its networks');
+    }
   }
+  return new Client(connecting);
 }
 
 /** A daemon whose network code is deadlocked still answers a ping, but no query that involves its networks. */

@@ -190,7 +190,7 @@ function optionOfAllServers(
   const name = `server ${option}`;
   const first = servers.flatMap(([, options]) => options.get(option) ?? [])[0];
   if (first === undefined) return [];
-  const byDefault = DEFAULTS.get(name);
+  const byDefault = defaultOf(name);
   const values = servers.map(([server, options]) => ({
     server,
     value: options.get(option)?.value ?? byDefault,
@@ -202,9 +202,14 @@ function optionOfAllServers(
   return [{ ...withoutSection(first), name, value: isOne ? first.value : others.join(', ') }];
 }
 
-const DEFAULTS: ReadonlyMap<string, string> = new Map(
-  readHaproxy(edgeDefaults).settings.map(({ name, value }) => [name, value]),
-);
+let defaults: ReadonlyMap<string, string> | undefined;
+
+function defaultOf(setting: string): string | undefined {
+  defaults ??= new Map(
+    readHaproxy(edgeDefaults()).settings.map(({ name, value }) => [name, value]),
+  );
+  return defaults.get(setting);
+}
 
 /**
  * The side of a proxy that each setting applies to, from the keyword matrix in HAProxy's manual

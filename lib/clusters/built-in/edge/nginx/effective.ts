@@ -41,7 +41,7 @@ export const nginxInEffect = (all: readonly Statement[]): readonly Statement[] =
       ? {
           ...one,
           inner: one.inner.map((inner) =>
-            withoutInherited(inner, inheritedValues(one.inner, DEFAULTS)),
+            withoutInherited(inner, inheritedValues(one.inner, defaults())),
           ),
         }
       : one,
@@ -79,13 +79,18 @@ const inheritedValues = (all: readonly Statement[] = [], around: Values): Values
   new Map([
     ...around,
     ...all.flatMap(({ name, value, inner }) =>
-      inner === undefined && DEFAULTS.has(name) ? [[name, value] as const] : [],
+      inner === undefined && defaults().has(name) ? [[name, value] as const] : [],
     ),
   ]);
 
+let httpDefaults: Values | undefined;
+
 /** The defaults of the settings that a block inherits individually. */
-const DEFAULTS: Values = new Map(
-  readNginx(edgeDefaults)
-    .settings.filter(({ section }) => section === 'http')
-    .map(({ name, value }) => [name, value]),
-);
+function defaults(): Values {
+  httpDefaults ??= new Map(
+    readNginx(edgeDefaults())
+      .settings.filter(({ section }) => section === 'http')
+      .map(({ name, value }) => [name, value]),
+  );
+  return httpDefaults;
+}

@@ -1,6 +1,6 @@
-import { Agent } from 'node:http';
 import type { Machine } from '../../../../model/cluster/machine.ts';
 import type { Watcher } from '../../../../model/scenario/system.ts';
+import { Agent } from '../../../../protocols/http/node-http.ts';
 import { requestHttp } from '../../../../protocols/http/request.ts';
 import type { Daemon } from '../daemons.ts';
 

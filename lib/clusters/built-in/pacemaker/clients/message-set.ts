@@ -1,4 +1,4 @@
-import { type ConfirmChannel, connect } from 'amqplib';
+import type { ConfirmChannel } from 'amqplib';
 import { monotonicClock } from '../../../../core/async/clock.ts';
 import { withTimeout } from '../../../../core/async/within.ts';
 import { codeOf, messageOf } from '../../../../core/errors/errors.ts';
@@ -66,6 +66,7 @@ async function openChannel(
 ): Promise<ConfirmChannel> {
   const end = (): void => closer.abort();
   const open = async (): Promise<ConfirmChannel> => {
+    const { connect } = await import('amqplib');
     const socket = { signal: closer.signal, noDelay: true };
     const connection = await connect(`amqp://blackstart:blackstart@${address}`, socket);
     connection.on('error', end).on('close', end);

@@ -1,4 +1,5 @@
-import { DOMParser, type Element, ParseError } from '@xmldom/xmldom';
+import type { Element } from '@xmldom/xmldom';
+import { xmldom } from '../../../../core/text/xml.ts';
 import type {
   ConfigTexts,
   ParsedConfig,
@@ -74,6 +75,7 @@ function readCibXml(file: string, text: string): ParsedConfig {
     settings: [],
     notUnderstood: [{ file, line, why }],
   });
+  const { DOMParser, ParseError } = xmldom();
   try {
     const document = new DOMParser({ onError: stop }).parseFromString(text, 'text/xml');
     const [configuration] = document.getElementsByTagName('configuration');

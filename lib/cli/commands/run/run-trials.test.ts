@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { staysInTurn } from './run.ts';
+import { staysInTurn } from './run-trials.ts';
 
 test('runs stay in turn with --trials, --keep, --continue or a fixed subnet', () => {
   expect(staysInTurn({ trials: 1 }, {})).toBe(false);
