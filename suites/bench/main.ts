@@ -20,6 +20,7 @@ import { logRanking } from './reports/log-ranking.ts';
 import { trendOfYear } from './reports/trend-speed.ts';
 import { distributionTimes } from './shards/distribution.ts';
 import { mergeTime } from './shards/merge-time.ts';
+import { startUpTimes } from './start-up.ts';
 
 const USAGE = `npm run bench                 cpu, flush, calibration and logs, in a few minutes
 npm run bench -- ansible [blackstart.yaml]
@@ -35,6 +36,7 @@ npm run bench -- causes [reports]
                               how often that ranking finds the known cause of a stored run
 npm run bench -- shards       the speed-up on eight SSH hosts, and the merge of 1,000 trials
 npm run bench -- trend        the trend of a year with 1,000 runs each night (needs 5 GB)
+npm run bench -- start        the CPU time of commands, beside one stored run and beside 10,000 (needs 1 GB)
 npm run bench -- gate [change or folder of a gate...]
                               the time that real gates need for a verdict, and what they spend it on
 npm run bench -- cpu [topology...] [setting=value...]
@@ -52,6 +54,7 @@ const benchmarks = new Map<string, () => Promise<string>>([
   ['gate', () => gateTimes(chosen, note)],
   ['ansible', () => ansibleStarts(note, chosen[0])],
   ['roles', rolesReading],
+  ['start', () => startUpTimes(note)],
   ['compose', () => composeStarts(note)],
   ['cpu', () => cpuReport({ chosen, note })],
   ['data', () => fillTimes(chosen, note)],
